@@ -6,7 +6,7 @@ import sys
 from argparse import ArgumentParser, Namespace
 from collections.abc import Iterator
 
-from hooks.aruba.engine.resolve import references
+from hooks.aruba.engine.read.references import references
 from hooks.aruba.kinds import discover
 from hooks.aruba.model.catalog import Catalog
 from hooks.cli.cluster import OURS, Cluster, add_kubeconfig, at, meta, with_cluster

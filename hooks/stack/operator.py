@@ -10,7 +10,7 @@ from starlette.applications import Starlette
 
 from hooks.aruba.cloud.client import Cloud, Limits
 from hooks.aruba.cloud.session import Origin
-from hooks.aruba.engine.hooks import controllers
+from hooks.aruba.engine.controllers import controllers
 from hooks.aruba.engine.ports import Ports
 from hooks.aruba.engine.story import Policy
 from hooks.aruba.kinds import discover

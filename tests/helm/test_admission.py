@@ -8,7 +8,7 @@ import cel
 import pytest
 
 from hooks.aruba.engine import notes as words
-from hooks.aruba.engine.policies import policies
+from hooks.aruba.engine.read.policies import policies
 from hooks.aruba.engine.spaces import TENANTS
 from hooks.meta.objects import ObjectMeta
 from tests.helm.charted import MODES, objects, of, only

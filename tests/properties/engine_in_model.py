@@ -12,10 +12,10 @@ from functools import cache
 from typing import Any, NamedTuple
 
 from hooks.aruba.engine import notes
-from hooks.aruba.engine.decide import decide
+from hooks.aruba.engine.decide.step import decide
 from hooks.aruba.engine.findings import Comparison, Kin
-from hooks.aruba.engine.know import know
-from hooks.aruba.engine.observe import observe
+from hooks.aruba.engine.observe.resource import observe
+from hooks.aruba.engine.read.context import know
 from hooks.aruba.engine.situate import situate
 from hooks.aruba.engine.story import Policy
 from hooks.aruba.engine.values import Mark, Memory, Step

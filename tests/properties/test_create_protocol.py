@@ -4,7 +4,7 @@ from __future__ import annotations
 
 import pytest
 
-from hooks.aruba.engine import decide as deciding
+from hooks.aruba.engine.decide import step as deciding
 from hooks.aruba.engine.values import Mark, Situation
 from tests.properties import create_protocol as model
 from tests.properties.create_protocol import Rules, search

@@ -8,7 +8,7 @@ from itertools import product
 
 import pytest
 
-from hooks.aruba.engine.decide import decide
+from hooks.aruba.engine.decide.step import decide
 from hooks.aruba.engine.values import Cloud, Diff, Family, Mark, Memory, Refs, Situation, Step, Wish
 
 Table = dict[Step, list[Situation]]

@@ -27,7 +27,7 @@ COMPUTED = frozenset(
 
 def sources() -> list[ast.Module]:
     """The modules that make verdicts."""
-    texts = [path.read_text() for path in sorted(Path(hooks.aruba.engine.__file__).parent.glob("*.py"))]
+    texts = [path.read_text() for path in sorted(Path(hooks.aruba.engine.__file__).parent.rglob("*.py"))]
     return [ast.parse(text) for text in texts if SPEAKS.search(text)]
 
 

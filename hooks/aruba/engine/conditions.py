@@ -5,10 +5,10 @@ from __future__ import annotations
 from datetime import datetime
 from typing import Any
 
-from hooks.aruba.engine.recall import Past
+from hooks.aruba.engine.read.status import Past
+from hooks.aruba.engine.report.progress import Verdict, line
 from hooks.aruba.engine.story import Story
 from hooks.aruba.engine.values import Raw
-from hooks.aruba.engine.verdict import Verdict, line
 from hooks.aruba.model.phases import TIMED, Phase, Reason
 from hooks.meta.conditions import Condition, carry
 from hooks.meta.times import format_time

@@ -7,13 +7,13 @@ from typing import Any
 from hooks.aruba.engine import schedule
 from hooks.aruba.engine.findings import Refused
 from hooks.aruba.engine.notes import ADOPTION_POLICY, DRIFT_POLICY, RESOURCE_ID, RESOURCE_NAME, adoptee
-from hooks.aruba.engine.recall import REFUSED, TAKEN
-from hooks.aruba.engine.setbacks import failed
+from hooks.aruba.engine.read.status import REFUSED, TAKEN
+from hooks.aruba.engine.report.creating import held, waiting
+from hooks.aruba.engine.report.errors import failed
+from hooks.aruba.engine.report.progress import Verdict
 from hooks.aruba.engine.sides import actual, wanted
 from hooks.aruba.engine.story import Done, Outcome, Story
 from hooks.aruba.engine.values import Origin, Step
-from hooks.aruba.engine.verdict import Verdict
-from hooks.aruba.engine.waiting import held, waiting
 from hooks.aruba.model.failure import Failure
 from hooks.aruba.model.phases import Phase, Reason
 from hooks.aruba.model.states import States

@@ -10,7 +10,7 @@ import json
 
 from hooks.aruba.engine.findings import Claim, Resolved
 from hooks.aruba.engine.notes import OWNER, OWNER_REFERENCES, RESOURCE_ID, USES, adoptee, uses
-from hooks.aruba.engine.recall import Past
+from hooks.aruba.engine.read.status import Past
 from hooks.aruba.engine.values import Origin, Target
 from hooks.aruba.model.kind import Kind
 from hooks.aruba.model.phases import API_VERSION

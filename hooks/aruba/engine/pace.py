@@ -6,8 +6,8 @@ from datetime import datetime
 from math import ceil
 
 from hooks.aruba.engine import schedule
+from hooks.aruba.engine.report.progress import Verdict
 from hooks.aruba.engine.story import Story
-from hooks.aruba.engine.verdict import Verdict
 from hooks.aruba.model.phases import TIMED, Phase, Reason
 from hooks.aruba.model.states import States
 from hooks.contract.replies import Busy

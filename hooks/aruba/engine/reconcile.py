@@ -2,17 +2,17 @@
 
 from __future__ import annotations
 
-from hooks.aruba.engine.act import act
-from hooks.aruba.engine.adopting import rivals
-from hooks.aruba.engine.compare import compare
-from hooks.aruba.engine.decide import decide
-from hooks.aruba.engine.events import events
-from hooks.aruba.engine.kin import relatives
-from hooks.aruba.engine.know import know, proven
-from hooks.aruba.engine.observe import observe
+from hooks.aruba.engine.act.adopt import rivals
+from hooks.aruba.engine.act.dispatch import act
+from hooks.aruba.engine.decide.step import decide
+from hooks.aruba.engine.observe.deletion_guard import relatives
+from hooks.aruba.engine.observe.diff import compare
+from hooks.aruba.engine.observe.resource import observe
 from hooks.aruba.engine.pace import unheard
 from hooks.aruba.engine.ports import Ports
-from hooks.aruba.engine.report import report
+from hooks.aruba.engine.read.context import know, proven
+from hooks.aruba.engine.report.events import events
+from hooks.aruba.engine.report.reply import report
 from hooks.aruba.engine.restraint import restrained
 from hooks.aruba.engine.retrace import retraced
 from hooks.aruba.engine.schedule import NET

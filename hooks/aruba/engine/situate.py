@@ -2,8 +2,8 @@
 
 from __future__ import annotations
 
-from hooks.aruba.engine import trouble
-from hooks.aruba.engine.decide import PRESENT
+from hooks.aruba.engine.decide import failures as trouble
+from hooks.aruba.engine.decide.step import PRESENT
 from hooks.aruba.engine.findings import Comparison, Kin, Needed
 from hooks.aruba.engine.sendable import unfit_fields
 from hooks.aruba.engine.story import Known, Observed

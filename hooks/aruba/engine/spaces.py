@@ -10,9 +10,9 @@ from collections.abc import Mapping
 from typing import NamedTuple
 
 from hooks.aruba.engine.notes import DELETE_POLICY
-from hooks.aruba.engine.policies import of_namespace
 from hooks.aruba.engine.ports import KubePort
-from hooks.aruba.engine.resolve import foreign
+from hooks.aruba.engine.read.policies import of_namespace
+from hooks.aruba.engine.read.references import foreign
 from hooks.aruba.engine.story import Policy
 from hooks.aruba.engine.values import Raw
 from hooks.aruba.model.kind import Kind

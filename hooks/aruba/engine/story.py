@@ -10,8 +10,8 @@ from typing import NamedTuple
 
 from hooks.aruba.engine.findings import Claim, Comparison, Kin, Resolved
 from hooks.aruba.engine.notes import Pending, adoptee, owner_tag
-from hooks.aruba.engine.policies import Policies
-from hooks.aruba.engine.recall import TAKEN_OVER, Past
+from hooks.aruba.engine.read.policies import Policies
+from hooks.aruba.engine.read.status import TAKEN_OVER, Past
 from hooks.aruba.engine.values import Cloud, Mark, Memory, Origin, Raw, Situation, Step, Violation, Wish
 from hooks.aruba.model.catalog import Catalog
 from hooks.aruba.model.failure import Failure

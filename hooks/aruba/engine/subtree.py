@@ -9,9 +9,9 @@ from collections.abc import Iterable, Mapping
 
 from hooks.aruba.engine.findings import NAMED, Member
 from hooks.aruba.engine.notes import DELETE_POLICY, OWNER, PROTECTION, pending
-from hooks.aruba.engine.policies import of_namespace, policies, stays
 from hooks.aruba.engine.ports import KubePort
-from hooks.aruba.engine.recall import origin, recall
+from hooks.aruba.engine.read.policies import of_namespace, policies, stays
+from hooks.aruba.engine.read.status import origin, recall
 from hooks.aruba.model.catalog import Catalog
 from hooks.aruba.model.phases import API_VERSION
 from hooks.contract.requests import Parent

@@ -5,8 +5,8 @@ from __future__ import annotations
 from collections.abc import Mapping, Sequence
 from typing import Any, NamedTuple
 
+from hooks.aruba.engine.act.requests import lay_in
 from hooks.aruba.engine.notes import ADOPTION_POLICY, RESOURCE_ID, RESOURCE_NAME
-from hooks.aruba.engine.plan import lay_in
 from hooks.aruba.importing.found import Found, Key
 from hooks.aruba.importing.names import name_all
 from hooks.aruba.importing.reading import references, values, vocabulary

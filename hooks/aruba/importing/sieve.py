@@ -12,11 +12,11 @@ from typing import Any, NamedTuple
 
 from pydantic import ValidationError
 
-from hooks.aruba.engine.compare import compare
 from hooks.aruba.engine.findings import Comparison
-from hooks.aruba.engine.recall import recall
-from hooks.aruba.engine.resolve import resolve
-from hooks.aruba.engine.validate import validate
+from hooks.aruba.engine.observe.diff import compare
+from hooks.aruba.engine.read.references import resolve
+from hooks.aruba.engine.read.status import recall
+from hooks.aruba.engine.read.validation import validate
 from hooks.aruba.importing.drafts import Draft, Place, draft_all, manifest
 from hooks.aruba.importing.found import Found, Key
 from hooks.aruba.importing.remarks import remarks

@@ -10,10 +10,10 @@ from datetime import datetime, timedelta
 from typing import Any
 
 from hooks.aruba.engine.findings import Comparison, Kin, Resolved
-from hooks.aruba.engine.know import know
 from hooks.aruba.engine.ports import Ports
-from hooks.aruba.engine.recall import Past, recall
-from hooks.aruba.engine.resolve import references, resolve
+from hooks.aruba.engine.read.context import know
+from hooks.aruba.engine.read.references import references, resolve
+from hooks.aruba.engine.read.status import Past, recall
 from hooks.aruba.engine.story import Known, Observed, Policy, Story
 from hooks.aruba.engine.values import Cloud, Situation, Step
 from hooks.aruba.kinds import discover

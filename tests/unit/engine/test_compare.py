@@ -10,8 +10,8 @@ from typing import Any
 
 import pytest
 
-from hooks.aruba.engine.compare import compare, digest
 from hooks.aruba.engine.findings import Comparison, Extra, Refused
+from hooks.aruba.engine.observe.diff import compare, digest
 from hooks.aruba.engine.values import Diff, Violation
 from hooks.aruba.model.live import Live
 from tests.unit.engine.scene import Scene, absent, live, ref, scene, shown, unready
@@ -36,7 +36,7 @@ VALUES = {
     "ids": frozenset({"b1", "a1"}),
 }
 SCRIPT = f"""
-from hooks.aruba.engine.compare import digest
+from hooks.aruba.engine.observe.diff import digest
 print(digest({VALUES!r}), digest(["attach", frozenset({{"b", "a"}}), frozenset()]))
 """
 

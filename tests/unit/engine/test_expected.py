@@ -7,10 +7,10 @@ from typing import Any
 
 import pytest
 
-from hooks.aruba.engine.decide import decide
+from hooks.aruba.engine.decide.step import decide
 from hooks.aruba.engine.findings import Comparison, Kin
-from hooks.aruba.engine.obstacles import expected
-from hooks.aruba.engine.report import report
+from hooks.aruba.engine.observe.not_found import expected
+from hooks.aruba.engine.report.reply import report
 from hooks.aruba.engine.situate import situate
 from hooks.aruba.engine.story import Done, Observed, Story
 from hooks.aruba.engine.values import Cloud, Step

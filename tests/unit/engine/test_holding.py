@@ -6,7 +6,7 @@ from typing import Any
 
 import pytest
 
-from hooks.aruba.engine.holding import keepers, taken
+from hooks.aruba.engine.observe.preflight import keepers, taken
 from hooks.aruba.model.failure import Cause, Failure
 from hooks.aruba.model.live import Live
 from hooks.aruba.model.wire import Listing

@@ -6,7 +6,7 @@ from typing import Any
 
 import pytest
 
-from hooks.aruba.engine.obstacles import doubted, obstructed
+from hooks.aruba.engine.observe.not_found import doubted, obstructed
 from hooks.aruba.engine.values import Cloud, Violation
 from hooks.aruba.model.failure import Cause, Failure
 from hooks.aruba.model.live import Live

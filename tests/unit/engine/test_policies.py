@@ -9,7 +9,7 @@ from typing import Any
 import pytest
 
 from hooks.aruba.engine import notes
-from hooks.aruba.engine.policies import WORDS, Policies, of_namespace, policies, stays
+from hooks.aruba.engine.read.policies import WORDS, Policies, of_namespace, policies, stays
 from hooks.aruba.engine.values import Origin
 from hooks.meta.objects import ObjectMeta
 

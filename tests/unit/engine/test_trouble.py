@@ -4,7 +4,7 @@ from __future__ import annotations
 
 import pytest
 
-from hooks.aruba.engine.trouble import CREATING, DELETING, effect, pause
+from hooks.aruba.engine.decide.failures import CREATING, DELETING, effect, pause
 from hooks.aruba.model.failure import Cause, Failure
 
 ROWS = {

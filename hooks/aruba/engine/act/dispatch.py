@@ -5,11 +5,12 @@ from __future__ import annotations
 from collections.abc import Awaitable, Callable
 from types import MappingProxyType
 
-from hooks.aruba.engine import notes, plan
-from hooks.aruba.engine.adopting import adopt
-from hooks.aruba.engine.creating import create
-from hooks.aruba.engine.deleting import delete
-from hooks.aruba.engine.holding import taken
+from hooks.aruba.engine import notes
+from hooks.aruba.engine.act import requests as plan
+from hooks.aruba.engine.act.adopt import adopt
+from hooks.aruba.engine.act.create import create
+from hooks.aruba.engine.act.delete import delete
+from hooks.aruba.engine.observe.preflight import taken
 from hooks.aruba.engine.parting import cascade, leftover, let_go
 from hooks.aruba.engine.ports import Ports
 from hooks.aruba.engine.story import Done, Otherwise, Outcome, Story

@@ -8,10 +8,10 @@ from hooks.aruba.engine import schedule
 from hooks.aruba.engine.findings import sentence
 from hooks.aruba.engine.notes import ADOPTION_POLICY, RESOURCE_ID, is_owner_tag
 from hooks.aruba.engine.pace import again, next_look
-from hooks.aruba.engine.setbacks import unreachable
+from hooks.aruba.engine.report.errors import unreachable
+from hooks.aruba.engine.report.progress import Verdict
 from hooks.aruba.engine.story import Story
 from hooks.aruba.engine.values import Cloud, Mark, Memory, Refs
-from hooks.aruba.engine.verdict import Verdict
 from hooks.aruba.model.live import Live
 from hooks.aruba.model.phases import Phase, Reason
 from hooks.contract.replies import Busy

@@ -5,14 +5,15 @@ from __future__ import annotations
 import re
 from math import ceil
 
-from hooks.aruba.engine import schedule, trouble
+from hooks.aruba.engine import schedule
+from hooks.aruba.engine.decide import failures as trouble
 from hooks.aruba.engine.findings import NAMED, Member
 from hooks.aruba.engine.notes import DELETE_POLICY
 from hooks.aruba.engine.pace import again, next_look, unheard, unstored
-from hooks.aruba.engine.setbacks import refused_by_kubernetes
+from hooks.aruba.engine.report.errors import refused_by_kubernetes
+from hooks.aruba.engine.report.progress import Verdict
 from hooks.aruba.engine.story import Done, Outcome, Story
 from hooks.aruba.engine.values import Cloud, Family, Memory, Step, Wish
-from hooks.aruba.engine.verdict import Verdict
 from hooks.aruba.model.failure import Cause, Failure
 from hooks.aruba.model.phases import Phase, Reason
 from hooks.aruba.model.states import Standing, States, standing

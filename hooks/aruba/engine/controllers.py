@@ -5,8 +5,8 @@ from __future__ import annotations
 from collections.abc import Awaitable, Callable
 
 from hooks.aruba.engine.ports import Ports
+from hooks.aruba.engine.read.references import related
 from hooks.aruba.engine.reconcile import reconcile
-from hooks.aruba.engine.resolve import related
 from hooks.aruba.engine.story import Policy
 from hooks.aruba.model.catalog import Catalog
 from hooks.aruba.model.kind import Kind

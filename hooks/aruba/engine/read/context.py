@@ -8,16 +8,17 @@ from datetime import datetime
 from types import MappingProxyType
 from typing import Any
 
-from hooks.aruba.engine import notes, tenancy
+from hooks.aruba.engine import notes
 from hooks.aruba.engine.findings import Resolved
 from hooks.aruba.engine.ownership import claim
-from hooks.aruba.engine.policies import Policies, of_namespace, policies, stays
-from hooks.aruba.engine.recall import Past, memory, origin, parent_ids, recall
-from hooks.aruba.engine.resolve import resolve
+from hooks.aruba.engine.read import tenancy
+from hooks.aruba.engine.read.policies import Policies, of_namespace, policies, stays
+from hooks.aruba.engine.read.references import resolve
+from hooks.aruba.engine.read.status import Past, memory, origin, parent_ids, recall
+from hooks.aruba.engine.read.validation import validate
 from hooks.aruba.engine.sendable import unfit
 from hooks.aruba.engine.spaces import Space
 from hooks.aruba.engine.story import Known, Observed, Policy
-from hooks.aruba.engine.validate import validate
 from hooks.aruba.engine.values import Mark, Memory, Origin, Wish
 from hooks.aruba.model.catalog import Catalog
 from hooks.aruba.model.kind import Kind

@@ -7,16 +7,16 @@ from types import MappingProxyType
 from typing import Any
 
 from hooks.aruba.engine.conditions import conditions, resumed, shelved
-from hooks.aruba.engine.facts import facts
 from hooks.aruba.engine.keeping import keeping
-from hooks.aruba.engine.leaving import leaving
 from hooks.aruba.engine.notes import reconcile_at
 from hooks.aruba.engine.pace import unheard
-from hooks.aruba.engine.setbacks import refused_by_kubernetes
+from hooks.aruba.engine.report.deleting import leaving
+from hooks.aruba.engine.report.errors import refused_by_kubernetes
+from hooks.aruba.engine.report.paused import proposed, suspended
+from hooks.aruba.engine.report.progress import Verdict
+from hooks.aruba.engine.report.status import facts
 from hooks.aruba.engine.story import Outcome, Story
 from hooks.aruba.engine.values import NOT_OURS, Raw, Step, Wish
-from hooks.aruba.engine.verdict import Verdict
-from hooks.aruba.engine.withheld import proposed, suspended
 from hooks.aruba.model.failure import Cause
 from hooks.aruba.model.phases import TIMED, Phase, Reason
 from hooks.aruba.model.states import Standing, standing

@@ -4,11 +4,11 @@ from __future__ import annotations
 
 from dataclasses import replace
 
-from hooks.aruba.engine import family
 from hooks.aruba.engine.findings import Kin
 from hooks.aruba.engine.notes import PROTECTION
-from hooks.aruba.engine.policies import of_namespace, policies, stays
+from hooks.aruba.engine.observe import dependents as family
 from hooks.aruba.engine.ports import KubePort
+from hooks.aruba.engine.read.policies import of_namespace, policies, stays
 from hooks.aruba.engine.story import Known, Observed
 from hooks.aruba.engine.subtree import blockers
 from hooks.aruba.engine.values import Cloud, Memory, Wish

@@ -8,8 +8,8 @@ from __future__ import annotations
 from collections.abc import Iterable
 from datetime import timedelta
 
+from hooks.aruba.engine.act.requests import uri
 from hooks.aruba.engine.findings import NAMED
-from hooks.aruba.engine.plan import uri
 from hooks.aruba.engine.ports import Ports
 from hooks.aruba.engine.story import Story
 from hooks.aruba.engine.values import Target

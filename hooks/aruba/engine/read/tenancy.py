@@ -11,7 +11,7 @@ from typing import NamedTuple
 
 from hooks.aruba.engine.findings import Resolved
 from hooks.aruba.engine.notes import RESOURCE_TENANT
-from hooks.aruba.engine.resolve import references, tenant_in
+from hooks.aruba.engine.read.references import references, tenant_in
 from hooks.aruba.engine.spaces import GRANTED, SAME_TENANT, Space
 from hooks.aruba.engine.story import Policy
 from hooks.aruba.engine.values import Raw, Target, Violation

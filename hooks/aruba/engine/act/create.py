@@ -4,8 +4,9 @@ from __future__ import annotations
 
 from datetime import datetime, timedelta
 
-from hooks.aruba.engine import notes, plan
-from hooks.aruba.engine.holding import taken
+from hooks.aruba.engine import notes
+from hooks.aruba.engine.act import requests as plan
+from hooks.aruba.engine.observe.preflight import taken
 from hooks.aruba.engine.ports import Ports
 from hooks.aruba.engine.story import Done, Outcome, Story
 from hooks.aruba.engine.touch import patch

@@ -5,9 +5,9 @@ from __future__ import annotations
 from datetime import datetime, timedelta
 
 from hooks.aruba.engine import schedule
-from hooks.aruba.engine.foreign import adoptee, namesake
 from hooks.aruba.engine.notes import cloud_name, is_owner_tag
-from hooks.aruba.engine.obstacles import FRESH, doubted, expected, obstructed
+from hooks.aruba.engine.observe.adoption import adoptee, namesake
+from hooks.aruba.engine.observe.not_found import FRESH, doubted, expected, obstructed
 from hooks.aruba.engine.ports import CloudPort
 from hooks.aruba.engine.story import Known, Observed
 from hooks.aruba.engine.values import Cloud, Mark, Memory, Origin, Wish

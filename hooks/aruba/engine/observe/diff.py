@@ -8,7 +8,7 @@ from __future__ import annotations
 from collections.abc import Iterator
 
 from hooks.aruba.engine.findings import Comparison, Extra, Needed, Refused, Resolved
-from hooks.aruba.engine.recall import Past
+from hooks.aruba.engine.read.status import Past
 from hooks.aruba.engine.sides import Values, actual, as_set, differ, digest, wanted
 from hooks.aruba.engine.values import Violation
 from hooks.aruba.model.fields import FieldSpec

@@ -4,10 +4,10 @@ from __future__ import annotations
 
 from collections.abc import AsyncIterator
 
-from hooks.aruba.engine import plan
+from hooks.aruba.engine.act import requests as plan
 from hooks.aruba.engine.findings import NAMED
-from hooks.aruba.engine.holding import keepers
-from hooks.aruba.engine.obstacles import doubted
+from hooks.aruba.engine.observe.not_found import doubted
+from hooks.aruba.engine.observe.preflight import keepers
 from hooks.aruba.engine.ports import Ports
 from hooks.aruba.engine.story import Done, Outcome, Story
 from hooks.aruba.model.failure import Cause, Failure

@@ -2,12 +2,13 @@
 
 from __future__ import annotations
 
-from hooks.aruba.engine import plan, schedule
+from hooks.aruba.engine import schedule
+from hooks.aruba.engine.act import requests as plan
 from hooks.aruba.engine.findings import NAMED
 from hooks.aruba.engine.notes import MODE, SUSPEND, cloud_name
+from hooks.aruba.engine.report.progress import Verdict
 from hooks.aruba.engine.story import Story
 from hooks.aruba.engine.values import Step, Wish
-from hooks.aruba.engine.verdict import Verdict
 from hooks.aruba.model.phases import Phase, Reason
 from hooks.aruba.model.wire import Call
 

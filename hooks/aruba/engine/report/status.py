@@ -4,11 +4,11 @@ from __future__ import annotations
 
 from typing import Any
 
-from hooks.aruba.engine.recall import ADOPTED, CREATED, TAKEN_OVER
+from hooks.aruba.engine.read.status import ADOPTED, CREATED, TAKEN_OVER
+from hooks.aruba.engine.report.progress import Verdict
 from hooks.aruba.engine.sides import as_set
 from hooks.aruba.engine.story import Story
 from hooks.aruba.engine.values import NOT_OURS, Cloud, Mark, Memory, Origin, Raw, Wish
-from hooks.aruba.engine.verdict import Verdict
 from hooks.aruba.model.live import Live
 from hooks.aruba.model.marks import At, Of, Seen
 from hooks.aruba.model.phases import Phase

@@ -8,7 +8,7 @@ from __future__ import annotations
 from datetime import timedelta
 
 from hooks.aruba.engine.notes import RESOURCE_ID, is_owner_tag
-from hooks.aruba.engine.obstacles import FRESH, doubted
+from hooks.aruba.engine.observe.not_found import FRESH, doubted
 from hooks.aruba.engine.ports import CloudPort
 from hooks.aruba.engine.story import Known, Observed
 from hooks.aruba.engine.values import Cloud, Violation, Wish

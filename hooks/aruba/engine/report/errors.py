@@ -4,12 +4,13 @@ from __future__ import annotations
 
 from math import ceil
 
-from hooks.aruba.engine import schedule, trouble
+from hooks.aruba.engine import schedule
+from hooks.aruba.engine.decide import failures as trouble
 from hooks.aruba.engine.pace import again
+from hooks.aruba.engine.report.progress import Verdict
 from hooks.aruba.engine.sides import digest, wanted
 from hooks.aruba.engine.story import Story
 from hooks.aruba.engine.values import Mark
-from hooks.aruba.engine.verdict import Verdict
 from hooks.aruba.model.failure import Cause, Failure
 from hooks.aruba.model.phases import TIMED, Phase, Reason
 from hooks.contract.replies import Busy

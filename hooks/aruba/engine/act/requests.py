@@ -7,7 +7,7 @@ from typing import Any, NamedTuple
 
 from hooks.aruba.engine.findings import Needed, Resolved
 from hooks.aruba.engine.notes import cloud_name, is_owner_tag, owner_tag
-from hooks.aruba.engine.recall import Past
+from hooks.aruba.engine.read.status import Past
 from hooks.aruba.engine.story import Story
 from hooks.aruba.engine.values import Target
 from hooks.aruba.model.catalog import Catalog
