@@ -2,30 +2,37 @@
 PYTHON ?= python3
 VENV ?= .venv
 SEEDS ?= 20
+OPERATOR ?= aruba
 TENANTS ?=
+PART ?= 1/1
 IMAGE ?= aruba-cloud-operator
+# Twice as many as cores: tests that start processes wait most of the time.
+WORKERS ?= $(shell echo $$((2 * $$(getconf _NPROCESSORS_ONLN))))
 
 RUN := $(VENV)/bin/python
 BIN := $(VENV)/bin
 INSTALL := $(RUN) -m pip install --quiet --disable-pip-version-check --require-hashes
 
 .DEFAULT_GOAL := help
-.PHONY: help demo local test check sweep generate e2e bench campaign fmt requirements wheel image sbom audit clean
+.PHONY: help demo demo-component local test check sweep generate e2e bench campaign fmt requirements wheel image sbom audit clean
 
 help: ## this list
-	@sed -n 's/^\([a-z0-9-]*\):.*## /\1\t/p' $(MAKEFILE_LIST) | expand -t 14
+	@sed -n 's/^\([a-z0-9-]*\):.*## /\1\t/p' $(MAKEFILE_LIST) | expand -t 16
 
 demo: $(VENV)/$(if $(filter vault,$(TENANTS)),.vault,.local) ## a full stack from apply to Active to gone, on this machine
 	@$(RUN) -m hooks demo $(if $(TENANTS),--tenants $(TENANTS))
 
-local: $(VENV)/.local ## stay up for hands-on use with kubectl
-	@$(RUN) -m hooks local --state-dir .local-state
+demo-component: $(VENV)/.component ## the Component operator: a Blueprint in three waves, a new version of it, and away
+	@$(RUN) -m hooks demo --operator component
+
+local: $(VENV)/$(if $(filter component,$(OPERATOR)),.component,.local) ## stay up for hands-on use with kubectl: make local OPERATOR=component
+	@$(RUN) -m hooks local --operator $(OPERATOR) --state-dir .local-state/$(OPERATOR)
 
 test: check ## everything that a change must pass
-	$(RUN) -m pytest -n auto --dist worksteal -m "not sweep"
+	$(RUN) -m pytest -n $(WORKERS) --dist worksteal -m "not sweep"
 
-sweep: $(VENV)/.test ## what `test` leaves out: field cases for the other kinds, and the longest
-	$(RUN) -m pytest -n auto --dist worksteal -m sweep
+sweep: $(VENV)/.test ## what `test` leaves out: field cases for the other kinds, and the longest; PART=1/3 runs a third
+	$(RUN) -m pytest -n auto --dist worksteal -m sweep --part $(PART)
 
 check: $(VENV)/.test ## lint, types, import contracts, drift of generated files
 	$(BIN)/ruff check
@@ -34,9 +41,9 @@ check: $(VENV)/.test ## lint, types, import contracts, drift of generated files
 	$(BIN)/lint-imports --no-logo
 	$(RUN) -m hooks generate --check
 
-generate: $(VENV)/.test ## rewrite crds/, metacontroller/, the chart's parts, samples and reference pages from the declarations
+generate: $(VENV)/.test ## rewrite crds/, metacontroller/, component-operator/, the chart's parts, samples and reference pages
 	$(RUN) -m hooks generate
-	$(RUN) -m tests.helm.overlays --write
+	$(RUN) -m tests.manifests.chart.overlays --write
 
 e2e: $(VENV)/.test ## the same scenarios against a real control plane, built from source at first use (needs Go)
 	@$(RUN) -m tests.e2e.controlplane.build
@@ -45,24 +52,26 @@ e2e: $(VENV)/.test ## the same scenarios against a real control plane, built fro
 bench: $(VENV)/.test ## figures, one NAME VALUE UNIT a line
 	@$(RUN) -m tests.bench
 
-campaign: $(VENV)/.test ## long fault schedules: make campaign SEEDS=100
-	@$(RUN) -m tests.campaign --seeds $(SEEDS)
+campaign: $(VENV)/.test ## long fault schedules: make campaign SEEDS=100 OPERATOR=component
+	@$(RUN) -m tests.properties.campaign --operator $(OPERATOR) --seeds $(SEEDS)
 
 fmt: $(VENV)/.test ## format, and fix what can be fixed safely
 	$(BIN)/ruff check --fix --quiet || true
 	$(BIN)/ruff format
 
 # Releases younger than a week wait: most bad ones are withdrawn by then. The smaller lists follow the largest one.
+# pip rejects a list with hashes if a needed extra is not named in it, so the extras stay.
 UPGRADE ?= --upgrade
-PIN = $(BIN)/uv pip compile --quiet --universal --python-version 3.11 --generate-hashes --exclude-newer '7 days' \
+PIN = $(BIN)/uv pip compile --quiet --universal --no-strip-extras --python-version 3.11 --generate-hashes --exclude-newer '7 days' \
 	--no-header --no-annotate --no-emit-index-url --no-emit-find-links $(UPGRADE)
 COMPILE = $(PIN) pyproject.toml
 FOLLOW = $(COMPILE) --constraint requirements/test.txt
 
 requirements: $(RUN) ## pin the newest allowed versions again; UPGRADE= keeps the pins and adds only what is new
 	$(RUN) -m pip install --quiet --disable-pip-version-check uv==0.13.9
-	$(COMPILE) --extra local --extra vault --extra test --output-file requirements/test.txt
+	$(COMPILE) --extra local --extra vault --extra component --extra test --output-file requirements/test.txt
 	$(FOLLOW) --extra local --extra vault --output-file requirements/vault.txt
+	$(FOLLOW) --extra local --extra component --output-file requirements/component.txt
 	$(FOLLOW) --extra local --output-file requirements/local.txt
 	$(FOLLOW) --extra audit --output-file requirements/audit.txt
 	$(FOLLOW) --output-file requirements/runtime.txt
@@ -99,10 +108,15 @@ $(VENV)/.local: requirements/local.txt | $(RUN)
 $(VENV)/.test: requirements/test.txt | $(RUN)
 	@echo "Installing what tests the operator (once, until the pinned list changes)"
 	@$(INSTALL) -r $<
-	@touch $@ $(VENV)/.local $(VENV)/.vault
+	@touch $@ $(VENV)/.local $(VENV)/.vault $(VENV)/.component
 
 $(VENV)/.vault: requirements/vault.txt | $(RUN)
 	@echo "Installing what runs and tries the operator, and a Vault (once, until the pinned list changes)"
+	@$(INSTALL) -r $<
+	@touch $@ $(VENV)/.local
+
+$(VENV)/.component: requirements/component.txt | $(RUN)
+	@echo "Installing what runs and tries the Component operator (once, until the pinned list changes)"
 	@$(INSTALL) -r $<
 	@touch $@ $(VENV)/.local
 

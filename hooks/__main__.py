@@ -1,7 +1,7 @@
-"""`python -m hooks COMMAND` and the console script `aruba-hooks`: finds the command's module and runs it.
+"""Runs one command: `python -m hooks COMMAND`, or the console script `aruba-hooks COMMAND`.
 
-A command is a module of `hooks.cli` with `add_arguments(parser)` and `run(args) -> int`; only the one that is asked for
-is imported.
+Each command is a module of `hooks.cli` with `add_arguments(parser)` and `run(args) -> int`. Only the module of the
+chosen command is imported.
 """
 
 from __future__ import annotations
@@ -15,27 +15,27 @@ from types import MappingProxyType
 
 COMMANDS = MappingProxyType(
     {
-        "serve": "the webhooks that Metacontroller calls",
-        "local": "the whole stack on this machine, to try with kubectl",
-        "demo": "the life of a full stack, from apply to Active to gone",
-        "simulator": "an Aruba Cloud on this machine, with its token endpoint",
-        "controllers": "CompositeControllers for hooks that ask who is calling, or speak TLS",
-        "generate": "write CRDs, controllers, RBAC, samples and reference pages",
-        "doctor": "check a cluster's installation, one line a check, with the fix",
-        "release": "let go of objects without touching the cloud",
-        "import": "write manifests that adopt what a live project holds",
-        "plan": "what applying manifests would do, call by call",
-        "graph": "the objects and their references as a picture's source",
-        "new-kind": "begin the file of a further resource kind",
+        "serve": "serve the webhooks that Metacontroller calls",
+        "local": "run an operator on this machine, with a small Kubernetes API",
+        "demo": "run an example on this machine, from apply to deletion",
+        "simulator": "run a simulated Aruba Cloud on this machine",
+        "controllers": "print CompositeControllers for hooks that use TLS or authenticate their callers",
+        "generate": "write the CRDs, controllers, RBAC, samples and reference pages of a checkout",
+        "doctor": "check an installation and print a fix for each problem",
+        "release": "remove the operator's finalizers from objects and leave the cloud resources as they are",
+        "import": "write manifests that adopt the resources of an existing cloud project",
+        "plan": "print the calls to Aruba Cloud that applying manifests would cause",
+        "graph": "print a diagram of all objects and their references",
+        "new-kind": "create the source file of a new resource kind",
     }
 )
-"""Name and one line of help; the module is the name with underscores, one more where Python keeps the name."""
+"""Commands with their help. The module has underscores for hyphens, and a trailing one if the name is a keyword."""
 
 
 def main(argv: Sequence[str] | None = None) -> int:
-    """Run one command and return its exit code; argparse itself exits with 2 on a wrong call."""
+    """Runs one command and returns its exit code. argparse exits with 2 if the arguments are invalid."""
     words = list(sys.argv[1:] if argv is None else argv)
-    parser = ArgumentParser(prog="aruba-hooks", description="The operator for Aruba Cloud, as Metacontroller webhooks")
+    parser = ArgumentParser(prog="aruba-hooks", description="Kubernetes operators, as Metacontroller webhooks")
     commands = parser.add_subparsers(dest="command", required=True, metavar="COMMAND")
     subparsers = {name: commands.add_parser(name, help=text, description=text) for name, text in COMMANDS.items()}
     chosen = next((word for word in words if not word.startswith("-")), "")

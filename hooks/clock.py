@@ -1,7 +1,6 @@
-"""The only source of time and of randomness, so that tests can put both under their own hand.
+"""The only source of time and of random numbers, so that tests can control both.
 
-Nothing else in the package may ask the machine for the time or for a random number (ruff bans it): it is handed a
-`Clock` or a `Random`.
+All other modules take a `Clock` or a `Random` as an argument; ruff bans direct use.
 """
 
 from __future__ import annotations
@@ -18,21 +17,17 @@ __all__ = ["Clock", "Random", "SystemClock", "seeded", "unpredictable"]
 
 
 class Clock(Protocol):
-    """What a room may know of time."""
-
     def now(self) -> datetime:
-        """The wall clock, aware, in UTC."""
+        """Returns the wall-clock time in UTC, with a time zone."""
 
     def monotonic(self) -> float:
-        """Seconds that never go back; only differences mean anything."""
+        """Returns seconds that never decrease; only differences are meaningful."""
 
     async def sleep(self, seconds: float) -> None:
-        """Suspend the calling task for so many seconds."""
+        """Suspends the calling task."""
 
 
 class SystemClock:
-    """The machine's own clock."""
-
     def now(self) -> datetime:
         return datetime.now(UTC)
 
@@ -44,10 +39,10 @@ class SystemClock:
 
 
 def seeded(seed: int) -> Random:
-    """A source whose whole sequence follows from `seed`."""
+    """Returns a source that gives the same numbers for the same seed."""
     return random.Random(seed)
 
 
 def unpredictable() -> Random:
-    """A source for jitter and names in production."""
+    """Returns a source for jitter and names in production."""
     return random.Random(secrets.randbits(64))

@@ -1,7 +1,4 @@
-"""The one import of the HTTP library, so that the whole house uses one class family and one line undoes the choice.
-
-Everything that sends a request takes its names from here (docs/decisions/0002-httpx2.md).
-"""
+"""The only import of the HTTP library, so that it can be replaced in one place (docs/decisions/0002-httpx2.md)."""
 
 from httpx2 import (
     URL,

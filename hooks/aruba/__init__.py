@@ -1,1 +1,1 @@
-"""The Aruba Cloud operator: nine kinds declared as data, one engine over all of them, one client for the cloud."""
+"""The operator itself: nine kinds declared as data, one engine that reconciles them, and the client for the cloud."""

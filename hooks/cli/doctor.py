@@ -1,6 +1,6 @@
-"""`doctor`: looks at an installation from outside and says, one line a check, what is wrong and how to mend it.
+"""`doctor`: checks an installation and prints one line for each result, with a fix for each problem.
 
-It reads only, and goes on as far as it can: what it may not see is a warning, not a failure.
+It only reads. Objects that the user has no right to read cause warnings, not failures.
 """
 
 from __future__ import annotations
@@ -12,7 +12,8 @@ from typing import NamedTuple
 
 from hooks.aruba.kinds import discover
 from hooks.aruba.model.catalog import Catalog
-from hooks.cli.checks import Finding, fail, ok, unseen, warn
+from hooks.aruba.names import ACCOUNT, NAMESPACE, operator_names
+from hooks.cli.checks import Finding, fail, ok, warn
 from hooks.cli.checks.config import config
 from hooks.cli.checks.controllers import Controllers, controllers
 from hooks.cli.checks.definitions import definitions
@@ -27,14 +28,13 @@ from hooks.cli.cluster import OURS, Cluster, add_kubeconfig, with_cluster
 from hooks.http import AsyncClient
 from hooks.kube.wire import path_of
 from hooks.manifests import hooks_rbac, metacontroller_rbac
-from hooks.manifests.rbac import ACCOUNT, NAMESPACE
-from hooks.meta.outcomes import Trouble
+from hooks.meta.outcomes import KubeFailure
 
 APPLY_RIGHTS = "kubectl apply -k metacontroller (of this version)"
 
 
-class Place(NamedTuple):
-    """Who serves the hooks, and where."""
+class Installation(NamedTuple):
+    """The workloads that serve the hooks, and their namespace."""
 
     served: list[Serving]
     namespace: str
@@ -50,13 +50,12 @@ class Place(NamedTuple):
 
 def add_arguments(parser: ArgumentParser) -> None:
     add_kubeconfig(parser)
-    parser.add_argument(
-        "-n", "--namespace", default="", help=f"the operator's own (default: that of the hook URLs, else {NAMESPACE})"
-    )
+    help_text = f"namespace of the operator (default: that of the hook URLs, else {NAMESPACE})"
+    parser.add_argument("-n", "--namespace", default="", help=help_text)
 
 
 def run(args: Namespace) -> int:
-    """0 when no check failed, 1 when one did, 2 for a bad call or without a usable kubeconfig."""
+    """Returns 0 if no check failed, 1 if one did, 2 for invalid arguments or an unusable kubeconfig."""
 
     async def work(cluster: Cluster) -> int:
         failed = False
@@ -69,7 +68,7 @@ def run(args: Namespace) -> int:
     try:
         path_of(OURS, "projects", args.namespace)
     except ValueError:
-        print(f"doctor: --namespace {args.namespace!r} cannot be the name of a namespace", file=sys.stderr)
+        print(f"doctor: --namespace {args.namespace!r} is not a valid namespace name", file=sys.stderr)
         return 2
     return with_cluster("doctor", args.kubeconfig, work)
 
@@ -77,7 +76,7 @@ def run(args: Namespace) -> int:
 async def examine(
     cluster: Cluster, direct: AsyncClient, catalog: Catalog, namespace: str = ""
 ) -> AsyncIterator[Finding]:
-    """Every check in turn, from the ground up. `direct` asks whatever is no part of the cluster's API."""
+    """Runs all checks, the Kubernetes API first. `direct` sends requests to URLs outside the cluster's API."""
     version = await cluster.get("/version")
     yield _version(cluster, version)
     if not isinstance(version, dict):
@@ -87,53 +86,56 @@ async def examine(
     for finding in (*kinds.findings, *called.findings):
         yield finding
     found = await workloads(cluster)
-    told, engine = metacontroller(found)
+    engine_findings, engine = metacontroller(found)
     running = found if isinstance(found, list) else []
-    place = _place([await serving(cluster, direct, base, running) for base in called.bases], namespace)
-    for finding in (*told, *_served(place)):
+    installation = _installation([await serving(cluster, direct, base, running) for base in called.bases], namespace)
+    for finding in (*engine_findings, *_served(installation)):
         yield finding
-    for finding in await _rights(cluster, catalog, place, engine):
+    for finding in await _rights(cluster, catalog, installation, engine):
         yield finding
-    for finding in await config(cluster, direct, place.namespace, place.workload, place.peers):
+    for finding in await config(cluster, direct, installation.namespace, installation.workload, installation.peers):
         yield finding
     seen = await objects(cluster, catalog)
     for finding in (*go_operator(found, seen.held, called.bases), *seen.findings, *_paced(engine, called, seen)):
         yield finding
 
 
-def _version(cluster: Cluster, version: dict[str, object] | Trouble | None) -> Finding:
+def _version(cluster: Cluster, version: dict[str, object] | KubeFailure | None) -> Finding:
     if isinstance(version, dict):
         return ok(f"the Kubernetes API answers: {version.get('gitVersion', 'of unknown version')} at {cluster.server}")
     why = "there is no Kubernetes API at this address" if version is None else version.text
-    return fail(f"{cluster.server}: {why}", "is this the right cluster, is it up, are its credentials still good?")
+    return fail(f"{cluster.server}: {why}", "check the server and the credentials in the kubeconfig")
 
 
-def _place(served: list[Serving], namespace: str) -> Place:
+def _installation(served: list[Serving], namespace: str) -> Installation:
     services = [one.service for one in served if one.service is not None]
-    return Place(served, namespace or (services[0].namespace if services else NAMESPACE))
+    return Installation(served, namespace or (services[0].namespace if services else NAMESPACE))
 
 
-def _served(place: Place) -> list[Finding]:
-    told = [finding for served in place.served for finding in served.findings]
-    return told or [warn("hooks: not checked, no CompositeController says where they are", "see above")]
+def _served(installation: Installation) -> list[Finding]:
+    findings = [finding for served in installation.served for finding in served.findings]
+    return findings or [warn("hooks not checked: no CompositeController has their URL", "see above")]
 
 
 def _paced(engine: Workload | None, called: Controllers, seen: Objects) -> list[Finding]:
-    """Where Metacontroller was found; kinds that nobody may look at count for nothing."""
+    """Checks Metacontroller's limits if it was found. Kinds that are not readable do not count."""
     if engine is None:
         return []
     return pace(engine, {kind: Load(count, called.periods.get(kind)) for kind, count in seen.counts.items()})
 
 
-async def _rights(cluster: Cluster, catalog: Catalog, place: Place, engine: Workload | None) -> list[Finding]:
-    """The hooks' rights, and Metacontroller's where it was found."""
-    ours = place.workload
-    account = (ours.namespace, ours.account) if ours is not None else (place.namespace, ACCOUNT)
-    if any(served.service is None for served in place.served):
-        return [unseen("rights of the hooks", Trouble("they run outside the cluster"))]
-    told = await rights(cluster, "the hooks", account, needed(hooks_rbac(catalog)), APPLY_RIGHTS)
+async def _rights(
+    cluster: Cluster, catalog: Catalog, installation: Installation, engine: Workload | None
+) -> list[Finding]:
+    """Checks the rights of the hooks, and those of Metacontroller if it was found."""
+    ours = installation.workload
+    account = (ours.namespace, ours.account) if ours is not None else (installation.namespace, ACCOUNT)
+    if any(served.service is None for served in installation.served):
+        return [warn("rights of the hooks not checked: the hooks run outside the cluster", "nothing to do")]
+    findings = await rights(cluster, "the hooks", account, needed(hooks_rbac(operator_names(catalog))), APPLY_RIGHTS)
     if engine is not None:
-        whose = (engine.namespace, engine.account)
-        wanted = needed(metacontroller_rbac(catalog))
-        told += await rights(cluster, "Metacontroller", whose, wanted, "bind the ClusterRole of metacontroller/ to it")
-    return told
+        account, fix = (engine.namespace, engine.account), "bind the ClusterRole in metacontroller/ to it"
+        findings += await rights(
+            cluster, "Metacontroller", account, needed(metacontroller_rbac(operator_names(catalog))), fix
+        )
+    return findings

@@ -1,4 +1,4 @@
-"""A picture of objects and references, and how it is written as Mermaid or as Graphviz DOT. Used by `graph`."""
+"""A graph of objects and references, and its source as Mermaid or Graphviz DOT. Used by `graph`."""
 
 from __future__ import annotations
 
@@ -20,7 +20,7 @@ STYLES = MappingProxyType(
         "unread": "#ffffff",
     }
 )
-"""Classes of nodes and what they are filled with."""
+"""Fill colour of each class of nodes."""
 _BY_PHASE = MappingProxyType(
     {
         Phase.ACTIVE.value: "active",
@@ -34,7 +34,7 @@ _BY_PHASE = MappingProxyType(
 
 
 class Key(NamedTuple):
-    """Which object a node stands for."""
+    """Identifies the object of a node."""
 
     kind: str
     namespace: str
@@ -42,7 +42,7 @@ class Key(NamedTuple):
 
 
 class Edge(NamedTuple):
-    """From owner to owned without a label; from user to used with the field that says so."""
+    """An arrow from an owner to its child without a label, or from an object to a reference with the field's name."""
 
     start: Key
     end: Key
@@ -50,7 +50,7 @@ class Edge(NamedTuple):
 
 
 class Picture(NamedTuple):
-    """Nodes with their phases, and edges; `unread` says what could not be looked at."""
+    """Nodes with their phases, edges, and why some kinds are not readable."""
 
     nodes: dict[Key, str]
     edges: list[Edge]
@@ -58,12 +58,12 @@ class Picture(NamedTuple):
 
 
 def write(picture: Picture, form: str) -> str:
-    """The picture's source text."""
+    """Returns the source of the graph."""
     return "\n".join(_mermaid(picture) if form == "mermaid" else _dot(picture))
 
 
 def style(phase: str) -> str:
-    """The class of a node in this phase."""
+    """Returns the class of a node in this phase."""
     return _BY_PHASE.get(phase, "waiting")
 
 
@@ -92,8 +92,8 @@ def _dot(picture: Picture) -> Iterator[str]:
         label = _label(key, phase, dot_text, "\\n")
         yield f'  {ids[key]} [label="{label}", class="{name}", fillcolor="{STYLES[name]}"{line}{edge}];'
     for start, end, label in picture.edges:
-        look = f' [style=dashed, label="{dot_text(label)}"]' if label else ""
-        yield f"  {ids[start]} -> {ids[end]}{look};"
+        attributes = f' [style=dashed, label="{dot_text(label)}"]' if label else ""
+        yield f"  {ids[start]} -> {ids[end]}{attributes};"
     yield "}"
 
 
@@ -102,10 +102,10 @@ def _label(key: Key, phase: str, escape: Callable[[str], str], line_break: str) 
 
 
 def mermaid_text(text: str) -> str:
-    """Text for a quoted label: what Mermaid or the page around it could take for markup is written by number."""
+    """Escapes text for a quoted label, so that neither Mermaid nor the page around it reads markup in it."""
     return "".join(c if c.isalnum() or c in " -._/" else f"#{ord(c)};" for c in one_line(text, 300))
 
 
 def dot_text(text: str) -> str:
-    """Text for a quoted string, in which Graphviz reads entities such as `&lt;` too."""
+    """Escapes text for a quoted string. Graphviz also reads entities such as `&lt;`."""
     return one_line(text, 300).replace("&", "&amp;").replace("\\", "\\\\").replace('"', '\\"')

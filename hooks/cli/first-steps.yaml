@@ -1,4 +1,4 @@
-# A project with a network in it, to try the operator with.
+# A project with a network, to try the operator.
 apiVersion: arubacloud.com/v1alpha1
 kind: Project
 metadata:

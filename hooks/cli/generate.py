@@ -1,77 +1,87 @@
-"""`generate`: writes what follows from the kinds (CRDs, controllers, RBAC, samples, reference pages).
+"""`generate`: writes the files that follow from the kinds of all operators: CRDs, controllers, RBAC, samples, pages.
 
-Called by `make generate`; with `--check`, by `make check`, where a file that differs fails the build.
+`make check` calls it with `--check`, which fails if a file differs.
 """
 
 from __future__ import annotations
 
+import sys
 from argparse import ArgumentParser, Namespace
 from collections.abc import Iterator, Mapping
 from pathlib import Path
 from typing import NamedTuple
 
-from hooks.aruba.kinds import discover
-from hooks.manifests import FOLDERS, generated
-from hooks.manifests.files import OVERLAYS
+from hooks.aruba.manifests.files import OVERLAYS
+from hooks.cli.operators import OPERATORS, part
 from hooks.manifests.text import is_generated
+
+MANIFESTS = tuple(part(operator, "manifests") for operator in OPERATORS)
+"""Each package offers `generated()`, the text of its files by path, and `FOLDERS`, which contain no other files."""
 
 
 class Drift(NamedTuple):
-    """One file that is not as it would be generated."""
+    """A file that differs from its generated text."""
 
     path: str
     what: str
 
 
 def add_arguments(parser: ArgumentParser) -> None:
-    parser.add_argument("--check", action="store_true", help="write nothing; exit 1 naming each file that differs")
-    parser.add_argument("--root", type=Path, default=Path(), help="the checkout (default: the current directory)")
+    parser.add_argument("--check", action="store_true", help="only print the files that differ; exit with 1 if any")
+    parser.add_argument("--root", type=Path, default=Path(), help="top of the checkout (default: current directory)")
 
 
 def run(args: Namespace) -> int:
-    """0 when all is as it should be, 1 when something is not, 2 outside a checkout."""
+    """Returns 0 if all files are up to date, 1 if not, 2 outside a checkout."""
     if not (args.root / "hooks" / "aruba" / "kinds").is_dir():
-        print(f"{args.root.resolve()} is not a checkout of the operator: run this at its top, or say --root")
+        where = args.root.resolve()
+        print(f"{where} is not a checkout of the operator: run this command at its top or pass --root", file=sys.stderr)
         return 2
-    files = generated(discover())
+    files = generated()
     if not args.check:
         write(args.root, files)
     drifts = list(drift(args.root, files))
     for found in drifts:
         print(f"{found.path}: {found.what}")
     if drifts and args.check:
-        print("Generated files are out of step with hooks/aruba/kinds. Run: make generate")
+        print("The generated files are out of date. Run: make generate")
     return 1 if drifts else 0
 
 
+def generated() -> dict[str, str]:
+    """Returns the text of each file of all operators by its path in the repository."""
+    return {path: text for manifests in MANIFESTS for path, text in manifests.generated().items()}
+
+
 def write(root: Path, files: Mapping[str, str]) -> None:
-    """Writes what differs and removes what was generated once and is no more; files of other origin are left alone."""
+    """Writes files that differ and deletes generated files that are obsolete. Does not touch other files."""
     for path, text in files.items():
         if _read(root / path) != text:
             (root / path).parent.mkdir(parents=True, exist_ok=True)
             (root / path).write_text(text, encoding="utf-8")
-    for path in _others(root, files):
+    for path in _extra_files(root, files):
         if is_generated(_read(root / path) or ""):
             (root / path).unlink()
 
 
 def drift(root: Path, files: Mapping[str, str]) -> Iterator[Drift]:
-    """What differs, is missing, or has no business in a folder of generated files."""
+    """Yields files that differ, are missing, or do not belong in a folder of generated files."""
     for path, text in files.items():
         found = _read(root / path)
         if found != text:
             yield Drift(path, "missing" if found is None else "differs")
-    for path in _others(root, files):
-        once = is_generated(_read(root / path) or "")
-        yield Drift(path, "superfluous" if once else "superfluous, and not generated: move it elsewhere")
+    for path in _extra_files(root, files):
+        generated_once = is_generated(_read(root / path) or "")
+        yield Drift(path, "obsolete" if generated_once else "not a generated file: move it to another folder")
 
 
-def _others(root: Path, files: Mapping[str, str]) -> list[str]:
-    found = (path for folder in FOLDERS for path in (root / folder).rglob("*") if path.is_file())
+def _extra_files(root: Path, files: Mapping[str, str]) -> list[str]:
+    folders = (root / folder for manifests in MANIFESTS for folder in manifests.FOLDERS)
+    found = (path for folder in folders for path in folder.rglob("*") if path.is_file())
     names = {path.relative_to(root).as_posix() for path in found} - set(files)
     return sorted(name for name in names if not name.startswith(f"{OVERLAYS}/"))
 
 
 def _read(path: Path) -> str | None:
-    """The text as it stands, undecodable bytes replaced; None when there is no such file."""
+    """Returns the text with undecodable bytes replaced, or None if the file does not exist."""
     return path.read_bytes().decode("utf-8", "replace") if path.is_file() else None

@@ -1,4 +1,4 @@
-"""`local`: everything on this machine, for hands-on use with the real kubectl, until it is stopped."""
+"""`local`: runs the operator on this machine, to try it with kubectl."""
 
 from __future__ import annotations
 
@@ -11,63 +11,74 @@ from typing import Any
 
 import uvloop
 
-from hooks.edge import told_to_stop
+from hooks.cli.operators import OPERATORS, add_operator, missing, part
+from hooks.edge import stop_signal
 from hooks.kube import Unusable
 from hooks.local.guard import NotOurs
-from hooks.stack.local import LocalOptions, local
+from hooks.stack.local import LocalOptions
 
 TRY = """\
-The operator is up: a small Kubernetes API, the webhooks and a simulated Aruba Cloud, all on this machine.
+The operator is up. It uses a small Kubernetes API on this machine.
 
   export KUBECONFIG={kubeconfig}
   export PATH={bin}:$PATH
 
-Try, in another terminal:
+Try this in another terminal:
 
-  kubectl apply -f {sample}
-  kubectl get aruba -w
-  kubectl delete project shop-prod
+{first_steps}
 
-The simulated cloud answers at {cloud}; what it holds: {admin}/state
-Stop with Ctrl-C: nothing is kept.
+{also_runs}Press Ctrl-C to stop. All objects are then lost.
 """
 
 
 def add_arguments(parser: ArgumentParser) -> None:
-    parser.add_argument("--state-dir", type=Path, required=True, help="where kubeconfig and endpoints.json are written")
-    parser.add_argument("--timings", default="fast", help="fast, realistic, or a YAML file (default: fast)")
-    parser.add_argument("--seed", type=int, default=0, help="seed of the simulated cloud's IDs")
+    add_operator(parser)
+    parser.add_argument("--state-dir", type=Path, required=True, help="directory for kubeconfig and endpoints.json")
+    parser.add_argument(
+        "--timings",
+        default="fast",
+        help="speed of the simulated cloud: fast, realistic, or a YAML file (default: fast)",
+    )
+    parser.add_argument("--seed", type=int, default=0, help="seed for the IDs in the simulated cloud (default: 0)")
     parser.add_argument("--kubernetes", default="builtin", help="builtin, or the kubeconfig of an empty test cluster")
     parser.add_argument(
         "--metacontroller",
         choices=("builtin", "external"),
         default="builtin",
-        help="external: start this, apply Metacontroller's CRDs with the kubeconfig, then start Metacontroller",
+        help="external: run this command, apply Metacontroller's CRDs with the kubeconfig, then start Metacontroller",
     )
-    parser.add_argument("--ready-file", type=Path, help="written as JSON when everything answers")
+    parser.add_argument("--ready-file", type=Path, help="JSON file with all addresses, written once they answer")
 
 
 def run(args: Namespace) -> int:
-    """0 after an orderly stop; 2, with a line that says what to do, when it cannot start."""
+    """Returns 0 after a regular stop; 2, with one line on stderr, if it cannot start."""
+    if lacking := missing(args.operator):
+        sys.stderr.write(f"local: {lacking}\n")
+        return 2
     options = LocalOptions(
         args.state_dir, args.timings, args.seed, args.kubernetes, args.metacontroller, args.ready_file
     )
     try:
         with asyncio.Runner(loop_factory=uvloop.new_event_loop) as runner:
-            return runner.run(_stay_up(options))
+            return runner.run(_stay_up(args.operator, options))
     except (ValueError, OSError, Unusable, NotOurs) as fault:
         sys.stderr.write(f"local: {fault}\n")
         return 2
 
 
-async def _stay_up(options: LocalOptions) -> int:
-    async with told_to_stop() as stop, local(options, os.environ) as endpoints:
-        sys.stdout.write(_welcome(endpoints))
+async def _stay_up(operator: str, options: LocalOptions) -> int:
+    async with stop_signal() as stop, part(operator, "local").local(options, os.environ) as endpoints:
+        sys.stdout.write(_welcome(operator, endpoints))
         sys.stdout.flush()
         await stop.wait()
     return 0
 
 
-def _welcome(endpoints: dict[str, Any]) -> str:
-    sample = Path(__file__).parent / "first-steps.yaml"
-    return TRY.format(**endpoints, bin=Path(sys.executable).parent, sample=sample)
+def _welcome(operator: str, endpoints: dict[str, Any]) -> str:
+    entry = OPERATORS[operator]
+    return TRY.format(
+        kubeconfig=endpoints["kubeconfig"],
+        bin=Path(sys.executable).parent,
+        first_steps="\n".join(f"  {command}" for command in entry.first_steps).format(folder=Path(__file__).parent),
+        also_runs=entry.also_runs.format(**endpoints),
+    )

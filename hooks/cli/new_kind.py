@@ -1,8 +1,9 @@
-"""`new-kind NAME`: writes a starting file for a further kind. Called by people who add one."""
+"""`new-kind NAME`: creates the source file of a new resource kind."""
 
 from __future__ import annotations
 
 import re
+import sys
 from argparse import ArgumentParser, Namespace
 from pathlib import Path
 from string import Template
@@ -12,7 +13,7 @@ from hooks.aruba.model.kind import Names
 
 FOLDER = Path("hooks") / "aruba" / "kinds"
 
-START = Template('''"""$kind: what it is, and the one thing that is peculiar about it in the API."""
+START = Template('''"""$kind: what it is, and the most important peculiarity of its API."""
 
 from __future__ import annotations
 
@@ -25,36 +26,36 @@ from hooks.aruba.model.marks import At, Column
 from hooks.aruba.model.schema import CommonStatus, RegionalSpec
 
 
-# RegionalSpec brings tenant, tags, region and projectReference. A further reference is
-# Annotated[Ref, To("VPC")]: without At it only fills a placeholder of the path below.
+# RegionalSpec has tenant, tags, region and projectReference. Declare another reference as Annotated[Ref, To("VPC")].
+# Without At, a reference only fills a placeholder of the path below.
 class ${kind}Spec(RegionalSpec):
-    """One sentence for people: it becomes the description in the CRD and in the reference page."""
+    """One sentence for users. It is the description in the CRD and on the reference page."""
 
-    # At: the property of the request body that this field is written to and read back from.
+    # At: the property of this field in request and response bodies.
     size: Annotated[int, At("size"), Field(ge=1)] = 1
-    """Every field has a docstring; kubectl explain shows it."""
+    """Every field needs a docstring. `kubectl explain` shows it."""
 
 
 class ${kind}Status(CommonStatus):
-    """What is known of a $kind."""
+    """The observed state of a $kind."""
 
-    # IDs of referenced objects follow from the references. Column: shown by kubectl get.
+    # The fields for the IDs of referenced objects are added automatically. Column: a column of `kubectl get`.
     address: Annotated[str | None, At("address"), Column("Address")] = None
-    """Only what the cloud decides belongs here."""
+    """Declare only values that the cloud decides."""
 
 
 $constant = Kind(
     names=Names("$kind", "$plural", "$short", "$long_short"),
     spec=${kind}Spec,
     status=${kind}Status,
-    # Every placeholder is a lowercase kind that a reference leads to; the last one owns this kind.
+    # Each placeholder is the lowercase kind of a reference. The last one is the owner of this kind.
     collection=Collection("/projects/{project}/providers/Aruba.Example/$camel"),
-    # The fields that an update can settle, and by which call; whatever no change covers is refused.
+    # The fields that an update can change, and its call. Changes of all other fields are rejected.
     changes=(Put(("tags", "size"), body=("size",)),),
-    # recreate=False where a resource made again would be another thing: data or an address lost.
-    # states=States.EXISTS or SHOWN_OR_EXISTS where the API shows no state; checks=(Check(("size",), fits),) for
-    # what it would refuse, as functions of the spec that return a sentence or None; demands, siblings, pointers
-    # and held_by for what must be so of referenced objects, neighbours and holders.
+    # recreate=False if a new resource would not replace the old one, because data or an address is lost.
+    # states=States.EXISTS or SHOWN_OR_EXISTS if the API shows no state.
+    # checks=(Check(("size",), fits),) for specs that the API would reject: `fits` returns a message or None.
+    # reference_checks, siblings, pointers and held_by for rules about referenced objects and other resources.
     sample={"projectReference": {"name": "shop-prod", "namespace": "default"}},
     full_sample={
         "tenant": "ARU-000001",
@@ -68,37 +69,38 @@ $constant = Kind(
 
 
 def add_arguments(parser: ArgumentParser) -> None:
-    parser.add_argument("name", metavar="NAME", help="the kind, such as LoadBalancer")
-    parser.add_argument("--plural", help="as in kubectl get PLURAL (default: guessed)")
-    parser.add_argument("--short", help="short name (default: the initials)")
-    parser.add_argument("--root", type=Path, default=Path(), help="the checkout (default: the current directory)")
+    parser.add_argument("name", metavar="NAME", help="name of the kind, such as LoadBalancer")
+    parser.add_argument("--plural", help="plural for kubectl (default: derived from NAME)")
+    parser.add_argument("--short", help="short name for kubectl (default: the initials of NAME)")
+    parser.add_argument("--root", type=Path, default=Path(), help="top of the checkout (default: current directory)")
 
 
 def run(args: Namespace) -> int:
-    """0 when the file is written, 1 when a name cannot be had, 2 outside a checkout."""
+    """Returns 0 if the file was written, 1 if a name is invalid or taken, 2 outside a checkout."""
     if not (args.root / FOLDER).is_dir():
-        print(f"{args.root.resolve()} is not a checkout of the operator: run this at its top, or say --root")
+        where = args.root.resolve()
+        print(f"{where} is not a checkout of the operator: run this command at its top or pass --root", file=sys.stderr)
         return 2
     names = propose(args.name, args.plural, args.short)
     path = args.root / FOLDER / f"{names.singular}.py"
-    trouble = _trouble(names, path)
-    if trouble:
-        print(trouble)
+    error = _name_error(names, path)
+    if error:
+        print(error, file=sys.stderr)
         return 1
     path.write_text(starting_file(names), encoding="utf-8")
-    print(f"Wrote {path}. Replace what it says by what the API says, then run: make generate test")
+    print(f"Wrote {path}. Replace the example with the fields of the API, then run: make generate test")
     return 0
 
 
 def propose(name: str, plural: str | None = None, short: str | None = None) -> Names:
-    """The names of a kind, those not given being guessed as Kubernetes guesses them."""
+    """Returns the names of a kind. Missing ones are derived as Kubernetes does it."""
     initials = "".join(re.findall(r"[A-Z]", name)).lower()
     short = short or (initials if len(initials) > 1 else name[:3].lower())
     return Names(name, plural or _plural(name.lower()), short, f"aru{short}")
 
 
 def starting_file(names: Names) -> str:
-    """The text of the new module."""
+    """Returns the source of the new module."""
     constant = re.sub(r"(?<=[a-z0-9])(?=[A-Z][a-z])", "_", names.kind).upper()
     camel = _plural(names.kind[0].lower() + names.kind[1:])
     return START.substitute(names._asdict(), constant=constant, camel=camel)
@@ -110,14 +112,14 @@ def _plural(word: str) -> str:
     return f"{word[:-1]}ies" if word.endswith("y") else f"{word}s"
 
 
-def _trouble(names: Names, path: Path) -> str:
+def _name_error(names: Names, path: Path) -> str:
     if not re.fullmatch(r"[A-Z][A-Za-z0-9]+", names.kind):
-        return f"{names.kind!r} is not the name of a kind: it is written like LoadBalancer"
+        return f"{names.kind!r} is not a valid kind: use a name such as LoadBalancer"
     for word in (names.plural, names.short):
         if not re.fullmatch(r"[a-z][a-z0-9]*", word):
-            return f"{word!r} is not a name that kubectl could take: small letters and digits only"
+            return f"{word!r} is not a valid name for kubectl: use only lowercase letters and digits"
     if path.exists():
-        return f"{path} is there already"
+        return f"{path} already exists"
     taken = {word: kind for kind in discover() for word in (*kind.names, kind.names.singular)}
     clash = next((word for word in (*names, names.singular) if word in taken), None)
-    return f"{clash!r} already stands for {taken[clash]}: say --plural or --short" if clash else ""
+    return f"{clash!r} is already a name of {taken[clash]}: pass --plural or --short" if clash else ""

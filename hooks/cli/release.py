@@ -1,7 +1,7 @@
-"""`release`: lets go of objects without the cloud being touched: no finalizer, no ownership, no create mark.
+"""`release`: removes the operator's finalizers, annotations and labels from objects, without calls to the cloud.
 
-For whoever has lost the cloud account, moves objects to another cluster, or has switched the operator off for good. It
-shows first and acts only when told to; each write is fenced by the uid and version that the decision was made on.
+For users who lost the cloud account, move objects to another cluster, or remove the operator. It changes objects only
+with --yes. Each write applies only to the version of the object that was shown.
 """
 
 from __future__ import annotations
@@ -14,31 +14,31 @@ from hooks.aruba.kinds import discover
 from hooks.aruba.model.catalog import Catalog
 from hooks.aruba.model.kind import Kind
 from hooks.aruba.model.phases import GROUP
-from hooks.cli.checks.holders import Holder, holders
+from hooks.cli.checks.operators import Operator, active_operators
 from hooks.cli.cluster import OURS, Cluster, add_kubeconfig, meta, with_cluster
-from hooks.cli.releasing import Release, let_go
+from hooks.cli.releasing import Release, release_object
 from hooks.kube.wire import path_of
-from hooks.meta.outcomes import Trouble
+from hooks.meta.outcomes import KubeFailure
 
 HEAD = """\
-The cloud is never called: what the objects stand for stays there as it is.
-Stop the operator first, or it puts all of this back: kubectl delete compositecontroller PLURAL.arubacloud.com
-(that deletes no object and no resource; applying metacontroller/ again switches it on again).
+This command never calls the cloud: the resources of these objects stay as they are.
+Stop the operator first, or it restores what is removed: kubectl delete compositecontroller {names}
+(this deletes no object and no resource; kubectl apply -k metacontroller starts the operator again).
 """
 
 
 def add_arguments(parser: ArgumentParser) -> None:
     add_kubeconfig(parser)
-    parser.add_argument("kind", metavar="KIND", nargs="?", help="as for kubectl: VPC, vpc, vpcs, aruvpc")
-    parser.add_argument("objects", metavar="NS/NAME", nargs="*", help="which objects")
-    parser.add_argument("--all", action="store_true", help="all objects of KIND; without KIND, of every kind")
-    parser.add_argument("-n", "--namespace", default="", help="with --all: only in this namespace")
-    parser.add_argument("--yes", action="store_true", help="do it; otherwise it is only shown")
-    parser.add_argument("--force", action="store_true", help="even where an operator is there that would undo it")
+    parser.add_argument("kind", metavar="KIND", nargs="?", help="as in kubectl: VPC, vpc, vpcs or aruvpc")
+    parser.add_argument("objects", metavar="NS/NAME", nargs="*", help="namespace and name of an object")
+    parser.add_argument("--all", action="store_true", help="all objects of KIND, or of every kind without KIND")
+    parser.add_argument("-n", "--namespace", default="", help="with --all: only objects of this namespace")
+    parser.add_argument("--yes", action="store_true", help="change the objects; without it, only show the changes")
+    parser.add_argument("--force", action="store_true", help="release objects even if an active operator would undo it")
 
 
 def run(args: Namespace) -> int:
-    """0, 1 when some object could not be released, 2 for a call that cannot be understood."""
+    """Returns 0, 1 if some object was not released, 2 for invalid arguments or an unusable kubeconfig."""
     catalog = discover()
     try:
         kinds = _kinds(catalog, args.kind)
@@ -48,7 +48,7 @@ def run(args: Namespace) -> int:
         return 2
 
     async def work(cluster: Cluster) -> int:
-        print(HEAD if len(kinds) > 1 else HEAD.replace("PLURAL", kinds[0].names.plural))
+        print(HEAD.format(names=" ".join(f"{kind.names.plural}.{GROUP}" for kind in kinds)))
         done = [await _kind(cluster, kind, paths, args) for kind in kinds]
         shown, refused = sum(d[0] for d in done), [name for d in done for name in d[1]]
         print(_summary(shown, refused, args.yes))
@@ -58,7 +58,7 @@ def run(args: Namespace) -> int:
 
 
 def _kinds(catalog: Catalog, word: str | None) -> list[Kind]:
-    """The kind that a word stands for, all of them without one. Raises ValueError."""
+    """Returns the kind of this name, or all kinds without a name. Raises ValueError for an unknown name."""
     if word is None:
         return list(catalog)
     words = {name.lower(): kind for kind in catalog for name in (*kind.names, kind.names.singular)}
@@ -71,11 +71,11 @@ def _kinds(catalog: Catalog, word: str | None) -> list[Kind]:
 
 
 def _paths(kinds: list[Kind], args: Namespace) -> list[tuple[str, str]]:
-    """Namespace and name of each object that was named. Raises ValueError for too little or too much."""
+    """Returns namespace and name of each given object. Raises ValueError for invalid arguments."""
     if args.all == bool(args.objects):
-        raise ValueError("name objects as NS/NAME, or say --all" if not args.all else "say either NS/NAME or --all")
+        raise ValueError("pass either NS/NAME or --all" if args.all else "pass objects as NS/NAME, or --all")
     if args.namespace and not args.all:
-        raise ValueError("--namespace goes with --all; an object is named as NS/NAME")
+        raise ValueError("--namespace needs --all; pass single objects as NS/NAME")
     path_of(OURS, kinds[0].names.plural, args.namespace)
     found = []
     for text in args.objects:
@@ -91,16 +91,16 @@ def _paths(kinds: list[Kind], args: Namespace) -> list[tuple[str, str]]:
 
 
 async def _kind(cluster: Cluster, kind: Kind, paths: list[tuple[str, str]], args: Namespace) -> tuple[int, list[str]]:
-    """How many objects of a kind were looked at, and the names of those that could not be released."""
+    """Returns the number of objects that were shown, and the names of those that were not released."""
     if args.all:
         listed = await cluster.items(path_of(OURS, kind.names.plural, args.namespace))
-        if isinstance(listed, Trouble):
+        if isinstance(listed, KubeFailure):
             print(f"{kind}: {listed.text}")
             return 0, [f"every {kind}"]
         paths = [(str(meta(item)["namespace"]), str(meta(item)["name"])) for item in listed or ()]
     if not paths:
         return 0, []
-    operators = await holders(cluster, kind)
+    operators = await active_operators(cluster, kind)
     refused = []
     for namespace, name in paths:
         if not await _one(cluster, kind, (namespace, name), operators, args):
@@ -108,9 +108,11 @@ async def _kind(cluster: Cluster, kind: Kind, paths: list[tuple[str, str]], args
     return len(paths), refused
 
 
-async def _one(cluster: Cluster, kind: Kind, where: tuple[str, str], operators: list[Holder], args: Namespace) -> bool:
+async def _one(
+    cluster: Cluster, kind: Kind, where: tuple[str, str], operators: list[Operator], args: Namespace
+) -> bool:
     release = Release(kind, path_of(OURS, kind.names.plural, *where), () if args.force else tuple(operators))
-    report = await let_go(cluster, release, act=args.yes)
+    report = await release_object(cluster, release, act=args.yes)
     print(f"{kind} {'/'.join(where)}: {report.text}")
     for line in report.lines:
         print(f"  {line}")
@@ -121,5 +123,5 @@ def _summary(shown: int, refused: list[str], acted: bool) -> str:
     if refused:
         return f"\nNot released: {', '.join(refused)}"
     if not shown:
-        return "\nThere is no such object."
-    return "\nDone." if acted else "\nNothing was changed: run it again with --yes to do this."
+        return "\nNo objects found."
+    return "\nDone." if acted else "\nNothing was changed. Run the command again with --yes to make these changes."

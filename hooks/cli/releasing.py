@@ -1,41 +1,32 @@
-"""How one object is let go of: what is removed, who would put it back, and the fenced write. Used by `release`."""
+"""Releases a single object. Used by `release`."""
 
 from __future__ import annotations
 
 from collections.abc import Iterator
 from typing import Any, NamedTuple
 
-from hooks.aruba.engine.notes import (
-    ADOPTING,
-    CREATE_PENDING,
-    OWNER,
-    OWNER_REFERENCES,
-    RESOURCE_PATH,
-    RESOURCE_TENANT,
-    USES,
-)
+from hooks.aruba.model.annotations import OWNER_LABEL, USER_LABEL, WRITTEN
 from hooks.aruba.model.kind import Kind
 from hooks.aruba.model.phases import GROUP
-from hooks.cli.checks.holders import Holder
+from hooks.cli.checks.operators import Operator
 from hooks.cli.cluster import Cluster, meta
-from hooks.kube.answers import Raw
-from hooks.meta.outcomes import Patched, Stale, Trouble
+from hooks.meta.objects import Raw
+from hooks.meta.outcomes import KubeFailure, Patched, Stale
 
 MANAGER = "aruba-hooks-release"
-ANNOTATIONS = (OWNER_REFERENCES, CREATE_PENDING, ADOPTING, RESOURCE_TENANT, RESOURCE_PATH)
 ATTEMPTS = 2
 
 
 class Release(NamedTuple):
-    """Which object, and whom it must not be released from under."""
+    """An object to release, and the active operators that would manage it again."""
 
     kind: Kind
     path: str
-    holders: tuple[Holder, ...]
+    operators: tuple[Operator, ...]
 
 
 class Parts(NamedTuple):
-    """What of ours, or of the Go operator's, an object carries, and the finalizers of others."""
+    """The metadata that this operator and the Go operator added to an object, and the finalizers of others."""
 
     finalizers: tuple[str, ...]
     annotations: tuple[str, ...]
@@ -44,8 +35,8 @@ class Parts(NamedTuple):
     deleting: bool
 
     @property
-    def leaves(self) -> bool:
-        """Whether the object is gone once these are removed."""
+    def completes_deletion(self) -> bool:
+        """Whether the object is gone once its finalizers are removed."""
         return self.deleting and not self.others
 
     def lines(self) -> Iterator[str]:
@@ -54,7 +45,7 @@ class Parts(NamedTuple):
 
 
 class Report(NamedTuple):
-    """How it went, in a sentence and in detail."""
+    """The result in a sentence, and the removed metadata."""
 
     fine: bool
     text: str
@@ -62,7 +53,7 @@ class Report(NamedTuple):
 
 
 def parts(kind: Kind, item: Raw) -> Parts:
-    """Read an object's metadata."""
+    """Reads the metadata of an object."""
     data = meta(item)
     own = {
         f"metacontroller.io/compositecontroller-{kind.names.plural}.{GROUP}",
@@ -71,39 +62,39 @@ def parts(kind: Kind, item: Raw) -> Parts:
     finalizers = [str(name) for name in data.get("finalizers") or ()]
     return Parts(
         finalizers=tuple(name for name in finalizers if name in own),
-        annotations=tuple(name for name in ANNOTATIONS if name in (data.get("annotations") or {})),
-        labels=tuple(sorted(name for name in data.get("labels") or {} if name.startswith((OWNER, USES)))),
+        annotations=tuple(name for name in WRITTEN if name in (data.get("annotations") or {})),
+        labels=tuple(sorted(name for name in data.get("labels") or {} if name.startswith((OWNER_LABEL, USER_LABEL)))),
         others=tuple(name for name in finalizers if name not in own),
         deleting=bool(data.get("deletionTimestamp")),
     )
 
 
-async def let_go(cluster: Cluster, release: Release, act: bool) -> Report:
-    """Release one object, or say what that would be. A write that meets a newer object is thought over once more."""
+async def release_object(cluster: Cluster, release: Release, act: bool) -> Report:
+    """Releases an object, or reports what a release would change. After a conflict, it reads the object once more."""
     seen = ""
     for _ in range(ATTEMPTS):
         item = await cluster.get(release.path)
         if item is None:
-            return Report(True, "gone meanwhile") if seen else Report(False, "there is no such object")
-        if isinstance(item, Trouble):
+            return Report(True, "deleted in the meantime") if seen else Report(False, "this object does not exist")
+        if isinstance(item, KubeFailure):
             return Report(False, item.text)
         uid = str(meta(item).get("uid", ""))
         if seen and uid != seen:
-            return Report(True, "gone meanwhile; another object has its name now, and is left alone")
+            return Report(True, "deleted in the meantime; the new object of the same name is not changed")
         report, seen = await _attempt(cluster, release, item, act), uid
         if report is not None:
             return report
-    return Report(False, "it was changed by somebody else twice: something still acts on it; stop that, then run again")
+    return Report(False, "it changed twice in the meantime: stop the program that changes it, then run this again")
 
 
 async def _attempt(cluster: Cluster, release: Release, item: Raw, act: bool) -> Report | None:
-    """None when the object has moved on since it was read."""
+    """Returns None if the object has changed since it was read."""
     found = parts(release.kind, item)
     lines = tuple(found.lines())
     if not lines:
         return Report(True, f"nothing to remove; {_after(found)}")
-    if release.holders and not found.leaves:
-        return Report(False, _refusal(release.holders[0]), lines)
+    if release.operators and not found.completes_deletion:
+        return Report(False, _refusal(release.operators[0]), lines)
     if not act:
         return Report(True, f"would be released; {_after(found)}{_late(release)}", lines)
     answer = await cluster.patch(release.path, _change(item, found), MANAGER)
@@ -112,25 +103,25 @@ async def _attempt(cluster: Cluster, release: Release, item: Raw, act: bool) -> 
     return None if isinstance(answer, Stale) else Report(False, answer.text)
 
 
-def _refusal(holder: Holder) -> str:
-    """Somebody would put everything back, or delete in the cloud what an object held by others stands for."""
-    return f"refused, since {holder.name} would take it up again at once: {holder.stop}, or say --force"
+def _refusal(operator: Operator) -> str:
+    """The operator would restore the metadata, or delete the resource of an object that other finalizers keep."""
+    return f"refused, because {operator.name} would manage it again at once: {operator.stop}, or use --force"
 
 
 def _late(release: Release) -> str:
-    return "; what the operator has already begun may still reach the cloud" if release.holders else ""
+    return "; a call that the operator has already started may still reach the cloud" if release.operators else ""
 
 
 def _after(found: Parts) -> str:
-    if found.leaves:
-        return "it is being deleted, and gone with that"
+    if found.completes_deletion:
+        return "this completes its deletion"
     if found.deleting:
-        return f"it is being deleted, and stays until its other finalizers go: {', '.join(found.others)}"
-    return "it stays as an object that nobody acts on"
+        return f"it is being deleted and waits for other finalizers: {', '.join(found.others)}"
+    return "the object stays, and no operator manages it"
 
 
 def _change(item: Raw, found: Parts) -> dict[str, Any]:
-    """Fenced by uid and version: the list of finalizers is replaced whole, so it must be the one that was read."""
+    """Builds the patch. It applies only to the version that was read, because it replaces the list of finalizers."""
     data = meta(item)
     change: dict[str, Any] = {"uid": data.get("uid"), "resourceVersion": data.get("resourceVersion")}
     if found.finalizers:

@@ -1,4 +1,4 @@
-"""`serve`: the webhooks, in a cluster or outside one. The container's entry point."""
+"""`serve`: serves the webhooks. The entry point of the container."""
 
 from __future__ import annotations
 
@@ -12,23 +12,25 @@ from pathlib import Path
 
 import uvloop
 
+from hooks.cli.operators import add_operator, missing, part
 from hooks.edge import CannotListen
 from hooks.settings import Watched
 
 
 def add_arguments(parser: ArgumentParser) -> None:
-    parser.add_argument("--host", default="127.0.0.1", help="address to listen at (default: loopback only)")
-    parser.add_argument("--port", type=port, default=8080, help="port of the hooks; 0 takes any free one")
-    parser.add_argument("--metrics-port", type=port, help="serve /metrics and health on a port of their own as well")
-    parser.add_argument("--tls-dir", type=Path, help="serve the hooks by TLS: a directory with tls.crt and tls.key")
-    parser.add_argument("--client-ca-file", type=Path, help="let in only callers with a certificate of this CA")
-    parser.add_argument("--config-dir", type=Path, help="the mounted ConfigMap: one file per key")
-    parser.add_argument("--secret-dir", type=Path, help="the mounted Secret: one file per key")
-    parser.add_argument("--kubeconfig", type=Path, help="how to reach the cluster; inside one, leave it out")
+    add_operator(parser)
+    parser.add_argument("--host", default="127.0.0.1", help="address to listen on (default: 127.0.0.1)")
+    parser.add_argument("--port", type=port, default=8080, help="port of the hooks (default: 8080; 0: any free port)")
+    parser.add_argument("--metrics-port", type=port, help="additional port with only /metrics and the health endpoints")
+    parser.add_argument("--tls-dir", type=Path, help="directory with tls.crt and tls.key; serves the hooks with TLS")
+    parser.add_argument("--client-ca-file", type=Path, help="accept only callers with a certificate of this CA")
+    parser.add_argument("--config-dir", type=Path, help="directory with the ConfigMap's settings, one file per key")
+    parser.add_argument("--secret-dir", type=Path, help="directory with the Secret's settings, one file per key")
+    parser.add_argument("--kubeconfig", type=Path, help="needed only outside a cluster")
 
 
-def whole(least: int, most: int) -> Callable[[str], int]:
-    """A whole number within bounds, for argparse, which makes a message of the ValueError."""
+def whole_number(least: int, most: int) -> Callable[[str], int]:
+    """Returns an argparse type for whole numbers within bounds. argparse turns its ValueError into a message."""
 
     def number(text: str) -> int:
         if not least <= int(text) <= most:
@@ -38,31 +40,33 @@ def whole(least: int, most: int) -> Callable[[str], int]:
     return number
 
 
-port = whole(0, 65_535)
+port = whole_number(0, 65_535)
 
 
 def run(args: Namespace) -> int:
-    """0 after an orderly stop; 2, with one line per fault on stderr, when it cannot serve.
+    """Returns 0 after a regular stop; 2, with one line per error on stderr, if it cannot start.
 
-    Faults of mounted files are waited out: they may be put right while the process lives.
+    With mounted settings it starts in spite of errors in them, because they can be corrected while it runs.
     """
     if args.client_ca_file is not None and args.tls_dir is None:
-        print("serve: --client-ca-file needs --tls-dir: certificates are shown by TLS only", file=sys.stderr)
+        print("serve: --client-ca-file needs --tls-dir, because only TLS carries certificates", file=sys.stderr)
         return 2
-    settings = Watched(args.config_dir, args.secret_dir, os.environ)
+    if lacking := missing(args.operator):
+        print(f"serve: {lacking}", file=sys.stderr)
+        return 2
+    settings = Watched(part(args.operator, "settings").Settings, args.config_dir, args.secret_dir, os.environ)
     for line in settings.faults:
         print(line, file=sys.stderr)
     if settings.current is None and args.config_dir is None and args.secret_dir is None:
         return 2
-    from hooks import stack  # noqa: PLC0415 - an error in the settings is told before the whole house is loaded
-
+    operator = part(args.operator, "operator")  # a slow import, so errors in the settings are reported before it
     with asyncio.Runner(loop_factory=uvloop.new_event_loop) as runner:
         try:
-            code = runner.run(stack.serve(settings, args))
+            code: int = runner.run(operator.serve(settings, args))
         except CannotListen as fault:
             print(fault, file=sys.stderr)
             return 2
-    if threading.active_count() > 1:  # a look-up that Vault never answers must not keep the process from ending
+    if threading.active_count() > 1:  # a lookup without a response from Vault must not block the exit
         sys.stderr.flush()
         os._exit(code)
     return code

@@ -1,4 +1,4 @@
-"""`aruba-hooks simulator`: the Aruba Cloud simulator and its token endpoint on a loopback port."""
+"""`simulator`: runs the simulated Aruba Cloud with its token endpoint on a loopback port."""
 
 from __future__ import annotations
 
@@ -19,19 +19,19 @@ from hooks.clock import SystemClock
 from hooks.simulator import ADMIN, Simulator, load_timings, token_path
 
 _HOST = "127.0.0.1"
-_KEEP_ALIVE = 120  # seconds; longer than any client keeps an idle connection, so that none is cut as it is used
-_GRACE = 3  # seconds for calls under way when the command is stopped; the whole stop takes less than 5
+_KEEP_ALIVE = 120  # seconds; longer than clients keep idle connections, so that none is closed when they reuse it
+_GRACE = 3  # seconds for open requests after a stop signal; the whole stop takes less than 5
 
 
 def add_arguments(parser: argparse.ArgumentParser) -> None:
-    parser.add_argument("--port", type=int, default=0, metavar="P", help="0 (the default) takes any free one")
-    parser.add_argument("--timings", default="fast", metavar="T", help="fast, realistic, or a YAML file")
-    parser.add_argument("--seed", type=int, default=0, metavar="N", help="what all ids and tokens follow from")
-    parser.add_argument("--ready-file", type=Path, metavar="F", help="written as JSON when everything answers")
+    parser.add_argument("--port", type=int, default=0, metavar="P", help="port (default: 0, any free port)")
+    parser.add_argument("--timings", default="fast", metavar="T", help="fast (default), realistic, or a YAML file")
+    parser.add_argument("--seed", type=int, default=0, metavar="N", help="seed for all IDs and tokens (default: 0)")
+    parser.add_argument("--ready-file", type=Path, metavar="F", help="JSON file with the addresses, written at start")
 
 
 def run(args: argparse.Namespace) -> int:
-    """Serve until SIGTERM or SIGINT; 2 when the timings or the port cannot be used."""
+    """Serves until SIGTERM or SIGINT. Returns 2 if the timings or the port are not usable."""
     try:
         timings = load_timings(args.timings)
         listener = _listen(args.port)
@@ -39,7 +39,7 @@ def run(args: argparse.Namespace) -> int:
         sys.stderr.write(f"simulator: {problem}\n")
         return 2
     simulator = Simulator(SystemClock(), seed=args.seed, timings=timings)
-    # uvicorn repeats the signal that stopped it to whoever listened before: to nobody, so that the exit is clean.
+    # uvicorn raises the signal again after its shutdown. These handlers ignore it, so that the exit code is 0.
     for stop in (signal.SIGTERM, signal.SIGINT):
         signal.signal(stop, lambda *_: None)
     server = _Server(_config(simulator), lambda: _announce(listener, args.ready_file))
@@ -48,7 +48,7 @@ def run(args: argparse.Namespace) -> int:
 
 
 class _Server(uvicorn.Server):
-    """Says when it answers."""
+    """Calls `ready` once the server accepts requests."""
 
     def __init__(self, config: uvicorn.Config, ready: Callable[[], None]) -> None:
         super().__init__(config)
@@ -74,7 +74,7 @@ def _config(simulator: Simulator) -> uvicorn.Config:
 
 
 def _listen(port: int) -> socket.socket:
-    """Made with the protocol's number: without it asyncio leaves Nagle's algorithm on, 40 ms an answer."""
+    """Opens the socket with an explicit protocol: otherwise asyncio keeps Nagle's algorithm, 40 ms per response."""
     listener = socket.socket(socket.AF_INET, socket.SOCK_STREAM, socket.IPPROTO_TCP)
     listener.setsockopt(socket.SOL_SOCKET, socket.SO_REUSEADDR, 1)
     listener.bind((_HOST, port))
@@ -88,11 +88,11 @@ def _announce(listener: socket.socket, ready_file: Path | None) -> None:
         draft = ready_file.with_name(f"{ready_file.name}.{os.getpid()}")
         draft.write_text(json.dumps(answers), encoding="utf-8")
         draft.replace(ready_file)
-    logging.getLogger("uvicorn.error").info("simulated cloud answers at %s", base)
+    logging.getLogger("uvicorn.error").info("the simulated cloud answers at %s", base)
 
 
 class JsonLines(logging.Formatter):
-    """One JSON object a line."""
+    """Formats each record as one line of JSON."""
 
     default_time_format = "%Y-%m-%dT%H:%M:%S"
     default_msec_format = "%s.%03d"

@@ -1,1 +1,1 @@
-"""Metacontroller's hook contract, version v2 (mc §2): what it sends, what it takes, and what serves one parent kind."""
+"""Metacontroller's hook contract, version v2 (mc §2): requests, replies and the controller of a kind."""

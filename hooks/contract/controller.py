@@ -1,4 +1,4 @@
-"""What serves one parent kind: the edge routes to it, the manifests write a CompositeController for it."""
+"""The three webhooks of one kind, as `edge` calls them."""
 
 from __future__ import annotations
 
@@ -12,7 +12,7 @@ from hooks.meta.deadline import Deadline
 
 @dataclass(frozen=True)
 class Controller:
-    """Three hooks of one parent kind. `plural` is the URL segment, `kind` and `api_version` what a body must name."""
+    """`plural` is the URL segment. A request must be about an object of `kind` and `api_version`."""
 
     plural: str
     kind: str
@@ -20,3 +20,5 @@ class Controller:
     sync: Callable[[SyncCall, Deadline], Awaitable[Reply]]
     finalize: Callable[[SyncCall, Deadline], Awaitable[Reply]]
     customize: Callable[[CustomizeCall], CustomizeReply]
+    ends_with_caller: bool = False
+    """Whether a pass makes no further calls once its caller has closed the connection. Otherwise it runs to its end."""

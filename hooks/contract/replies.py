@@ -1,7 +1,7 @@
-"""What we answer (mc §2.4): complete always, since a missing member is a destructive answer there.
+"""Replies to Metacontroller (mc §2.4). They are always complete: for Metacontroller, a missing field means "delete".
 
-`status` and `children` are in every reply; a sync reply has no `finalized` at all, because Metacontroller acts on it
-in sync too; lists never hold None, which would end the Metacontroller process (mc §2.5).
+A sync reply has no `finalized`, because Metacontroller acts on it in sync too. Lists never contain None, which would
+crash Metacontroller (mc §2.5).
 """
 
 from __future__ import annotations
@@ -16,7 +16,7 @@ class _Strict(BaseModel):
 
 
 class SyncReply(_Strict):
-    """The status that the parent should show, and when to look again (seconds; 0 means at the next event)."""
+    """The new status, and the seconds until the next call; 0 means that only an event triggers one."""
 
     status: dict[str, Any]
     children: list[dict[str, Any]] = Field(default_factory=list)
@@ -24,13 +24,13 @@ class SyncReply(_Strict):
 
 
 class FinalizeReply(SyncReply):
-    """As `SyncReply`; `finalized` lets Metacontroller remove its finalizer."""
+    """A `SyncReply` with `finalized`: if true, Metacontroller removes its finalizer."""
 
     finalized: bool
 
 
 class RelatedRule(_Strict):
-    """One selection of related objects (mc §4.2). Empty selections are refused: they would select everything."""
+    """Selects related objects (mc §4.2). A rule without names and labels is rejected: it would select all objects."""
 
     apiVersion: str
     resource: str
@@ -46,16 +46,14 @@ class RelatedRule(_Strict):
 
 
 class CustomizeReply(_Strict):
-    """The related objects that a parent wants to be told of."""
-
     relatedResources: list[RelatedRule]
 
 
-class Busy(NamedTuple):
-    """Nothing to say yet: answered as 429, which writes no status and asks again after so many whole seconds (>= 1)."""
+class RetryLater(NamedTuple):
+    """Becomes a 429: Metacontroller writes no status and repeats the call after `retry_after` seconds (at least 1)."""
 
     retry_after: int
     reason: str
 
 
-Reply = SyncReply | Busy
+Reply = SyncReply | RetryLater

@@ -1,20 +1,17 @@
-"""What Metacontroller posts (mc §2.3), read from bytes; a body of another shape is not a hook call."""
+"""Requests of Metacontroller (mc §2.3)."""
 
 from __future__ import annotations
 
-from typing import Any
-
 from pydantic import BaseModel, ConfigDict, Field
 
-from hooks.meta.objects import ObjectMeta
+from hooks.meta.objects import ObjectMeta, Raw
 
-Raw = dict[str, Any]
 Related = dict[str, dict[str, Raw]]
-"""Related objects: `<Kind>.<group>/<version>` (core: `<Kind>.<version>`) to `<namespace>/<name>` to object."""
+"""Objects by `<Kind>.<group>/<version>` (core group: `<Kind>.<version>`) and `<namespace>/<name>`."""
 
 
 class Parent(BaseModel):
-    """The custom resource that a hook call is about; `spec` and `status` as stored."""
+    """The custom resource that a call is about."""
 
     model_config = ConfigDict(frozen=True, extra="ignore")
 
@@ -33,22 +30,22 @@ class _Call(BaseModel):
 
     @property
     def versions(self) -> set[str]:
-        """Of the hooks, as the CompositeController says that called: one that says none is of v1 (mc §1.3)."""
+        """Returns the hook versions that the CompositeController declares. The default is v1 (mc §1.3)."""
         spec = self.controller.get("spec")
         hooks = spec.get("hooks") if isinstance(spec, dict) else None
-        said = hooks.values() if isinstance(hooks, dict) else ()
-        return {str(hook.get("version") or "v1") for hook in said if isinstance(hook, dict)}
+        declared = hooks.values() if isinstance(hooks, dict) else ()
+        return {str(hook.get("version") or "v1") for hook in declared if isinstance(hook, dict)}
 
 
 class SyncCall(_Call):
-    """The body of `sync` and of `finalize`."""
+    """The body of `sync` and `finalize`."""
 
     children: dict[str, dict[str, Raw]] = Field(default_factory=dict)
     related: Related = Field(default_factory=dict)
     finalizing: bool = False
 
     def about(self, raw: Raw) -> SyncCall:
-        """The same call, about the object as Kubernetes has it."""
+        """Returns the same call with the live object as its parent."""
         return self.model_copy(update={"parent": Parent.model_validate(raw)})
 
 

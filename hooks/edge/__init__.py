@@ -1,10 +1,10 @@
-"""The HTTP edge: Metacontroller's calls in, the controllers' answers out (mc §2, interfaces, "Hooks")."""
+"""The HTTP server of the webhooks: routes, authentication, limits, health and shutdown (mc §2)."""
 
 from hooks.edge.app import build, waiting_app, watch_app
 from hooks.edge.callers import OPEN, Callers, Front
 from hooks.edge.gate import Gate, Limits
 from hooks.edge.health import Health, Peer
-from hooks.edge.server import CannotListen, Server, serve, told_to_stop
+from hooks.edge.server import CannotListen, Server, serve, stop_signal
 from hooks.edge.tls import Certificates
 
 __all__ = [
@@ -20,7 +20,7 @@ __all__ = [
     "Server",
     "build",
     "serve",
-    "told_to_stop",
+    "stop_signal",
     "waiting_app",
     "watch_app",
 ]

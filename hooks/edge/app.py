@@ -1,7 +1,4 @@
-"""The application that Metacontroller calls: three routes a kind, and three for those who watch over the process.
-
-`stack` builds it for production, local mode and tests alike.
-"""
+"""The ASGI apps: webhooks, health and metrics."""
 
 from __future__ import annotations
 
@@ -16,7 +13,7 @@ from starlette.routing import Route
 from hooks.clock import Clock
 from hooks.contract.controller import Controller
 from hooks.edge import answers
-from hooks.edge.callers import Authorise, anybody
+from hooks.edge.callers import Authorise, accept_all
 from hooks.edge.gate import Gate
 from hooks.edge.health import Health
 from hooks.edge.passes import Passes
@@ -34,9 +31,9 @@ def build(
     clock: Clock,
     telemetry: Telemetry,
     health: Health | None = None,
-    authorise: Authorise = anybody,
+    authorise: Authorise = accept_all,
 ) -> Starlette:
-    """The hooks of these controllers, by plural, with health and metrics beside them."""
+    """Returns the app with the webhooks of these controllers (by plural), health and metrics."""
     passes = Passes(gate, clock, telemetry, authorise)
     routes = [
         Route(f"/v2/{plural}/{hook}", _hook(passes, controller, hook), methods=["POST"])
@@ -47,16 +44,16 @@ def build(
 
 
 def watch_app(metrics: Metrics, gate: Gate | None = None, health: Health | None = None) -> Starlette:
-    """`/metrics`, and health where it is handed in, for a port of their own: who watches needs no token."""
+    """Returns the app for the metrics port: `/metrics`, and health if it is given. It needs no token."""
     routes = _health(gate, health) if gate is not None and health is not None else []
     return _app([*routes, _metrics(metrics)])
 
 
 def waiting_app(health: Health) -> Starlette:
-    """What a process answers that has no valid settings yet: it lives, is not ready, and says why."""
+    """Returns the app of a process that waits for valid settings: alive, not ready, with the reasons in `/readyz`."""
 
     async def not_yet(_request: Request) -> Response:
-        return answers.refusal(503, "there are no valid settings yet", "/readyz says what is wrong with them")
+        return answers.refusal(503, "the settings are not valid yet", "see /readyz for the errors")
 
     hook = Route("/v2/{plural}/{hook}", not_yet, methods=["POST"])
     return _app([hook, *_health(None, health), Route("/metrics", not_yet)])
@@ -64,7 +61,7 @@ def waiting_app(health: Health) -> Starlette:
 
 def _app(routes: list[Route]) -> Starlette:
     app = Starlette(routes=routes, exception_handlers={HTTPException: answers.http_fault, Exception: answers.fault})
-    app.router.redirect_slashes = False  # paths are exact: a redirect would cost each call a second trip
+    app.router.redirect_slashes = False  # a redirect would double the requests of a caller with a wrong path
     return app
 
 
@@ -80,8 +77,8 @@ def _health(gate: Gate | None, health: Health) -> list[Route]:
         return JSONResponse({"alive": True})
 
     async def readyz(_request: Request) -> Response:
-        ready, story = health.report(gate is not None and gate.leaving)
-        return JSONResponse(story, 200 if ready else 503)
+        ready, report = health.report(gate is not None and gate.leaving)
+        return JSONResponse(report, 200 if ready else 503)
 
     return [Route("/healthz", healthz), Route("/readyz", readyz)]
 

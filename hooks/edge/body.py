@@ -1,8 +1,10 @@
-"""From a request's bytes to a call of the contract, or to the refusal that the caller gets. Used by `app`."""
+"""Reads and validates the body of a webhook call, and notices when its caller is gone."""
 
 from __future__ import annotations
 
 import asyncio
+from collections.abc import AsyncIterator, Callable
+from contextlib import asynccontextmanager
 from typing import NamedTuple, TypeVar
 
 from pydantic import ValidationError
@@ -14,17 +16,16 @@ from hooks.meta.text import one_line
 
 Call = TypeVar("Call", SyncCall, CustomizeCall)
 
-
 LONGEST_VERSION = 40
-"""Characters of what a caller calls a version."""
+"""Characters of a hook version in an error: the text comes from the caller."""
 TOO_OLD = (
-    "Metacontroller 4.17.2 or later is needed, with its own definitions of that release: older ones drop the version "
-    "of a hook, and show no objects of other namespaces; then apply the CompositeControllers again"
+    "install Metacontroller 4.17.2 or later with the CRDs of that release, then apply the CompositeControllers again. "
+    "Older CRDs drop the version of a hook, and older releases send no objects of other namespaces"
 )
 
 
 class Refused(NamedTuple):
-    """Not a call that a controller may see: the status to answer, what is wrong and what would be right."""
+    """The response to an invalid call: HTTP status, what is wrong, and what to do."""
 
     status: int
     error: str
@@ -32,7 +33,7 @@ class Refused(NamedTuple):
 
 
 async def read(request: Request, limit: int, seconds: float) -> bytes | Refused:
-    """The whole body; refused as soon as it is known to be larger than `limit` bytes, or takes too long to come."""
+    """Reads the body, up to `limit` bytes and for up to `seconds`."""
     size = request.headers.get("content-length", "")
     if size.isdecimal() and int(size) > limit:
         return _too_large(limit)
@@ -40,7 +41,7 @@ async def read(request: Request, limit: int, seconds: float) -> bytes | Refused:
         async with asyncio.timeout(seconds):
             return await _collect(request, limit)
     except ClientDisconnect:
-        return Refused(400, "the caller hung up", "send the whole body")
+        return Refused(400, "the caller closed the connection before the end of the body", "send the whole body")
     except TimeoutError:
         return Refused(400, f"the body did not arrive within {seconds:g} s", "send the whole body at once")
 
@@ -55,27 +56,42 @@ async def _collect(request: Request, limit: int) -> bytes | Refused:
     return b"".join(parts)
 
 
+@asynccontextmanager
+async def caller_gone(request: Request) -> AsyncIterator[Callable[[], bool]]:
+    """Yields a function that says whether the caller has closed the connection. Call it after the body was read."""
+
+    async def disconnected() -> None:
+        while (await request.receive())["type"] != "http.disconnect":
+            pass
+
+    watch = asyncio.get_running_loop().create_task(disconnected())
+    try:
+        yield watch.done
+    finally:
+        watch.cancel()
+
+
 def parse(model: type[Call], raw: bytes, controller: Controller) -> Call | Refused:
-    """A call about an object of this controller's kind."""
+    """Parses the body and checks the kind of its object and the version of the hooks."""
     try:
         call = model.model_validate_json(raw)
     except ValidationError as fault:
-        return Refused(400, f"not a hook call: {_first(fault)}", "expected the body of a Metacontroller v2 hook")
+        return Refused(400, f"not a hook call: {_first(fault)}", "send the body of a Metacontroller v2 hook")
     named, expected = (call.parent.apiVersion, call.parent.kind), (controller.api_version, controller.kind)
     if named != expected:
-        hint = f"this path serves {expected[0]} {expected[1]}: check the hook's path in the CompositeController"
-        return Refused(400, "the object is of another kind than this path's", hint)
+        error = f"this path is for {expected[1]} ({expected[0]}), but the object has another kind or version"
+        return Refused(400, error, "check the URL of the hook in the CompositeController")
     if others := call.versions - {"v2"}:
-        told = one_line(", ".join(sorted(others)), LONGEST_VERSION)
-        return Refused(400, f"the CompositeController has hooks of version {told}, not v2", TOO_OLD)
+        found = one_line(", ".join(sorted(others)), LONGEST_VERSION)
+        return Refused(400, f"the CompositeController has hooks of version {found}, not v2", TOO_OLD)
     return call
 
 
 def _too_large(limit: int) -> Refused:
-    return Refused(413, f"the body is larger than {limit} bytes", "raise body-limit, or relate fewer objects")
+    return Refused(413, f"the body is larger than {limit} bytes", "raise body-limit, or reference fewer objects")
 
 
 def _first(fault: ValidationError) -> str:
-    """The first faults, by place; never the value, which may be a secret or a book."""
+    """Returns the first three errors with their fields, but without values: these may be secret or very long."""
     found = fault.errors(include_url=False, include_input=False, include_context=False)[:3]
     return "; ".join(f"{'.'.join(str(part) for part in one['loc']) or 'body'}: {one['msg']}"[:200] for one in found)

@@ -1,7 +1,7 @@
-"""Who may call the hooks: whoever sends a bearer token that they were given. `passes` asks before it reads a body.
+"""Authentication of callers by bearer token, before the body is read.
 
-Client certificates are the other way; the TLS handshake judges those (`tls`). With neither, nobody but this machine
-can reach the hooks (`stack.serving`), unless the settings say that it does not matter (cases 19).
+The TLS handshake checks client certificates (`tls`). Without tokens and certificates, the webhooks listen on loopback
+only (`stack.serving`), unless the settings allow all callers (cases 19).
 """
 
 from __future__ import annotations
@@ -16,18 +16,18 @@ from hooks.edge.health import Reasons, nothing
 
 Tokens = Callable[[], tuple[str, ...]]
 Authorise = Callable[[Headers], str | None]
-"""Why a caller is not let in, judged by the headers; None lets it in."""
+"""Returns why a caller with these headers is rejected, or None if it is accepted."""
 
 
-def anybody(_headers: Headers) -> str | None:
-    """Lets every caller in: local hooks need no authentication."""
+def accept_all(_headers: Headers) -> str | None:
+    """Accepts every caller, for local mode."""
     return None
 
 
 class Front(NamedTuple):
-    """What a process is to its callers: who is let in, why it should not be called, and what else is to be told."""
+    """How a process treats callers; `own` and `notes` are as in `Health`."""
 
-    authorise: Authorise = anybody
+    authorise: Authorise = accept_all
     own: Reasons = nothing
     notes: Reasons = nothing
 
@@ -36,20 +36,20 @@ OPEN = Front()
 
 
 class Callers:
-    """`tokens` are those that are good now; `trusted`: without any, callers are let in all the same."""
+    """`tokens` returns the valid tokens. If there are none, callers are accepted only if `trusted`."""
 
     def __init__(self, tokens: Tokens, trusted: bool) -> None:
         self._tokens = tokens
         self._trusted = trusted
 
     def __call__(self, headers: Headers) -> str | None:
-        """Why a caller is not let in; None lets it in. The time that it takes tells nothing of the token."""
-        good = self._tokens()
-        if not good:
-            return None if self._trusted else "no hook-token is set any more, so nobody is let in"
+        """See `Authorise`. Compares all tokens in constant time."""
+        valid = self._tokens()
+        if not valid:
+            return None if self._trusted else "all callers are rejected, because the setting hook-token is now empty"
         scheme, _, sent = headers.get("authorization", "").partition(" ")
         if scheme.lower() != "bearer" or not sent:
             return "the caller sent no token"
-        given = sent.strip().encode("latin-1", "replace")
-        matches = [compare_digest(given, token.encode()) for token in good]
-        return None if any(matches) else "the token that the caller sent is not known"
+        token = sent.strip().encode("latin-1", "replace")
+        matches = [compare_digest(token, other.encode()) for other in valid]
+        return None if any(matches) else "the token that the caller sent is not valid"

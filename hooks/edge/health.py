@@ -1,7 +1,7 @@
-"""Whether this process may be sent calls, and how those it depends on are doing (interfaces, "Hooks").
+"""The content of `/readyz`.
 
-Only its own reasons make it unready: a cloud that is down would otherwise take every replica out of service, and with
-them the answers that tell users about it.
+Failures of other systems do not make the process unready. Otherwise an outage of the cloud would take all replicas out
+of service, and no status could report it.
 """
 
 from __future__ import annotations
@@ -16,7 +16,7 @@ Reasons = Callable[[], tuple[str, ...]]
 
 
 class Peer:
-    """What was last seen of somebody we depend on: `unknown` before the first call, then `ok` or `failing`."""
+    """The state of another system by its last response: `unknown` before the first call, then `ok` or `failing`."""
 
     def __init__(self, clock: Clock) -> None:
         self._clock = clock
@@ -26,22 +26,27 @@ class Peer:
         self._since: float | None = None
 
     def ok(self) -> None:
-        """It answered."""
-        self._saw("ok", "")
+        self._record("ok", "")
 
     def failed(self, text: str) -> None:
-        """It did not, or not usefully; `text` says how, in one line."""
-        self._saw("failing", text)
+        self._record("failing", text)
+
+    def answered(self, status: int) -> None:
+        """Records a response by its HTTP status; 0 means that there was none."""
+        if status == 0 or status >= 500:
+            self.failed(f"answered {status}" if status else "no answer")
+        else:
+            self.ok()
 
     def view(self) -> dict[str, Any]:
-        """State; seconds since the last call (`age`) and since the state began (`for`)."""
+        """Returns the state, with the seconds since the last call (`age`) and since the last change (`for`)."""
         now = self._clock.monotonic()
         ages = {"age": self._seen, "for": self._since}
         shown: dict[str, Any] = {"state": self._state}
         shown |= {name: None if at is None else round(now - at, 1) for name, at in ages.items()}
         return {**shown, "detail": self._text} if self._text else shown
 
-    def _saw(self, state: str, text: str) -> None:
+    def _record(self, state: str, text: str) -> None:
         self._seen = self._clock.monotonic()
         if state != self._state:
             self._since = self._seen
@@ -49,20 +54,19 @@ class Peer:
 
 
 def nothing() -> tuple[str, ...]:
-    """No reasons."""
     return ()
 
 
 @dataclass(frozen=True)
 class Health:
-    """`own` gives this process's reasons for not being ready, `notes` what is wrong without being one."""
+    """`own` returns the reasons why the process is not ready, `notes` other problems."""
 
     own: Reasons = nothing
     notes: Reasons = nothing
     peers: Mapping[str, Peer] = field(default_factory=dict)
 
     def report(self, draining: bool) -> tuple[bool, dict[str, Any]]:
-        """Ready or not, and the whole story as JSON."""
+        """Returns whether the process is ready, and the body of `/readyz`."""
         reasons = (*(("draining",) if draining else ()), *self.own())
         peers = {name: peer.view() for name, peer in self.peers.items()}
         return not reasons, {"ready": not reasons, "reasons": reasons, "notes": self.notes(), "peers": peers}

@@ -1,7 +1,4 @@
-"""One hook call from bytes to answer: who may call, what is let in, the pass itself, and what is told about it.
-
-`app` makes one `Passes` for all controllers and routes to it.
-"""
+"""Handles a webhook call: authentication, limits, the pass, the response, log and metrics."""
 
 from __future__ import annotations
 
@@ -13,10 +10,10 @@ from starlette.responses import Response
 
 from hooks.clock import Clock
 from hooks.contract.controller import Controller
-from hooks.contract.replies import Busy, Reply
+from hooks.contract.replies import Reply, RetryLater
 from hooks.contract.requests import CustomizeCall, Parent, SyncCall
 from hooks.edge import answers
-from hooks.edge.body import Call, Refused, parse, read
+from hooks.edge.body import Call, Refused, caller_gone, parse, read
 from hooks.edge.callers import Authorise
 from hooks.edge.gate import Gate
 from hooks.meta.conditions import by_type
@@ -25,16 +22,14 @@ from hooks.telemetry import Telemetry
 from hooks.telemetry.log import about
 
 
-class _End(NamedTuple):
-    """An answer and the one word that logs and metrics keep of it."""
+class _Result(NamedTuple):
+    """`outcome` is the word for the response in log and metrics."""
 
     outcome: str
-    answer: Response
+    response: Response
 
 
 class Passes:
-    """What the three hooks of every controller have in common."""
-
     def __init__(self, gate: Gate, clock: Clock, telemetry: Telemetry, authorise: Authorise) -> None:
         self._gate = gate
         self._clock = clock
@@ -42,55 +37,65 @@ class Passes:
         self._authorise = authorise
 
     async def handle(self, controller: Controller, hook: str, request: Request) -> Response:
-        """Answer one call; `hook` is sync, finalize or customize."""
+        """Returns the response to one call; `hook` is sync, finalize or customize."""
         began = self._clock.monotonic()
         if (reason := self._authorise(request.headers)) is not None:
-            end = self._denied(controller, hook, reason)
+            result = self._denied(controller, hook, reason)
         elif hook == "customize":
-            end = await self._customize(controller, request)
+            result = await self._customize(controller, request)
         else:
-            end = await self._guarded(controller, hook, request)
-        self._telemetry.metrics.hook(controller.kind, hook, end.outcome, self._clock.monotonic() - began)
-        if self._gate.leaving:  # a caller that keeps this connection would meet a closed one with its next call
-            end.answer.headers["Connection"] = "close"
-        return end.answer
+            result = await self._guarded(controller, hook, request)
+        self._telemetry.metrics.hook(controller.kind, hook, result.outcome, self._clock.monotonic() - began)
+        if self._gate.leaving:  # otherwise the caller's next call on this connection would fail
+            result.response.headers["Connection"] = "close"
+        return result.response
 
-    async def _customize(self, controller: Controller, request: Request) -> _End:
-        """Pure and quick, so never refused: Metacontroller drops a wake-up when customize fails (mc §4.4)."""
+    async def _customize(self, controller: Controller, request: Request) -> _Result:
+        """Answers a customize call. The limit `in-flight` does not apply: Metacontroller loses the event if it fails.
+
+        See mc §4.4.
+        """
         call = await self._call(CustomizeCall, controller, request)
         if isinstance(call, Refused):
             return self._refused(controller, "customize", call)
         try:
-            return _End("ok", answers.related(controller.customize(call)))
-        except Exception as fault:  # noqa: BLE001 - whatever breaks in a controller, its insides are not for the caller
+            return _Result("ok", answers.related(controller.customize(call)))
+        except Exception as fault:  # noqa: BLE001 - callers get no details of an unexpected exception
             with about(**_names(controller, "customize", call.parent)):
-                return self._broke(fault)
+                return self._failed(fault)
 
-    async def _guarded(self, controller: Controller, hook: str, request: Request) -> _End:
+    async def _guarded(self, controller: Controller, hook: str, request: Request) -> _Result:
         if self._gate.draining:
-            return _End("draining", answers.refusal(503, "this replica is stopping", "another one answers"))
+            return _Result(
+                "draining", answers.refusal(503, "this replica is stopping", "call again: another replica will respond")
+            )
         if self._gate.full:
-            return _End("limited", answers.busy(1, "this replica has as many calls in hand as it takes"))
-        end = await self._gate.run(self._pass(controller, hook, request))
-        return end or _End("cut off", answers.refusal(503, "this replica has stopped", "another one answers"))
+            return _Result(
+                "limited", answers.busy(1, "this replica already runs as many passes as the setting in-flight allows")
+            )
+        result = await self._gate.run(self._pass(controller, hook, request))
+        return result or _Result("cut off", answers.refusal(503, "the pass was cancelled", "call again"))
 
-    async def _pass(self, controller: Controller, hook: str, request: Request) -> _End:
+    async def _pass(self, controller: Controller, hook: str, request: Request) -> _Result:
         deadline = Deadline(self._clock.monotonic() + self._gate.limits.budget)
         call = await self._call(SyncCall, controller, request)
         if isinstance(call, Refused):
             return self._refused(controller, hook, call)
         with self._gate.alone(call.parent.metadata.uid) as alone, about(**_names(controller, hook, call.parent)):
+            if alone and controller.ends_with_caller:
+                async with caller_gone(request) as gone:
+                    return await self._timed(controller, hook, call, deadline._replace(abandoned=gone))
             if alone:
                 return await self._timed(controller, hook, call, deadline)
             self._line(call, "overlap", 0.0)
-            return _End("overlap", answers.busy(1, "an earlier pass about this object is not over"))
+            return _Result("overlap", answers.busy(1, "an earlier pass for this object is still running"))
 
     async def _call(self, model: type[Call], controller: Controller, request: Request) -> Call | Refused:
         limits = self._gate.limits
         raw = await read(request, limits.body, limits.budget)
         return parse(model, raw, controller) if isinstance(raw, bytes) else raw
 
-    async def _timed(self, controller: Controller, hook: str, call: SyncCall, deadline: Deadline) -> _End:
+    async def _timed(self, controller: Controller, hook: str, call: SyncCall, deadline: Deadline) -> _Result:
         began = self._clock.monotonic()
         work = controller.finalize if hook == "finalize" else controller.sync
         reply: Reply | None = None
@@ -98,47 +103,47 @@ class Passes:
         try:
             async with asyncio.timeout(self._gate.limits.patience):
                 reply = await work(call, deadline)
-            answer = answers.replied(hook, reply)
-            outcome = "busy" if isinstance(reply, Busy) else "ok"
-        except Exception as fault:  # noqa: BLE001 - as above; the caller gets 500, so no status is lost
-            outcome, answer = self._broke(fault)
+            response = answers.replied(hook, reply)
+            outcome = "busy" if isinstance(reply, RetryLater) else "ok"
+        except Exception as fault:  # noqa: BLE001 - the caller gets 500, which leaves the status unchanged
+            outcome, response = self._failed(fault)
         finally:
             spent = self._clock.monotonic() - began
-            self._line(call, outcome, spent, reason=reply.reason if isinstance(reply, Busy) else None)
+            self._line(call, outcome, spent, reason=reply.reason if isinstance(reply, RetryLater) else None)
         self._step(controller, call, None if outcome == "error" else reply, spent)
-        return _End(outcome, answer)
+        return _Result(outcome, response)
 
     def _step(self, controller: Controller, call: SyncCall, reply: Reply | None, spent: float) -> None:
-        """A pass that ended in 429 wrote no status, so it took no step."""
-        if isinstance(reply, Busy):
+        """Records a step, except for a 429, which writes no status."""
+        if isinstance(reply, RetryLater):
             return
         before = _phase(call.parent.status)
         after = _phase(reply.status) if reply else before
         self._telemetry.metrics.step(controller.kind, before, after, reply is not None, spent)
 
     def _line(self, call: SyncCall, outcome: str, spent: float, **more: Any) -> None:
-        said = {name: value for name, value in more.items() if value is not None}
+        fields = {name: value for name, value in more.items() if value is not None}
         ms = round(1000 * spent, 1)
-        self._telemetry.log.info("pass", finalizing=call.finalizing, outcome=outcome, ms=ms, **said)
+        self._telemetry.log.info("pass", finalizing=call.finalizing, outcome=outcome, ms=ms, **fields)
 
-    def _refused(self, controller: Controller, hook: str, why: Refused) -> _End:
+    def _refused(self, controller: Controller, hook: str, why: Refused) -> _Result:
         self._telemetry.log.warning("refused", kind=controller.kind, hook=hook, status=why.status, error=why.error)
-        # Else the caller would have to send the rest of a body that nobody reads before it may ask anything again.
+        # Closes the connection, because the rest of the body is not read.
         headers = {"Connection": "close"} if why.status == 413 else None
-        return _End("refused", answers.refusal(why.status, why.error, why.hint, headers))
+        return _Result("refused", answers.refusal(why.status, why.error, why.hint, headers))
 
-    def _denied(self, controller: Controller, hook: str, reason: str) -> _End:
+    def _denied(self, controller: Controller, hook: str, reason: str) -> _Result:
         self._telemetry.log.warning("denied", kind=controller.kind, hook=hook, error=reason)
-        hint = "send the bearer token that the hooks were given"
-        return _End("denied", answers.refusal(401, reason, hint, {"WWW-Authenticate": "Bearer"}))
+        hint = "send one of the bearer tokens in the setting hook-token"
+        return _Result("denied", answers.refusal(401, reason, hint, {"WWW-Authenticate": "Bearer"}))
 
-    def _broke(self, fault: Exception) -> _End:
-        self._telemetry.log.error("a hook failed", exc_info=fault)
-        return _End("error", answers.refusal(500, "internal error", "the log of the hooks has the details"))
+    def _failed(self, fault: Exception) -> _Result:
+        self._telemetry.log.error("a webhook call failed", exc_info=fault)
+        return _Result("error", answers.refusal(500, "internal error", "see the log of the hooks for details"))
 
 
 def _names(controller: Controller, hook: str, parent: Parent) -> dict[str, Any]:
-    """What says whose pass it is; the version tells a stale call from a fresh one."""
+    """Returns the fields that identify the object and its version in the log."""
     meta = parent.metadata
     return {
         "kind": controller.kind,
@@ -152,7 +157,7 @@ def _names(controller: Controller, hook: str, parent: Parent) -> dict[str, Any]:
 
 
 def _phase(status: dict[str, Any] | None) -> tuple[str, str]:
-    """Phase, and the reason of its condition, empty where there is none."""
+    """Returns the phase and the reason of its condition, or empty strings."""
     phase = (status or {}).get("phase")
     phase = phase if isinstance(phase, str) else ""
     condition = by_type((status or {}).get("conditions")).get(phase, {})

@@ -1,7 +1,4 @@
-"""Serving ASGI apps on real sockets: several in one loop, each on its own port, stopped without a lost answer.
-
-`stack` starts them. Signals belong to whoever runs the loop; `told_to_stop` is what commands use.
-"""
+"""Serves several ASGI apps in one event loop, each on its own port, and stops them without losing a response."""
 
 from __future__ import annotations
 
@@ -20,20 +17,20 @@ from hooks.edge.gate import Gate
 from hooks.meta.deadline import Deadline
 
 KEEP_ALIVE = 120
-"""Seconds; longer than the 90 s for which Metacontroller keeps an idle connection (mc §10.5)."""
+"""Seconds; more than the 90 s for which Metacontroller keeps an idle connection (mc §2.1)."""
 STOP_WITHIN = 5.0
 LEAVING = 1.0
-"""Seconds in which calls over kept connections are still answered, and each caller is told to close its own: Services
-keep established connections with a Pod that has left their lists.
+"""Seconds in which calls on open connections still get a response, with `Connection: close`. Such connections continue
+after the Pod has left the endpoints of its Service.
 """
 RUNNING_PASSES = 2.0
-"""Seconds for passes that still run after that."""
+"""Seconds that running passes get after that."""
 LAST_ANSWERS = 1
-"""Seconds for answers under way when the sockets close; whole ones, as uvicorn counts."""
+"""Seconds to finish the last responses; uvicorn takes an integer."""
 
 
 class Server:
-    """One app on one socket; port 0 takes any free one. With `tls`, each handshake is made by it."""
+    """Serves one app on one socket; port 0 selects a free port."""
 
     def __init__(self, app: ASGIApp, host: str = "127.0.0.1", port: int = 0, tls: ssl.SSLContext | None = None) -> None:
         self._socket = listen(host, port)
@@ -49,7 +46,7 @@ class Server:
         return f"{self._scheme}://{host}:{self.port}"
 
     async def start(self) -> None:
-        """Return once the port answers. uvicorn's own `serve` is passed by: it would take the process's signals."""
+        """Starts to serve. Does not use uvicorn's `serve`, because that installs signal handlers."""
         config = self._server.config
         config.load()
         self._server.lifespan = config.lifespan_class(config)
@@ -57,7 +54,7 @@ class Server:
         self._loop = asyncio.get_running_loop().create_task(self._server.main_loop())
 
     async def stop(self) -> None:
-        """Close the port, let answers under way go out, then close the connections."""
+        """Closes the port, sends the remaining responses, then closes the connections."""
         if self._loop is not None:
             self._server.should_exit = True
             await self._loop
@@ -77,7 +74,7 @@ def _config(app: ASGIApp, tls: ssl.SSLContext | None) -> uvicorn.Config:
         workers=1,
         proxy_headers=False,
         server_header=False,
-        date_header=False,  # the small Kubernetes API writes its own, and nobody reads one of the hooks
+        date_header=False,  # the local Kubernetes API adds its own; the webhooks need none
         timeout_keep_alive=KEEP_ALIVE,
         timeout_graceful_shutdown=LAST_ANSWERS,
         ssl_context_factory=None if tls is None else lambda _config, _default: tls,
@@ -85,38 +82,38 @@ def _config(app: ASGIApp, tls: ssl.SSLContext | None) -> uvicorn.Config:
 
 
 class CannotListen(Exception):
-    """The address is taken, or not this machine's; the text says which and why."""
+    """The port is in use, or the address does not belong to this machine."""
 
 
 def listen(host: str, port: int) -> socket.socket:
-    """A listening socket. Raises `CannotListen`.
+    """Returns a listening socket. Raises `CannotListen`.
 
-    It names TCP outright: asyncio turns Nagle's algorithm off only where the protocol is named, and with it on, every
-    answer on a kept connection waits 44 ms (libs 0.2).
+    The protocol is explicit, because asyncio turns Nagle's algorithm off only then. With it, each response on an open
+    connection takes 44 ms longer.
     """
-    made: socket.socket | None = None
+    listener: socket.socket | None = None
     try:
         family, kind, _, _, address = socket.getaddrinfo(host, port, type=socket.SOCK_STREAM)[0]
-        made = socket.socket(family, kind, socket.IPPROTO_TCP)
-        made.setsockopt(socket.SOL_SOCKET, socket.SO_REUSEADDR, 1)
-        made.bind(address)
-        made.listen()
+        listener = socket.socket(family, kind, socket.IPPROTO_TCP)
+        listener.setsockopt(socket.SOL_SOCKET, socket.SO_REUSEADDR, 1)
+        listener.bind(address)
+        listener.listen()
     except OSError as fault:
-        if made is not None:
-            made.close()
+        if listener is not None:
+            listener.close()
         raise CannotListen(f"cannot listen at {host} port {port}: {fault.strerror}") from None
-    return made
+    return listener
 
 
 @asynccontextmanager
-async def told_to_stop() -> AsyncIterator[asyncio.Event]:
-    """An event that SIGTERM and SIGINT set, while the block runs."""
-    loop, told = asyncio.get_running_loop(), asyncio.Event()
+async def stop_signal() -> AsyncIterator[asyncio.Event]:
+    """Yields an event that SIGTERM and SIGINT set."""
+    loop, stop = asyncio.get_running_loop(), asyncio.Event()
     signals = (signal.SIGTERM, signal.SIGINT)
     for number in signals:
-        loop.add_signal_handler(number, told.set)
+        loop.add_signal_handler(number, stop.set)
     try:
-        yield told
+        yield stop
     finally:
         for number in signals:
             loop.remove_signal_handler(number)
@@ -129,10 +126,10 @@ async def serve(
     stop: asyncio.Event,
     closing: Sequence[Callable[[Deadline], Awaitable[None]]] = (),
 ) -> None:
-    """Serve until `stop` is set, then end within `STOP_WITHIN` seconds.
+    """Serves until `stop` is set, then ends within `STOP_WITHIN` seconds.
 
-    Readiness goes first, then kept connections, then running passes have their time, then `closing` (Events still to be
-    sent), then sockets.
+    It first reports that it is not ready, then closes open connections, waits for running passes, awaits `closing` (for
+    example to send the last Events), and closes the sockets.
     """
     for server in servers:
         await server.start()

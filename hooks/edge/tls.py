@@ -1,7 +1,7 @@
-"""TLS from mounted files, read again when they change; and client certificates, where a CA for them is given.
+"""TLS certificates from mounted files, and the check of client certificates.
 
-Each handshake takes the certificate that is in force then, so that a renewed Secret counts without a restart. Files
-that cannot be used change nothing, and are told in `/readyz`; before there were any that can, no handshake succeeds.
+A renewed certificate applies to the next handshake, without a restart. If new files are invalid, the previous
+certificate stays in use and `/readyz` reports the error. Without any valid certificate, handshakes fail.
 """
 
 from __future__ import annotations
@@ -13,7 +13,7 @@ CERTIFICATE, KEY = "tls.crt", "tls.key"
 
 
 class Certificates:
-    """`directory` holds `tls.crt` and `tls.key`; callers must show a certificate of `client_ca`, if one is given."""
+    """`directory` contains `tls.crt` and `tls.key`. With `client_ca`, callers need a certificate of that CA."""
 
     def __init__(self, directory: Path, client_ca: Path | None = None) -> None:
         self._files = (directory / CERTIFICATE, directory / KEY, *([client_ca] if client_ca else []))
@@ -21,58 +21,58 @@ class Certificates:
         self._stamp: object = None
         self._current: ssl.SSLContext | None = None
         self.faults: tuple[str, ...] = ()
-        """What is wrong with the files as they are now, a line each."""
+        """Errors in the present files, one line each."""
         self.refresh()
 
     @property
     def missing(self) -> tuple[str, ...]:
-        """The faults, as long as nothing can be served because of them."""
+        """Returns the errors if there is no valid certificate yet."""
         self.refresh()
         return self.faults if self._current is None else ()
 
     def refresh(self) -> None:
-        """Read the files again if any of them changed."""
+        """Reads the files again if they have changed."""
         stamp = tuple(map(_stamped, self._files))
         if stamp == self._stamp:
             return
         self._stamp = stamp
         try:
-            self._current = self._made()
+            self._current = self._load()
             self.faults = ()
-        except OSError as fault:  # ssl's own errors are OSErrors too
-            self.faults = (_told(fault, self._files),)
+        except OSError as fault:  # includes ssl.SSLError
+            self.faults = (_describe(fault, self._files),)
 
     def context(self) -> ssl.SSLContext:
-        """For the listening socket: it hands each handshake to the context in force."""
-        front = _plain()
+        """Returns the context for the listening socket. It selects the present certificate at each handshake."""
+        outer = _new_context()
         if self._client_ca is not None:
-            front.verify_mode = ssl.CERT_REQUIRED  # of a handshake handed on, only this one is asked
-        front.sni_callback = self._handed_on
-        return front
+            outer.verify_mode = ssl.CERT_REQUIRED  # OpenSSL ignores the mode of the selected context
+        outer.sni_callback = self._select
+        return outer
 
-    def _handed_on(self, connection: ssl.SSLObject, _name: str | None, _front: ssl.SSLContext) -> int | None:
+    def _select(self, connection: ssl.SSLObject, _name: str | None, _outer: ssl.SSLContext) -> int | None:
         self.refresh()
         if self._current is None:
             return ssl.ALERT_DESCRIPTION_INTERNAL_ERROR
         connection.context = self._current
         return None
 
-    def _made(self) -> ssl.SSLContext:
-        made = _plain()
-        made.load_cert_chain(certfile=self._files[0], keyfile=self._files[1])
+    def _load(self) -> ssl.SSLContext:
+        context = _new_context()
+        context.load_cert_chain(certfile=self._files[0], keyfile=self._files[1])
         if self._client_ca is not None:
-            made.verify_mode = ssl.CERT_REQUIRED
-            made.load_verify_locations(self._client_ca)
-        return made
+            context.verify_mode = ssl.CERT_REQUIRED
+            context.load_verify_locations(self._client_ca)
+        return context
 
 
-def _plain() -> ssl.SSLContext:
-    """TLS 1.2 or newer; without tickets, which would let a client go on whose certificate is not taken any more."""
-    made = ssl.SSLContext(ssl.PROTOCOL_TLS_SERVER)
-    made.minimum_version = ssl.TLSVersion.TLSv1_2
-    made.options |= ssl.OP_NO_TICKET
-    made.num_tickets = 0
-    return made
+def _new_context() -> ssl.SSLContext:
+    """Requires TLS 1.2, without session tickets: clients could use them after their certificate became invalid."""
+    context = ssl.SSLContext(ssl.PROTOCOL_TLS_SERVER)
+    context.minimum_version = ssl.TLSVersion.TLSv1_2
+    context.options |= ssl.OP_NO_TICKET
+    context.num_tickets = 0
+    return context
 
 
 def _stamped(file: Path) -> object:
@@ -83,7 +83,7 @@ def _stamped(file: Path) -> object:
     return stat.st_mtime_ns, stat.st_ino, stat.st_size
 
 
-def _told(fault: OSError, files: tuple[Path, ...]) -> str:
+def _describe(fault: OSError, files: tuple[Path, ...]) -> str:
     absent = [file.name for file in files if not file.is_file()]
     if absent:
         return f"TLS files missing: {', '.join(absent)} in {files[0].parent}"

@@ -1,4 +1,4 @@
-"""How the API server's answers are read: one classification for all calls. Used by `client` and `events`."""
+"""Classifies the API server's responses."""
 
 from __future__ import annotations
 
@@ -6,21 +6,21 @@ from typing import Any
 
 from hooks.http import Response
 from hooks.meta import text as meta_text
-from hooks.meta.outcomes import Stale, Trouble
+from hooks.meta.objects import Raw
+from hooks.meta.outcomes import KubeFailure, Stale
 
-Raw = dict[str, Any]
 LONGEST = 1024
 
 
 def one_line(text: str, limit: int = LONGEST) -> str:
-    """The text on one line, cut to so many bytes, as Events count: it may be anybody's (cases 85)."""
+    """Cleans foreign text for an Event, whose limit is in bytes (cases 85)."""
     clean = meta_text.one_line(text, limit)
     raw = clean.encode("utf-8", "replace")
     return clean if len(raw) <= limit else raw[: limit - 3].decode("utf-8", "ignore") + "..."
 
 
 def body(response: Response) -> Raw:
-    """The JSON object of an answer; empty for anything else."""
+    """Returns the JSON object of a response, or an empty one."""
     try:
         read = response.json()
     except ValueError:
@@ -28,46 +28,68 @@ def body(response: Response) -> Raw:
     return read if isinstance(read, dict) else {}
 
 
-def found_nothing(response: Response) -> bool:
-    """The API server itself says, naming it, that there is no such object.
+def found_nothing(response: Response, plural: str = "") -> bool:
+    """Returns whether the API server reports that this object does not exist.
 
-    A proxy's 404 proves nothing, nor does one about a kind that is not served.
+    Other 404s do not prove that: they come from proxies, or mean that the kind is not served. After a write, pass the
+    `plural` of the object's kind, because the 404 can also be about the Namespace.
     """
     status = body(response) if response.status_code == 404 else {}
-    return status.get("kind") == "Status" and bool((status.get("details") or {}).get("name"))
+    details = status.get("details") or {}
+    return status.get("kind") == "Status" and bool(details.get("name")) and plural in ("", details.get("kind"))
 
 
 def refused_precondition(response: Response) -> bool:
-    """The object is not the one that the caller was shown, by version or by UID (design §5.2)."""
+    """Returns whether the object has another uid or resourceVersion than the request (protocol §4.3)."""
     if response.status_code != 422:
         return response.status_code == 409
-    status = body(response)
-    causes = (status.get("details") or {}).get("causes") or []
-    fields = {cause.get("field") for cause in causes if isinstance(cause, dict)}
-    return "metadata.uid" in fields or "metadata.uid" in str(status.get("message", ""))
+    return "metadata.uid" in _causes(response, "field") or "metadata.uid" in str(body(response).get("message", ""))
+
+
+def _causes(response: Response, part: str) -> set[Any]:
+    """Returns one part of each cause that the server names: `field` or `reason`."""
+    causes = (body(response).get("details") or {}).get("causes") or []
+    return {cause.get(part) for cause in causes if isinstance(cause, dict)}
+
+
+MISFIT = "the server rejected our request due to an error in our request"
+"""Start of the message of a 422 if an operation of a JSON patch does not fit the object, such as a failed test."""
 
 
 def stale(response: Response) -> Stale:
-    return Stale(_said(response))
+    return Stale(_message(response))
 
 
-PASSING = frozenset({401, 404, 408, 409, 410, 429})
-"""Refusals that a later call may not meet: tokens rotate, kinds appear, views age, loads fall."""
+TEMPORARY = frozenset({401, 404, 408, 409, 410, 429})
+"""4xx statuses after which the same call may succeed later, for example with a new token or when the kind is served."""
 
 
-def trouble(response: Response) -> Trouble:
-    """Any other refusal, in the server's words, with the pause that it asked for."""
+TERMINATING = "NamespaceTerminating"
+"""The cause of a 403 for a new object in a Namespace that is being deleted."""
+UNTYPED = ("failed to create typed patch object", "failed to convert new object")
+"""In the message of a 500 after a server-side apply: a field of the object is unknown or has a wrong value."""
+SHOWN = 900
+"""Characters of the API server's message. The middle of a longer one is a value, and the reason stands after it."""
+
+
+def trouble(response: Response) -> KubeFailure:
+    """Returns the failure for any other error, with the server's message and `Retry-After`."""
     status = response.status_code
-    lasting = 400 <= status < 500 and status not in PASSING
-    return Trouble(one_line(f"the Kubernetes API answered {status}: {_said(response)}"), _pause(response), lasting)
+    refused = 400 <= status < 500 and status not in TEMPORARY
+    text = _message(response)
+    # A Namespace that is being deleted can soon be created again.
+    permanent = (refused and TERMINATING not in _causes(response, "reason")) or any(words in text for words in UNTYPED)
+    return KubeFailure(one_line(f"the Kubernetes API answered {status}: {text}"), _retry_after(response), permanent)
 
 
-def _said(response: Response) -> str:
+def _message(response: Response) -> str:
     status = body(response)
-    text = status.get("message") or status.get("reason") or response.reason_phrase or "no explanation"
-    return one_line(str(text))
+    text = str(status.get("message") or status.get("reason") or response.reason_phrase or "no explanation")
+    if len(text) > SHOWN:
+        text = f"{text[: SHOWN // 2]} ... {text[-SHOWN // 2 :]}"
+    return one_line(text)
 
 
-def _pause(response: Response) -> float | None:
-    asked = response.headers.get("Retry-After", "")
-    return float(asked) if asked.isascii() and asked.isdecimal() else None
+def _retry_after(response: Response) -> float | None:
+    seconds = response.headers.get("Retry-After", "")
+    return float(seconds) if seconds.isascii() and seconds.isdecimal() else None

@@ -1,7 +1,6 @@
-"""The calls of the hooks to the Kubernetes API, as plain JSON. `stack` makes a `Kube` and hands it to the engine.
+"""Sends the Kubernetes API requests of a pass. Objects are plain JSON.
 
-It stands for the engine's Kubernetes port and, since its answers carry the server's time, for a `Clock` too.
-Nothing here raises for what the other side does: failures are values (design §3).
+The client is also a `Clock` that follows the API server's time. Failures are returned, not raised (protocol §2).
 """
 
 from __future__ import annotations
@@ -12,26 +11,27 @@ from typing import Any
 
 from hooks.clock import Clock
 from hooks.http import AsyncClient, Response
-from hooks.kube.answers import Raw, body, found_nothing, refused_precondition, stale, trouble
+from hooks.kube.answers import body, found_nothing, refused_precondition, stale, trouble
 from hooks.kube.events import Events
 from hooks.kube.wire import MERGE_PATCH, Observe, Wire, path_of
 from hooks.meta.deadline import Deadline
-from hooks.meta.outcomes import Patched, Stale, Trouble
+from hooks.meta.objects import Raw
+from hooks.meta.outcomes import KubeFailure, Patched, Stale
 
 PAGE = 500
 DEFINITIONS = "/apis/apiextensions.k8s.io/v1"
 
 
 class Kube:
-    """Reads and writes objects of one API group; `component` signs Events and owns the fields that we write."""
+    """Reads and writes objects of one API group. `component` is the source of Events and the field manager."""
 
     def __init__(
         self,
         client: AsyncClient,
         clock: Clock,
-        group: str = "arubacloud.com",
-        version: str = "v1alpha1",
-        component: str = "aruba-cloud-operator",
+        group: str,
+        version: str,
+        component: str,
         observe: Observe | None = None,
     ) -> None:
         self._wire = Wire(client, clock, observe)
@@ -39,20 +39,20 @@ class Kube:
         self._prefix = f"/apis/{group}/{version}"
         self._component = component
         self._events = Events(self._wire, component)
+        self._cluster_id: str | None = None
 
     def now(self) -> datetime:
-        """The API server's time."""
+        """Returns the API server's time."""
         return self._wire.time.now()
 
     def monotonic(self) -> float:
-        """Seconds that never go back."""
+        """Returns seconds that never decrease."""
         return self._wire.time.monotonic()
 
     async def sleep(self, seconds: float) -> None:
-        """Suspend the calling task for so many seconds."""
         await self._wire.time.sleep(seconds)
 
-    async def annotate(
+    async def patch_metadata(
         self,
         plural: str,
         namespace: str,
@@ -63,13 +63,13 @@ class Kube:
         annotations: Mapping[str, str | None],
         labels: Mapping[str, str | None],
         deadline: Deadline,
-    ) -> Patched | Stale | Trouble:
-        """Merge annotations and labels (None removes), if the object still has this UID and version."""
-        given = (("annotations", annotations), ("labels", labels))
-        changes = {key: dict(changed) for key, changed in given if changed}
+    ) -> Patched | Stale | KubeFailure:
+        """Merges annotations and labels (None removes), if the object still has this uid and resourceVersion."""
+        parts = (("annotations", annotations), ("labels", labels))
+        changes = {key: dict(changed) for key, changed in parts if changed}
         return await self._patch((plural, namespace, name), uid, resource_version, changes, deadline)
 
-    async def unfinalize(
+    async def set_finalizers(
         self,
         plural: str,
         namespace: str,
@@ -79,14 +79,14 @@ class Kube:
         resource_version: str,
         finalizers: list[str],
         deadline: Deadline,
-    ) -> Patched | Stale | Trouble:
-        """Leave only these finalizers, if the object still has this UID and version."""
+    ) -> Patched | Stale | KubeFailure:
+        """Replaces the finalizers, if the object still has this uid and resourceVersion."""
         return await self._patch((plural, namespace, name), uid, resource_version, {"finalizers": finalizers}, deadline)
 
     async def _patch(
         self, where: tuple[str, str, str], uid: str, version: str, changes: Mapping[str, Any], deadline: Deadline
-    ) -> Patched | Stale | Trouble:
-        """Merge into the metadata; the two members that fence it are checked by the API server (design §5.2)."""
+    ) -> Patched | Stale | KubeFailure:
+        """Merges into the metadata. The API server checks uid and resourceVersion (protocol §4.3)."""
         answer = await self._ask(
             "PATCH",
             where,
@@ -95,26 +95,28 @@ class Kube:
             content={"metadata": {"uid": uid, "resourceVersion": version, **changes}},
             media=MERGE_PATCH,
         )
-        if isinstance(answer, Trouble):
+        if isinstance(answer, KubeFailure):
             return answer
         if answer.status_code == 200:
             return (
-                Patched(raw) if (raw := body(answer)) else Trouble("the Kubernetes API answered 200 without an object")
+                Patched(raw)
+                if (raw := body(answer))
+                else KubeFailure("the Kubernetes API answered 200 without an object")
             )
         return stale(answer) if found_nothing(answer) or refused_precondition(answer) else trouble(answer)
 
-    async def read(self, plural: str, namespace: str, name: str, deadline: Deadline) -> Raw | Trouble | None:
-        """The live object, None when there is none."""
+    async def get_object(self, plural: str, namespace: str, name: str, deadline: Deadline) -> Raw | KubeFailure | None:
+        """Returns the live object, or None if it does not exist."""
         answer = await self._ask("GET", (plural, namespace, name), deadline)
-        return answer if isinstance(answer, Trouble) else _object(answer)
+        return answer if isinstance(answer, KubeFailure) else _object(answer)
 
-    async def labelled(self, plural: str, selector: str, deadline: Deadline) -> list[Raw] | Trouble:
-        """Live objects of a kind in all namespaces that match a label selector, or without one: all, or Trouble."""
+    async def list_objects(self, plural: str, selector: str, deadline: Deadline) -> list[Raw] | KubeFailure:
+        """Returns all objects of a kind in all namespaces that match the label selector, if there is one."""
         found: list[Raw] = []
         query = {"limit": str(PAGE), **({"labelSelector": selector} if selector else {})}
         while True:
             answer = await self._ask("GET", (plural, "", None), deadline, query=query)
-            if isinstance(answer, Trouble):
+            if isinstance(answer, KubeFailure):
                 return answer
             page = body(answer)
             if answer.status_code != 200 or not isinstance(page.get("items"), list):
@@ -127,56 +129,66 @@ class Kube:
 
     async def delete(
         self, plural: str, namespace: str, name: str, uid: str, deadline: Deadline
-    ) -> Stale | Trouble | None:
-        """Delete one object, if it still has this UID; one that is gone counts as done."""
+    ) -> Stale | KubeFailure | None:
+        """Deletes one object, if it still has this uid. Returns None also if it no longer exists."""
         options = {"apiVersion": "v1", "kind": "DeleteOptions", "preconditions": {"uid": uid}}
         answer = await self._ask("DELETE", (plural, namespace, name), deadline, content=options)
-        if isinstance(answer, Trouble):
+        if isinstance(answer, KubeFailure):
             return answer
         if answer.status_code in {200, 202} or found_nothing(answer):
             return None
         return stale(answer) if refused_precondition(answer) else trouble(answer)
 
-    async def space(self, name: str, deadline: Deadline) -> Raw | Trouble | None:
-        """The live Namespace, None when there is none."""
+    async def get_namespace(self, name: str, deadline: Deadline) -> Raw | KubeFailure | None:
+        """Returns the live Namespace, or None if it does not exist."""
         return await self._cluster("/api/v1", "namespaces", name, deadline)
 
-    async def leaving(self, plural: str, deadline: Deadline) -> bool | Trouble:
-        """Whether the definition of these objects is itself being deleted, or gone: the objects go with it."""
+    async def cluster_id(self, deadline: Deadline) -> str | KubeFailure:
+        """Returns the UID of the Namespace kube-system, the usual ID of a cluster; empty if it may not be read."""
+        if self._cluster_id is None:
+            found = await self.get_namespace("kube-system", deadline)
+            if isinstance(found, KubeFailure) and not found.permanent:
+                return found
+            meta = found.get("metadata") if isinstance(found, dict) else None
+            self._cluster_id = str((meta or {}).get("uid") or "")
+        return self._cluster_id
+
+    async def crd_deleting(self, plural: str, deadline: Deadline) -> bool | KubeFailure:
+        """Returns whether the CustomResourceDefinition is deleted or being deleted, and its objects with it."""
         found = await self._cluster(DEFINITIONS, "customresourcedefinitions", f"{plural}.{self._group}", deadline)
-        if isinstance(found, Trouble):
+        if isinstance(found, KubeFailure):
             return found
         return found is None or bool((found.get("metadata") or {}).get("deletionTimestamp"))
 
-    async def _cluster(self, prefix: str, plural: str, name: str, deadline: Deadline) -> Raw | Trouble | None:
+    async def _cluster(self, prefix: str, plural: str, name: str, deadline: Deadline) -> Raw | KubeFailure | None:
         try:
             path = path_of(prefix, plural, "", name)
         except ValueError as fault:
-            return Trouble(str(fault))
+            return KubeFailure(str(fault))
         answer = await self._wire.ask("GET", path, deadline, what=plural)
-        return answer if isinstance(answer, Trouble) else _object(answer)
+        return answer if isinstance(answer, KubeFailure) else _object(answer)
 
-    def tell(self, raw: Raw, kind: str, warning: bool, reason: str, message: str) -> None:
-        """Record an Event about an object, in the background: it never delays or fails a pass."""
-        self._events.tell(raw, kind, warning, reason, message)
+    def record_event(self, raw: Raw, kind: str, warning: bool, reason: str, message: str) -> None:
+        """Records an Event in the background, so that it never delays or fails a pass."""
+        self._events.record(raw, kind, warning, reason, message)
 
     async def drain(self, deadline: Deadline) -> None:
-        """Send what Events still wait, until the deadline; the rest is dropped."""
+        """Sends the queued Events until the deadline and drops the rest."""
         await self._events.drain(deadline)
 
     async def _ask(
         self, method: str, where: tuple[str, str, str | None], deadline: Deadline, **request: Any
-    ) -> Response | Trouble:
+    ) -> Response | KubeFailure:
         plural, namespace, name = where
         try:
             path = path_of(self._prefix, plural, namespace, name)
         except ValueError as fault:
-            return Trouble(str(fault))
+            return KubeFailure(str(fault))
         return await self._wire.ask(method, path, deadline, what=plural, **request)
 
 
-def _object(answer: Response) -> Raw | Trouble | None:
-    """What a GET brought; None when the API server itself says that there is no such object."""
+def _object(answer: Response) -> Raw | KubeFailure | None:
+    """Returns the object of a GET response, or None if the object does not exist."""
     if answer.status_code == 200:
-        return body(answer) or Trouble("the Kubernetes API answered 200 without an object")
+        return body(answer) or KubeFailure("the Kubernetes API answered 200 without an object")
     return None if found_nothing(answer) else trouble(answer)

@@ -1,4 +1,4 @@
-"""Time as the API server tells it, so that all replicas measure the age of a create mark alike (design §5.4)."""
+"""The API server's time, so that all replicas calculate the same age of an object's annotations (protocol §6)."""
 
 from __future__ import annotations
 
@@ -8,11 +8,11 @@ from email.utils import parsedate_to_datetime
 from hooks.clock import Clock
 
 SLACK = timedelta(seconds=1)
-"""How far outside a `Date`'s own second our notion may lie before it moves: less is jitter of network and scheduler."""
+"""Smaller differences come from network and scheduling, and do not change the correction."""
 
 
 class ServerClock:
-    """A machine's clock, corrected in whole seconds by the `Date` of answers."""
+    """A clock that is corrected in whole seconds by the `Date` header of responses."""
 
     def __init__(self, clock: Clock) -> None:
         self._clock = clock
@@ -28,11 +28,11 @@ class ServerClock:
         await self._clock.sleep(seconds)
 
     def learn(self, date: str | None, sent: datetime) -> None:
-        """Take in the `Date` of an answer to a request that left at `sent` (the machine's own time)."""
+        """Updates the correction from a response's `Date`; `sent` is when the request was sent, by the local clock."""
         at = _parse(date)
         if at is None:
             return
-        # The answer was stamped between `sent` and now, at some moment within that second.
+        # The server wrote the header between `sent` and now, and cut it to whole seconds.
         least, most = at - self._clock.now(), at + timedelta(seconds=1) - sent
         if not least - SLACK <= self._offset <= most + SLACK:
             self._offset = timedelta(seconds=round(((least + most) / 2).total_seconds()))

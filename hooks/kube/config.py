@@ -1,7 +1,4 @@
-"""How to reach the API server: the mounted service account, or a kubeconfig file that was named. Used by `stack`.
-
-Nothing is guessed: without a file and outside a cluster there is no connection (interfaces, "Commands").
-"""
+"""Connects to the API server with a kubeconfig or with the pod's service account."""
 
 from __future__ import annotations
 
@@ -19,8 +16,13 @@ __all__ = ["ACCOUNT", "Unusable", "connect"]
 ACCOUNT = Path("/var/run/secrets/kubernetes.io/serviceaccount")
 
 
-def connect(kubeconfig: Path | None, environ: Mapping[str, str] = os.environ, account: Path = ACCOUNT) -> AsyncClient:
-    """A client with the server as its base URL. Raises `Unusable`, saying what to do, when there is no way in."""
+def connect(
+    kubeconfig: Path | None, user_agent: str, environ: Mapping[str, str] = os.environ, account: Path = ACCOUNT
+) -> AsyncClient:
+    """Returns a client with the server as its base URL. Without a kubeconfig, it uses the pod's service account.
+
+    Raises `Unusable` with the reason and what to do.
+    """
     access = read_kubeconfig(kubeconfig) if kubeconfig else _in_cluster(environ, account)
     token = access.token
     return AsyncClient(
@@ -29,8 +31,8 @@ def connect(kubeconfig: Path | None, environ: Mapping[str, str] = os.environ, ac
         auth=_Bearer(token) if token else None,
         timeout=Timeout(10.0),
         limits=Limits(max_connections=50, max_keepalive_connections=20, keepalive_expiry=30.0),
-        headers={"User-Agent": "aruba-cloud-operator"},
-        trust_env=False,  # neither a proxy nor ~/.netrc has a say in how the cluster is reached
+        headers={"User-Agent": user_agent},
+        trust_env=False,  # ignores proxy variables and ~/.netrc
     )
 
 
@@ -56,21 +58,21 @@ def _trust(access: Access) -> ssl.SSLContext | bool:
         if access.certificate:
             _identify(context, access)
     except (OSError, ValueError) as fault:  # ssl.SSLError is an OSError
-        raise Unusable(f"the certificates for {access.server} cannot be used: {fault}") from None
+        raise Unusable(f"the certificates for {access.server} are not valid: {fault}") from None
     return context
 
 
 def _identify(context: ssl.SSLContext, access: Access) -> None:
-    """The ssl module reads certificates from files only; these are gone at once, and nobody else may read them."""
-    with tempfile.TemporaryDirectory() as room:
-        pem = Path(room) / "client.pem"
+    """Loads the client certificate from a temporary file, because the ssl module reads only files."""
+    with tempfile.TemporaryDirectory() as directory:
+        pem = Path(directory) / "client.pem"
         pem.touch(mode=0o600)
         pem.write_bytes(access.certificate + b"\n" + access.key)
         context.load_cert_chain(pem)
 
 
 class _Bearer:
-    """Adds the token; one in a file is read again when the file changes, since the kubelet rotates it."""
+    """Adds the token. Reads a token file again when it changes, because the kubelet rotates it."""
 
     def __init__(self, token: str | Path) -> None:
         self._file = token if isinstance(token, Path) else None
@@ -88,5 +90,5 @@ class _Bearer:
                 if changed != self._seen:
                     self._token, self._seen = self._file.read_text("utf-8").strip(), changed
             except OSError:
-                pass  # between two rotations the file may be missing: the token at hand is good for a while yet
+                pass  # the file may be missing during a rotation; the previous token is still valid
         return self._token

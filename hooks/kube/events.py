@@ -1,7 +1,7 @@
-"""Events about objects, sent in the background: telling a story must neither delay nor fail a pass. Used by `client`.
+"""Records Events in the background, so that they never delay or fail a pass.
 
-An Event's name follows from what it says, so that the same words of two replicas, or of one an hour later, meet in one
-Event whose count goes up.
+The name of an Event contains a hash of its text. If another replica records the same text, the count of the existing
+Event increases.
 """
 
 from __future__ import annotations
@@ -14,23 +14,24 @@ from typing import Any, NamedTuple
 from cachetools import TTLCache
 
 from hooks.http import Response
-from hooks.kube.answers import Raw, body, one_line
+from hooks.kube.answers import body, one_line
 from hooks.kube.wire import MERGE_PATCH, Wire, path_of
 from hooks.meta.deadline import Deadline
+from hooks.meta.objects import Raw
 from hooks.meta.times import format_time
 
 CORE = "/api/v1"
-WAITING = 1000
-"""Events that may wait; beyond it the oldest is dropped."""
-QUIET = 600.0
-"""Seconds in which the same words about the same object are not sent again."""
-PATIENCE = 5.0
+QUEUE_LENGTH = 1000
+"""Events in the queue; if it is full, the oldest is dropped."""
+REPEAT_AFTER = 600.0
+"""Seconds until the same text about the same object is sent again."""
+TIMEOUT = 5.0
 """Seconds for one request."""
 
 _Key = tuple[str, str, str, str]
 
 
-class _Told(NamedTuple):
+class _Queued(NamedTuple):
     key: _Key
     namespace: str
     name: str
@@ -38,27 +39,27 @@ class _Told(NamedTuple):
 
 
 class Events:
-    """A bounded queue and the one task that empties it."""
+    """A queue with limited length, and the task that sends its Events."""
 
     def __init__(self, wire: Wire, component: str) -> None:
         self._wire = wire
         self._component = component
-        self._queue: deque[_Told] = deque(maxlen=WAITING)
-        self._recent: TTLCache[_Key, None] = TTLCache(4 * WAITING, QUIET, wire.time.monotonic)
+        self._queue: deque[_Queued] = deque(maxlen=QUEUE_LENGTH)
+        self._recent: TTLCache[_Key, None] = TTLCache(4 * QUEUE_LENGTH, REPEAT_AFTER, wire.time.monotonic)
         self._worker: asyncio.Task[None] | None = None
 
-    def tell(self, raw: Raw, kind: str, warning: bool, reason: str, message: str) -> None:
-        """Queue one Event about the object `raw`; the same words within ten minutes are not repeated."""
-        told = self._compose(raw, kind, "Warning" if warning else "Normal", reason, one_line(message))
-        if told.key in self._recent:
+    def record(self, raw: Raw, kind: str, warning: bool, reason: str, message: str) -> None:
+        """Queues an Event about the object `raw`, unless the same one was queued in the last ten minutes."""
+        queued = self._compose(raw, kind, "Warning" if warning else "Normal", reason, one_line(message))
+        if queued.key in self._recent:
             return
-        self._recent[told.key] = None
-        self._queue.append(told)
+        self._recent[queued.key] = None
+        self._queue.append(queued)
         if self._worker is None or self._worker.done():
             self._worker = asyncio.get_running_loop().create_task(self._work())
 
     async def drain(self, deadline: Deadline) -> None:
-        """Wait until all is sent, at most until the deadline."""
+        """Sends the queued Events until the deadline."""
         if self._worker is None:
             return
         await asyncio.wait({self._worker}, timeout=deadline.remaining(self._wire.time.monotonic()))
@@ -68,37 +69,37 @@ class Events:
 
     async def _work(self) -> None:
         while self._queue:
-            told = self._queue.popleft()
-            if not await self._send(told):
-                self._recent.pop(told.key, None)  # said again, it gets another chance
+            queued = self._queue.popleft()
+            if not await self._send(queued):
+                self._recent.pop(queued.key, None)  # the next identical Event is sent again
 
-    async def _send(self, told: _Told) -> bool:
-        answer = await self._ask("POST", told, None, content=told.event)
+    async def _send(self, queued: _Queued) -> bool:
+        answer = await self._ask("POST", queued, None, content=queued.event)
         if isinstance(answer, Response) and answer.status_code == 409:
-            return await self._count_up(told)
-        return _went(answer)
+            return await self._count_up(queued)
+        return _succeeded(answer)
 
-    async def _count_up(self, told: _Told) -> bool:
-        """The same words were said before, by us or by another replica."""
-        before = await self._ask("GET", told, told.name)
-        if not isinstance(before, Response) or before.status_code != 200:
+    async def _count_up(self, queued: _Queued) -> bool:
+        """Increases the count of the Event with the same name."""
+        existing = await self._ask("GET", queued, queued.name)
+        if not isinstance(existing, Response) or existing.status_code != 200:
             return False
-        count = body(before).get("count")
-        again = {
+        count = body(existing).get("count")
+        update = {
             "count": (count if isinstance(count, int) else 1) + 1,
-            "lastTimestamp": told.event["lastTimestamp"],
+            "lastTimestamp": queued.event["lastTimestamp"],
         }
-        return _went(await self._ask("PATCH", told, told.name, content=again, media=MERGE_PATCH))
+        return _succeeded(await self._ask("PATCH", queued, queued.name, content=update, media=MERGE_PATCH))
 
-    async def _ask(self, method: str, told: _Told, name: str | None, **request: Any) -> object:
+    async def _ask(self, method: str, queued: _Queued, name: str | None, **request: Any) -> object:
         try:
-            path = path_of(CORE, "events", told.namespace, name)
+            path = path_of(CORE, "events", queued.namespace, name)
         except ValueError:
             return None
-        deadline = Deadline(self._wire.time.monotonic() + PATIENCE)
+        deadline = Deadline(self._wire.time.monotonic() + TIMEOUT)
         return await self._wire.ask(method, path, deadline, what="events", **request)
 
-    def _compose(self, raw: Raw, kind: str, severity: str, reason: str, message: str) -> _Told:
+    def _compose(self, raw: Raw, kind: str, severity: str, reason: str, message: str) -> _Queued:
         metadata = raw.get("metadata") or {}
         name, uid = str(metadata.get("name", "")), str(metadata.get("uid", ""))
         namespace = str(metadata.get("namespace") or "default")
@@ -127,8 +128,8 @@ class Events:
             "lastTimestamp": at,
             "count": 1,
         }
-        return _Told(key, namespace, event_name, event)
+        return _Queued(key, namespace, event_name, event)
 
 
-def _went(answer: object) -> bool:
+def _succeeded(answer: object) -> bool:
     return isinstance(answer, Response) and answer.is_success

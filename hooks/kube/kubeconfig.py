@@ -1,7 +1,6 @@
-"""Kubeconfig files, as far as the hooks take them (docs/decisions/0004). Used by `config`.
+"""Reads kubeconfig files (docs/decisions/0004).
 
-What they do not take is refused with its name, never passed over: half of a configuration would
-reach the wrong server or show the wrong face.
+Unsupported fields are rejected, because ignoring them could lead to the wrong server or the wrong user.
 """
 
 from __future__ import annotations
@@ -15,11 +14,11 @@ import yaml
 
 
 class Unusable(Exception):
-    """There is no way to the API server; the text says why and what would help."""
+    """The configuration does not lead to an API server; the text says why and what to do."""
 
 
 class Access(NamedTuple):
-    """Where the server is and how both sides prove who they are: a token or the file that holds it, the rest PEM."""
+    """Server URL and credentials; `token` may be the path of a file, certificates and key are PEM."""
 
     server: str
     token: str | Path = ""
@@ -30,7 +29,7 @@ class Access(NamedTuple):
 
 
 def read_kubeconfig(file: Path) -> Access:
-    """The access of the file's current context. Raises `Unusable`."""
+    """Returns the server and user of the current context. Raises `Unusable`."""
     whole = _load(file)
     context = _named(whole, "contexts", "context", whole.get("current-context"), file)
     cluster = _named(whole, "clusters", "cluster", context.get("cluster"), file)
@@ -54,15 +53,15 @@ def _load(file: Path) -> dict[str, Any]:
     try:
         whole = yaml.safe_load(file.read_text("utf-8"))
     except (OSError, UnicodeDecodeError, yaml.YAMLError) as fault:
-        raise Unusable(f"{file}: cannot be read as a kubeconfig: {type(fault).__name__}") from None
+        raise Unusable(f"{file}: not a readable kubeconfig: {type(fault).__name__}") from None
     if not isinstance(whole, dict):
-        raise Unusable(f"{file}: is not a kubeconfig")
+        raise Unusable(f"{file}: not a kubeconfig")
     return whole
 
 
 def _named(whole: dict[str, Any], group: str, member: str, name: object, file: Path) -> dict[str, Any]:
     if not name:
-        raise Unusable(f"{file}: no {member} is chosen (current-context)")
+        raise Unusable(f"{file}: no {member} is selected: set current-context")
     for entry in whole.get(group) or ():
         if isinstance(entry, dict) and entry.get("name") == name:
             found = entry.get(member)
@@ -79,19 +78,19 @@ def _refuse(file: Path, part: dict[str, Any], members: tuple[str, ...]) -> None:
 
 
 def _token(file: Path, user: dict[str, Any]) -> str | Path:
-    """As kubectl does it: a file, when it is named, wins over the text."""
+    """Returns the token. A token file takes precedence, as in kubectl."""
     if user.get("tokenFile"):
         return _path(file, str(user["tokenFile"]))
     return str(user.get("token") or "")
 
 
 def _path(file: Path, named: str) -> Path:
-    """A path in a kubeconfig is relative to the file that names it."""
+    """Resolves a path relative to the kubeconfig."""
     return file.parent / named
 
 
 def _material(file: Path, part: dict[str, Any], member: str) -> bytes:
-    """The bytes of a member given inline (`…-data`, base64) or as a path; inline wins, as for kubectl."""
+    """Returns the bytes of `…-data` (base64), or else of the file at the given path, as kubectl does."""
     try:
         if part.get(f"{member}-data"):
             return base64.b64decode(str(part[f"{member}-data"]), validate=True)

@@ -1,21 +1,22 @@
-"""One request to the API server: its path, its time limit, what its answer teaches. Used by `client` and `events`."""
+"""Sends single requests to the API server."""
 
 from __future__ import annotations
 
 import asyncio
 import json
 import re
-from collections.abc import Callable, Mapping
+from collections.abc import Callable, Mapping, Sequence
 from typing import Any
+from urllib.parse import urlencode
 
 from hooks.clock import Clock
 from hooks.http import AsyncClient, HTTPError, InvalidURL, Response
 from hooks.kube.clock import ServerClock
 from hooks.meta.deadline import Deadline
-from hooks.meta.outcomes import Trouble
+from hooks.meta.outcomes import KubeFailure
 
 Observe = Callable[[str, str, int, float], None]
-"""Verb, resource, status (0: no answer), seconds."""
+"""Called with verb, resource, status (0: no response) and seconds."""
 
 MERGE_PATCH = "application/merge-patch+json"
 JSON = "application/json"
@@ -24,22 +25,23 @@ _NAME = re.compile(r"[a-z0-9]([-a-z0-9.]*[a-z0-9])?")
 
 
 def path_of(prefix: str, plural: str, namespace: str, name: str | None = None) -> str:
-    """The path of an object, or without a name of a collection; without a namespace, of all namespaces or the cluster.
+    """Returns the path of an object or, without a name, of a collection. Without a namespace: of all namespaces.
 
-    Raises ValueError for what cannot be a name: names come from a request's body, and a slash would lead elsewhere
-    and an empty name to the whole collection.
+    Raises ValueError for an invalid name. Names come from request bodies: a slash would change the path, and an empty
+    name would mean the whole collection.
     """
     parts = [*(("namespaces", namespace) if namespace else ()), plural, *(() if name is None else (name,))]
     if not all(_NAME.fullmatch(part) for part in parts):
-        raise ValueError("that is not the name of a Kubernetes object")
+        raise ValueError("invalid name of a Kubernetes object")
     return "/".join([prefix, *parts])
 
 
 class Wire:
-    """Sends requests within a deadline. What the other side or the network does never raises."""
+    """Sends requests within a deadline. Network errors are returned, not raised."""
 
     def __init__(self, client: AsyncClient, clock: Clock, observe: Observe | None) -> None:
         self._client = client
+        self._root = str(client.base_url).rstrip("/")
         self._clock = clock
         self._observe = observe
         self.time = ServerClock(clock)
@@ -52,35 +54,37 @@ class Wire:
         *,
         what: str,
         query: Mapping[str, str] | None = None,
-        content: Mapping[str, Any] | None = None,
+        content: Mapping[str, Any] | Sequence[Any] | None = None,
         media: str = JSON,
-    ) -> Response | Trouble:
-        """The answer, whatever its status; Trouble when there was none. `what` names the resource for the metrics."""
+        headers: Mapping[str, str] | None = None,
+    ) -> Response | KubeFailure:
+        """Returns the response with any status, or a failure if there is none. `what` is the resource in metrics."""
         left = deadline.remaining(self._clock.monotonic())
         if left <= 0:
-            return Trouble("no time was left to ask the Kubernetes API")
+            return KubeFailure("no time was left to call the Kubernetes API")
         began, sent = self._clock.monotonic(), self._clock.now()
-        answer: Response | Trouble
+        # A complete URL is parsed once, a path and a mapping of parameters three times.
+        url = f"{self._root}{path}?{urlencode(query)}" if query else f"{self._root}{path}"
+        answer: Response | KubeFailure
         try:
             async with asyncio.timeout(left):
                 answer = await self._client.request(
                     method,
-                    path,
-                    params=dict(query or {}),
+                    url,
                     content=None if content is None else json.dumps(content, allow_nan=False).encode(),
-                    headers={"Accept": JSON, **({} if content is None else {"Content-Type": media})},
+                    headers={"Accept": JSON, **({} if content is None else {"Content-Type": media}), **(headers or {})},
                     timeout=left,
                 )
         except TimeoutError:
-            answer = Trouble(f"the Kubernetes API did not answer within {left:.0f} s")
+            answer = KubeFailure(f"the Kubernetes API did not answer within {left:.0f} s")
         except (HTTPError, InvalidURL, OSError) as fault:
-            answer = Trouble(f"the Kubernetes API could not be reached: {type(fault).__name__}")
+            answer = KubeFailure(f"the Kubernetes API could not be reached: {type(fault).__name__}")
         self._note(method, what, answer, began)
         if isinstance(answer, Response):
             self.time.learn(answer.headers.get("Date"), sent)
         return answer
 
-    def _note(self, method: str, what: str, answer: Response | Trouble, began: float) -> None:
+    def _note(self, method: str, what: str, answer: Response | KubeFailure, began: float) -> None:
         if self._observe is not None:
             status = answer.status_code if isinstance(answer, Response) else 0
             self._observe(method, what, status, self._clock.monotonic() - began)

@@ -1,7 +1,7 @@
-"""Keeps local mode away from a cluster that is not its own (interfaces, "Commands").
+"""Prevents local mode from changing a cluster that it did not set up.
 
-Everything that local mode applies carries the id of its state directory. A cluster that holds anything of
-arubacloud.com without that mark is refused before the first write.
+Local mode annotates everything that it applies with the ID of its state directory. If a cluster contains
+objects of the operator without this annotation, local mode refuses it before the first write.
 """
 
 from __future__ import annotations
@@ -15,57 +15,60 @@ from hooks.clock import Clock
 from hooks.http import AsyncClient, HTTPError
 
 SESSION = "arubacloud.com/local-session"
-GROUP = "arubacloud.com"
 DEFINITIONS = "/apis/apiextensions.k8s.io/v1/customresourcedefinitions"
 CONTROLLERS = "/apis/metacontroller.k8s.io/v1alpha1/compositecontrollers"
 NAMED = 5
 TRUST = 10.0
-"""Seconds for which a look at the definitions counts."""
-REFUSAL = b'{"error": "this cluster is not the one of this local session", "hint": "use an empty cluster"}'
+"""Seconds for which a successful check of the definitions stays valid."""
+REFUSAL = b'{"error": "the CRDs in this cluster are not from this local session", "hint": "use an empty cluster"}'
 Object = dict[str, Any]
 App = Callable[[Any, Any, Any], Awaitable[None]]
 
 
 class NotOurs(Exception):
-    """The cluster holds something that this local session did not put there."""
+    """The cluster contains objects that this local session did not create."""
 
 
 class Guard:
-    """`kube` is a client of the cluster; the session's id follows from the state directory."""
+    """Checks a cluster through the client `kube`. `group` is the operator's API group.
 
-    def __init__(self, kube: AsyncClient, state_dir: Path, clock: Clock) -> None:
+    The session ID is derived from the path of the state directory.
+    """
+
+    def __init__(self, kube: AsyncClient, state_dir: Path, clock: Clock, group: str) -> None:
         self._kube = kube
         self._clock = clock
+        self._group = group
         self._trusted_until = 0.0
         self.session = hashlib.sha256(str(state_dir.absolute()).encode()).hexdigest()[:16]
 
     def marked(self, item: Object) -> Object:
-        """The object with this session's mark."""
+        """Returns the object with the annotation of this session."""
         metadata = item["metadata"]
         annotations = {**metadata.get("annotations", {}), SESSION: self.session}
         return {**item, "metadata": {**metadata, "annotations": annotations}}
 
     async def check(self) -> None:
-        """Raises `NotOurs`, naming what was found."""
+        """Raises `NotOurs` if the cluster contains foreign objects, and names the first of them."""
         found = await self._foreign_definitions() + await self._foreign_objects()
         if found:
             named = ", ".join(found[:NAMED]) + (" and more" if len(found) > NAMED else "")
-            raise NotOurs(f"this cluster holds {named}, not made by this local session: choose an empty cluster")
+            raise NotOurs(f"this cluster contains {named}, not created by this local session; use an empty cluster")
 
     async def _foreign_definitions(self) -> list[str]:
         found = []
         for path, kind in ((DEFINITIONS, "CRD"), (CONTROLLERS, "CompositeController")):
             names = [item["metadata"]["name"] for item in await self._items(path) if not self._ours(item)]
-            found += [f"{kind} {name}" for name in names if name.endswith(f".{GROUP}")]
+            found += [f"{kind} {name}" for name in names if name.endswith(f".{self._group}")]
         return found
 
     async def _foreign_objects(self) -> list[str]:
         found = []
         for definition in await self._items(DEFINITIONS):
             spec = definition["spec"]
-            if spec["group"] != GROUP:
+            if spec["group"] != self._group:
                 continue
-            path = f"/apis/{GROUP}/{spec['versions'][0]['name']}/{spec['names']['plural']}"
+            path = f"/apis/{self._group}/{spec['versions'][0]['name']}/{spec['names']['plural']}"
             for item in await self._items(path):
                 meta = item["metadata"]
                 if not self._ours(item):
@@ -84,7 +87,7 @@ class Guard:
         return bool((item["metadata"].get("annotations") or {}).get(SESSION) == self.session)
 
     def around(self, app: App) -> App:
-        """The hooks, which answer 429 while the cluster's definitions do not carry this session's mark."""
+        """Wraps the webhooks: they return 429 while the CRDs in the cluster are not from this session."""
 
         async def guarded(scope: Any, receive: Any, send: Any) -> None:
             if scope["type"] == "http" and scope["method"] == "POST" and not await self._still_ours():

@@ -1,26 +1,23 @@
-"""From declarations to YAML: what a cluster is given, derived from the kinds alone.
+"""Manifests of any operator: CustomResourceDefinitions, CompositeControllers, RBAC and the values of a Helm chart.
 
-`hooks.cli.generate` writes the files; local mode applies the same objects with its own base URL.
+The functions take everything that is specific to one operator as arguments.
 """
 
-from hooks.manifests.controllers import BASE_URL, CUSTOMIZE_TIMEOUT, HOOK_TIMEOUT, RESYNC_PERIOD, composite_controllers
-from hooks.manifests.crd import crd, crds
-from hooks.manifests.files import FOLDERS, generated
+from hooks.manifests.controllers import CUSTOMIZE_TIMEOUT, HOOK_TIMEOUT, RESYNC_PERIOD, composite_controllers
+from hooks.manifests.crd import custom_resource_definition
+from hooks.manifests.names import OperatorNames
 from hooks.manifests.rbac import hooks_rbac, metacontroller_rbac, metacontroller_secrets
-from hooks.manifests.samples import samples
+from hooks.manifests.served import Served
 
 __all__ = [
-    "BASE_URL",
     "CUSTOMIZE_TIMEOUT",
-    "FOLDERS",
     "HOOK_TIMEOUT",
     "RESYNC_PERIOD",
+    "OperatorNames",
+    "Served",
     "composite_controllers",
-    "crd",
-    "crds",
-    "generated",
+    "custom_resource_definition",
     "hooks_rbac",
     "metacontroller_rbac",
     "metacontroller_secrets",
-    "samples",
 ]

@@ -1,75 +1,91 @@
-"""Every generated file and its text, by path below the checkout. Called by `hooks.cli.generate`."""
+"""Writes the files that every operator has: CRDs, controllers, RBAC, reference pages and samples."""
 
 from __future__ import annotations
 
-from typing import Any
+from collections.abc import Mapping, Sequence
+from posixpath import relpath
+from typing import Any, NamedTuple
 
-from hooks.aruba.model.catalog import Catalog
-from hooks.manifests.chart import FOLDER, chart
 from hooks.manifests.controllers import composite_controllers
-from hooks.manifests.crd import crd
-from hooks.manifests.pages import index_page, kind_page
-from hooks.manifests.rbac import AGGREGATE_LABEL, METACONTROLLER_ROLE, NAMESPACE, hooks_rbac, metacontroller_rbac
-from hooks.manifests.samples import samples
+from hooks.manifests.crd import custom_resource_definition
+from hooks.manifests.names import OperatorNames
+from hooks.manifests.served import Served
 from hooks.manifests.text import manifest
-
-CRDS, METACONTROLLER = "crds", "metacontroller"
-PAGES, SAMPLES = "docs/reference/kinds", "docs/reference/samples"
-FOLDERS = (CRDS, METACONTROLLER, PAGES, SAMPLES, FOLDER)
-"""Folders that hold generated files only."""
-OVERLAYS = f"{METACONTROLLER}/overlays"
-"""Not ours although it lies in one of them: it is written from the chart (tests/helm/overlays.py)."""
+from hooks.meta.objects import Raw
 
 
-def generated(catalog: Catalog) -> dict[str, str]:
-    """Path to text, for all kinds."""
-    return {**_crds(catalog), **_metacontroller(catalog), **_pages(catalog), **_samples(catalog), **chart(catalog)}
+class Folders(NamedTuple):
+    """Folders of the repository that contain only generated files of one operator."""
+
+    crds: str
+    metacontroller: str
+    pages: str
+    samples: str
 
 
-def _crds(catalog: Catalog) -> dict[str, str]:
-    files = {f"{kind.names.plural}.yaml": manifest([crd(kind)]) for kind in catalog}
-    files["kustomization.yaml"] = manifest([_kustomization(sorted(files))])
-    return _below(CRDS, files)
+class Operator(NamedTuple):
+    """Describes an operator to `operator_files`."""
+
+    names: OperatorNames
+    kinds: Sequence[Served]
+    hooks_rbac: list[Raw]
+    metacontroller_rbac: list[Raw]
+    pages: Mapping[str, str]
+    """Text of the reference pages by file name."""
 
 
-def _metacontroller(catalog: Catalog) -> dict[str, str]:
-    parts = dict([_controllers(catalog), _rbac_metacontroller(catalog), _rbac_hooks(catalog)])
-    parts["kustomization.yaml"] = manifest([_kustomization([f"../{CRDS}", *sorted(parts)])])
-    return _below(METACONTROLLER, parts)
+def operator_files(banner: str, folders: Folders, operator: Operator) -> dict[str, str]:
+    """Returns the text of each file by its path in the repository."""
+    return {
+        **_below(folders.crds, _crds(banner, operator)),
+        **_below(
+            folders.metacontroller, _metacontroller(banner, operator, relpath(folders.crds, folders.metacontroller))
+        ),
+        **_below(folders.pages, operator.pages),
+        **_below(folders.samples, _samples(banner, operator.kinds)),
+    }
 
 
-def _controllers(catalog: Catalog) -> tuple[str, str]:
-    note = "Metacontroller must be installed first. The names never change: finalizers carry them."
-    return "compositecontrollers.yaml", manifest(composite_controllers(catalog), note)
+def _crds(banner: str, operator: Operator) -> dict[str, str]:
+    group, version = operator.names.group, operator.names.version
+    files = {
+        f"{kind.names['plural']}.yaml": manifest(banner, [custom_resource_definition(group, version, kind)])
+        for kind in operator.kinds
+    }
+    return {**files, "kustomization.yaml": manifest(banner, [_kustomization(sorted(files))])}
 
 
-def _rbac_metacontroller(catalog: Catalog) -> tuple[str, str]:
-    notes = (
-        "All that Metacontroller needs for these kinds. Its own installation grants everything; to grant no more than",
-        f"this, bind ClusterRole {METACONTROLLER_ROLE} to its service account, or aggregate it by",
-        f"the label {AGGREGATE_LABEL}. With leader election it needs leases in its own",
-        "namespace besides.",
+def _metacontroller(banner: str, operator: Operator, crds: str) -> dict[str, str]:
+    names = operator.names
+    restrict = (
+        "The rights that Metacontroller needs for these kinds. Its default installation has all rights. To restrict",
+        f"them, bind the ClusterRole {names.metacontroller_role} to its ServiceAccount, or aggregate it",
+        f"with the label {names.aggregate_label}. For leader election, it also needs",
+        "rights for Leases in its own Namespace.",
     )
-    return "rbac-metacontroller.yaml", manifest(metacontroller_rbac(catalog), *notes)
+    files = {
+        "compositecontrollers.yaml": manifest(
+            banner,
+            composite_controllers(names),
+            "Install Metacontroller first. Do not change the names: finalizers contain them.",
+        ),
+        "rbac-metacontroller.yaml": manifest(banner, operator.metacontroller_rbac, *restrict),
+        "rbac-hooks.yaml": manifest(banner, operator.hooks_rbac, f"Create the Namespace {names.namespace} first."),
+    }
+    return {**files, "kustomization.yaml": manifest(banner, [_kustomization([crds, *sorted(files)])])}
 
 
-def _rbac_hooks(catalog: Catalog) -> tuple[str, str]:
-    return "rbac-hooks.yaml", manifest(hooks_rbac(catalog), f"The namespace {NAMESPACE} must exist.")
-
-
-def _pages(catalog: Catalog) -> dict[str, str]:
-    pages = {f"{kind.names.singular}.md": kind_page(catalog, kind) for kind in catalog}
-    return _below(PAGES, {**pages, "README.md": index_page(catalog)})
-
-
-def _samples(catalog: Catalog) -> dict[str, str]:
-    named = ((kind.names.plural, size, sample) for kind in catalog for size, sample in samples(kind).items())
-    return _below(SAMPLES, {f"{plural}-{size}.yaml": manifest([sample]) for plural, size, sample in named})
+def _samples(banner: str, kinds: Sequence[Served]) -> dict[str, str]:
+    return {
+        f"{kind.names['plural']}-{size}.yaml": manifest(banner, [sample])
+        for kind in kinds
+        for size, sample in kind.samples.items()
+    }
 
 
 def _kustomization(resources: list[str]) -> dict[str, Any]:
     return {"apiVersion": "kustomize.config.k8s.io/v1beta1", "kind": "Kustomization", "resources": resources}
 
 
-def _below(folder: str, files: dict[str, str]) -> dict[str, str]:
+def _below(folder: str, files: Mapping[str, str]) -> dict[str, str]:
     return {f"{folder}/{name}": text for name, text in files.items()}

@@ -1,71 +1,77 @@
-"""Who may do what: Metacontroller with our kinds, and the hooks themselves. Nothing wider. Called by `files`."""
+"""Builds the minimal RBAC objects for Metacontroller and for the webhooks."""
 
 from __future__ import annotations
 
 from collections.abc import Iterable
-from typing import Any
 
-from hooks.aruba.model.kind import Kind
-from hooks.aruba.model.phases import GROUP
+from hooks.manifests.names import OperatorNames
+from hooks.meta.objects import Raw
 
-Object = dict[str, Any]
-
-NAMESPACE = "aruba-system"
-ACCOUNT = "aruba-cloud-operator-hooks"
-METACONTROLLER_ROLE = "aruba-cloud-operator-metacontroller"
-AGGREGATE_LABEL = f"rbac.{GROUP}/aggregate-to-metacontroller"
 _RBAC = "rbac.authorization.k8s.io"
 _READ = ["get", "list", "watch"]
 
 
-def metacontroller_rbac(kinds: Iterable[Kind]) -> list[Object]:
-    """A ClusterRole with all that Metacontroller needs to serve these kinds (mc §5), to be bound or aggregated."""
-    plurals = [kind.names.plural for kind in kinds]
+def metacontroller_rbac(names: OperatorNames, watched: Iterable[tuple[str, list[str]]] = ()) -> list[Raw]:
+    """Returns the ClusterRole that Metacontroller needs for these kinds. It can be bound or aggregated.
+
+    `watched` contains the groups and plurals of further kinds whose changes trigger a pass.
+    """
+    group, plurals = names.group, list(names.plurals)
     rules = [
-        _rule(GROUP, plurals, [*_READ, "update"]),
-        _rule(GROUP, [f"{plural}/status" for plural in plurals], ["update"]),
+        _rule(group, plurals, [*_READ, "update"]),
+        _rule(group, [f"{plural}/status" for plural in plurals], ["update"]),
         _rule("metacontroller.k8s.io", ["compositecontrollers", "decoratorcontrollers", "controllerrevisions"], _READ),
         _rule("apiextensions.k8s.io", ["customresourcedefinitions"], _READ),
         _rule("", ["namespaces"], _READ),
         _rule("", ["events"], ["create", "patch"]),
+        *(_rule(other, resources, _READ) for other, resources in watched),
     ]
-    return [_cluster_role(METACONTROLLER_ROLE, rules, {AGGREGATE_LABEL: "true"})]
+    return [_cluster_role(names.metacontroller_role, rules, {names.aggregate_label: "true"})]
 
 
-def metacontroller_secrets() -> Object:
-    """What Metacontroller needs besides when a CompositeController names a Secret: it watches all of them (mc §1.3)."""
-    name = f"{METACONTROLLER_ROLE}-secrets"
-    return _cluster_role(name, [_rule("", ["secrets"], _READ)], {AGGREGATE_LABEL: "true"})
+def metacontroller_secrets(names: OperatorNames) -> Raw:
+    """Returns the ClusterRole for Secrets: Metacontroller watches all of them if a CompositeController names one."""
+    name = f"{names.metacontroller_role}-secrets"
+    return _cluster_role(name, [_rule("", ["secrets"], _READ)], {names.aggregate_label: "true"})
 
 
-def hooks_rbac(kinds: Iterable[Kind]) -> list[Object]:
-    """The hooks' ServiceAccount and what it may do: read, claim, cascade, see a kind uninstalled, tell Events."""
-    plurals = [kind.names.plural for kind in kinds]
+def hooks_rbac(names: OperatorNames) -> list[Raw]:
+    """Returns the webhooks' ServiceAccount, its ClusterRole and the binding.
+
+    The webhooks read, patch and delete objects, read Namespaces, detect that a CRD is being deleted, and write Events.
+    """
+    group, plurals = names.group, list(names.plurals)
     definitions = _rule("apiextensions.k8s.io", ["customresourcedefinitions"], ["get"])
     rules = [
-        _rule(GROUP, plurals, ["get", "list", "patch", "delete"]),
+        _rule(group, plurals, ["get", "list", "patch", "delete"]),
         _rule("", ["namespaces"], ["get"]),
-        definitions | {"resourceNames": [f"{plural}.{GROUP}" for plural in plurals]},
+        definitions | {"resourceNames": [f"{plural}.{group}" for plural in plurals]},
         _rule("", ["events"], ["create", "patch"]),
     ]
-    account = {"apiVersion": "v1", "kind": "ServiceAccount", "metadata": {"name": ACCOUNT, "namespace": NAMESPACE}}
-    return [account, _cluster_role(ACCOUNT, rules), _binding()]
+    return account_rbac(names, rules)
 
 
-def _rule(group: str, resources: list[str], verbs: list[str]) -> Object:
+def account_rbac(names: OperatorNames, rules: list[Raw]) -> list[Raw]:
+    """Returns the webhooks' ServiceAccount, a ClusterRole with these rules and the binding."""
+    name, namespace = names.account, names.namespace
+    account = {"apiVersion": "v1", "kind": "ServiceAccount", "metadata": {"name": name, "namespace": namespace}}
+    return [account, _cluster_role(name, rules), _binding(name, namespace)]
+
+
+def _rule(group: str, resources: list[str], verbs: list[str]) -> Raw:
     return {"apiGroups": [group], "resources": resources, "verbs": verbs}
 
 
-def _cluster_role(name: str, rules: list[Object], labels: dict[str, str] | None = None) -> Object:
-    metadata: Object = {"name": name, "labels": labels} if labels else {"name": name}
+def _cluster_role(name: str, rules: list[Raw], labels: dict[str, str] | None = None) -> Raw:
+    metadata: Raw = {"name": name, "labels": labels} if labels else {"name": name}
     return {"apiVersion": f"{_RBAC}/v1", "kind": "ClusterRole", "metadata": metadata, "rules": rules}
 
 
-def _binding() -> Object:
+def _binding(account: str, namespace: str) -> Raw:
     return {
         "apiVersion": f"{_RBAC}/v1",
         "kind": "ClusterRoleBinding",
-        "metadata": {"name": ACCOUNT},
-        "roleRef": {"apiGroup": _RBAC, "kind": "ClusterRole", "name": ACCOUNT},
-        "subjects": [{"kind": "ServiceAccount", "name": ACCOUNT, "namespace": NAMESPACE}],
+        "metadata": {"name": account},
+        "roleRef": {"apiGroup": _RBAC, "kind": "ClusterRole", "name": account},
+        "subjects": [{"kind": "ServiceAccount", "name": account, "namespace": namespace}],
     }

@@ -1,7 +1,7 @@
-"""From a pydantic model to a structural OpenAPI v3 schema, the only form that a CRD takes. Called by `crd` and `pages`.
+"""Converts a pydantic model to a structural OpenAPI v3 schema, which CRDs require.
 
-Optional members become members that are not required: Kubernetes has no `null` and no `$ref`, and no `title` is shown.
-A keyword that has no word in a CRD raises ValueError here, rather than being dropped by an API server.
+Structural schemas have neither `null` nor `$ref`, so an optional field becomes a field that is not required. Keywords
+that a CRD does not support raise ValueError, because the API server would drop or reject them later.
 """
 
 from __future__ import annotations
@@ -13,28 +13,42 @@ from pydantic import BaseModel
 Schema = dict[str, Any]
 
 INT32_MAX = 2**31 - 1
+RULES = "x-kubernetes-validations"
+ANY = "x-kubernetes-preserve-unknown-fields"
+"""Marks a field that takes any JSON. Only such a field needs no type."""
 _DROPPED = frozenset({"title", "$defs", "$ref", "anyOf", "const"})
 _KEPT = (
-    "description type format enum default pattern minLength maxLength minimum exclusiveMinimum maximum exclusiveMaximum"
-    " multipleOf minItems maxItems uniqueItems items properties additionalProperties required"
+    "description type nullable format enum default pattern minLength maxLength minimum exclusiveMinimum maximum"
+    " exclusiveMaximum multipleOf minItems maxItems uniqueItems items properties additionalProperties required"
+    f" {ANY} {RULES}"
 ).split()
 
 
 def structural(model: type[BaseModel]) -> Schema:
-    """The schema of a model. Raises ValueError, naming the keyword, for what a CRD cannot say."""
+    """Returns the schema of a model. Raises ValueError with the keyword if a CRD does not support it."""
     source = model.model_json_schema()
     return _converted(source, source.get("$defs", {}))
 
 
+def without(schema: Schema, word: str) -> Schema:
+    """Returns the schema without a keyword, at all levels."""
+    bare = _without(schema, word)
+    if "properties" in bare:
+        bare["properties"] = {name: without(inner, word) for name, inner in bare["properties"].items()}
+    if "items" in bare:
+        bare["items"] = without(bare["items"], word)
+    return bare
+
+
 def node_at(schema: Schema, path: str) -> Schema:
-    """The schema of a dotted field."""
+    """Returns the schema of the field at a dotted path."""
     for step in path.split("."):
         schema = schema["properties"][step]
     return schema
 
 
 def required_at(schema: Schema, path: str) -> bool:
-    """Whether a dotted field must be given: it and every object around it."""
+    """Returns whether the field at a dotted path and all objects that contain it are required."""
     for step in path.split("."):
         if step not in schema.get("required", ()):
             return False
@@ -46,18 +60,20 @@ def _converted(node: Schema, defs: Schema) -> Schema:
     node = _flat(node, defs)
     unknown = set(node) - _DROPPED - set(_KEPT)
     unknown |= {word for word in ("items", "additionalProperties") if isinstance(node.get(word), bool)}
-    if unknown or "type" not in node:
-        raise ValueError(f"a CRD has no word for {', '.join(sorted(unknown)) or 'a value of no one type'}: {node}")
-    said = {word: node[word] for word in _KEPT if word in node}
-    if said.get("default", ...) is None:
-        del said["default"]
-    if said["type"] == "integer":
-        said["format"] = "int32" if said.get("maximum", INT32_MAX + 1) <= INT32_MAX else "int64"
-    return _ordered({**said, **_exclusive(said), **_inner(said, defs)})
+    if unknown or not ("type" in node or node.get(ANY)):
+        raise ValueError(
+            f"a CRD does not support {', '.join(sorted(unknown)) or 'a value without a single type'}: {node}"
+        )
+    supported = {word: node[word] for word in _KEPT if word in node}
+    if supported.get("default", ...) is None:
+        del supported["default"]
+    if supported.get("type") == "integer":
+        supported["format"] = "int32" if supported.get("maximum", INT32_MAX + 1) <= INT32_MAX else "int64"
+    return _ordered({**supported, **_exclusive(supported), **_inner(supported, defs)})
 
 
 def _flat(node: Schema, defs: Schema) -> Schema:
-    """References followed and `null` alternatives taken away; what stands beside them wins."""
+    """Resolves `$ref` and removes `null` alternatives. Keywords beside them take precedence."""
     if "$ref" in node:
         return _flat({**defs[node["$ref"].rsplit("/", 1)[-1]], **_without(node, "$ref")}, defs)
     choices = [choice for choice in node.get("anyOf", ()) if choice != {"type": "null"}]
@@ -83,7 +99,7 @@ def _inner(node: Schema, defs: Schema) -> Schema:
 
 
 def _exclusive(node: Schema) -> Schema:
-    """`exclusiveMinimum` is a number to pydantic, and a flag beside `minimum` to Kubernetes."""
+    """Converts `exclusiveMinimum`: a number in pydantic, but a flag beside `minimum` in Kubernetes."""
     bounds = (("minimum", "exclusiveMinimum"), ("maximum", "exclusiveMaximum"))
     return {k: v for bound, flag in bounds if flag in node for k, v in ((bound, node[flag]), (flag, True))}
 

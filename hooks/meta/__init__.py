@@ -1,1 +1,1 @@
-"""Kubernetes' own words, as small frozen values: no I/O, no clock, no opinion of ours."""
+"""Kubernetes types as small immutable values, without I/O and without a clock."""

@@ -1,4 +1,4 @@
-"""`metav1.Condition` and the one rule about its time."""
+"""`metav1.Condition` and the rule for its `lastTransitionTime`."""
 
 from __future__ import annotations
 
@@ -7,11 +7,11 @@ from typing import Any, NamedTuple
 from hooks.meta.text import one_line
 
 LIMIT = 1024
-"""Longest message: enough to say what is wrong; the whole of it is in `status.message` (cases 85)."""
+"""Characters of a condition's message. `status.message` has the full text."""
 
 
 class Condition(NamedTuple):
-    """A condition as it should stand; its time is settled by `carry`."""
+    """A condition without its time, which `carry` adds."""
 
     type: str
     status: str
@@ -20,27 +20,27 @@ class Condition(NamedTuple):
     observedGeneration: int = 0
 
 
-def carry(wanted: Condition, before: dict[str, Any] | None, now: str) -> dict[str, Any]:
-    """The condition as written: `lastTransitionTime` moves only when `status` changes."""
-    same = before is not None and before.get("status") == wanted.status and before.get("lastTransitionTime")
+def carry(condition: Condition, before: dict[str, Any] | None, now: str) -> dict[str, Any]:
+    """Returns the condition for the status. `lastTransitionTime` changes only if the condition's status changes."""
+    same = before is not None and before.get("status") == condition.status and before.get("lastTransitionTime")
     since = before["lastTransitionTime"] if same and before is not None else now
     return {
-        "type": wanted.type,
-        "status": wanted.status,
-        "reason": wanted.reason,
-        "message": _legible(wanted.message),
-        "observedGeneration": wanted.observedGeneration,
+        "type": condition.type,
+        "status": condition.status,
+        "reason": condition.reason,
+        "message": _cleaned(condition.message),
+        "observedGeneration": condition.observedGeneration,
         "lastTransitionTime": since,
     }
 
 
-def _legible(message: str) -> str:
-    """What is short and plain stays as it was written, to the letter."""
+def _cleaned(message: str) -> str:
+    """Returns short printable text unchanged, with its repeated spaces."""
     return message if len(message) <= LIMIT and message.isprintable() else one_line(message, LIMIT)
 
 
 def by_type(conditions: Any) -> dict[str, dict[str, Any]]:
-    """Conditions of a status by their type; what is not one is passed over."""
+    """Returns the conditions of a status by type, without malformed items."""
     found = {}
     for item in conditions if isinstance(conditions, list) else ():
         if isinstance(item, dict) and isinstance(item.get("type"), str):

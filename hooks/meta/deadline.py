@@ -1,19 +1,25 @@
-"""A point in monotonic time after which a pass must not start anything."""
+"""A point in monotonic time after which a pass must not start another call."""
 
 from __future__ import annotations
 
+from collections.abc import Callable
 from typing import NamedTuple
 
 
+def _never() -> bool:
+    return False
+
+
 class Deadline(NamedTuple):
-    """`at` is in the seconds of `Clock.monotonic`."""
+    """`at` is a value of `Clock.monotonic`. The time is also over as soon as `abandoned` returns True."""
 
     at: float
+    abandoned: Callable[[], bool] = _never
 
     def remaining(self, monotonic: float) -> float:
-        """Seconds left, never negative."""
-        return max(0.0, self.at - monotonic)
+        """Returns the seconds left, never less than 0."""
+        return 0.0 if self.abandoned() else max(0.0, self.at - monotonic)
 
     def within(self, monotonic: float, seconds: float) -> Deadline:
-        """The earlier of this deadline and one so many seconds from now."""
-        return Deadline(min(self.at, monotonic + seconds))
+        """Returns the earlier of this deadline and one `seconds` from now."""
+        return self._replace(at=min(self.at, monotonic + seconds))

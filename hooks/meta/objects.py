@@ -1,15 +1,16 @@
-"""Object metadata as Kubernetes sends it, read tolerantly: members we do not name are kept out of the way."""
+"""Object metadata as Kubernetes sends it. Fields that the operators do not use are ignored."""
 
 from __future__ import annotations
 
 from datetime import datetime
+from typing import Any
 
 from pydantic import BaseModel, ConfigDict, Field
 
+Raw = dict[str, Any]
+
 
 class ObjectMeta(BaseModel):
-    """The members of `metadata` that anybody here reads."""
-
     model_config = ConfigDict(frozen=True, extra="ignore")
 
     name: str = Field(min_length=1)

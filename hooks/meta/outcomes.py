@@ -1,7 +1,4 @@
-"""What can come of a call to the Kubernetes API: plain values, so that the engine need not know who makes the call.
-
-`kube` returns them, the engine reads them (design §5.2).
-"""
+"""Results of calls to the Kubernetes API. `kube` returns them and the engines read them (protocol §4.3)."""
 
 from __future__ import annotations
 
@@ -9,21 +6,21 @@ from typing import Any, NamedTuple
 
 
 class Patched(NamedTuple):
-    """The live object that a fenced PATCH returned."""
+    """The live object that a PATCH with uid and resourceVersion returned."""
 
     raw: dict[str, Any]
 
 
 class Stale(NamedTuple):
-    """Our view of the object was old (409, 404, or 422 on the UID): nothing was done, ask again."""
+    """The caller had an old version of the object (409, 404, or 422 for the uid). Nothing was changed."""
 
     text: str
 
 
-class Trouble(NamedTuple):
-    """The call failed, or its outcome is not known. `text` is for people; `retry_after` is in seconds, as asked."""
+class KubeFailure(NamedTuple):
+    """The call failed, or its outcome is unknown. `retry_after` is the server's `Retry-After` in seconds."""
 
     text: str
     retry_after: float | None = None
-    lasting: bool = False
-    """The server refused it for a reason that will not pass by itself: rights, admission, a schema."""
+    permanent: bool = False
+    """The server will refuse the same call again: because of rights, admission or a schema."""

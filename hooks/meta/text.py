@@ -1,26 +1,29 @@
-"""Foreign text made fit for a condition, an Event or a log line: one line, bounded, nothing hidden in it (cases 85)."""
+"""Cleans text from other systems for conditions, Events and log lines (cases 85)."""
 
 from __future__ import annotations
 
 import re
 import unicodedata
-from collections.abc import Iterable
+from collections.abc import Iterable, Sequence
 
+NAMED = 5
+"""How many items a message lists."""
 LIMIT = 1024
 
 _ESCAPES = re.compile(r"\x1b\[[0-?]*[ -/]*[@-~]|\x1b\][^\x07\x1b]*(?:\x07|\x1b\\)?")
+_NAME = re.compile(r"[\w-]+[./]\w")
 _READ = 16
 
 
 def one_line(text: str, limit: int = LIMIT) -> str:
-    """At most `limit` characters without escapes, control or invisible ones, every run of blanks being one space."""
+    """Returns at most `limit` characters without escape sequences, control characters and repeated spaces."""
     seen = _ESCAPES.sub("", text[: _READ * limit])
     line = " ".join("".join(map(_visible, seen)).split())
     return line if len(line) <= limit else line[: limit - 1].rstrip() + "…"
 
 
 def _visible(char: str) -> str:
-    """A control character separates, one that only steers the display is left out."""
+    """Replaces a control character by a space and removes invisible format characters."""
     if char.isspace():
         return char
     category = unicodedata.category(char)
@@ -28,8 +31,18 @@ def _visible(char: str) -> str:
 
 
 def hide(text: str, secrets: Iterable[str]) -> str:
-    """The text without these secrets, should the other side have repeated one."""
+    """Replaces these secrets in the text: a server may repeat them in its response."""
     for secret in secrets:
         if secret:
             text = text.replace(secret, "***")
     return text
+
+
+def some_of(items: Sequence[str]) -> str:
+    """Returns the first items as a list in a text, and says whether there are more."""
+    return ", ".join(items[:NAMED]) + (", and more" if len(items) > NAMED else "")
+
+
+def sentence(text: str) -> str:
+    """Returns the text with a capital first letter, unless it begins with the name of a field or file."""
+    return text if _NAME.match(text) else text[:1].upper() + text[1:]

@@ -1,19 +1,18 @@
-"""RFC 3339 times and Go durations, as they stand in objects and settings."""
+"""RFC 3339 times and Go durations, as objects and settings contain them."""
 
 from __future__ import annotations
 
 import re
 from datetime import UTC, datetime, timedelta
 
+LONGEST = 8760 * 3600.0
+"""A year in seconds. Times could overflow with longer durations."""
 _UNITS = {"ns": 1e-9, "us": 1e-6, "µs": 1e-6, "ms": 1e-3, "s": 1.0, "m": 60.0, "h": 3600.0}
 _PART = re.compile(r"(\d+(?:\.\d*)?|\.\d+)(ns|us|µs|ms|s|m|h)")
 
 
 def parse_duration(text: str) -> timedelta:
-    """Read a Go duration such as `10m`, `1h30m` or `500ms`.
-
-    Raises ValueError, naming the text, for anything else, signs included.
-    """
+    """Parses a Go duration such as `10m`, `1h30m` or `500ms`. Raises ValueError for anything else, also for signs."""
     total, at = 0.0, 0
     for part in _PART.finditer(text):
         if part.start() != at:
@@ -24,11 +23,13 @@ def parse_duration(text: str) -> timedelta:
         return timedelta()
     if not text or at != len(text):
         raise ValueError(f"{text!r} is not a duration: write it like 90s, 10m or 1h30m")
+    if total > LONGEST:
+        raise ValueError(f"{text[:40]!r} is too long: use at most 8760h")
     return timedelta(seconds=total)
 
 
 def format_duration(span: timedelta) -> str:
-    """Write a duration as Go prints it: `10m0s`, `1h0m0s`, `2.5s`."""
+    """Formats a duration as Go does: `10m0s`, `1h0m0s`, `2.5s`."""
     seconds = span.total_seconds()
     hours, rest = divmod(seconds, 3600)
     minutes, rest = divmod(rest, 60)
@@ -39,7 +40,7 @@ def format_duration(span: timedelta) -> str:
 
 
 def parse_time(text: object) -> datetime | None:
-    """Read an RFC 3339 time; None for what is not one."""
+    """Parses an RFC 3339 time. Returns None for anything else."""
     if not isinstance(text, str):
         return None
     try:
@@ -50,10 +51,10 @@ def parse_time(text: object) -> datetime | None:
 
 
 def format_time(at: datetime) -> str:
-    """Whole seconds in UTC, as Kubernetes writes them: `2026-07-01T08:00:00Z`."""
+    """Formats a time in UTC with whole seconds, as Kubernetes does: `2026-07-01T08:00:00Z`."""
     return at.astimezone(UTC).replace(microsecond=0).strftime("%Y-%m-%dT%H:%M:%SZ")
 
 
 def format_precise(at: datetime) -> str:
-    """Milliseconds in UTC, where a poll schedule hangs on it: `2026-07-01T08:00:00.250Z`."""
+    """Formats a time in UTC with milliseconds, for times that a poll schedule starts at: `2026-07-01T08:00:00.250Z`."""
     return at.astimezone(UTC).strftime("%Y-%m-%dT%H:%M:%S.") + f"{at.microsecond // 1000:03d}Z"

@@ -1,9 +1,9 @@
-"""Every setting, typed, with one report of all that is wrong with them (interfaces, "Settings"; cases 103).
+"""Loads typed settings from files and environment variables, and reports all errors at once (cases 103).
 
-`cli` and `stack` read them and hand each room the few plain values that it needs.
+Each operator has its own settings class.
 """
 
-from hooks.settings.values import Loaded, Settings
+from hooks.settings.common import CommonSettings, Loaded
 from hooks.settings.watched import Watched
 
-__all__ = ["Loaded", "Settings", "Watched"]
+__all__ = ["CommonSettings", "Loaded", "Watched"]

@@ -1,4 +1,4 @@
-"""How the text of a setting is read: a value, or a ValueError that says what was expected. Used by `Settings` only."""
+"""Parsers for settings. Each returns the value or raises a ValueError that says what is expected."""
 
 from __future__ import annotations
 
@@ -34,15 +34,15 @@ def path(raw: str) -> str:
 
 def file(raw: str) -> str:
     if not raw.startswith("/") or "\0" in raw:
-        raise ValueError("expected the whole path of a file, such as /var/run/secrets/vault/token")
+        raise ValueError("expected the absolute path of a file, such as /var/run/secrets/vault/token")
     return raw
 
 
 def tokens(raw: str) -> tuple[str, ...]:
-    """One token a line: while one replaces another, both are good."""
+    """Parses one token per line, so that the old and the new one are valid during a rotation."""
     found = tuple(line.strip() for line in raw.splitlines() if line.strip())
     if any(len(token) < 16 or not re.fullmatch(r"[\x21-\x7e]+", token) for token in found):
-        raise ValueError("expected one token a line, each of 16 or more visible ASCII characters")
+        raise ValueError("expected one token per line, each with 16 or more visible ASCII characters")
     return found
 
 

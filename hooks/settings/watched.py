@@ -1,40 +1,42 @@
-"""Settings of a running process, as files change under it: a mounted ConfigMap is updated in place.
-
-`cli` makes it, `stack` asks it now and then.
-"""
+"""Settings of a running process, which change when a mounted ConfigMap or Secret changes."""
 
 from __future__ import annotations
 
 import os
 from collections.abc import Mapping
 from pathlib import Path
-from typing import NamedTuple
+from typing import Generic, NamedTuple, TypeVar
 
-from hooks.settings.values import Settings
+from hooks.settings.common import CommonSettings
+
+S_co = TypeVar("S_co", bound=CommonSettings, covariant=True)
 
 
-class Watched:
-    """Reads again when a file changed, and keeps the last good settings (interfaces, "Settings")."""
+class Watched(Generic[S_co]):
+    """Reads the settings again when a file changes, and keeps the last valid ones."""
 
-    def __init__(self, config_dir: Path | None, secret_dir: Path | None, environ: Mapping[str, str]) -> None:
+    def __init__(
+        self, settings: type[S_co], config_dir: Path | None, secret_dir: Path | None, environ: Mapping[str, str]
+    ) -> None:
+        self._settings = settings
         self._dirs = {"--config-dir": config_dir, "--secret-dir": secret_dir}
         self._environ = dict(environ)
         self._stamp: object = None
-        self.current: Settings | None = None
-        """The last good ones; None until there are any."""
+        self.current: S_co | None = None
+        """The last valid settings; None if there were none yet."""
         self.faults: tuple[str, ...] = ()
         self.warnings: tuple[str, ...] = ()
         self.refresh()
 
     def refresh(self) -> bool:
-        """Read again if any file is not what it was; True when `current` changed."""
+        """Reads the settings again if a file has changed. Returns whether `current` changed."""
         stamp = tuple(_stamp(directory) for directory in self._dirs.values())
         if stamp == self._stamp:
             return False
         self._stamp = stamp
         before = self.current
         config, secret = (_read(flag, directory) for flag, directory in self._dirs.items())
-        loaded = Settings.load(config.texts, secret.texts, self._environ)
+        loaded = self._settings.load(config.texts, secret.texts, self._environ)
         self.faults, self.warnings = config.faults + secret.faults + loaded.faults, loaded.warnings
         if not self.faults and loaded.settings is not None:
             self.current = loaded.settings
@@ -47,13 +49,13 @@ class _Files(NamedTuple):
 
 
 def _entries(directory: Path) -> list[os.DirEntry[str]]:
-    """The keys of a mounted ConfigMap or Secret; the kubelet's own links begin with two dots."""
+    """Returns the files of a mounted ConfigMap or Secret, without the kubelet's hidden links."""
     with os.scandir(directory) as found:
         return sorted((one for one in found if one.name[0] != "." and one.is_file()), key=lambda one: one.name)
 
 
 def _stamp(directory: Path | None) -> object:
-    """Taken at every use of a setting, several times a pass: so by one scan, without a `Path` for each file."""
+    """Returns a value that changes with the files. It is fast, because each pass calls it several times."""
     try:
         stats = [(one.name, one.stat()) for one in _entries(directory)] if directory else []
     except OSError as fault:
@@ -71,5 +73,5 @@ def _read(flag: str, directory: Path | None) -> _Files:
         try:
             texts[one.name] = Path(one.path).read_text("utf-8")
         except (OSError, UnicodeDecodeError) as fault:
-            faults.append(f"{one.name}: unreadable ({flag}): expected UTF-8 text: {type(fault).__name__}")
+            faults.append(f"{one.name}: not readable ({flag}): expected UTF-8 text: {type(fault).__name__}")
     return _Files(texts, tuple(faults))

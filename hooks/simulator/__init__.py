@@ -1,6 +1,6 @@
-"""An Aruba Cloud that runs on a laptop: an ASGI app written from the published API, to try and test the operator with.
+"""Simulates Aruba Cloud as an ASGI app, written from the published API, for trying and testing the operator.
 
-It shares nothing with the operator: not a type, not a constant, so that a mistake in one does not hide in the other.
+The package shares no code with the operator, so that a mistake in one cannot hide the same mistake in the other.
 """
 
 from hooks.simulator.app import Simulator, token_path

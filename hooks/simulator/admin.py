@@ -1,6 +1,6 @@
-"""The admin API: what a test sees of the simulated cloud from behind, and what it may do to it.
+"""The admin API of the simulator: tests read and change the simulated cloud through it.
 
-Every call, member and meaning is fixed in the interface; outsiders rely on them. Mounted by the app under `ADMIN`.
+Other tools use these calls, so paths and JSON fields must not change. The app serves them under `ADMIN`.
 """
 
 from __future__ import annotations
@@ -14,12 +14,12 @@ from starlette.requests import Request
 from starlette.responses import JSONResponse, Response
 from starlette.routing import Route
 
-from hooks.simulator import meddling
+from hooks.simulator import console
 from hooks.simulator.calls import stamp
 from hooks.simulator.collection import Collection
-from hooks.simulator.errors import Refusal
+from hooks.simulator.console import Change, NewResource
+from hooks.simulator.errors import ApiError
 from hooks.simulator.faults import Fault
-from hooks.simulator.meddling import Change, Foreign
 from hooks.simulator.quirks import Quirks
 from hooks.simulator.resource import Resource
 from hooks.simulator.world import World
@@ -33,12 +33,12 @@ class Reset(_Body):
     seed: int | None = None
 
 
-class ClockOrder(_Body):
+class ClockChange(_Body):
     advance: float | None = Field(None, ge=0)
     mode: Literal["real", "manual"] | None = None
 
 
-class TokenOrder(_Body):
+class TokenChange(_Body):
     revoke: str | None = None
     lifetime: float | None = Field(None, ge=0)
     clients: dict[str, str] = Field(default_factory=dict)
@@ -49,7 +49,7 @@ _OBJECT = TypeAdapter(dict[str, Any])
 
 
 class Admin:
-    """All admin calls; an unusable body is answered 400 with the reason."""
+    """Handlers of the admin calls. An invalid body returns 400 with the reason."""
 
     def __init__(self, world: World, collections: Mapping[str, Collection]) -> None:
         self.world = world
@@ -70,27 +70,27 @@ class Admin:
 
     def state(self, request: Request, body: bytes) -> Any:
         now = self.world.settle()
-        dead_too = request.query_params.get("all", "0") not in ("", "0", "false")
-        shown = [row(one) for one in self.world.store if one.alive or dead_too]
+        include_deleted = request.query_params.get("all", "0") not in ("", "0", "false")
+        shown = [row(one) for one in self.world.store if one.alive or include_deleted]
         return {"now": stamp(now), "resources": shown}
 
     def calls(self, request: Request, body: bytes) -> Any:
         return self.world.calls.since(int(request.query_params.get("since", "0")))
 
     def reset(self, request: Request, body: bytes) -> Any:
-        order = Reset.model_validate_json(body or b"{}")
-        self.world.reset(self.world.seed if order.seed is None else order.seed)
+        sent = Reset.model_validate_json(body or b"{}")
+        self.world.reset(self.world.seed if sent.seed is None else sent.seed)
         return {"now": stamp(self.world.now())}
 
     def clock(self, request: Request, body: bytes) -> Any:
         return {"now": stamp(self.world.settle()), "mode": self.world.clock.mode}
 
     def set_clock(self, request: Request, body: bytes) -> Any:
-        order = ClockOrder.model_validate_json(body)
-        if order.mode is not None:
-            self.world.clock.switch(order.mode)
-        if order.advance is not None:
-            self.world.clock.advance(order.advance)
+        sent = ClockChange.model_validate_json(body)
+        if sent.mode is not None:
+            self.world.clock.switch(sent.mode)
+        if sent.advance is not None:
+            self.world.clock.advance(sent.advance)
         return self.clock(request, body)
 
     def faults(self, request: Request, body: bytes) -> Any:
@@ -106,25 +106,25 @@ class Admin:
 
     def add_resource(self, request: Request, body: bytes) -> Any:
         self.world.settle()
-        foreign = Foreign.model_validate_json(body)
-        return row(meddling.add(self.world, self.collections, foreign))
+        new = NewResource.model_validate_json(body)
+        return row(console.add(self.world, self.collections, new))
 
     def change_resource(self, request: Request, body: bytes) -> Any:
-        resource = self._living(request)
-        meddling.change(self.world, resource, Change.model_validate_json(body))
+        resource = self._find(request)
+        console.change(self.world, resource, Change.model_validate_json(body))
         return row(resource)
 
     def remove_resource(self, request: Request, body: bytes) -> Any:
-        resource = self._living(request)
-        meddling.remove(self.world, resource)
+        resource = self._find(request)
+        console.remove(self.world, resource)
         return row(resource)
 
     def tokens(self, request: Request, body: bytes) -> Any:
-        order, tokens = TokenOrder.model_validate_json(body), self.world.tokens
-        tokens.clients |= order.clients
-        if order.lifetime is not None:
-            tokens.lifetime = order.lifetime
-        return {"revoked": tokens.revoke(order.revoke) if order.revoke else 0, "lifetime": tokens.lifetime}
+        sent, tokens = TokenChange.model_validate_json(body), self.world.tokens
+        tokens.clients |= sent.clients
+        if sent.lifetime is not None:
+            tokens.lifetime = sent.lifetime
+        return {"revoked": tokens.revoke(sent.revoke) if sent.revoke else 0, "lifetime": tokens.lifetime}
 
     def quirks(self, request: Request, body: bytes) -> Any:
         return self.world.quirks.model_dump(by_alias=True)
@@ -135,19 +135,19 @@ class Admin:
         self.world.set_quirks(Quirks.model_validate(known | _OBJECT.validate_json(body)))
         return self.quirks(request, body)
 
-    def _living(self, request: Request) -> Resource:
+    def _find(self, request: Request) -> Resource:
         self.world.settle()
         resource = self.world.store.find(request.path_params["id"].lower())
         if resource is None or not resource.alive:
-            raise LookupError(f"no living resource {request.path_params['id']}")
+            raise LookupError(f"resource {request.path_params['id']} does not exist or was deleted")
         return resource
 
 
-Answer = Callable[[Request, bytes], Any]
+Handler = Callable[[Request, bytes], Any]
 
 
 def row(resource: Resource) -> dict[str, Any]:
-    """One resource as `state` lists it."""
+    """Returns the resource as `GET state` lists it."""
     return {
         "kind": resource.kind.name,
         "id": resource.id,
@@ -161,25 +161,25 @@ def row(resource: Resource) -> dict[str, Any]:
     }
 
 
-def _route(path: str, **answers: Answer) -> Route:
-    return Route(path, _guarded(answers), methods=list(answers))
+def _route(path: str, **handlers: Handler) -> Route:
+    return Route(path, _guarded(handlers), methods=list(handlers))
 
 
-def _guarded(answers: Mapping[str, Answer]) -> Callable[[Request], Awaitable[Response]]:
+def _guarded(handlers: Mapping[str, Handler]) -> Callable[[Request], Awaitable[Response]]:
     async def answer(request: Request) -> Response:
         body = await request.body()
         try:
-            return JSONResponse(answers[request.method](request, body))
+            return JSONResponse(handlers[request.method](request, body))
         except LookupError as problem:
             return JSONResponse({"error": str(problem)}, 404)
-        except (Refusal, ValidationError, ValueError) as problem:
+        except (ApiError, ValidationError, ValueError) as problem:
             return JSONResponse({"error": _reason(problem)}, 400)
 
     return answer
 
 
 def _reason(problem: Exception) -> str:
-    if isinstance(problem, Refusal) and problem.findings:
+    if isinstance(problem, ApiError) and problem.findings:
         return "; ".join(f"{field}: {message}" for field, message in problem.findings)
     if isinstance(problem, ValidationError):
         found = json.loads(problem.json(include_url=False, include_context=False))

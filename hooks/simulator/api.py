@@ -1,7 +1,6 @@
-"""The cloud API as an ASGI endpoint: who asks, what they ask, and how a refusal is answered.
+"""Routes, authentication and error responses of the cloud API.
 
-The families' routes are built with `endpoint`; a handler gets an `Asked` and is synchronous, so that no two requests
-ever interleave inside a rule.
+Each kind's routes are built with `endpoint`. Handlers are synchronous, so two requests never run at the same time.
 """
 
 from __future__ import annotations
@@ -17,16 +16,16 @@ from starlette.responses import JSONResponse, Response
 from starlette.routing import Route
 
 from hooks.simulator.calls import read_body
-from hooks.simulator.errors import Refusal, forbidden, method_not_allowed, not_found, unauthorized
+from hooks.simulator.errors import ApiError, forbidden, method_not_allowed, not_found, unauthorized
 from hooks.simulator.resource import Kind, Resource
 from hooks.simulator.world import World
 
-ASKED_PATH = "asked_path"  # scope member: the path before it was put in lower case for routing
+ORIGINAL_PATH = "original_path"  # scope member: the path before the conversion to lower case
 
 
 @dataclass(frozen=True)
-class Asked:
-    """One request: the client that its token names, the path as it was spelt, the ids in it, query and body."""
+class ApiRequest:
+    """An authenticated request. `client` is the token's client ID; `path` keeps the case in which it was sent."""
 
     client: str
     path: str
@@ -37,11 +36,11 @@ class Asked:
 
 _ROUTING = MappingProxyType({404: not_found, 405: method_not_allowed})
 
-Handler = Callable[[Asked], Response]
+Handler = Callable[[ApiRequest], Response]
 
 
 def endpoint(world: World, path: str, handlers: Mapping[str, Handler]) -> Route:
-    """One route; a method without a handler is refused by the router."""
+    """Builds the route of one path; the router returns 405 for methods without a handler."""
 
     async def answer(request: Request) -> Response:
         body = read_body("", await request.body())
@@ -50,20 +49,20 @@ def endpoint(world: World, path: str, handlers: Mapping[str, Handler]) -> Route:
         if client is None:
             raise unauthorized()
         handler = handlers["GET" if request.method == "HEAD" else request.method]
-        asked_path = request.scope[ASKED_PATH]
-        return handler(Asked(client, asked_path, request.path_params, dict(request.query_params), body))
+        original = request.scope[ORIGINAL_PATH]
+        return handler(ApiRequest(client, original, request.path_params, dict(request.query_params), body))
 
     return Route(path, answer, methods=list(handlers))
 
 
-def problem(world: World) -> Callable[[Request, Exception], Awaitable[Response]]:
-    """The exception handler that writes a refusal down."""
+def error_handler(world: World) -> Callable[[Request, Exception], Awaitable[Response]]:
+    """Returns the exception handler that builds error responses."""
 
     async def answer(request: Request, raised: Exception) -> Response:
-        refusal = raised if isinstance(raised, Refusal) else _ROUTING.get(_status(raised), not_found)()
-        instance = request.scope.get(ASKED_PATH, request.url.path)
-        body = refusal.body(instance, world.ids.trace(), world.quirks.error_shape)
-        return JSONResponse(body, refusal.status)
+        error = raised if isinstance(raised, ApiError) else _ROUTING.get(_status(raised), not_found)()
+        instance = request.scope.get(ORIGINAL_PATH, request.url.path)
+        body = error.body(instance, world.ids.trace(), world.quirks.error_shape)
+        return JSONResponse(body, error.status)
 
     return answer
 
@@ -72,21 +71,21 @@ def _status(raised: Exception) -> int:
     return raised.status_code if isinstance(raised, HTTPException) else 404
 
 
-def visible_project(asked: Asked, project: Resource) -> bool:
-    """A project belongs to the client that created it; one without a creator belongs to everybody."""
-    return project.owner in (None, asked.client)
+def visible_project(request: ApiRequest, project: Resource) -> bool:
+    """Reports whether the client may see a project: its own, or one without an owner."""
+    return project.owner in (None, request.client)
 
 
-def locate(world: World, asked: Asked, kind: Kind) -> Resource:
-    """The resource that the path names, dead or alive, all its ancestors readable; refuses with 404 or 403."""
+def locate(world: World, request: ApiRequest, kind: Kind) -> Resource:
+    """Returns the resource in the path, even if it is deleted; raises 404 or 403 if a parent is not accessible."""
     found: Resource | None = None
     for step in kind.lineage:
         if found is not None and not world.readable(found):
             raise not_found()
-        child = world.store.find(asked.ids[step.name.lower()])
+        child = world.store.find(request.ids[step.name.lower()])
         if child is None or child.kind is not step or child.parent is not found:
             raise not_found()
-        if child.parent is None and not visible_project(asked, child):
+        if child.parent is None and not visible_project(request, child):
             raise forbidden()
         found = child
     if found is None:

@@ -1,7 +1,4 @@
-"""The simulator put together: one ASGI app with the cloud, its token endpoint and the admin API.
-
-Made by the command line, by local mode and by tests; it knows nothing of the operator that it is used to try.
-"""
+"""Assembles the simulator: one ASGI app with the cloud API, its token endpoint and the admin API."""
 
 from __future__ import annotations
 
@@ -17,13 +14,13 @@ from starlette.types import ASGIApp
 
 from hooks.clock import Clock
 from hooks.simulator.admin import Admin
-from hooks.simulator.api import problem
+from hooks.simulator.api import error_handler
 from hooks.simulator.calls import read_body
 from hooks.simulator.clock import SteeredClock
 from hooks.simulator.collection import Collection
 from hooks.simulator.compute import routes as compute
 from hooks.simulator.edge import ADMIN, Edge
-from hooks.simulator.errors import Refusal
+from hooks.simulator.errors import ApiError
 from hooks.simulator.network import routes as network
 from hooks.simulator.project.routes import Projects
 from hooks.simulator.project.rules import ProjectRules
@@ -36,15 +33,15 @@ _REALM_ENDPOINT = "/auth/realms/{realm}/protocol/openid-connect/token"
 
 
 def token_path(realm: str = "cmp-new-apikey") -> str:
-    """The token endpoint's path; every realm works."""
+    """Returns the path of the token endpoint; it accepts every realm."""
     return _REALM_ENDPOINT.format(realm=realm)
 
 
 class Simulator:
-    """An Aruba Cloud of its own. `app` is the ASGI callable; a new one is empty, with every quirk off.
+    """A simulated Aruba Cloud, empty at first and with all quirks off. `app` is the ASGI app.
 
-    `clients` maps client ids to secrets (default: `aruba-local`/`aruba-local-secret`). `spontaneous` may send a
-    resource into another state than the one its transition should end in: (kind, id, state) -> state or None.
+    `clients` maps client IDs to secrets (default: `aruba-local`/`aruba-local-secret`). `spontaneous` can replace the
+    state in which a transition ends: it receives (kind, id, state) and returns another state, or None to keep it.
     """
 
     def __init__(
@@ -66,14 +63,17 @@ def _router(world: World) -> Starlette:
     routes = [route for collection in collections.values() for route in collection.routes()]
     token = Route(_REALM_ENDPOINT, _token_endpoint(world), methods=["POST"])
     admin = Mount(ADMIN, routes=Admin(world, collections).routes())
-    answers = problem(world)
-    app = Starlette(routes=[token, admin, *routes], exception_handlers={Refusal: answers, HTTPException: answers})
+    respond_with_error = error_handler(world)
+    app = Starlette(
+        routes=[token, admin, *routes],
+        exception_handlers={ApiError: respond_with_error, HTTPException: respond_with_error},
+    )
     app.router.redirect_slashes = False
     return app
 
 
 def _collections(world: World) -> Mapping[str, Collection]:
-    """Every collection by CR kind."""
+    """Returns all collections by CR kind."""
     families = [*network.collections(world), *compute.collections(world), *storage.collections(world)]
     vpcs = families[0]
     projects = Projects(world, ProjectRules(), vpcs)
@@ -83,9 +83,9 @@ def _collections(world: World) -> Mapping[str, Collection]:
 def _token_endpoint(world: World) -> Callable[[Request], Awaitable[Response]]:
     async def answer(request: Request) -> Response:
         form = read_body(request.headers.get("content-type", ""), await request.body())
-        asked = form if isinstance(form, dict) else {}
+        fields = form if isinstance(form, dict) else {}
         try:
-            return JSONResponse(world.tokens.grant(request.headers.get("authorization", ""), asked, world.now()))
+            return JSONResponse(world.tokens.grant(request.headers.get("authorization", ""), fields, world.now()))
         except Denied as denied:
             return JSONResponse(denied.body, denied.status)
 

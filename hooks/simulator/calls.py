@@ -1,7 +1,7 @@
-"""The log of everything that was asked of the cloud and of the token endpoint, without secrets.
+"""Records every request to the cloud API and the token endpoint, without secrets.
 
-The edge writes it; `GET calls` reads it. A call is listed from its arrival on; `status` and `ms` stay null until it is
-over, and `status` stays null when its connection was cut.
+`GET calls` returns the records. `status` and `ms` are null until the response is sent; if the connection was cut,
+`status` stays null.
 """
 
 from __future__ import annotations
@@ -26,12 +26,12 @@ class Call:
     query: dict[str, Any]
     status: int | None
     ms: float | None
-    clientId: str | None  # noqa: N815  the name on the wire
+    clientId: str | None  # noqa: N815  JSON name
     requestBody: Any  # noqa: N815
 
 
 class Calls:
-    """`n` counts arrivals from 1, so a call's place in the list is n - 1."""
+    """The recorded calls. `n` starts at 1, so the call `n` has the index n - 1."""
 
     def __init__(self) -> None:
         self._calls: list[Call] = []
@@ -50,14 +50,14 @@ class Calls:
 
 
 def stamp(when: datetime) -> str:
-    """ISO 8601 in UTC, with `Z`, as the cloud writes it."""
+    """Formats a time as the cloud does: ISO 8601 in UTC, with `Z`."""
     return when.isoformat(timespec="microseconds").replace("+00:00", "Z")
 
 
 def read_body(content_type: str, body: bytes) -> Any:
-    """The parsed body: a form, JSON, or else its text; None when there is none.
+    """Parses a form or JSON body; returns other bodies as text, and None for an empty one.
 
-    JSON that could not be written down again (half of a surrogate pair, endless nesting) counts as text.
+    JSON that cannot be serialized again (half of a surrogate pair, very deep nesting) is also returned as text.
     """
     text = body.decode("utf-8", "replace")
     if not text:
@@ -79,7 +79,7 @@ def _flat(query: str) -> dict[str, Any]:
 
 
 def _without_secrets(body: Any) -> Any:
-    """A body that could not be parsed is blanked as a whole if it names a secret anywhere."""
+    """Masks secrets. Text that could not be parsed is masked completely if it contains the name of a secret field."""
     if isinstance(body, str):
         return BLANK if any(word in body.lower() for word in _SECRET) else body
     return _blanked(body)

@@ -1,7 +1,6 @@
-"""The simulator's own clock: it follows the machine's until a test takes hold of it through the admin API.
+"""The clock of the simulator. It follows the system clock until a test changes it through the admin API.
 
-Everything that waits in the simulator (transitions, token lifetime, lags, injected delays) waits on this one, so that
-one `advance` moves all of it. Used by every room here; nothing else reads the time.
+Transitions, token lifetimes, lags and injected delays all use this clock, so one `advance` moves all of them.
 """
 
 from __future__ import annotations
@@ -13,11 +12,11 @@ from typing import Literal
 from hooks.clock import Clock
 
 Mode = Literal["real", "manual"]
-_SHORTEST_NAP = 0.001  # below this, rounding of the clocks could make a sleeper spin
+_SHORTEST_NAP = 0.001  # avoids a busy loop when rounding leaves a tiny remainder
 
 
 class SteeredClock:
-    """Real mode: the given clock plus what was advanced. Manual mode: stands still until advanced."""
+    """Real mode: the system clock plus all advances. Manual mode: the time changes only through `advance`."""
 
     def __init__(self, clock: Clock) -> None:
         self._clock = clock
@@ -30,11 +29,11 @@ class SteeredClock:
         return "real" if self._standing is None else "manual"
 
     def now(self) -> datetime:
-        """Simulated time, aware, in UTC."""
+        """Returns the simulated time in UTC, timezone-aware."""
         return self._clock.now() + self._ahead if self._standing is None else self._standing
 
     def advance(self, seconds: float) -> None:
-        """Move on by so many seconds, in either mode."""
+        """Moves the clock forward, in either mode."""
         step = timedelta(seconds=seconds)
         if self._standing is None:
             self._ahead += step
@@ -43,14 +42,14 @@ class SteeredClock:
         self._wake()
 
     def switch(self, mode: Mode) -> None:
-        """Change the mode; the time shown does not jump."""
+        """Changes the mode without changing the current time."""
         now = self.now()
         self._standing = now if mode == "manual" else None
         self._ahead = now - self._clock.now()
         self._wake()
 
     async def sleep(self, seconds: float) -> None:
-        """Wait until so many simulated seconds have passed, however they pass."""
+        """Waits until this much simulated time has passed, also if a test advances the clock."""
         due = self.now() + timedelta(seconds=seconds)
         while (left := (due - self.now()).total_seconds()) > 0:
             await self._nap(max(left, _SHORTEST_NAP))

@@ -1,6 +1,6 @@
-"""The verbs that every collection of the cloud knows: list, create, show, replace, remove.
+"""The operations that all kinds have in common: list, create, get, update, delete.
 
-One `Collection` per kind, made by the families' routes; what is special about the kind comes from its `Rules`.
+There is one `Collection` per kind. Its `Rules` hold what is specific to the kind.
 """
 
 from __future__ import annotations
@@ -13,7 +13,7 @@ from starlette.responses import JSONResponse, Response
 from starlette.routing import Route
 
 from hooks.simulator import lifecycle, listing, wire
-from hooks.simulator.api import Asked, Handler, endpoint, locate, visible_project
+from hooks.simulator.api import ApiRequest, Handler, endpoint, locate, visible_project
 from hooks.simulator.errors import invalid, not_found, not_settled, wrong_state
 from hooks.simulator.resource import TRANSITORY, Json, Resource
 from hooks.simulator.rules import Draft, Rules
@@ -22,7 +22,7 @@ from hooks.simulator.world import World
 
 
 class Collection:
-    """All resources of one kind, on the wire."""
+    """The API of one kind."""
 
     def __init__(self, world: World, rules: Rules) -> None:
         self.world = world
@@ -39,38 +39,38 @@ class Collection:
             endpoint(self.world, f"{pattern}/{{{self.kind.name.lower()}}}", one),
         ]
 
-    def browse(self, asked: Asked) -> Response:
-        items = self._items(asked)
+    def browse(self, request: ApiRequest) -> Response:
+        items = self._items(request)
         if self.rules.filters or self.world.quirks.network_filter:
-            items = self._matching(items, asked.query.get("filter"))
-        return JSONResponse(listing.envelope(items, self.body, asked.path, asked.query, self.world.quirks))
+            items = self._matching(items, request.query.get("filter"))
+        return JSONResponse(listing.envelope(items, self.body, request.path, request.query, self.world.quirks))
 
-    def create(self, asked: Asked) -> Response:
-        parent = self._parent(asked)
+    def create(self, request: ApiRequest) -> Response:
+        parent = self._parent(request)
         if parent is not None and not parent.settled:
             raise not_settled(parent.kind.typology)
-        if self.world.quirks.reject_tags and Reader(asked.body).inner("metadata").items("tags"):
+        if self.world.quirks.reject_tags and Reader(request.body).inner("metadata").items("tags"):
             raise invalid(("Tag", "tags are not allowed"))
-        resource = self.make(parent, asked.body, asked.query, asked.client)
-        thin, body = self.world.quirks.thin_create, self.body(resource)
-        if thin in ("noBody", "204"):
-            return Response(status_code=204 if thin == "204" else 201)
-        if thin == "noUri":
+        resource = self.make(parent, self._completed(request.body), request.query, request.client)
+        thin_create, body = self.world.quirks.thin_create, self.body(resource)
+        if thin_create in ("noBody", "204"):
+            return Response(status_code=204 if thin_create == "204" else 201)
+        if thin_create == "noUri":
             body["metadata"].pop("uri", None)
-        if thin == "noStatus":
+        if thin_create == "noStatus":
             body.pop("status", None)
         return JSONResponse(body, 201)
 
-    def show(self, asked: Asked) -> Response:
-        resource = locate(self.world, asked, self.kind)
+    def show(self, request: ApiRequest) -> Response:
+        resource = locate(self.world, request, self.kind)
         self.world.timeline.read(resource, self.world.now())
-        if not self.world.readable(resource) and not self._shown_though_dead(resource, asked):
+        if not self.world.readable(resource) and not self._deleted_but_shown(resource, request):
             raise not_found()
         return JSONResponse(self.body(resource))
 
-    def replace(self, asked: Asked) -> Response:
-        resource = self.living(asked)
-        root = Reader(asked.body)
+    def replace(self, request: ApiRequest) -> Response:
+        resource = self.find(request)
+        root = Reader(self._completed(request.body))
         metadata, properties = root.inner("metadata"), root.inner("properties")
         name, tags = read_name(self.world, metadata), read_tags(metadata)
         root.check()
@@ -80,26 +80,27 @@ class Collection:
         resource.name, resource.tags = name, tags
         resource.updated, resource.revision = self.world.now(), resource.revision + 1
         lifecycle.begin(self.world, resource, "Updating", "update")
-        return JSONResponse(self.rules.changed_answer(self.body(resource)), self.rules.puts or 200)
+        return JSONResponse(self.rules.put_response(self.body(resource)), self.rules.puts or 200)
 
-    def remove(self, asked: Asked) -> Response:
-        resource, again = locate(self.world, asked, self.kind), self.world.quirks.second_delete
-        if not resource.alive and again == 400:
+    def remove(self, request: ApiRequest) -> Response:
+        resource, second_delete = locate(self.world, request, self.kind), self.world.quirks.second_delete
+        if not resource.alive and second_delete == 400:
             raise wrong_state()
-        if not self.world.readable(resource) or (resource.state == "Deleting" and again == 404):
+        if not self.world.readable(resource) or (resource.state == "Deleting" and second_delete == 404):
             raise not_found()
-        if resource.state in TRANSITORY and not (resource.state == "Deleting" and again == 202):
+        if resource.state in TRANSITORY and not (resource.state == "Deleting" and second_delete == 202):
             raise wrong_state()
         if resource.state != "Deleting":
-            self.rules.removable(self.world, resource, asked.query)
-            lifecycle.begin_delete(self.world, resource)
-            self.rules.remove(self.world, resource, asked.query)
+            unsafe = self.rules.delete_flags if self.world.quirks.unsafe_defaults else ()
+            query = dict.fromkeys(unsafe, "true") | dict(request.query)
+            self.rules.removable(self.world, resource, query)
+            lifecycle.begin_delete(self.world, resource, self.rules.remove(self.world, resource, query))
         if self.rules.delete_body:
             return JSONResponse(self.body(resource), self.rules.deletes)
         return Response(status_code=self.rules.deletes)
 
     def make(self, parent: Resource | None, body: Any, query: Mapping[str, str], owner: str | None) -> Resource:
-        """Judge a create and carry it out; also used for what comes with something else, and by the admin API."""
+        """Validates and creates a resource. The admin API and the presets of other kinds also call this."""
         root = Reader(body)
         metadata = root.inner("metadata")
         name, tags = read_name(self.world, metadata), read_tags(metadata)
@@ -114,15 +115,15 @@ class Collection:
         self._begin(resource)
         return resource
 
-    def living(self, asked: Asked) -> Resource:
-        """The resource that the path names, if it can be read."""
-        resource = locate(self.world, asked, self.kind)
+    def find(self, request: ApiRequest) -> Resource:
+        """Returns the resource in the path; raises 404 if it is deleted or not visible yet."""
+        resource = locate(self.world, request, self.kind)
         if not self.world.readable(resource):
             raise not_found()
         return resource
 
     def body(self, resource: Resource) -> Json:
-        """The resource as an answer shows it."""
+        """Returns the resource as a response shows it."""
         return {
             "metadata": wire.metadata(self.world, resource, owned=self.rules.owned),
             "status": wire.status(resource),
@@ -130,24 +131,32 @@ class Collection:
             **self.rules.extras(resource),
         }
 
+    def _completed(self, body: Any) -> Any:
+        """Sets the flags that the request omits, if the quirk `unsafeDefaults` is on."""
+        sent = (body.get("properties") or {}) if isinstance(body, dict) else None
+        if not self.world.quirks.unsafe_defaults or not isinstance(sent, dict):
+            return body
+        given = {name: value for name, value in sent.items() if value is not None}
+        return {**body, "properties": dict.fromkeys(self.rules.flags, True) | given}
+
     def _begin(self, resource: Resource) -> None:
         def completed(when: datetime) -> None:
             self.rules.completed(self.world, resource, when)
 
         lifecycle.begin(self.world, resource, "InCreation", self.rules.pace(resource), completed)
 
-    def _parent(self, asked: Asked) -> Resource | None:
+    def _parent(self, request: ApiRequest) -> Resource | None:
         if self.kind.parent is None:
             return None
-        parent = locate(self.world, asked, self.kind.parent)
+        parent = locate(self.world, request, self.kind.parent)
         if not self.world.readable(parent):
             raise not_found()
         return parent
 
-    def _items(self, asked: Asked) -> list[Resource]:
-        parent = self._parent(asked)
+    def _items(self, request: ApiRequest) -> list[Resource]:
+        parent = self._parent(request)
         if parent is None:
-            items = [project for project in self.world.store.projects() if visible_project(asked, project)]
+            items = [project for project in self.world.store.projects() if visible_project(request, project)]
         else:
             items = self.world.store.children(parent, self.kind.name)
         now = self.world.now()
@@ -161,9 +170,9 @@ class Collection:
         test = listing.parse_filter(text)
         return [item for item in items if test(self.body(item))]
 
-    def _shown_though_dead(self, resource: Resource, asked: Asked) -> bool:
+    def _deleted_but_shown(self, resource: Resource, request: ApiRequest) -> bool:
         if resource.deleted is None:
             return False
-        flag = asked.query.get(self.rules.deleted_flag, "") if self.rules.deleted_flag else ""
+        flag = request.query.get(self.rules.deleted_flag, "") if self.rules.deleted_flag else ""
         lag = self.world.quirks.deleted_rule_lag if self.kind.name == "SecurityRule" else 0.0
         return flag.lower() == "true" or resource.deleted + timedelta(seconds=lag) > self.world.now()

@@ -1,7 +1,7 @@
-"""The outermost layer: every call to the cloud and to the token endpoint passes here on its way in and out.
+"""ASGI middleware for all requests to the cloud API and the token endpoint.
 
-It writes the call log, lets the faults strike, and puts paths in lower case for routing, since the cloud's routing
-ignores case. The admin API is neither logged nor disturbed.
+It records each call, applies faults, and converts paths to lower case, because the cloud ignores their case. Requests
+to the admin API pass unchanged and are not recorded.
 """
 
 from __future__ import annotations
@@ -12,17 +12,17 @@ from starlette.datastructures import Headers
 from starlette.responses import JSONResponse, Response
 from starlette.types import ASGIApp, Message, Receive, Scope, Send
 
-from hooks.simulator.api import ASKED_PATH
+from hooks.simulator.api import ORIGINAL_PATH
 from hooks.simulator.calls import Call, read_body
 from hooks.simulator.faults import Effect
-from hooks.simulator.tokens import requester
+from hooks.simulator.tokens import client_credentials
 from hooks.simulator.world import World
 
 ADMIN = "/_simulator"
 
 
 class Dropped(Exception):
-    """The connection is cut: raised where no transport is at hand to cut, which a caller sees as a lost connection."""
+    """Raised instead of cutting the connection when a test calls the app without a network transport."""
 
 
 class Edge:
@@ -42,19 +42,19 @@ class Edge:
         try:
             effect = self.world.faults.strike(scope["method"], scope["path"])
             exchange = _Exchange(self.app, _routable(scope), body, receive, send, call)
-            await self._answer(exchange, effect or Effect())
+            await self._respond(exchange, effect or Effect())
         finally:
             call.ms = round((self.world.now() - started).total_seconds() * 1000, 3)
 
-    async def _answer(self, exchange: _Exchange, effect: Effect) -> None:
+    async def _respond(self, exchange: _Exchange, effect: Effect) -> None:
         if effect.delay:
             await self.world.clock.sleep(effect.delay)
-        if effect.works:
-            await exchange.work(silent=effect.answers or effect.drop == "after")
+        if effect.is_processed:
+            await exchange.process(discard=effect.has_response or effect.drop == "after")
         if effect.drop is not None:
             await exchange.cut()
-        elif effect.answers:
-            await exchange.answer(_answer_of(effect))
+        elif effect.has_response:
+            await exchange.respond(_response_of(effect))
 
     def _log(self, scope: Scope, body: bytes) -> Call:
         headers, query = Headers(scope=scope), scope["query_string"].decode("latin-1")
@@ -64,15 +64,15 @@ class Edge:
         return call
 
     def _client(self, headers: Mapping[str, str], body: bytes) -> str | None:
-        """The client that its token names, or that asks for one."""
+        """Returns the client ID from the token, or from the request for a token."""
         authorization = headers.get("authorization", "")
         form = read_body(headers.get("content-type", ""), body)
         known = self.world.tokens.known(authorization)
-        return known or requester(authorization, form if isinstance(form, dict) else {})[0] or None
+        return known or client_credentials(authorization, form if isinstance(form, dict) else {})[0] or None
 
 
 class _Exchange:
-    """One request on its way: it may be carried out, answered and cut, in any combination."""
+    """One request and the ways to handle it: process it, send a response, cut the connection."""
 
     def __init__(self, app: ASGIApp, scope: Scope, body: bytes, receive: Receive, send: Send, call: Call) -> None:
         self._app = app
@@ -82,14 +82,14 @@ class _Exchange:
         self._send = send
         self._call = call
 
-    async def work(self, *, silent: bool) -> None:
-        await self._app(self._scope, self._replay, _unheard if silent else self._noted)
+    async def process(self, *, discard: bool) -> None:
+        await self._app(self._scope, self._replay, _discard if discard else self._send_recorded)
 
-    async def answer(self, response: Response) -> None:
-        await response(self._scope, self._replay, self._noted)
+    async def respond(self, response: Response) -> None:
+        await response(self._scope, self._replay, self._send_recorded)
 
     async def cut(self) -> None:
-        """No byte of an answer: ASGI has no word for it, so uvicorn's own transport is aborted, where there is one."""
+        """Closes the connection without a response. ASGI has no call for this, so it aborts uvicorn's transport."""
         transport = getattr(getattr(self._send, "__self__", None), "transport", None)
         abort = getattr(transport, "abort", None)
         if abort is None:
@@ -98,7 +98,7 @@ class _Exchange:
         while (await self._receive())["type"] != "http.disconnect":
             pass
 
-    async def _noted(self, message: Message) -> None:
+    async def _send_recorded(self, message: Message) -> None:
         if message["type"] == "http.response.start":
             self._call.status = message["status"]
         await self._send(message)
@@ -111,13 +111,13 @@ class _Exchange:
 
 
 def _routable(scope: Scope) -> Scope:
-    """Paths of the cloud in lower case, the original kept for answers; ids are in lower case anyway."""
+    """Converts cloud paths to lower case for routing and keeps the original. IDs are always lower case."""
     path = scope["path"]
     routed = path.lower() if path.lower().startswith("/projects") else path
-    return {**scope, "path": routed, "raw_path": routed.encode(), ASKED_PATH: path}
+    return {**scope, "path": routed, "raw_path": routed.encode(), ORIGINAL_PATH: path}
 
 
-def _answer_of(effect: Effect) -> Response:
+def _response_of(effect: Effect) -> Response:
     status = effect.status or 200
     if effect.text is not None:
         return Response(effect.text, status, headers=effect.headers, media_type="text/html")
@@ -126,8 +126,8 @@ def _answer_of(effect: Effect) -> Response:
     return Response(status_code=status, headers=effect.headers)
 
 
-async def _unheard(message: Message) -> None:
-    """The work is done, its answer goes nowhere."""
+async def _discard(message: Message) -> None:
+    """Drops the response of a request that was processed."""
 
 
 async def _read(receive: Receive) -> bytes:

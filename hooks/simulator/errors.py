@@ -1,6 +1,6 @@
-"""What the cloud answers when it refuses: RFC 7807 bodies, exactly as they were seen (api §5.3).
+"""Error responses of the cloud: RFC 7807 bodies as seen from the live API (api §5.3).
 
-A rule raises a `Refusal`; the API room turns it into a body with a trace id, in the shape that the quirks ask for.
+Rules raise an `ApiError`. The exception handler in `api` adds the trace ID and applies the quirk `errorShape`.
 """
 
 from __future__ import annotations
@@ -16,8 +16,8 @@ _KEYS = {1: ("field", "message"), 2: ("fieldName", "errorMessage"), 3: ("propert
 DICTIONARY = 4
 
 
-class Refusal(Exception):
-    """An answer of 4xx. `findings` are pairs of field and message; `shape` is how this service writes them."""
+class ApiError(Exception):
+    """A 4xx response. `findings` are pairs of field and message; `shape` is the format of `errors` (api §5.3)."""
 
     def __init__(
         self, status: int, title: str, detail: str | None = None, findings: Sequence[Finding] = (), shape: int = 1
@@ -30,7 +30,7 @@ class Refusal(Exception):
         self.shape = shape
 
     def body(self, instance: str, trace_id: str, shape: int | None) -> dict[str, Any]:
-        """The problem document; `shape` overrules the service's own (quirk `errorShape`)."""
+        """Returns the response body. `shape` replaces the default format of `errors` (quirk `errorShape`)."""
         kind = _TYPES.get(self.status, f"https://httpstatuses.io/{self.status}")
         document: dict[str, Any] = {"type": kind, "title": self.title, "status": self.status}
         if self.detail is not None:
@@ -51,40 +51,40 @@ def _shaped(findings: Sequence[Finding], shape: int) -> Any:
     return [{field_key: field, message_key: message} for field, message in findings]
 
 
-def invalid(*findings: Finding) -> Refusal:
-    """The request is wrong and stays wrong: `errors` says why."""
-    return Refusal(400, "One or more validation errors occurred.", findings=findings)
+def invalid(*findings: Finding) -> ApiError:
+    """The request is invalid; a retry cannot succeed. `errors` lists the reasons."""
+    return ApiError(400, "One or more validation errors occurred.", findings=findings)
 
 
-def wrong_state() -> Refusal:
-    """The resource is changing: a 400 with `errors` that is nevertheless temporary (api §5.5, cases F6)."""
-    return Refusal(400, "One or more validation errors occurred.", findings=(("Status", "Invalid status"),), shape=2)
+def wrong_state() -> ApiError:
+    """The resource is changing. This 400 has `errors`, but a later retry succeeds (api §5.5)."""
+    return ApiError(400, "One or more validation errors occurred.", findings=(("Status", "Invalid status"),), shape=2)
 
 
-def dependency(detail: str) -> Refusal:
-    """Something else is not ready, still there, or in use: a 400 without `errors`."""
-    return Refusal(400, "Bad Request", detail)
+def dependency(detail: str) -> ApiError:
+    """Another resource is not ready, still exists, or is in use: a 400 without `errors` (api §5.5)."""
+    return ApiError(400, "Bad Request", detail)
 
 
-def not_settled(what: str) -> Refusal:
+def not_settled(what: str) -> ApiError:
     return dependency(f"{what} not in valid status")
 
 
-def in_use() -> Refusal:
+def in_use() -> ApiError:
     return dependency("used by another resource")
 
 
-def unauthorized() -> Refusal:
-    return Refusal(401, "Unauthorized")
+def unauthorized() -> ApiError:
+    return ApiError(401, "Unauthorized")
 
 
-def forbidden() -> Refusal:
-    return Refusal(403, "Forbidden", "User is not authorized to perform the operation on the resource.")
+def forbidden() -> ApiError:
+    return ApiError(403, "Forbidden", "User is not authorized to perform the operation on the resource.")
 
 
-def not_found() -> Refusal:
-    return Refusal(404, "Not Found")
+def not_found() -> ApiError:
+    return ApiError(404, "Not Found")
 
 
-def method_not_allowed() -> Refusal:
-    return Refusal(405, "Method Not Allowed")
+def method_not_allowed() -> ApiError:
+    return ApiError(405, "Method Not Allowed")

@@ -1,7 +1,7 @@
-"""Faults that a test puts in the way: delays, foreign answers, cut connections.
+"""Faults that tests inject: delays, other responses, cut connections.
 
-The admin API appends them; the edge asks for the one that strikes. The first armed fault that matches wins; a request
-that it lets pass (`after`) or that comes when it is used up (`times`) falls through to the next.
+Each request gets the first fault that matches it. A fault is skipped for its first `after` matches, and after it was
+applied `times` times.
 """
 
 from __future__ import annotations
@@ -17,7 +17,7 @@ class _Strict(BaseModel):
 
 
 class Match(_Strict):
-    """`path` is searched, without the query, in the path as it was asked. An absent member matches everything."""
+    """Selects requests. `path` is a regular expression, searched in the path without the query."""
 
     method: str | None = None
     path: str = ""
@@ -36,7 +36,7 @@ class Match(_Strict):
 
 
 class Effect(_Strict):
-    """What happens. `delay` (seconds) comes first; then the work, unless another answer or a cut replaces it."""
+    """What happens to the request. After `delay` seconds it is processed, unless a response or a cut replaces this."""
 
     status: int | None = Field(None, ge=200, le=599)
     body: JsonValue = None
@@ -47,18 +47,18 @@ class Effect(_Strict):
     work: bool = False
 
     @property
-    def answers(self) -> bool:
-        """It has an answer of its own."""
+    def has_response(self) -> bool:
+        """Whether the fault defines the response."""
         return self.status is not None or self.text is not None or "body" in self.model_fields_set
 
     @property
-    def works(self) -> bool:
-        """The request is carried out (its own answer may still be replaced or cut off)."""
-        return self.drop != "before" and (self.work or self.drop == "after" or not self.answers)
+    def is_processed(self) -> bool:
+        """Whether the request is processed. Its response may still be replaced or lost."""
+        return self.drop != "before" and (self.work or self.drop == "after" or not self.has_response)
 
 
 class Fault(_Strict):
-    """`times`: how many requests it strikes, absent or null for all; `after`: how many matches it lets pass first."""
+    """`times`: how many requests get the fault (null: all). `after`: how many matching requests pass before that."""
 
     match: Match = Match()
     times: int | None = Field(None, ge=1)
@@ -67,7 +67,7 @@ class Fault(_Strict):
 
 
 class Faults:
-    """The faults in force, in the order in which they came."""
+    """The active faults, in the order in which they were added."""
 
     def __init__(self) -> None:
         self._faults: list[tuple[Fault, _Tally]] = []
@@ -79,7 +79,7 @@ class Faults:
         self._faults.clear()
 
     def strike(self, method: str, path: str) -> Effect | None:
-        """The effect for this request, counted."""
+        """Returns the effect for this request, and counts it."""
         for fault, tally in self._faults:
             if fault.match.hits(method, path) and tally.armed(fault):
                 return fault.then

@@ -1,4 +1,4 @@
-"""Everything the cloud makes up, from one seeded source, so that a run can be repeated to the letter."""
+"""Generates IDs, tokens and addresses from a seed, so that runs are reproducible."""
 
 from __future__ import annotations
 
@@ -6,12 +6,12 @@ from ipaddress import IPv4Network
 
 from hooks.clock import Random, seeded
 
-# Documentation ranges (RFC 5737) and, when they are used up, the benchmarking range (RFC 2544): nobody's addresses.
+# Ranges for documentation (RFC 5737) and, after them, for benchmarks (RFC 2544): they belong to nobody.
 _PUBLIC = tuple(IPv4Network(net) for net in ("203.0.113.0/24", "198.51.100.0/24", "192.0.2.0/24", "198.18.0.0/15"))
 
 
 class Ids:
-    """One seeded `Random` for ids, tokens and trace ids; counters for addresses."""
+    """IDs, tokens and trace IDs are random; addresses are counted up."""
 
     def __init__(self, seed: int) -> None:
         self._random: Random = seeded(seed)
@@ -22,11 +22,11 @@ class Ids:
         return f"{self._random.getrandbits(digits * 4):0{digits}x}"
 
     def resource(self) -> str:
-        """24 hex characters, as the cloud's database makes them."""
+        """Returns a resource ID: 24 hexadecimal digits."""
         return self.hex(24)
 
     def trace(self) -> str:
-        """A W3C trace context."""
+        """Returns a trace ID in the W3C format."""
         return f"00-{self.hex(32)}-{self.hex(16)}-00"
 
     def mac(self) -> str:
@@ -35,7 +35,7 @@ class Ids:
         return f"fa:16:3e:{low[0:2]}:{low[2:4]}:{low[4:6]}"
 
     def public_address(self) -> str:
-        """The next public address; none is given out twice."""
+        """Returns the next unused public address."""
         index = self._addresses
         self._addresses += 1
         for network in _PUBLIC:

@@ -1,7 +1,4 @@
-"""The life of a resource: created, changed, deleted, each a state that lasts for its pace and then an end.
-
-Called by the API room and by the families' rules; the only room that starts transitions.
-"""
+"""Starts the transitions of resources: create, update, delete."""
 
 from __future__ import annotations
 
@@ -15,20 +12,20 @@ from hooks.simulator.world import World
 Effect = Callable[[datetime], None]
 
 
-def rest(resource: Resource) -> str:
-    """The state in which it stays when nothing is going on."""
+def settled_state(resource: Resource) -> str:
+    """Returns the state of the resource while no transition is in progress."""
     if resource.kind.settled == "NotUsed" and resource.bound("CloudServer"):
         return "Used"
     return str(resource.hidden.get("power", resource.kind.settled))
 
 
 def begin(world: World, resource: Resource, state: str, operation: str, effect: Effect | None = None) -> None:
-    """Enter a changing state at the kind's own pace; at the end comes the effect, then the state of rest."""
-    begin_at(world, resource, state, world.timings.pace(resource.kind.name, operation), effect)
+    """Starts a transition with the kind's timing. At its end `effect` runs, then the resource has its settled state."""
+    begin_with_pace(world, resource, state, world.timings.pace(resource.kind.name, operation), effect)
 
 
-def begin_at(world: World, resource: Resource, state: str, pace: Progress, effect: Effect | None = None) -> None:
-    """The same at another pace: what moves with a server takes as long as the server."""
+def begin_with_pace(world: World, resource: Resource, state: str, pace: Progress, effect: Effect | None = None) -> None:
+    """Like `begin`, with another timing: a volume takes as long as the server that attaches it."""
 
     def done(when: datetime) -> None:
         if effect is not None:
@@ -40,22 +37,22 @@ def begin_at(world: World, resource: Resource, state: str, pace: Progress, effec
 
 
 def _settle(world: World, resource: Resource, when: datetime) -> None:
-    end = rest(resource)
-    other = world.spontaneous(resource.kind.name, resource.id, end) if world.spontaneous else None
-    resource.enter(other or end, when)
+    end = settled_state(resource)
+    replacement = world.spontaneous(resource.kind.name, resource.id, end) if world.spontaneous else None
+    resource.enter(replacement or end, when)
 
 
-def calm(resource: Resource, when: datetime) -> None:
-    """A binding came or went: show it, unless the resource is changing or broken anyway."""
+def refresh_state(resource: Resource, when: datetime) -> None:
+    """Updates the state after a link was added or removed, for example from `NotUsed` to `Used`."""
     if resource.settled:
-        resource.enter(rest(resource), when)
+        resource.enter(settled_state(resource), when)
 
 
 def begin_delete(world: World, resource: Resource, after: Effect | None = None) -> None:
-    """`Deleting`, then gone; `after` happens once it is."""
+    """Starts a deletion; `after` runs when it is complete."""
 
     def done(when: datetime) -> None:
-        bury(world, resource, when)
+        delete(world, resource, when)
         if after is not None:
             after(when)
 
@@ -63,16 +60,16 @@ def begin_delete(world: World, resource: Resource, after: Effect | None = None) 
     world.timeline.start(resource, world.timings.pace(resource.kind.name, "delete"), done, world.now())
 
 
-def bury(world: World, resource: Resource, when: datetime) -> None:
-    """Gone, with all that was still inside; what it held is free from now on."""
+def delete(world: World, resource: Resource, when: datetime) -> None:
+    """Marks the resource and its children as deleted, and releases the resources that they used."""
     for part in world.store.below(resource):
-        _bury(world, part, when)
-    _bury(world, resource, when)
+        _delete_one(world, part, when)
+    _delete_one(world, resource, when)
 
 
-def _bury(world: World, resource: Resource, when: datetime) -> None:
-    held = list(resource.links.values())
-    world.store.bury(resource, when)
+def _delete_one(world: World, resource: Resource, when: datetime) -> None:
+    used = list(resource.links.values())
+    world.store.delete(resource, when)
     resource.enter("Deleted", when)
-    for other in held:
-        calm(other, when)
+    for other in used:
+        refresh_state(other, when)

@@ -1,7 +1,4 @@
-"""Lists: the filter language, pages and their links (api §5.1, §5.2).
-
-Called by the collection room with the resources that may be seen and a way to show one.
-"""
+"""Lists: filters, pages and the links between pages (api §5.1, §5.2)."""
 
 from __future__ import annotations
 
@@ -30,22 +27,22 @@ _ORDER: Mapping[str, Callable[[Any, Any], bool]] = {
     "between": lambda value, bounds: bounds[0] <= value <= bounds[1],
 }
 _EQUAL: Mapping[str, Callable[[Any, Any], bool]] = {
-    "eq": lambda value, wanted: value == wanted,
-    "ne": lambda value, wanted: value != wanted,
-    "in": lambda value, wanted: value in wanted,
-    "nin": lambda value, wanted: value not in wanted,
+    "eq": lambda value, operand: value == operand,
+    "ne": lambda value, operand: value != operand,
+    "in": lambda value, operand: value in operand,
+    "nin": lambda value, operand: value not in operand,
 }
 
 
 def parse_filter(text: str) -> Test:
-    """`field:op(args)`, joined by `;` (and `,filter=`), all of which must hold. Raises a refusal for anything else."""
+    """Parses `field:op(args)` conditions, joined by `;` or `,filter=`. All must hold. Raises a 400 for other input."""
     clauses = [part for joined in text.split(",filter=") for part in _split(joined) if part.strip()]
     tests = [_clause(clause) for clause in clauses]
     return lambda body: all(test(body) for test in tests)
 
 
 def _split(text: str) -> list[str]:
-    """At each `;` that stands outside of quotes."""
+    """Splits at each `;` outside quotes."""
     return re.split(r';(?=(?:[^"]*"[^"]*")*[^"]*$)', text)
 
 
@@ -55,28 +52,28 @@ def _clause(clause: str) -> Test:
         raise invalid(("Filter", f"'{clause}' is not field:op(args)"))
     field, op, args = match.groups()
     try:
-        wanted = json.loads(args) if args else None
+        operand = json.loads(args) if args else None
     except ValueError:
         raise invalid(("Filter", f"'{args}' cannot be read")) from None
-    return _test(field, op, wanted)
+    return _test(field, op, operand)
 
 
-def _test(field: str, op: str, wanted: Any) -> Test:
+def _test(field: str, op: str, operand: Any) -> Test:
     if op == "exists":
-        return lambda body: (_value(body, field) is not None) == (wanted is not False)
-    if op in ("in", "nin", "between") and not isinstance(wanted, list):
+        return lambda body: (_value(body, field) is not None) == (operand is not False)
+    if op in ("in", "nin", "between") and not isinstance(operand, list):
         raise invalid(("Filter", f"{op} takes a list"))
-    if op == "between" and len(wanted) != 2:
+    if op == "between" and len(operand) != 2:
         raise invalid(("Filter", "between takes two values"))
     if op in _EQUAL:
-        return lambda body: _EQUAL[op](_value(body, field), wanted)
+        return lambda body: _EQUAL[op](_value(body, field), operand)
     if op in _ORDER:
-        return lambda body: _ordered(_ORDER[op], _value(body, field), wanted)
+        return lambda body: _ordered(_ORDER[op], _value(body, field), operand)
     raise invalid(("Filter", f"unknown operator {op}"))
 
 
 def _value(body: Json, field: str) -> Any:
-    """Dotted paths start at the resource; a bare name is one of its metadata."""
+    """Returns a field of the resource. A name without a dot is a member of `metadata`."""
     return dig(body, field) if "." in field else dig(body, f"metadata.{field}")
 
 
@@ -90,7 +87,7 @@ def _ordered(op: Callable[[Any, Any], bool], value: Any, bound: Any) -> bool:
 def envelope(
     items: Sequence[T], show: Callable[[T], Json], path: str, query: Mapping[str, str], quirks: Quirks
 ) -> Json:
-    """One page of `items` with the links to the others."""
+    """Returns one page of `items` with links to the other pages."""
     if not items and quirks.empty_list_is_404:
         raise not_found()
     offset, limit = _number(query, "offset", 0, 0), _limit(query, quirks)

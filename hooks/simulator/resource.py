@@ -1,17 +1,23 @@
-"""What the cloud holds: resources, how they hang together, and where to find them.
-
-Pure data; rules live in the families, changes of state in the lifecycle.
-"""
+"""The stored resources and the index to find them. Rules and transitions are in other modules."""
 
 from __future__ import annotations
 
-from collections.abc import Iterator
+from collections.abc import Callable, Iterator
 from dataclasses import dataclass, field
 from datetime import datetime
 from functools import cached_property
 from typing import Any
 
-from hooks.simulator.transitions import Transition
+Done = Callable[[datetime], None]
+
+
+@dataclass(eq=False)
+class Transition:
+    """A transition in progress. `done` is called with the time at which it ended."""
+
+    done: Done
+    reads_left: int | None = None
+
 
 Json = dict[str, Any]
 
@@ -23,7 +29,7 @@ BROKEN = frozenset({"Failed", "Error", "Disabled", "Deleted"})
 
 @dataclass(frozen=True)
 class Kind:
-    """Where a kind of resource lives on the wire. `name` is the CR kind, as outsiders know it."""
+    """The API paths of a kind. `name` is the CR kind."""
 
     name: str
     segment: str
@@ -34,12 +40,12 @@ class Kind:
 
     @cached_property
     def lineage(self) -> tuple[Kind, ...]:
-        """From the project down to this kind."""
+        """Returns the kinds from the project down to this one."""
         return (*(self.parent.lineage if self.parent else ()), self)
 
     @cached_property
     def pattern(self) -> str:
-        """The collection's path, in lower case, with a placeholder per ancestor."""
+        """Returns the collection's path in lower case, with a placeholder per parent."""
         if self.parent is None:
             return f"/{self.segment}"
         above = f"{self.parent.pattern}/{{{self.parent.name.lower()}}}"
@@ -49,7 +55,7 @@ class Kind:
 
 @dataclass(eq=False)
 class Resource:
-    """One resource. `links` are the resources it is bound to, held on both sides; `hidden` is never shown."""
+    """One resource. `links` connects resources in both directions; responses never show `hidden`."""
 
     kind: Kind
     id: str
@@ -90,7 +96,7 @@ class Resource:
 
     @property
     def settled(self) -> bool:
-        """Neither changing nor broken: others may build on it."""
+        """Whether other resources can use this one: it is neither changing nor failed."""
         return self.state not in TRANSITORY and self.state not in BROKEN
 
     def enter(self, state: str, when: datetime) -> None:
@@ -99,7 +105,7 @@ class Resource:
             self.state, self.since = state, when
 
     def bound(self, kind: str) -> list[Resource]:
-        """The linked resources of one kind."""
+        """Returns the linked resources of one kind."""
         return [other for other in self.links.values() if other.kind.name == kind]
 
 
@@ -114,7 +120,7 @@ def unlink(one: Resource, other: Resource) -> None:
 
 
 class Store:
-    """All resources by id, dead ones included; living ones also by parent and by project, oldest first."""
+    """Finds resources by ID, including deleted ones, and existing ones also by parent and project, oldest first."""
 
     def __init__(self) -> None:
         self._all: dict[str, Resource] = {}
@@ -127,7 +133,7 @@ class Store:
         return iter(self._all.values())
 
     def find(self, resource_id: str) -> Resource | None:
-        """By id, dead or alive."""
+        """Returns the resource with this ID, even if it is deleted."""
         return self._all.get(resource_id)
 
     def projects(self) -> list[Resource]:
@@ -137,14 +143,14 @@ class Store:
         return list(self._children.get((parent.id, kind), {}).values())
 
     def inside(self, project: Resource) -> list[Resource]:
-        """Everything alive in a project, at any depth."""
+        """Returns the existing resources of a project, at any depth."""
         return list(self._inside.get(project.id, {}).values())
 
     def count_inside(self, project: Resource) -> int:
         return len(self._inside.get(project.id, {}))
 
     def below(self, parent: Resource) -> list[Resource]:
-        """Living descendants, deepest first."""
+        """Returns the existing descendants, deepest first."""
         return [one for child in self._parts.get(parent.id, {}).values() for one in (*self.below(child), child)]
 
     def add(self, resource: Resource) -> None:
@@ -152,8 +158,8 @@ class Store:
         for index in self._indexes(resource):
             index[resource.id] = resource
 
-    def bury(self, resource: Resource, when: datetime) -> None:
-        """The resource is gone; whatever was bound to it is free of it."""
+    def delete(self, resource: Resource, when: datetime) -> None:
+        """Marks the resource as deleted and removes its links."""
         resource.deleted, resource.transition = when, None
         for other in list(resource.links.values()):
             unlink(resource, other)

@@ -1,4 +1,4 @@
-"""What a family tells about each of its kinds; the collection room does everything that kinds have in common."""
+"""The interface through which each kind defines its own behaviour; `Collection` holds what all kinds share."""
 
 from __future__ import annotations
 
@@ -8,14 +8,14 @@ from datetime import datetime
 from typing import ClassVar
 
 from hooks.simulator.errors import in_use
-from hooks.simulator.resource import Json, Kind, Resource
+from hooks.simulator.resource import Done, Json, Kind, Resource
 from hooks.simulator.validation import Reader
 from hooks.simulator.world import World
 
 
 @dataclass(frozen=True)
 class Draft:
-    """A create that is being judged."""
+    """A create request during its validation."""
 
     parent: Resource | None
     metadata: Reader
@@ -26,66 +26,69 @@ class Draft:
     @property
     def project(self) -> Resource:
         if self.parent is None:
-            raise LookupError("a project is in no project")
+            raise LookupError("a project has no parent project")
         return self.parent.project
 
     def check(self) -> None:
-        """Refuse if anything in the body was found wrong (all its readers share their findings)."""
+        """Raises a 400 error if any part of the body is invalid (all readers share one list of findings)."""
         self.metadata.check()
 
 
 class Rules:
-    """One kind: its wire facts as class variables, its behaviour as methods to override."""
+    """One kind: facts about its API as class variables, behaviour as methods to override."""
 
     kind: ClassVar[Kind]
-    regional: ClassVar[bool] = False  # a create must name the region; otherwise it is the parent's
-    owned: ClassVar[bool] = True  # shows owner, manager and links in its metadata
-    filters: ClassVar[bool] = True  # its lists honour `filter`
-    deleted_flag: ClassVar[str] = ""  # the query flag that shows deleted ones by id
-    puts: ClassVar[int | None] = 200  # how a PUT is answered; None: there is none
-    deletes: ClassVar[int] = 202  # how a DELETE is answered
+    regional: ClassVar[bool] = False  # a create must name the region; otherwise the parent's applies
+    owned: ClassVar[bool] = True  # metadata shows the owner, the manager and linked resources
+    filters: ClassVar[bool] = True  # lists apply `filter`
+    deleted_flag: ClassVar[str] = ""  # query parameter with which GET returns deleted resources
+    puts: ClassVar[int | None] = 200  # status code of a PUT; None: not supported
+    deletes: ClassVar[int] = 202  # status code of a DELETE
     delete_body: ClassVar[bool] = False
-    parts: ClassVar[tuple[str, ...]] = ()  # child kinds that must be gone before it can go
+    parts: ClassVar[tuple[str, ...]] = ()  # child kinds that prevent a deletion
+    flags: ClassVar[tuple[str, ...]] = ()  # properties that the quirk `unsafeDefaults` sets if a request omits them
+    delete_flags: ClassVar[tuple[str, ...]] = ()  # likewise, query parameters of a DELETE
 
     def draft(self, world: World, draft: Draft) -> Json:
-        """Read and judge the body; returns the properties as they are stored. Raises a refusal."""
+        """Validates the body of a create and returns the properties to store. Raises an error if it is invalid."""
         return {}
 
     def created(self, world: World, resource: Resource, draft: Draft) -> None:
-        """It exists now: bind what it holds, make what comes with it."""
+        """Runs after the resource was stored: links resources and creates presets."""
 
     def completed(self, world: World, resource: Resource, when: datetime) -> None:
-        """Its creation is over: fill in what the platform decides."""
+        """Runs when the creation is complete: sets the values that the platform chooses."""
 
     def pace(self, resource: Resource) -> str:
-        """The operation whose pace its creation follows."""
+        """Returns the operation that sets the duration of the creation."""
         return "create"
 
     def replace(self, world: World, resource: Resource, metadata: Reader, properties: Reader) -> None:
-        """Judge a PUT and store what it changes besides name and tags. Raises a refusal."""
+        """Validates a PUT and stores the changed properties. Raises an error if it is invalid."""
 
     def removable(self, world: World, resource: Resource, query: Mapping[str, str]) -> None:
-        """Refuse a DELETE that must wait; the default: while parts or users of it exist."""
+        """Raises an error if the resource cannot be deleted; by default, while it has children or a server uses it."""
         if any(self.blocks(part) for kind in self.parts for part in world.store.children(resource, kind)):
             raise in_use()
         if resource.bound("CloudServer"):
             raise in_use()
 
     def blocks(self, part: Resource) -> bool:
-        """Whether this part keeps its whole alive."""
+        """Reports whether this child prevents the deletion of its parent."""
         return True
 
-    def remove(self, world: World, resource: Resource, query: Mapping[str, str]) -> None:
-        """Something to do besides, once a DELETE is accepted."""
+    def remove(self, world: World, resource: Resource, query: Mapping[str, str]) -> Done | None:
+        """Runs when a DELETE is accepted. Returns what happens when the deletion is complete."""
+        return None
 
     def properties(self, world: World, resource: Resource) -> Json:
-        """What an answer shows."""
+        """Returns the properties for a response."""
         return dict(resource.properties)
 
     def extras(self, resource: Resource) -> Json:
-        """Further members of an answer, beside metadata, status and properties."""
+        """Returns members for a response besides metadata, status and properties."""
         return {}
 
-    def changed_answer(self, body: Json) -> Json:
-        """The answer to a PUT, where it differs from that to a GET."""
+    def put_response(self, body: Json) -> Json:
+        """Returns the response to a PUT, if it differs from that to a GET."""
         return body

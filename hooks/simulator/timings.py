@@ -1,7 +1,4 @@
-"""How long each transition of each kind takes: `fast`, `realistic`, or a file of the user's.
-
-Read by the lifecycle; loaded by the command line and by tests. There are no official figures (api §13.2).
-"""
+"""Durations of the transitions: `fast`, `realistic`, or read from a file. Aruba publishes no figures (api §7.1)."""
 
 from __future__ import annotations
 
@@ -18,20 +15,20 @@ from hooks.simulator.transitions import AfterReads, AfterSeconds, AtOnce, Progre
 
 Paces = Mapping[str, Mapping[str, Progress]]
 
-# `createBootable` is the create of a volume with an image; `action` a server's power, address, subnet and group
-# changes, `attach` its volume changes.
+# `createBootable`: create a volume with an image. `action`: change power, elastic IPs, subnets or security groups of a
+# server. `attach`: change its volumes.
 OPERATIONS = ("create", "createBootable", "update", "delete", "action", "attach")
 _FALLBACK = {"createBootable": "create", "attach": "action", "action": "update"}
 
 
 @dataclass(frozen=True)
 class Timings:
-    """Pace of every operation by CR kind."""
+    """The duration of each operation, by CR kind."""
 
     paces: Paces
 
     def pace(self, kind: str, operation: str) -> Progress:
-        """A more special operation that is not listed goes at the pace of the more general one."""
+        """Returns the duration of an operation; if it is not set, that of the more general operation in `_FALLBACK`."""
         given = self.paces.get(kind, {})
         while operation not in given and operation in _FALLBACK:
             operation = _FALLBACK[operation]
@@ -80,36 +77,34 @@ _READS = re.compile(r"(\d+) reads?")
 
 
 def load_timings(given: str) -> Timings:
-    """`fast`, `realistic`, or the path of a YAML file `{VPC: {create: 5s, update: 1s, delete: 5s}, …}`.
+    """Returns the timings `fast` or `realistic`, or reads a YAML file: `{VPC: {create: 5s, delete: 5s}, …}`.
 
-    A value is a duration (`5s`, `1m30s`, `500ms`, `0`) or `3 reads`. Kinds that the file leaves out run as `fast`.
-    Raises ValueError that names the key and the value which cannot be used, or the file that cannot be read.
+    A value is a duration (`5s`, `1m30s`, `500ms`, `0`) or a number of reads (`3 reads`). Kinds that the file does not
+    contain use `fast`. Raises ValueError if the file cannot be read or contains an invalid value.
     """
     if given in _NAMED:
         return _NAMED[given]
     try:
         content = yaml.safe_load(Path(given).read_text(encoding="utf-8"))
     except (OSError, UnicodeDecodeError, yaml.YAMLError) as problem:
-        raise ValueError(
-            f"timings {given!r}: not fast, not realistic, and no readable YAML file: {problem}"
-        ) from problem
+        raise ValueError(f"timings {given!r}: must be fast, realistic or a readable YAML file: {problem}") from problem
     if not isinstance(content, dict):
-        raise ValueError(f"timings {given!r}: a mapping of kinds is expected, not {content!r}")
+        raise ValueError(f"timings {given!r}: the file must contain a mapping of kinds, not {content!r}")
     return Timings({**FAST.paces, **{kind: _kind(kind, paces) for kind, paces in content.items()}})
 
 
 def _kind(kind: object, paces: object) -> Mapping[str, Progress]:
     if not isinstance(kind, str) or kind not in FAST.paces:
-        raise ValueError(f"timings: {kind!r} is no kind; known are {', '.join(FAST.paces)}")
+        raise ValueError(f"timings: unknown kind {kind!r}; use one of {', '.join(FAST.paces)}")
     if not isinstance(paces, dict):
-        raise ValueError(f"timings: {kind}: {paces!r} is no mapping of operations")
+        raise ValueError(f"timings: {kind}: must be a mapping of operations, not {paces!r}")
     given = {str(operation): _pace(f"{kind}.{operation}", operation, value) for operation, value in paces.items()}
     return {**{op: pace for op, pace in FAST.paces[kind].items() if _FALLBACK.get(op) not in given}, **given}
 
 
 def _pace(key: str, operation: object, value: object) -> Progress:
     if operation not in OPERATIONS:
-        raise ValueError(f"timings: {key}: no such operation (value {value!r}); known are {', '.join(OPERATIONS)}")
+        raise ValueError(f"timings: {key}: unknown operation (value {value!r}); use one of {', '.join(OPERATIONS)}")
     text = str(value).strip()
     if reads := _READS.fullmatch(text):
         return AfterReads(int(reads[1]))

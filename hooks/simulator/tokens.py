@@ -1,7 +1,4 @@
-"""The identity provider beside the cloud: a token endpoint shaped like Keycloak's (api §2.1), and who a token is.
-
-The app mounts the endpoint for every realm; the API room asks whose token a request carries.
-"""
+"""The identity provider: issues tokens like Keycloak (api §2.1) and finds the client of a token."""
 
 from __future__ import annotations
 
@@ -23,7 +20,7 @@ _BAD_CLIENT = "Invalid client or Invalid client credentials"
 
 
 class Denied(Exception):
-    """No token: an OAuth error answer."""
+    """An OAuth error response."""
 
     def __init__(self, status: int, error: str, description: str) -> None:
         super().__init__(description)
@@ -38,7 +35,7 @@ class _Token:
 
 
 class Tokens:
-    """Known clients with their secrets, and the tokens given out to them."""
+    """The known clients with their secrets, and the issued tokens."""
 
     def __init__(self, clients: Mapping[str, str], ids: Ids) -> None:
         self.clients = dict(clients)
@@ -47,13 +44,13 @@ class Tokens:
         self._tokens: dict[str, _Token] = {}
 
     def grant(self, authorization: str, form: Mapping[str, Any], now: datetime) -> dict[str, Any]:
-        """A token for the client that names itself by Basic or by form; raises Denied."""
+        """Issues a token for the credentials in the HTTP Basic header or the form; raises Denied if they are wrong."""
         grant = form.get("grant_type")
         if grant is None:
             raise Denied(400, "invalid_request", "Missing form parameter: grant_type")
         if grant != "client_credentials":
             raise Denied(400, "unsupported_grant_type", "Unsupported grant_type")
-        client, secret = requester(authorization, form)
+        client, secret = client_credentials(authorization, form)
         if client not in self.clients:
             raise Denied(401, "invalid_client", _BAD_CLIENT)
         if self.clients[client] != secret:
@@ -61,17 +58,17 @@ class Tokens:
         return self._issue(client, now)
 
     def owner(self, authorization: str, now: datetime) -> str | None:
-        """The client whose valid token this header carries."""
+        """Returns the client ID of a valid token."""
         token = self._token(authorization)
         return token.client if token and token.expires > now else None
 
     def known(self, authorization: str) -> str | None:
-        """The client whose token this is or was."""
+        """Returns the client ID of a token, even if it has expired."""
         token = self._token(authorization)
         return token.client if token else None
 
     def revoke(self, client: str) -> int:
-        """Forget the tokens of one client, or of `all`; returns how many."""
+        """Revokes the tokens of one client, or of `all`; returns their number."""
         gone = [text for text, token in self._tokens.items() if client in ("all", token.client)]
         for text in gone:
             del self._tokens[text]
@@ -98,8 +95,8 @@ class Tokens:
         }
 
 
-def requester(authorization: str, form: Mapping[str, Any]) -> tuple[str, str]:
-    """Client id and secret as given by HTTP Basic (whose parts are URL-encoded) or by the form."""
+def client_credentials(authorization: str, form: Mapping[str, Any]) -> tuple[str, str]:
+    """Returns client ID and secret from HTTP Basic, which encodes them like a URL, or from the form."""
     scheme, _, encoded = authorization.partition(" ")
     if scheme.lower() != "basic":
         return str(form.get("client_id", "")), str(form.get("client_secret", ""))

@@ -1,39 +1,33 @@
-"""States change by declared transitions; how a transition advances is a setting.
+"""Ends the transitions of resources: at once, after some simulated time, or after a number of reads.
 
-A resource has at most one transition under way. It ends at once, when simulated time has passed, or after it was read
-so many times. Nothing runs in the background: due ones are carried out, in the order of their due times, when the next
-request arrives. The lifecycle starts them; `World.settle` calls here at each request.
+A resource has at most one transition. There is no background task: each request first ends the transitions that are
+due, in the order of their times.
 """
 
 from __future__ import annotations
 
 import heapq
-from collections.abc import Callable
 from dataclasses import dataclass
 from datetime import datetime, timedelta
-from typing import TYPE_CHECKING
 
-if TYPE_CHECKING:
-    from hooks.simulator.resource import Resource
-
-Done = Callable[[datetime], None]
+from hooks.simulator.resource import Done, Resource, Transition
 
 
 @dataclass(frozen=True)
 class AtOnce:
-    """The transition is over before the request that started it is answered."""
+    """The transition ends before the response to the request that started it."""
 
 
 @dataclass(frozen=True)
 class AfterSeconds:
-    """The transition takes so many simulated seconds."""
+    """The transition ends after this much simulated time."""
 
     seconds: float
 
 
 @dataclass(frozen=True)
 class AfterReads:
-    """The transition ends when the resource has been read so many times: step by step, without a clock."""
+    """The transition ends after this many reads of the resource."""
 
     count: int
 
@@ -41,16 +35,8 @@ class AfterReads:
 Progress = AtOnce | AfterSeconds | AfterReads
 
 
-@dataclass(eq=False)
-class Transition:
-    """One under way: `done` is called with the moment at which it ended."""
-
-    done: Done
-    reads_left: int | None = None
-
-
 class Timeline:
-    """All transitions under way. `stuck` names the kind that never settles (quirk `neverSettle`)."""
+    """All transitions in progress. Those of the kind `stuck` never end (quirk `neverSettle`)."""
 
     def __init__(self) -> None:
         self.stuck: str | None = None
@@ -58,7 +44,7 @@ class Timeline:
         self._count = 0
 
     def start(self, resource: Resource, progress: Progress, done: Done, now: datetime) -> None:
-        """Replace the resource's transition by a new one."""
+        """Starts a transition, which replaces the current one of the resource."""
         transition = resource.transition = Transition(done)
         match progress:
             case AfterSeconds(seconds):
@@ -70,7 +56,7 @@ class Timeline:
                 self.settle(now)
 
     def settle(self, now: datetime) -> None:
-        """Carry out all that is due by `now`."""
+        """Ends all transitions that are due."""
         held = []
         while self._due and self._due[0][0] <= now:
             due, _, resource, transition = heapq.heappop(self._due)
@@ -84,7 +70,7 @@ class Timeline:
             self._push(due, resource, transition)
 
     def read(self, resource: Resource, now: datetime) -> None:
-        """Count one read; it may be the step that ends the transition."""
+        """Counts one read of the resource, which can end its transition."""
         transition = resource.transition
         if transition is None or transition.reads_left is None or resource.kind.name == self.stuck:
             return

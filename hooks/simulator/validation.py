@@ -1,7 +1,4 @@
-"""Reading what a client sent: unknown members are ignored, wrong ones are collected into one refusal.
-
-Used by the families' rules when they turn a request body into properties.
-"""
+"""Reads and validates request bodies. Unknown members are ignored; all errors are returned in one response."""
 
 from __future__ import annotations
 
@@ -21,7 +18,7 @@ _NAME = re.compile(r"[A-Za-z0-9](?:[A-Za-z0-9-]{2,48})[A-Za-z0-9]")
 
 
 class Reader:
-    """One object of a request body. Getters note what is wrong; `check` refuses if anything was."""
+    """Reads one object of a request body. Getters record invalid values; `check` raises an error if there are any."""
 
     def __init__(self, body: Any, findings: list[Finding] | None = None) -> None:
         self.findings: list[Finding] = [] if findings is None else findings
@@ -40,7 +37,7 @@ class Reader:
             raise invalid(*self.findings)
 
     def inner(self, name: str) -> Reader:
-        """A nested object; what is wrong in it is noted here."""
+        """Returns a nested object, which shares the findings of this one."""
         value = self._body.get(name)
         if value is not None and not isinstance(value, dict):
             self.note(name, "an object is expected")
@@ -64,7 +61,7 @@ class Reader:
         return value
 
     def choice(self, name: str, allowed: Collection[str], default: str | None = None) -> str | None:
-        """One of the allowed words, in any case; `default` when absent, which is an error if there is none."""
+        """Reads one of the allowed values, ignoring case. If it is absent, returns `default` or reports an error."""
         value = self.text(name, required=default is None)
         if not value:
             return default
@@ -78,7 +75,7 @@ class Reader:
         return self._typed(name, list, "a list is expected") or []
 
     def uri(self, name: str, *, required: bool = False) -> str | None:
-        """The URI of a reference object."""
+        """Returns the `uri` of a reference."""
         if required and name not in self:
             self._missing(name)
         return self.inner(name).text("uri", required=name in self) or None
@@ -92,11 +89,11 @@ class Reader:
     def _missing(self, name: str) -> None:
         self.note(name, f"{name} must not be empty")
 
-    def _typed(self, name: str, wanted: type, message: str) -> Any:
+    def _typed(self, name: str, expected: type, message: str) -> Any:
         value = self._body.get(name)
         if value is None:
             return None
-        if not isinstance(value, wanted) or (wanted is int and isinstance(value, bool)):
+        if not isinstance(value, expected) or (expected is int and isinstance(value, bool)):
             self.note(name, message)
             return None
         return value
@@ -110,7 +107,7 @@ def read_name(world: World, metadata: Reader) -> str:
 
 
 def read_tags(metadata: Reader) -> list[str] | None:
-    """4 to 30 letters, digits and hyphens each; absent is none."""
+    """Reads the tags: 4 to 30 letters, digits and hyphens each."""
     if "tags" not in metadata:
         return None
     tags = metadata.items("tags")
@@ -125,7 +122,7 @@ def read_tags(metadata: Reader) -> list[str] | None:
 
 
 def read_region(metadata: Reader, *, required: bool) -> str | None:
-    """The only region there is; an unknown one is refused in the words of the documentation."""
+    """Reads the region. There is only one; the message for others is that of the real API (api §5.5)."""
     value = metadata.inner("location").text("value", required=required)
     if value and value != REGION:
         metadata.note("Name", f"Location Value: {value} not found.")
@@ -137,7 +134,7 @@ def last_segment(uri: str) -> str:
 
 
 def resolve(world: World, project: Resource, kind: Kind, uri: str | None, what: str) -> Resource | None:
-    """The resource that a URI refers to by its last segment; absent stays None, unknown is a dependency error."""
+    """Finds the resource that a URI refers to. Returns None without a URI, and raises an error if none is found."""
     if uri is None:
         return None
     found = world.store.find(last_segment(uri))

@@ -1,7 +1,4 @@
-"""How resources look on the wire: the envelope that all kinds share (api §4.2, §4.3).
-
-The families add their properties; the collection room puts both together.
-"""
+"""The parts of a response that all kinds share: metadata, status and references (api §4.2, §4.3)."""
 
 from __future__ import annotations
 
@@ -21,7 +18,7 @@ _CASINGS = {
 
 
 def uri(world: World, resource: Resource) -> str:
-    """The resource's path, as the cloud spells it today (quirk `uriCasing`)."""
+    """Returns the path of the resource, in another spelling with the quirk `uriCasing`."""
     path = resource.uri
     if world.quirks.uri_casing:
         for usual, other in _CASINGS.items():
@@ -47,7 +44,7 @@ def category(kind: Kind) -> Json:
 
 
 def metadata(world: World, resource: Resource, *, owned: bool) -> Json:
-    """The long form; `owned` adds the members that the compute service leaves out."""
+    """Returns the full metadata. `owned` adds the members that key pairs and servers lack."""
     shown: Json = {
         "id": resource.id,
         "uri": uri(world, resource),
@@ -85,7 +82,7 @@ def status(resource: Resource) -> Json:
 
 
 def dig(body: Any, path: str) -> Any:
-    """The value at a dotted path, None where it breaks off."""
+    """Returns the value at a dotted path, or None if it does not exist."""
     for name in path.split("."):
         body = body.get(name) if isinstance(body, dict) else None
     return body

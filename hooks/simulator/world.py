@@ -1,7 +1,4 @@
-"""Everything one simulated cloud is made of, in one place that can be emptied.
-
-The app makes it, the admin API changes it, and every rule is handed it.
-"""
+"""The complete state of one simulated cloud."""
 
 from __future__ import annotations
 
@@ -18,12 +15,12 @@ from hooks.simulator.timings import Timings
 from hooks.simulator.tokens import Tokens
 from hooks.simulator.transitions import Timeline
 
-# Asked when a create, update or action ends: (kind, id, state it should end in) -> another state to end in, or None.
+# Called when a create, update or action ends, with (kind, id, state). Returns another state, or None to keep it.
 Spontaneous = Callable[[str, str, str], str | None]
 
 
 class World:
-    """The cloud's whole state, and what it was made with."""
+    """The state of the simulated cloud and the settings that it was created with."""
 
     def __init__(
         self,
@@ -41,7 +38,7 @@ class World:
         self.reset(seed)
 
     def reset(self, seed: int) -> None:
-        """Empty, as new; only the clock goes on from where it is."""
+        """Deletes all state, but keeps the clock's time."""
         self.ids = Ids(seed)
         self.store = Store()
         self.timeline = Timeline()
@@ -58,17 +55,17 @@ class World:
         return self.clock.now()
 
     def settle(self) -> datetime:
-        """Let everything that is due by now have happened; returns now."""
+        """Ends all transitions that are due, and returns the current time."""
         now = self.now()
         self.timeline.settle(now)
         return now
 
     def readable(self, resource: Resource) -> bool:
-        """It exists for one who asks by id."""
+        """Reports whether a GET of the resource succeeds."""
         return resource.alive and self._older(resource, self.quirks.read_lag)
 
     def listed(self, resource: Resource) -> bool:
-        """It exists for one who reads a list."""
+        """Reports whether lists contain the resource."""
         return resource.alive and self._older(resource, self.quirks.list_lag)
 
     def _older(self, resource: Resource, lag: float) -> bool:

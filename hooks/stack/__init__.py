@@ -1,11 +1,9 @@
-"""The only place that assembles the house: the same operator for `serve`, for local mode and for tests.
+"""Runs the webhooks of any operator: `serve` in a cluster, `local` on one machine.
 
-Rooms are handed plain values and each other; nobody but this package knows them all. `local` is imported by its
-commands alone, since it needs more packages than a production image has.
+Only the command `local` may import `hooks.stack.local`: a production image lacks its dependencies.
 """
 
-from hooks.stack.operator import Operator, assemble, origin, policy, pool, told
+from hooks.stack.operator import Operator, assemble, pool, reader, start_telemetry
 from hooks.stack.serving import serve
-from hooks.stack.sources import sources
 
-__all__ = ["Operator", "assemble", "origin", "policy", "pool", "serve", "sources", "told"]
+__all__ = ["Operator", "assemble", "pool", "reader", "serve", "start_telemetry"]

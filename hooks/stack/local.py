@@ -1,5 +1,6 @@
-"""Local mode: simulator, a small Kubernetes API, a small Metacontroller and the very webhooks that production runs, in
-one process on loopback sockets (design §9). For trying and testing, never for production.
+"""Local mode of any operator: a small Kubernetes API, a small Metacontroller and the same webhooks as in production.
+
+All of them run in one process on loopback sockets. Local mode is for trying and testing, not for production.
 """
 
 from __future__ import annotations
@@ -7,33 +8,34 @@ from __future__ import annotations
 import asyncio
 import json
 import os
-from collections.abc import AsyncIterator, Mapping
-from contextlib import AsyncExitStack, asynccontextmanager
+from collections.abc import Callable, Mapping
+from contextlib import AsyncExitStack
 from dataclasses import dataclass
 from pathlib import Path
-from typing import Any
+from typing import Any, NamedTuple
 
-from hooks.aruba.kinds import discover
-from hooks.clock import Clock, SystemClock, seeded, unpredictable
+from hooks.clock import Clock, unpredictable
 from hooks.edge import Server, watch_app
 from hooks.http import AsyncClient, HTTPError
 from hooks.kube import connect
 from hooks.local.guard import CONTROLLERS, DEFINITIONS, Guard
 from hooks.local.kubernetes import KubernetesApi, kubeconfig
 from hooks.local.metacontroller import Metacontroller
-from hooks.manifests import composite_controllers, crds
-from hooks.settings import Settings
-from hooks.simulator import ADMIN, Simulator, load_timings, token_path
-from hooks.stack.operator import Operator, assemble, pool, told
+from hooks.manifests import OperatorNames, composite_controllers
+from hooks.settings.common import S
+from hooks.stack.operator import Operator
 from hooks.telemetry.log import Log
 
-LOOK_AGAIN = 0.5
-"""Seconds between two looks for the definition of CompositeControllers."""
+CRD_INTERVAL = 0.5
+"""Seconds between two checks for the CRD of CompositeControllers."""
 
 
 @dataclass(frozen=True)
 class LocalOptions:
-    """What the command line says. `kubernetes` is `builtin` or the path of a kubeconfig."""
+    """`kubernetes` is `builtin` or the path of a kubeconfig, and `metacontroller` is `builtin` or `external`.
+
+    `timings` and `seed` are for the simulated cloud of an operator that has one.
+    """
 
     state_dir: Path
     timings: str = "fast"
@@ -43,125 +45,132 @@ class LocalOptions:
     ready_file: Path | None = None
 
 
-@asynccontextmanager
-async def local(options: LocalOptions, environ: Mapping[str, str]) -> AsyncIterator[dict[str, Any]]:
-    """The whole stack, answering; yields the endpoints of interfaces.md.
+class Cluster(NamedTuple):
+    """The cluster that this session uses; `name` is its User-Agent and field manager there."""
 
-    Raises ValueError for settings or timings that will not do, `NotOurs` and `Unusable` for a cluster that may not be
-    used, OSError for a directory or port that cannot be had.
+    kube: AsyncClient
+    kubeconfig: Path
+    guard: Guard
+    clock: Clock
+    name: str
+
+
+async def open_cluster(
+    stack: AsyncExitStack, options: LocalOptions, clock: Clock, *, name: str, group: str, no_orphans: str = ""
+) -> Cluster:
+    """Starts the small Kubernetes API, or connects to the given cluster. `group` is the operator's API group.
+
+    `no_orphans` says why the small API refuses `--cascade=orphan`, as an admission policy does in a cluster.
+    Raises `Unusable` for an invalid kubeconfig, and `NotOurs` for a cluster with other objects of the operator.
     """
-    clock = SystemClock()
     options.state_dir.mkdir(parents=True, exist_ok=True)
-    async with AsyncExitStack() as stack:
-        cloud = await _served(stack, Simulator(clock, seed=options.seed, timings=load_timings(options.timings)).app)
-        config = await _kubernetes(stack, options, clock)
-        kube = await stack.enter_async_context(connect(config))
-        guard = Guard(kube, options.state_dir, clock)
-        await guard.check()
-        settings = _settings(environ, cloud)
-        operator, endpoints = await _operator(stack, settings, kube, clock, guard)
-        await _apply(kube, guard, DEFINITIONS, crds(discover()))
-        controllers = composite_controllers(discover(), base_url=endpoints["hooks"])
-        if options.metacontroller == "builtin":
-            await _metacontroller(stack, controllers, config, clock)
-        else:
-            await _external(stack, kube, guard, controllers, operator.telemetry.log, clock)
-        endpoints |= {
-            "kubernetes": str(kube.base_url).rstrip("/"),
-            "cloud": settings.api_gateway,
-            "token": settings.token_url,
-            "admin": cloud + ADMIN,
-            "kubeconfig": str(config),
-            "pid": os.getpid(),
-        }
-        for file in (options.state_dir / "endpoints.json", options.ready_file):
-            if file is not None:
-                _write(file, json.dumps(endpoints, indent=1))
-        yield endpoints
-        await operator.gate.drain(2.0)
+    config = await _kubernetes(stack, options, clock, no_orphans)
+    kube = await stack.enter_async_context(connect(config, name))
+    guard = Guard(kube, options.state_dir, clock, group)
+    await guard.check()
+    return Cluster(kube, config, guard, clock, name)
 
 
-async def _served(stack: AsyncExitStack, app: Any) -> str:
-    """Serve an app on a free port until the stack ends; its URL."""
+async def install(
+    stack: AsyncExitStack,
+    cluster: Cluster,
+    operator: Operator,
+    crds: list[dict[str, Any]],
+    names: Callable[[str], OperatorNames],
+    options: LocalOptions,
+    **others: str,
+) -> dict[str, Any]:
+    """Serves the operator and applies its manifests. Returns all endpoints by name, and writes them to files.
+
+    `names` returns the names of the operator for a base URL. `others` are further endpoints.
+    """
+    hooks = await served(stack, cluster.guard.around(operator.app))
+    metrics = await served(stack, watch_app(operator.telemetry.metrics))
+    await _apply(cluster, DEFINITIONS, crds)
+    controllers = composite_controllers(names(hooks))
+    if options.metacontroller == "builtin":
+        await _metacontroller(stack, cluster, controllers)
+    else:
+        await _external(stack, cluster, controllers, operator.telemetry.log)
+    endpoints = {
+        "hooks": hooks,
+        "metrics": f"{metrics}/metrics",
+        "kubernetes": str(cluster.kube.base_url).rstrip("/"),
+        "kubeconfig": str(cluster.kubeconfig),
+        "pid": os.getpid(),
+        **others,
+    }
+    for file in (options.state_dir / "endpoints.json", options.ready_file):
+        if file is not None:
+            _write(file, json.dumps(endpoints, indent=1))
+    return endpoints
+
+
+def load_settings(kind: type[S], environ: Mapping[str, str], defaults: Mapping[str, str]) -> S:
+    """Returns the settings from the environment. `defaults` are variables that count if they are not set there.
+
+    Raises ValueError if a setting is invalid.
+    """
+    own = {name: value for name, value in environ.items() if name.startswith(kind.PREFIX) and value}
+    loaded = kind.load({}, {}, {**defaults, **own})
+    if loaded.settings is None:
+        raise ValueError("; ".join(loaded.faults))
+    return loaded.settings
+
+
+async def served(stack: AsyncExitStack, app: Any) -> str:
+    """Serves an app on a free port until the stack is closed. Returns its URL."""
     server = Server(app)
     await server.start()
     stack.push_async_callback(server.stop)
     return server.url
 
 
-async def _kubernetes(stack: AsyncExitStack, options: LocalOptions, clock: Clock) -> Path:
-    """The kubeconfig of the cluster to use: our own small API, empty, or the one that was named."""
+async def _kubernetes(stack: AsyncExitStack, options: LocalOptions, clock: Clock, no_orphans: str) -> Path:
+    """Returns the kubeconfig of the small Kubernetes API, which it starts, or the given one."""
     if options.kubernetes != "builtin":
         return Path(options.kubernetes)
-    api = KubernetesApi(clock, unpredictable())
-    url = await _served(stack, api.app)
-    stack.push_async_callback(api.aclose)  # runs before the server stops: open watches would hold it up
+    api = KubernetesApi(clock, unpredictable(), no_orphans=no_orphans)
+    url = await served(stack, api.app)
+    stack.push_async_callback(api.aclose)  # ends open watches first, because the server waits for them
     file = (options.state_dir / "kubeconfig").absolute()
     _write(file, kubeconfig(url))
     return file
 
 
-def _settings(environ: Mapping[str, str], cloud: str) -> Settings:
-    """The ARUBA_* settings, filled in where they are unset."""
-    own = {
-        "ARUBA_API_GATEWAY": cloud,
-        "ARUBA_KEYCLOAK_URL": cloud + token_path().split("/realms/")[0],
-        "ARUBA_CLIENT_ID": "aruba-local",
-        "ARUBA_CLIENT_SECRET": "aruba-local-secret",
-        "ARUBA_LOG_LEVEL": "info",
-    }
-    loaded = Settings.load({}, {}, {**own, **{k: v for k, v in environ.items() if k.startswith("ARUBA_") and v}})
-    if loaded.settings is None:
-        raise ValueError("; ".join(loaded.faults))
-    return loaded.settings
-
-
-async def _operator(
-    stack: AsyncExitStack, settings: Settings, kube: AsyncClient, clock: Clock, guard: Guard
-) -> tuple[Operator, dict[str, Any]]:
-    telemetry = told(settings, clock)
-    client = await stack.enter_async_context(pool())
-    operator = assemble(settings, kube=kube, cloud=client, clock=clock, chance=seeded(0), telemetry=telemetry)
-    hooks = await _served(stack, guard.around(operator.app))
-    metrics = await _served(stack, watch_app(telemetry.metrics))
-    return operator, {"hooks": hooks, "metrics": f"{metrics}/metrics"}
-
-
-async def _apply(kube: AsyncClient, guard: Guard, path: str, objects: list[dict[str, Any]]) -> None:
-    """Server-side apply, each object marked as this session's."""
+async def _apply(cluster: Cluster, path: str, objects: list[dict[str, Any]]) -> None:
+    """Applies the objects server-side, marked as objects of this session."""
     for item in objects:
-        body = guard.marked(item)
+        body = cluster.guard.marked(item)
         url = f"{path}/{body['metadata']['name']}"
         headers = {"Content-Type": "application/apply-patch+yaml"}
-        query = {"fieldManager": "aruba-hooks-local", "force": "true"}
-        answer = await kube.patch(url, params=query, content=json.dumps(body), headers=headers)
+        query = {"fieldManager": cluster.name, "force": "true"}
+        answer = await cluster.kube.patch(url, params=query, content=json.dumps(body), headers=headers)
         if answer.status_code not in (200, 201):
-            raise ValueError(f"{item['kind']} {item['metadata']['name']} was refused: {answer.text[:500]}")
+            raise ValueError(f"{item['kind']} {item['metadata']['name']} was rejected: {answer.text[:500]}")
 
 
-async def _external(
-    stack: AsyncExitStack, kube: AsyncClient, guard: Guard, controllers: list[dict[str, Any]], log: Log, clock: Clock
-) -> None:
-    """Apply the controllers; in the background, once their definition is there, if Metacontroller is not installed yet.
+async def _external(stack: AsyncExitStack, cluster: Cluster, controllers: list[dict[str, Any]], log: Log) -> None:
+    """Applies the CompositeControllers: now, or in the background when their CRD is installed.
 
-    Whoever installs it into our own small API learns only from the ready file where that API is.
+    It cannot wait for the CRD: users install it after the ready file tells them where the API is.
     """
-    if await _served_at(kube, CONTROLLERS):
-        await _apply(kube, guard, CONTROLLERS, controllers)
+    if await _served_at(cluster.kube, CONTROLLERS):
+        await _apply(cluster, CONTROLLERS, controllers)
         return
-    log.warning("waiting for Metacontroller's definitions to apply the CompositeControllers")
+    log.warning("the CompositeControllers are applied when the CRDs of Metacontroller are installed")
 
     async def once_served() -> None:
-        while not await _served_at(kube, CONTROLLERS):
-            await clock.sleep(LOOK_AGAIN)
+        while not await _served_at(cluster.kube, CONTROLLERS):
+            await cluster.clock.sleep(CRD_INTERVAL)
         try:
-            await _apply(kube, guard, CONTROLLERS, controllers)
-        except (ValueError, HTTPError) as refused:
-            log.exception("the CompositeControllers are not applied", error=str(refused))
+            await _apply(cluster, CONTROLLERS, controllers)
+        except (ValueError, HTTPError) as fault:
+            log.exception("the CompositeControllers could not be applied", error=str(fault))
         else:
             log.info("the CompositeControllers are applied")
 
-    stack.push_async_callback(_ended, asyncio.get_running_loop().create_task(once_served()))
+    stack.push_async_callback(_cancel, asyncio.get_running_loop().create_task(once_served()))
 
 
 async def _served_at(kube: AsyncClient, path: str) -> bool:
@@ -171,24 +180,24 @@ async def _served_at(kube: AsyncClient, path: str) -> bool:
         return False
 
 
-async def _metacontroller(stack: AsyncExitStack, controllers: list[dict[str, Any]], config: Path, clock: Clock) -> None:
-    kube = await stack.enter_async_context(connect(config))
+async def _metacontroller(stack: AsyncExitStack, cluster: Cluster, controllers: list[dict[str, Any]]) -> None:
+    kube = await stack.enter_async_context(connect(cluster.kubeconfig, cluster.name))
     hooks = await stack.enter_async_context(AsyncClient(timeout=None))
-    engine = Metacontroller(controllers, kube=kube, hooks=hooks, clock=clock)
+    engine = Metacontroller(controllers, kube=kube, hooks=hooks, clock=cluster.clock)
     running = asyncio.get_running_loop().create_task(engine.run())
-    stack.push_async_callback(_ended, running)
+    stack.push_async_callback(_cancel, running)
     await engine.started()
     if running.done():
         running.result()
 
 
-async def _ended(task: asyncio.Task[None]) -> None:
+async def _cancel(task: asyncio.Task[None]) -> None:
     task.cancel()
     await asyncio.gather(task, return_exceptions=True)
 
 
 def _write(file: Path, text: str) -> None:
-    """Whole or not at all: a reader never sees half of it."""
+    """Replaces the file in one step, so that readers never see a part of it."""
     draft = file.with_name(f"{file.name}.{os.getpid()}")
     draft.write_text(text, encoding="utf-8")
     draft.replace(file)

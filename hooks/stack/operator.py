@@ -1,130 +1,97 @@
-"""The operator itself, put together from its rooms."""
+"""Puts the controllers of an operator into an HTTP app with limits, health, log and metrics."""
 
 from __future__ import annotations
 
 import sys
-from collections.abc import Callable
+from collections.abc import Awaitable, Callable, Iterable, Mapping
 from dataclasses import dataclass
 
 from starlette.applications import Starlette
 
-from hooks.aruba.cloud.client import Cloud, Limits
-from hooks.aruba.cloud.session import Origin
-from hooks.aruba.engine.controllers import controllers
-from hooks.aruba.engine.ports import Ports
-from hooks.aruba.engine.story import Policy
-from hooks.aruba.kinds import discover
-from hooks.clock import Clock, Random
-from hooks.edge import OPEN, Front, Gate, Health, build
-from hooks.edge.gate import Limits as EdgeLimits
+from hooks.clock import Clock
+from hooks.contract.controller import Controller
+from hooks.edge import OPEN, Front, Gate, Health, Limits, Peer, build
 from hooks.http import AsyncClient
 from hooks.http import Limits as Pool
 from hooks.kube import Kube
-from hooks.settings import Settings, Watched
-from hooks.stack.sights import Sights
-from hooks.stack.sources import VaultPort, sources
+from hooks.meta.deadline import Deadline
+from hooks.settings import CommonSettings, Watched
+from hooks.settings.common import S
 from hooks.telemetry import Telemetry
 from hooks.telemetry.log import adopt, logger
 from hooks.telemetry.metrics import Metrics
 
 PASS_BUDGET = 22.0
-"""Seconds of one pass: well under the hook time-out that the generated controllers give to Metacontroller."""
+"""Seconds of one pass; less than the hook timeout in the CompositeControllers."""
+
+
+Close = Callable[[Deadline], Awaitable[None]]
 
 
 @dataclass(frozen=True)
 class Operator:
-    """The hooks as an ASGI app, and what has to be ended in order."""
+    """The webhooks as an ASGI app, and the parts that must be stopped."""
 
     app: Starlette
     gate: Gate
     health: Health
-    kube: Kube
-    cloud: Cloud
     telemetry: Telemetry
-
-
-def policy(settings: Settings) -> Policy:
-    """The part of the settings that a pass goes by."""
-    return Policy(
-        phase_timeout=settings.phase_timeout,
-        window=settings.propagation_window,
-        listing_age=settings.listing_age,
-        defaults=settings.policies,
-        vault=settings.vault_enabled,
-        tenants=settings.tenant_policy,
-        references=settings.reference_policy,
-    )
+    closing: tuple[Close, ...]
+    """Called at the end, after the last pass."""
 
 
 def assemble(
-    settings: Watched | Settings,
+    tables: Iterable[Mapping[str, Controller]],
+    settings: Watched[S] | S,
     *,
-    kube: AsyncClient,
-    cloud: AsyncClient,
+    kube: Kube,
     clock: Clock,
-    chance: Random,
     telemetry: Telemetry,
+    peers: Mapping[str, Peer],
     front: Front = OPEN,
-    vault: VaultPort | None = None,
+    closing: tuple[Close, ...] = (),
 ) -> Operator:
-    """The operator over two HTTP clients, one for the Kubernetes API and one for the cloud and its token endpoint.
+    """Builds the operator with one app for all controllers. Each table maps a plural to its controller.
 
-    `front` judges callers; `vault` stands in for the calls to Vault.
+    `peers` are the systems that the operator calls. `/readyz` lists them by name. `closing` ends what passes use.
     """
-    now = _reader(settings)
-    current = now()
-    catalog = discover()
-    sights = Sights(catalog, telemetry, clock, now)
-    kube_port = Kube(kube, clock, observe=sights.kubernetes)
-    limits = Limits(rate=current.rate_limit / current.replicas)
-    credentials = sources(now, clock, sights.vault, vault)
-    aged = telemetry.metrics.listing_age
-    cloud_port = Cloud(lambda: origin(now()), credentials, cloud, kube_port, chance, limits, sights.cloud, aged)
-    gate = Gate(EdgeLimits(body=current.body_limit, budget=PASS_BUDGET, in_flight=current.in_flight))
-    table = controllers(catalog, Ports(cloud_port, kube_port, kube_port), lambda: policy(now()))
-    health = Health(own=front.own, notes=lambda: (*_notes(settings), *front.notes()), peers=sights.peers)
-    app = build(table, gate=gate, clock=clock, telemetry=telemetry, health=health, authorise=front.authorise)
-    return Operator(app, gate, health, kube_port, cloud_port, telemetry)
+    current = reader(settings)()
+    gate = Gate(Limits(body=current.body_limit, budget=PASS_BUDGET, in_flight=current.in_flight))
+    health = Health(own=front.own, notes=lambda: (*_notes(settings), *front.notes()), peers=peers)
+    controllers = {plural: controller for table in tables for plural, controller in table.items()}
+    app = build(controllers, gate=gate, clock=clock, telemetry=telemetry, health=health, authorise=front.authorise)
+    return Operator(app, gate, health, telemetry, (kube.drain, *closing))
 
 
-def _current(settings: Watched | Settings) -> Settings:
-    found = settings if isinstance(settings, Settings) else settings.current
-    if found is None:
-        raise ValueError("there are no valid settings yet")
-    return found
+def reader(settings: Watched[S] | S) -> Callable[[], S]:
+    """Returns a function for the present settings. It reads mounted files again if they have changed (cases 79)."""
 
-
-def _reader(settings: Watched | Settings) -> Callable[[], Settings]:
-    """The settings as they stand now: mounted files are looked at again at each use (cases 79)."""
-
-    def read() -> Settings:
-        if isinstance(settings, Watched):
-            settings.refresh()
-        return _current(settings)
+    def read() -> S:
+        if not isinstance(settings, Watched):
+            return settings
+        settings.refresh()
+        if settings.current is None:
+            raise ValueError("the settings are not valid yet")
+        return settings.current
 
     return read
 
 
-def origin(settings: Settings) -> Origin:
-    """Where the API and its tokens are."""
-    return Origin(settings.api_gateway, settings.token_url)
-
-
-def _notes(settings: Watched | Settings) -> tuple[str, ...]:
-    """What is wrong with the settings as they stand now, while the last good ones are in force."""
+def _notes(settings: Watched[S] | S) -> tuple[str, ...]:
+    """Returns the errors and warnings of the present files; with errors, the last valid settings stay in force."""
     if not isinstance(settings, Watched):
         return ()
     settings.refresh()
     return (*settings.faults, *settings.warnings)
 
 
-def told(settings: Settings, clock: Clock) -> Telemetry:
-    """Log and metrics of a process."""
+def start_telemetry(settings: CommonSettings, clock: Clock, metrics: str) -> Telemetry:
+    """Returns log and metrics for a process; `metrics` is the prefix of metric names."""
     log = logger(sys.stderr, settings.log_level, clock.now)
     adopt(log)
-    return Telemetry(log, Metrics())
+    return Telemetry(log, Metrics(metrics))
 
 
 def pool() -> AsyncClient:
-    """The one connection pool to the cloud; redirects are never followed, and no proxy is taken from thin air."""
+    """Returns the HTTP client for all calls but those to Kubernetes. It does not follow redirects."""
     return AsyncClient(limits=Pool(max_connections=100, max_keepalive_connections=50), follow_redirects=False)

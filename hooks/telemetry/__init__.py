@@ -1,4 +1,4 @@
-"""What the process tells its operators: log lines and metrics. Handed to every room that has something to tell."""
+"""Log and metrics of a process."""
 
 from __future__ import annotations
 
@@ -9,7 +9,5 @@ from hooks.telemetry.metrics import Metrics
 
 
 class Telemetry(NamedTuple):
-    """One logger and one set of metrics, as a process has them."""
-
     log: Log
     metrics: Metrics

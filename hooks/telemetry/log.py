@@ -1,7 +1,6 @@
-"""The log: one JSON line an event on stderr, one event a pass, and never a secret in it.
+"""The log: JSON lines on stderr, one for each pass, without secrets.
 
-`cli` makes one logger and hands it down; field names are upstream's where it has them (behaviour §3.3). What
-`about` binds is carried by every line that the same task writes, so a line of the cloud client says whose pass it is.
+Field names are those of the Go operator where it has them (go §3.3).
 """
 
 from __future__ import annotations
@@ -27,7 +26,7 @@ LEVELS = {
     "error": logging.ERROR,
 }
 LONGEST = 16_384
-"""Characters of one field; a traceback fits, a page of HTML from the other side is cut."""
+"""Characters of one field: enough for a traceback, but HTML pages from a gateway are cut."""
 HIDDEN = "(hidden)"
 
 _SECRET_KEY = re.compile(
@@ -39,11 +38,11 @@ _SECRET_TEXT = re.compile(
     r"(?i)(bearer\s+|(?:client_secret|secret_id|access_token|refresh_token|password)[\"']?\s*[=:]\s*[\"']?)[^\s\"'&,;}]+"
 )
 _TOKEN = re.compile(r"\beyJ[\w-]{8,}(?:\.[\w-]*){1,4}|\b(?:hv[sbr]|s)\.[A-Za-z0-9_-]{20,}")
-"""What can only be a token: a JWT, one of Vault's."""
+"""Matches JWTs and Vault tokens."""
 
 
 def logger(stream: TextIO, level: str, now: Callable[[], datetime]) -> Log:
-    """A logger that writes JSON lines to `stream`, stamped by `now`; `level` is a key of `LEVELS`."""
+    """Returns a logger that writes JSON lines to `stream`; `level` is a key of `LEVELS`."""
     processors: list[Processor] = [
         structlog.contextvars.merge_contextvars,
         structlog.processors.add_log_level,
@@ -53,18 +52,18 @@ def logger(stream: TextIO, level: str, now: Callable[[], datetime]) -> Log:
         _stamp(now),
         structlog.processors.JSONRenderer(serializer=json.dumps, ensure_ascii=False, default=str),
     ]
-    made = structlog.wrap_logger(
-        structlog.WriteLogger(cast(TextIO, _Careful(stream))),
+    log = structlog.wrap_logger(
+        structlog.WriteLogger(cast(TextIO, _BestEffortStream(stream))),
         processors=processors,
         wrapper_class=structlog.make_filtering_bound_logger(LEVELS[level]),
         context_class=dict,
         cache_logger_on_first_use=True,
     )
-    return cast("Log", made)
+    return cast("Log", log)
 
 
 def about(**names: Any) -> AbstractContextManager[None]:
-    """Carry these fields on every line that the current task writes inside the `with` block."""
+    """Adds these fields to every line that the current task logs inside the `with` block."""
     return structlog.contextvars.bound_contextvars(**{key: value for key, value in names.items() if value is not None})
 
 
@@ -78,7 +77,7 @@ def _stamp(now: Callable[[], datetime]) -> Processor:
 
 
 def redact(_logger: Any, _method: str, event: EventDict) -> EventDict:
-    """Blank what is named like a secret, and what looks like one inside a text."""
+    """Hides fields that are named like a secret, and text that looks like a token."""
     return {key: _clean(key, value, 0) for key, value in event.items()}
 
 
@@ -96,7 +95,7 @@ def _clean(key: str, value: Any, depth: int) -> Any:
 
 
 class _Forward(logging.Handler):
-    """Brings what libraries log to the standard library's loggers into our lines."""
+    """Passes records of the standard library's loggers to ours."""
 
     def __init__(self, log: Log) -> None:
         super().__init__()
@@ -112,16 +111,16 @@ class _Forward(logging.Handler):
 
 
 def adopt(log: Log, names: Iterable[str] = ("uvicorn", "asyncio")) -> None:
-    """Let these standard loggers write through `log`, and nowhere else."""
+    """Redirects these loggers of the standard library to `log`, from level warning."""
     for name in names:
-        theirs = logging.getLogger(name)
-        theirs.handlers = [_Forward(log)]
-        theirs.setLevel(logging.WARNING)
-        theirs.propagate = False
+        library = logging.getLogger(name)
+        library.handlers = [_Forward(log)]
+        library.setLevel(logging.WARNING)
+        library.propagate = False
 
 
-class _Careful:
-    """A stream whose reader may be gone: a line that cannot be written must not fail the pass that it tells of."""
+class _BestEffortStream:
+    """Ignores write errors, because a closed stderr must not fail a pass."""
 
     def __init__(self, stream: TextIO) -> None:
         self._stream = stream

@@ -1,7 +1,7 @@
-"""`make bench`: figures, one `NAME VALUE UNIT` a line, and `bench: done` as the last.
+"""`make bench`: prints one figure per line as `NAME VALUE UNIT`, and `bench: done` at the end.
 
-Virtual time measures the operator's pace, not this machine's; only the micro figures are real time, and their ratios
-compare within one run.
+Most figures are measured in virtual time, so they do not depend on this machine. Only the micro figures and those of
+the Component operator use real time; compare their ratios within one run.
 """
 
 from __future__ import annotations
@@ -10,7 +10,9 @@ import asyncio
 import sys
 
 import looptime
+import uvloop
 
+from tests.bench.component import large_component
 from tests.bench.figures import Figure
 from tests.bench.life import whole_life
 from tests.bench.rest import at_rest
@@ -23,6 +25,9 @@ async def figures() -> list[Figure]:
 def main() -> int:
     with asyncio.Runner(loop_factory=looptime.new_event_loop) as runner:
         for figure in runner.run(figures()):
+            print(figure)
+    with asyncio.Runner(loop_factory=uvloop.new_event_loop) as runner:
+        for figure in runner.run(large_component()):
             print(figure)
     print("bench: done")
     return 0

@@ -1,4 +1,4 @@
-"""One figure, and where the cloud calls of a life went. `__main__` prints what the measuring modules yield."""
+"""The type of a figure, and the purposes of cloud calls."""
 
 from __future__ import annotations
 
@@ -23,7 +23,7 @@ class Figure(NamedTuple):
 
 
 def collection(path: str) -> str:
-    """The last word of a path that is a collection's name: IDs are hexadecimal, actions count for their resource."""
+    """Returns the name of the collection in a path. Actions count for their resource."""
     if path == token_path():
         return "token"
     words = [word for word in path.split("/") if word and not _is_id(word) and word != ACTIONS]
@@ -35,10 +35,10 @@ def _is_id(word: str) -> bool:
 
 
 def purposes(calls: list[Object], deleting_from: int) -> Counter[str]:
-    """Calls by purpose; `deleting_from` is the number of the first call after everything was asked to go.
+    """Counts the calls by purpose. `deleting_from` is the number of the first call of the deletion.
 
-    A listing whose next neighbour in its collection is a creation was the look before it; a read that found nothing
-    after the DELETE was the proof; every other read asked how far the platform had come.
+    A list before a create is a `look`, a read without a result after a DELETE is a `proof`, and every other read is a
+    `poll`.
     """
     return Counter(_purpose(call, calls[i + 1 :], call["n"] >= deleting_from) for i, call in enumerate(calls))
 

@@ -1,4 +1,4 @@
-"""The whole life of set Test10 at realistic timings: how close to the cloud's own pace, and for how many calls."""
+"""Creates and deletes the set Test10 at realistic timings: the time it needs, and all calls."""
 
 from __future__ import annotations
 
@@ -8,27 +8,27 @@ from collections.abc import Iterator
 from hooks.clock import seeded
 from hooks.simulator import REALISTIC
 from tests.bench.figures import Figure, collection, purposes
-from tests.world import critical
-from tests.world.house import living
-from tests.world.judge import refused, twins
-from tests.world.life import apply_all, delete_all
-from tests.world.manifests import fixture_set
+from tests.support import shortest_time
+from tests.support.apply_and_delete import apply_all, delete_all
+from tests.support.checks import refused, twins
+from tests.support.house import running_house
+from tests.support.manifests import fixture_set
 
 SEED = 1
 
 
 async def whole_life() -> list[Figure]:
     items, chance = fixture_set("Test10"), seeded(SEED)
-    async with living(timings=REALISTIC, seed=SEED) as house:
+    async with running_house(timings=REALISTIC, seed=SEED) as house:
         created = await apply_all(house, items, chance)
         before = len(await house.admin("GET", "calls"))
         gone = await delete_all(house, chance)
         calls = await house.admin("GET", "calls")
         figures = [
             Figure("apply_to_active", created, "seconds"),
-            Figure("apply_to_active_ratio", created / critical.to_active(items, REALISTIC), "of-critical-path"),
+            Figure("apply_to_active_ratio", created / shortest_time.to_active(items, REALISTIC), "of-critical-path"),
             Figure("delete_to_gone", gone, "seconds"),
-            Figure("delete_to_gone_ratio", gone / critical.to_gone(items, REALISTIC), "of-critical-path"),
+            Figure("delete_to_gone_ratio", gone / shortest_time.to_gone(items, REALISTIC), "of-critical-path"),
             Figure("cloud_calls", len(calls), "calls"),
             Figure("cloud_calls_refused", len(await refused(house)), "calls"),
             Figure("duplicates", len(twins(await house.resources(everything=True))), "pairs"),

@@ -1,4 +1,4 @@
-"""What objects at rest cost: cloud calls in a period, and the work of one pass that finds nothing to do."""
+"""The cost of idle objects: cloud calls per period, and the work of one reconcile without changes."""
 
 from __future__ import annotations
 
@@ -9,8 +9,8 @@ from collections.abc import Awaitable, Callable, MutableMapping
 from typing import Any
 
 from tests.bench.figures import Figure
-from tests.world.house import HOOKS, House, living
-from tests.world.manifests import make, project, ref
+from tests.support.house import HOOKS, House, running_house
+from tests.support.manifests import make, project, ref
 
 Message = MutableMapping[str, Any]
 App = Callable[..., Awaitable[None]]
@@ -22,8 +22,8 @@ KEY = "ssh-ed25519 AAAAC3NzaC1lZDI1NTE5AAAAIN2gewMCH4bZ1q+Y7+CHs7SHrRCTmwJmi3dAN
 
 
 async def at_rest() -> list[Figure]:
-    """One project, key pairs and addresses, all Active for some time."""
-    async with living() as house:
+    """Creates one project with key pairs and elastic IPs, and waits until all are idle."""
+    async with running_house() as house:
         await house.apply(project(), *map(_member, range(OBJECTS - 1)))
         await house.until(house.all_active, within=600, every=1.0)
         await asyncio.sleep(PERIOD)
@@ -47,7 +47,7 @@ def _member(number: int) -> dict[str, Any]:
 
 
 async def _idle_pass(house: House) -> list[Figure]:
-    """A pass over an Active object, from the bytes of its call to those of the reply, against decoding those bytes."""
+    """Compares one reconcile of an Active object, from request to response, with just decoding the request."""
     parent = await house.get("ElasticIP", "ip-1")
     owner = await house.get("Project", "prj-a")
     related = {"Project.arubacloud.com/v1alpha1": {"default/prj-a": owner}}
@@ -74,7 +74,7 @@ async def _timed_passes(app: App, path: str, body: bytes) -> float:
 
 
 async def _post(app: App, path: str, body: bytes) -> int:
-    """The app without a network around it."""
+    """Calls the app without a network."""
     seen: list[Message] = []
     inbox = [{"type": "http.request", "body": body, "more_body": False}]
 

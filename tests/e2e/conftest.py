@@ -1,4 +1,4 @@
-"""One real control plane for the whole run; each scenario brings its own cloud, hooks and Metacontroller."""
+"""One real control plane for the whole run. Each scenario starts its own cloud, webhooks and Metacontroller."""
 
 from __future__ import annotations
 
@@ -12,7 +12,7 @@ from tests.e2e.controlplane.cluster import Cluster
 
 
 def pytest_sessionstart() -> None:
-    """A real Metacontroller comes with its own definitions, of the same release."""
+    """A real Metacontroller needs the CRDs of the same release."""
     if bool(os.environ.get("METACONTROLLER")) != bool(os.environ.get("METACONTROLLER_CRDS")):
         pytest.exit("METACONTROLLER (its binary) and METACONTROLLER_CRDS (its manifest) go together", returncode=2)
 

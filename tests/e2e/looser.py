@@ -1,4 +1,4 @@
-"""Schemas of ours with their checks taken away: what another operator, or an older version of this one, has let in."""
+"""Schemas without their checks: what another operator, or an older version of this one, has accepted."""
 
 from __future__ import annotations
 
@@ -10,14 +10,14 @@ CHECKS = ("pattern", "x-kubernetes-validations", "enum", "minLength", "maxLength
 
 
 def loosen(schema: Object, *more: str) -> None:
-    """No checks, here and below, in place; `more` are further words that go, such as `required`."""
+    """Removes all checks from the schema in place. `more` are further keywords to remove, such as `required`."""
     for part in _parts(schema):
         for word in (*CHECKS, *more):
             part.pop(word, None)
 
 
 def _parts(schema: Object) -> Iterator[Object]:
-    """A schema and all in it; properties that are named like a word of schemas are no such word."""
+    """Yields a schema and all schemas in it. Properties that are named like a keyword are left alone."""
     yield schema
     for inner in schema.get("properties", {}).values():
         yield from _parts(inner)

@@ -1,7 +1,6 @@
-"""Walks through a page as a newcomer does: every file that it shows is written, every command that it shows is run.
+"""Follows a documentation page: writes every file and runs every command that it shows.
 
-What cannot be done here (a public registry, a container engine) is named by the test that walks, with what is done
-instead. A page that changes is walked as it has become.
+A test names the commands that cannot run here, such as those for a public registry, and what to do instead.
 """
 
 from __future__ import annotations
@@ -10,10 +9,10 @@ from collections.abc import Awaitable, Callable, Mapping
 from types import MappingProxyType
 
 from tests.e2e.site import Site
-from tests.pages import steps
+from tests.support.pages import steps
 
 Instead = Mapping[str, Callable[[str], Awaitable[str]]]
-"""By a part of a command: what is done for it; it is given the command, and returns what would be printed."""
+"""Replacements by a part of the command. Each gets the command and returns its output."""
 
 
 def as_it_is(_name: str, text: str) -> str:
@@ -27,9 +26,9 @@ async def walk(
     instead: Instead = MappingProxyType({}),
     edit: Callable[[str, str], str] = as_it_is,
 ) -> str:
-    """Do all that these sections ask for; what was printed. `edit` is given each file's name and text, to change it.
+    """Runs everything in these sections and returns the output. `edit` can change each file.
 
-    Fails where a section has nothing to do, or something is named in `instead` that the page no longer says.
+    Fails if a section has no commands, or if a command in `instead` is no longer on the page.
     """
     printed, met = [], set()
     for section in sections:
@@ -48,5 +47,5 @@ async def walk(
 
 
 async def nothing(_command: str) -> str:
-    """For a command that only fetches what is here already."""
+    """Does nothing, for commands that only download what already exists."""
     return ""

@@ -1,4 +1,4 @@
-"""Whether a cluster is at rest: nothing is written, and hooks are called no oftener than their own pace asks."""
+"""Checks that an idle cluster is quiet: nothing is written, and no object is reconciled repeatedly."""
 
 from __future__ import annotations
 
@@ -6,10 +6,15 @@ import asyncio
 from typing import Any
 
 from tests.e2e.house import RealHouse
-from tests.world.manifests import name_of
+from tests.support.manifests import name_of
 
 Object = dict[str, Any]
-QUIET = 10.0
+STILL, QUIET = 4.0, 10.0
+OFTEN = 3
+"""The highest number of calls for an idle object in `QUIET` seconds.
+
+One is at its own request, one for the periodic resync, and one for an earlier event. An endless loop has hundreds.
+"""
 
 
 def key(item: Object) -> str:
@@ -17,37 +22,30 @@ def key(item: Object) -> str:
 
 
 async def versions(house: RealHouse) -> dict[str, tuple[str, int]]:
-    """resourceVersion and generation of every object of ours."""
+    """Returns resourceVersion and generation of every object."""
     metas = {key(item): item["metadata"] for item in await house.objects()}
     return {name: (meta["resourceVersion"], meta["generation"]) for name, meta in metas.items()}
 
 
 async def calm(house: RealHouse) -> dict[str, tuple[str, int]]:
-    """Wait until no object is written for four seconds; how they stand then."""
+    """Waits until no object was written for `STILL` seconds. Returns the versions."""
     found = [await versions(house)]
 
     async def unchanged() -> bool:
+        await asyncio.sleep(STILL)
         found.append(await versions(house))
         return found[-1] == found[-2]
 
-    await asyncio.sleep(1)
-    await house.until(unchanged, within=20, every=4)
+    await house.until(unchanged, within=60)
     return found[-1]
 
 
 async def at_rest(house: RealHouse) -> None:
-    """Once things have calmed down they stay so."""
+    """Checks that no object is written any more and that webhooks and Metacontroller are in no loop."""
     before = await calm(house)
-    called = _hook_calls(house)
+    passes = house.passes.copy()
     await asyncio.sleep(QUIET)
     after = await versions(house)
     assert after == before, {name for name in before if before[name] != after.get(name)}
-    calls = _hook_calls(house) - called
-    assert calls <= len(before), f"{calls} hook calls in {QUIET} s for {len(before)} objects at rest"
-
-
-def _hook_calls(house: RealHouse) -> float:
-    families = house.operator.telemetry.metrics.registry.collect()
-    return sum(
-        one.value for family in families for one in family.samples if one.name == "aruba_hook_duration_seconds_count"
-    )
+    often = {name: count for name, count in (house.passes - passes).items() if count > OFTEN}
+    assert not often, f"passes in {QUIET:.0f} s over objects at rest: {often}"

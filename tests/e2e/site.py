@@ -1,12 +1,13 @@
-"""A cluster as a platform engineer has it before anything of ours is there: Pods run, a cloud answers, tools are real.
+"""A cluster before the installation of the operator: it runs Pods, has a simulated cloud, and the tools are real.
 
-Commands are run by bash with kubectl, helm and `aruba-hooks` on the path, as the administrator.
+Commands run in bash as the administrator, with kubectl, helm and `aruba-hooks` on the path.
 """
 
 from __future__ import annotations
 
 import asyncio
 import os
+import re
 import sys
 from collections.abc import AsyncIterator, Awaitable, Callable
 from contextlib import asynccontextmanager
@@ -19,11 +20,12 @@ from hooks.clock import SystemClock
 from hooks.edge import Server
 from hooks.http import AsyncClient
 from hooks.simulator import ADMIN, FAST, Simulator
-from tests.e2e.controlplane.build import binaries
+from tests.e2e.controlplane.build import binary
 from tests.e2e.controlplane.cluster import Cluster
 from tests.e2e.machine.node import Node, running
-from tests.helm.charted import mixed
-from tests.pages import TOP
+from tests.e2e.waiting import PATIENCE, until
+from tests.manifests.chart.charted import mixed
+from tests.support.pages import TOP
 
 Object = dict[str, Any]
 DEFINITIONS = os.environ.get("METACONTROLLER_CRDS") or str(
@@ -34,7 +36,7 @@ KEYS = {"client-id": "aruba-local", "client-secret": "aruba-local-secret"}
 
 
 class Site:
-    """`folder` is where commands run; `cloud` is the URL of the cloud, `books` a client for its own books."""
+    """Commands run in `folder`. `cloud` is the URL of the simulated cloud, and `books` a client for its admin API."""
 
     def __init__(self, cluster: Cluster, node: Node, cloud: str, folder: Path) -> None:
         self.cluster = cluster
@@ -43,10 +45,10 @@ class Site:
         self.folder = folder
         self.kube = node.kube
         self.books = AsyncClient(base_url=cloud, timeout=30)
-        for name in ("helm", "crds", "metacontroller"):  # as in a checkout, where the pages' commands are run
+        for name in ("helm", "crds", "metacontroller"):  # as in a checkout, where users run the commands of the pages
             (folder / name).symlink_to(TOP / name)
         self._command("aruba-hooks", f'exec {sys.executable} -m hooks "$@"')
-        own = [folder / "bin", Path(sys.executable).parent, binaries()["helm"].parent]
+        own = [folder / "bin", Path(sys.executable).parent, binary("helm").parent]
         keep = {name: text for name, text in os.environ.items() if not name.startswith("ARUBA_")}
         self.environ = {
             **keep,
@@ -57,14 +59,18 @@ class Site:
         }
 
     def _command(self, name: str, text: str) -> None:
-        """What an installed package would put on the path."""
+        """Creates a command that an installed package would provide."""
         (self.folder / "bin").mkdir()
         file = self.folder / "bin" / name
         file.write_text(f"#!/bin/sh\n{text}\n")
         file.chmod(0o755)
 
-    async def sh(self, text: str, *, fails: bool = False, within: float = 180) -> str:
-        """What a command prints; where it is expected to fail, its complaint too."""
+    async def sh(self, text: str, *, fails: bool = False) -> str:
+        """Runs a command and returns its output, including stderr.
+
+        The command's own timeouts are raised to `PATIENCE`, since test machines may be busy.
+        """
+        text = re.sub(r"--timeout=\d+s", f"--timeout={PATIENCE:.0f}s", text)
         process = await asyncio.create_subprocess_exec(
             "bash",
             "-euo",
@@ -76,12 +82,12 @@ class Site:
             stdout=asyncio.subprocess.PIPE,
             stderr=asyncio.subprocess.STDOUT,
         )
-        printed = (await asyncio.wait_for(process.communicate(), within))[0].decode()
+        printed = (await asyncio.wait_for(process.communicate(), 1.5 * PATIENCE))[0].decode()
         assert (process.returncode != 0) == fails, f"$ {text}\n{printed}\n{self.story()}"
         return printed
 
     def story(self) -> str:
-        """The last lines of everybody's log."""
+        """Returns the end of every log."""
         logs = sorted(self.node.folder.glob("*/*/log"))
         return "\n".join(f"== {file.parent.name}\n{file.read_text()[-1500:]}" for file in logs)
 
@@ -92,39 +98,35 @@ class Site:
         file.write_text(text)
 
     def keys(self) -> None:
-        """The API key of the simulated cloud, as files."""
+        """Writes the API key of the simulated cloud to files."""
         for name, text in KEYS.items():
             self.write(name, text)
 
     def with_cloud(self, values: str) -> str:
-        """These values for the chart, with our cloud instead of the real one."""
+        """Returns the chart's values with the simulated cloud in place of the real one."""
         gateway = {"config": {"gateway": self.cloud, "auth": {"idp": f"{self.cloud}/auth"}}}
         return yaml.safe_dump(mixed(yaml.safe_load(values), gateway))
 
-    async def until(self, what: Callable[[], Awaitable[Any]], within: float = 90) -> Any:
-        end = asyncio.get_running_loop().time() + within
-        while not (found := await what()):
-            assert asyncio.get_running_loop().time() < end, self.story()
-            await asyncio.sleep(0.3)
-        return found
+    async def until(self, what: Callable[[], Awaitable[Any]]) -> Any:
+        return await until(what, self.story)
 
     async def resources(self) -> list[Object]:
-        """What is in the cloud."""
+        """Returns the resources in the cloud."""
         return list((await self.books.get(f"{ADMIN}/state")).json()["resources"])
 
     async def calls(self) -> list[Object]:
-        """What the cloud was asked so far."""
+        """Returns all calls to the cloud."""
         return list((await self.books.get(f"{ADMIN}/calls")).json())
 
     async def writes(self) -> list[str]:
-        """The cloud's own list of what would have changed it."""
+        """Returns all calls that could have changed the cloud."""
         asked = [call for call in await self.calls() if not call["path"].startswith("/auth")]
         return [f"{call['method']} {call['path']}" for call in asked if call["method"] != "GET"]
 
 
 @asynccontextmanager
 async def site(folder: Path) -> AsyncIterator[Site]:
-    """A new cluster with a machine and a cloud; all gone afterwards."""
+    """Starts a new cluster with a machine and a cloud, and stops everything afterwards."""
     for name in ("cluster", "pods", "desk"):
         (folder / name).mkdir()
     cluster = Cluster(folder / "cluster")
@@ -142,7 +144,7 @@ async def site(folder: Path) -> AsyncIterator[Site]:
 
 
 async def metacontroller(here: Site, flags: list[str]) -> None:
-    """What Metacontroller's own chart brings: its definitions, an account that may do everything, a StatefulSet."""
+    """Installs what Metacontroller's own chart does: CRDs, an account with all rights, and a StatefulSet."""
     await here.sh(f"kubectl apply --server-side -f {DEFINITIONS}")
     meta = {"name": "metacontroller", "namespace": "metacontroller"}
     labels = {"app.kubernetes.io/name": "metacontroller-helm"}

@@ -1,20 +1,20 @@
-"""The chart's objects on a real API server: every one is taken, and the admission policies do what they say."""
+"""The chart's objects on a real API server: all are accepted, and the admission policies work."""
 
 from __future__ import annotations
 
-import asyncio
 import json
 from typing import Any
 
 import pytest
 
-from hooks.http import AsyncClient
+from hooks.http import AsyncClient, Response
 from tests.e2e.controlplane.cluster import Cluster, apply
-from tests.e2e.house import PATHS as KNOWN
 from tests.e2e.house import install
-from tests.helm.charted import BASE, MODES, ON, mixed, objects
-from tests.world.house import API
-from tests.world.manifests import make
+from tests.e2e.installed import PATHS as KNOWN
+from tests.e2e.waiting import until
+from tests.manifests.chart.charted import BASE, MODES, ON, mixed, objects
+from tests.support.house import API
+from tests.support.manifests import make
 
 pytestmark = pytest.mark.real_time
 
@@ -32,14 +32,20 @@ PATHS = {
     "ValidatingAdmissionPolicyBinding": f"{ADMISSION}/validatingadmissionpolicybindings",
 }
 ELSEWHERE = {"CompositeController", "ServiceMonitor"}
-"""Of definitions that others bring."""
-PROTECTION, TENANTS = "arubacloud.com/deletion-protection", "arubacloud.com/tenants"
+"""Kinds whose CRDs are not installed here."""
+TENANTS = "arubacloud.com/tenants"
+REFUSED = [
+    ({"arubacloud.com/deletion-protection": "true"}, {}, "mine is protected by the annotation"),
+    ({"arubacloud.com/used-by": "CloudServer shop/web1"}, {}, "mine is in use by CloudServer shop/web1"),
+    ({}, {"propagationPolicy": "Orphan"}, "--cascade=orphan would not keep what belongs to mine"),
+]
+"""Annotations and options of deletions that the policies refuse, with a part of the message."""
 
 
 async def test_everything_is_taken_and_the_policies_act(cluster: Cluster) -> None:
     items = [item for item in objects(mixed(BASE, ON)) if item["kind"] not in ELSEWHERE]
     async with cluster.client() as kube:
-        await install(cluster, kube)
+        await install(kube)
         for item in items:
             await apply(
                 kube, PATHS[item["kind"]].format(item["metadata"].get("namespace", "aruba-system")), item, "helm"
@@ -49,7 +55,7 @@ async def test_everything_is_taken_and_the_policies_act(cluster: Cluster) -> Non
                 if item["kind"] == "ValidatingAdmissionPolicy":
                     await _well_typed(kube, item["metadata"]["name"])
             await _tenants(kube)
-            await _protection(kube)
+            await _deletions(kube)
         finally:
             for item in items:
                 if item["kind"].startswith("ValidatingAdmission"):
@@ -57,9 +63,9 @@ async def test_everything_is_taken_and_the_policies_act(cluster: Cluster) -> Non
 
 
 async def test_every_way_to_install_is_taken(cluster: Cluster) -> None:
-    """All that each mode brings, by the API server's own strict validation and admission."""
+    """Tests the objects of every mode with the API server's strict validation and admission."""
     async with cluster.client() as kube:
-        await install(cluster, kube)
+        await install(kube)
         for space in ("platform", "aruba-system"):
             await apply(
                 kube, PATHS["Namespace"], {"apiVersion": "v1", "kind": "Namespace", "metadata": {"name": space}}
@@ -76,19 +82,19 @@ async def test_every_way_to_install_is_taken(cluster: Cluster) -> None:
 
 
 async def _well_typed(kube: AsyncClient, name: str) -> None:
-    """The controller manager checks each expression against the schemas of the kinds."""
-    for _ in range(200):
+    """Waits until the controller manager has checked each expression against the schemas."""
+
+    async def checked() -> Object | None:
         found = (await kube.get(f"{PATHS['ValidatingAdmissionPolicy']}/{name}")).json()
         status = found.get("status", {})
-        if status.get("observedGeneration") == found["metadata"]["generation"]:
-            assert status.get("typeChecking", {}).get("expressionWarnings", []) == []
-            return
-        await asyncio.sleep(0.1)
-    raise AssertionError(f"{name} was not looked at: {found}")
+        return status if status.get("observedGeneration") == found["metadata"]["generation"] else None
+
+    status = await until(checked, lambda: f"{name} is not checked")
+    assert status.get("typeChecking", {}).get("expressionWarnings", []) == []
 
 
 async def _tenants(kube: AsyncClient) -> None:
-    """A Namespace names its tenants; another is refused by the API server itself, once the policy is known there."""
+    """A Namespace names its tenants. The API server rejects others as soon as the policy is active."""
     space = {
         "apiVersion": "v1",
         "kind": "Namespace",
@@ -96,24 +102,32 @@ async def _tenants(kube: AsyncClient) -> None:
     }
     await apply(kube, PATHS["Namespace"], space)
     url = f"{API}/namespaces/team-blue/projects"
-    for _ in range(100):
-        answer = await kube.post(url, json=make("Project", "other", {"tenant": "t-200"}, "team-blue"))
-        if answer.status_code != 201:
-            break
-        await kube.delete(f"{url}/other")
-        await asyncio.sleep(0.2)
+    other = make("Project", "other", {"tenant": "t-200"}, "team-blue")
+
+    async def refused() -> Response | None:
+        answer = await kube.post(url, json=other, params={"dryRun": "All"})
+        return answer if answer.status_code != 201 else None
+
+    answer = await until(refused, lambda: "the policy for tenants is not in force")
     assert answer.status_code in (403, 422), answer.text
     assert "t-200" in answer.json()["message"]
     answer = await kube.post(url, json=make("Project", "mine", {"tenant": "t-100"}, "team-blue"))
     assert answer.status_code == 201, answer.text
 
 
-async def _protection(kube: AsyncClient) -> None:
+async def _deletions(kube: AsyncClient) -> None:
+    """Each policy refuses the deletion that it is about, and no other."""
     url = f"{API}/namespaces/team-blue/projects/mine"
     headers = {"Content-Type": "application/merge-patch+json"}
-    await kube.patch(url, json={"metadata": {"annotations": {PROTECTION: "true"}}}, headers=headers)
-    answer = await kube.delete(url)
-    assert answer.status_code == 403, answer.text
-    assert "protected" in answer.json()["message"]
-    await kube.patch(url, json={"metadata": {"annotations": {PROTECTION: "false"}}}, headers=headers)
+    for noted, options, told in REFUSED:
+        await kube.patch(url, json={"metadata": {"annotations": noted}}, headers=headers)
+
+        async def refused(options: Object = options) -> Response | None:
+            answer = await kube.request("DELETE", url, params={"dryRun": "All"}, json=options)
+            return answer if answer.status_code != 200 else None
+
+        answer = await until(refused, lambda told=told: f"no policy says: {told}")
+        assert answer.status_code == 403, answer.text
+        assert told in answer.json()["message"]
+        await kube.patch(url, json={"metadata": {"annotations": dict.fromkeys(noted)}}, headers=headers)
     assert (await kube.delete(url)).status_code == 200

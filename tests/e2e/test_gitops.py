@@ -1,7 +1,7 @@
-"""Field case 99 on a real API server: GitOps tools' own steps with the real kubectl, from apply to pruned.
+"""The steps of GitOps tools with the real kubectl on a real API server (cases 99).
 
-Applied again is a no-op, in either way of applying, before Active and after; `kubectl diff` finds nothing; kstatus and
-Argo CD's health check are right at every write; pruning in the foreground and in the background goes through.
+Applying again changes nothing, client-side and server-side, before and after Active. `kubectl diff` finds nothing.
+kstatus and Argo CD are right after every write. Pruning works in the foreground and in the background.
 """
 
 from __future__ import annotations
@@ -17,16 +17,17 @@ from typing import Any
 import pytest
 import yaml
 
-from tests.cases.argo import health
-from tests.cases.test_gitops import ARGO
-from tests.cases.test_interface import kstatus
+from tests.behaviour.status.test_gitops_health import ARGO
+from tests.behaviour.status.test_while_waiting import kstatus
 from tests.e2e.controlplane.cluster import Cluster
 from tests.e2e.house import RealHouse, real_house
-from tests.e2e.rest import calm, key, versions
-from tests.scenarios.watched import Event, watching
-from tests.world.judge import no_refusals, settled
-from tests.world.life import all_settled, ended
-from tests.world.manifests import fixture_set
+from tests.e2e.rest import calm, key
+from tests.e2e.waiting import PATIENCE
+from tests.support.apply_and_delete import all_settled, ended
+from tests.support.argo import health
+from tests.support.checks import no_refusals, settled
+from tests.support.manifests import fixture_set
+from tests.support.watch_events import Event, watching
 
 pytestmark = pytest.mark.real_time
 
@@ -35,12 +36,13 @@ KUBECTL = Path(sys.executable).parent / "kubectl"
 APPLYING = {"server-side": ("--server-side",), "client-side": ()}
 PRUNING = {"server-side": "foreground", "client-side": "background"}
 """Argo CD prunes in the foreground, Flux in the background."""
+DELETE = ("delete", "--wait", f"--timeout={PATIENCE:.0f}s")
 TIMES = 5
 LEFT_OUT = ("region", "zone", "billingPeriod", "tags", "description", "type")
 
 
 class Desk:
-    """Somebody with a tree of manifests and kubectl."""
+    """A user with manifests and kubectl."""
 
     def __init__(self, house: RealHouse, folder: Path, tree: list[Object], mode: str) -> None:
         self.house = house
@@ -49,8 +51,8 @@ class Desk:
         self.file.write_text(yaml.safe_dump_all(tree))
         self._flags = (f"--kubeconfig={house.cluster.admin}", f"--cache-dir={folder / 'cache'}")
 
-    async def kubectl(self, *words: str, timeout: float = 90) -> tuple[int, str]:
-        """Exit code, and all that it printed."""
+    async def kubectl(self, *words: str, timeout: float = 1.5 * PATIENCE) -> tuple[int, str]:
+        """Returns the exit code and the output."""
         command = [str(KUBECTL), *words, f"--filename={self.file}", *self._flags]
         env = {"PATH": os.environ["PATH"]}
         pipe, out = asyncio.subprocess.PIPE, asyncio.subprocess.STDOUT
@@ -69,16 +71,15 @@ class Desk:
         return printed
 
     async def apply_again(self) -> None:
-        """Nothing comes of it."""
+        """Applies the manifests again and checks that nothing changes."""
         before = await calm(self.house)
         printed = await self.apply()
-        await asyncio.sleep(2)  # whoever it woke would have written by now
-        assert await versions(self.house) == before
+        assert await calm(self.house) == before
         if self.mode == "client-side":
             assert {line.split()[-1] for line in printed.splitlines()} == {"unchanged"}, printed
 
     async def nothing_to_change(self) -> None:
-        """Also not by chance, as where keys have no order of their own; and a change would be seen."""
+        """Checks several times that `kubectl diff` finds nothing, and that it would find a change."""
         for _ in range(TIMES):
             code, printed = await self.kubectl("diff", *APPLYING[self.mode])
             assert (code, printed) == (0, ""), printed
@@ -98,22 +99,23 @@ async def at_a_desk(cluster: Cluster, folder: Path, tree: list[Object], mode: st
 
 @pytest.mark.parametrize("mode", APPLYING)
 async def test_case_99_a_tree_from_apply_to_pruned(mode: str, cluster: Cluster, tmp_path: Path) -> None:
-    """Case 99: a whole set, held up in the middle by a VPC that takes its time, so that there is a rest before Active
-    too; then to Active, and away as a tool prunes it.
+    """A VPC that needs a long time delays the set, so that the checks also run before Active.
+
+    Then the set becomes Active and is pruned.
     """
     async with at_a_desk(cluster, tmp_path, fixture_set("Test10"), mode) as desk:
         house = desk.house
         async with watching(house) as events:
             await house.quirks(neverSettle="VPC")
             await desk.apply()
-            await house.until(lambda: _waits(house), within=20)
+            await house.until(lambda: _waits(house))
             await desk.apply_again()
             assert not await all_settled(house)
             await house.quirks(neverSettle=None)
             await house.until(lambda: all_settled(house))
             await desk.apply_again()
             await desk.nothing_to_change()
-            code, printed = await desk.kubectl("delete", f"--cascade={PRUNING[mode]}", "--wait", "--timeout=80s")
+            code, printed = await desk.kubectl(*DELETE, f"--cascade={PRUNING[mode]}")
             assert code == 0, printed
             await ended(house)
         await no_refusals(house)
@@ -123,20 +125,20 @@ async def test_case_99_a_tree_from_apply_to_pruned(mode: str, cluster: Cluster, 
 
 @pytest.mark.parametrize("mode", APPLYING)
 async def test_case_99_what_is_left_out_is_no_difference(mode: str, cluster: Cluster, tmp_path: Path) -> None:
-    """Case 99: defaults that the API server fills in, and all that the operator writes, are no drift to a tool."""
+    """Defaults of the API server and fields written by the operator must not appear as a difference."""
     tree = [_bare(item) for item in fixture_set("Test10")]
     async with at_a_desk(cluster, tmp_path, tree, mode) as desk:
         await desk.apply()
         await desk.house.until(lambda: all_settled(desk.house))
         await desk.apply_again()
         await desk.nothing_to_change()
-        code, printed = await desk.kubectl("delete", "--wait", "--timeout=80s")
+        code, printed = await desk.kubectl(*DELETE)
         assert code == 0, printed
         await ended(desk.house)
 
 
 def _bare(item: Object) -> Object:
-    """Without what has a default, or is of its Project's."""
+    """Removes the fields that have a default or come from the Project."""
     dropped = LEFT_OUT if item["kind"] == "BlockStorage" else tuple(name for name in LEFT_OUT if name != "type")
     if item["kind"] != "Project":
         dropped = (*dropped, "tenant")
@@ -144,7 +146,7 @@ def _bare(item: Object) -> Object:
 
 
 async def _waits(house: RealHouse) -> bool:
-    """Every object has got as far as it can while no VPC settles."""
+    """Checks that every object has progressed as far as possible without a ready VPC."""
     phases = {key(item): item.get("status", {}).get("phase") for item in await house.objects()}
     return set(phases.values()) == {"Active", "Provisioning", "Pending"} and phases["BlockStorage shop"] == "Active"
 
@@ -157,7 +159,10 @@ def _by_object(events: list[Event]) -> dict[str, list[Event]]:
 
 
 def _told_right(events: list[Event]) -> None:
-    """In progress until Active, Current from then on, Terminating from its deletion to its end; and Argo CD agrees."""
+    """Checks that kstatus is InProgress until Active, then Current, and Terminating after the deletion.
+
+    Argo CD must agree after every write.
+    """
     told = [(kstatus(event.item), settled(event.item)) for event in events]
     assert told[0] == ("InProgress", False), events[0]
     leaving = next(n for n, event in enumerate(events) if event.item["metadata"].get("deletionTimestamp"))

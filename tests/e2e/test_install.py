@@ -1,4 +1,4 @@
-"""A newcomer's walk through docs/how-to/install.md on a real cluster, with a real Helm; then the ways out."""
+"""Follows docs/how-to/install.md on a real cluster with a real Helm, including the uninstallation."""
 
 from __future__ import annotations
 
@@ -35,10 +35,10 @@ HELM = "helm install aruba ./helm/aruba-cloud-operator --namespace aruba-system 
 
 
 async def newcomer(here: Site, *without: str) -> str:
-    """The page's four steps, word by word, but for the commands in which one of these words occurs; what they print."""
+    """Runs the page's four steps, except for commands that contain one of these texts. Returns their output."""
 
     async def engine(command: str) -> str:
-        """Its chart is in a public registry; its flags are the page's."""
+        """The chart is in a public registry, so it is installed differently, with the page's flags."""
         (flags,) = re.findall(r"commandArgs=\{(.*?)\}", command)
         await metacontroller(here, flags.split(","))
         return ""
@@ -58,7 +58,7 @@ async def uids(here: Site) -> str:
 
 
 async def test_case_61_and_107_install_run_rotate_uninstall_and_come_back(tmp_path: Path) -> None:
-    """Cases 61 and 107, with a real Helm: nothing is lost by taking the release away, and it all goes on afterwards."""
+    """Uninstalling loses nothing. After a new installation everything continues (cases 61, 107)."""
     async with site(tmp_path) as here:
         printed = await newcomer(here)
         assert "fail" not in printed.partition("aruba-hooks doctor")[2]
@@ -69,32 +69,43 @@ async def test_case_61_and_107_install_run_rotate_uninstall_and_come_back(tmp_pa
         await walk(here, PAGE, ["Uninstall"])
         assert await uids(here) == before
         assert await here.sh("kubectl get compositecontrollers -o name") == ""
-        await here.sh(f"kubectl delete -f tree.yaml --wait=false && sleep 3 && kubectl get {ALL}")
+        await here.until(lambda: _no_hooks(here))
+        await here.sh(f"kubectl delete -f tree.yaml --wait=false && kubectl get {ALL}")
         assert await here.writes() == calls
         await here.sh(HELM)
         await here.sh("kubectl wait --for=delete -f tree.yaml --timeout=90s")
         assert [call.split()[0] for call in (await here.writes())[len(calls) :]] == ["DELETE"] * 3
         await live(here)
-        await walk(here, PAGE, ["Leave for good"])
+        await walk(here, PAGE, ["Uninstall and delete everything"])
         assert await here.resources() == []
         assert "arubacloud.com" not in await here.sh("kubectl get crd -o name")
 
 
+async def _no_hooks(here: Site) -> bool:
+    """The last Pod still answers for a moment after the uninstallation."""
+    return await here.sh("kubectl -n aruba-system get pods -o name --ignore-not-found") == ""
+
+
 async def _rotated(here: Site) -> None:
-    """The old token is refused afterwards, and the operator goes on with the new one."""
+    """Checks that the old token is rejected and that the operator works with the new one."""
     old = await here.sh(
         "kubectl -n aruba-system get secret aruba-hook-token --template='{{.data.token | base64decode}}'"
     )
     await walk(here, PAGE, ["Rotate"])
     await here.sh("kubectl -n aruba-system rollout status deployment/aruba-cloud-operator-hooks --timeout=60s")
-    assert await answered(here, old) == "401"
+    await here.until(lambda: refused(here, old))
     await here.sh("kubectl annotate vpc shop arubacloud.com/reconcile-at=now")
-    await here.sh('kubectl patch vpc shop --type=merge -p \'{"spec":{"tags":["rotated"]}}\'')
-    await here.sh("kubectl wait --for=jsonpath='{.status.observedGeneration}'=2 vpc/shop --timeout=60s")
+    await edited(here, "rotated")
 
 
-async def answered(here: Site, token: str) -> str:
-    """The status that somebody with this token gets from the hooks."""
+async def edited(here: Site, tag: str) -> None:
+    """Changes the VPC's tags. `kubectl wait` compares observedGeneration, so the old Ready does not count."""
+    await here.sh(f'kubectl patch vpc shop --type=merge -p \'{{"spec":{{"tags":["{tag}"]}}}}\'')
+    await here.sh("kubectl wait --for=condition=Ready vpc/shop --timeout=60s")
+
+
+async def refused(here: Site, token: str) -> bool:
+    """Checks that the webhooks answer 401 to this token. Calls can reach an old Pod shortly after a rollout."""
     url = "http://aruba-cloud-operator-hooks.aruba-system.svc:8080/v2/vpcs/sync"
     said = f"curl -s -o /dev/null -w '%{{http_code}}' -x {here.node.proxy} -X POST -H 'Authorization: Bearer {token}'"
-    return await here.sh(f"{said} {url}")
+    return await here.sh(f"{said} {url}") == "401"

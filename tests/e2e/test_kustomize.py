@@ -1,4 +1,4 @@
-"""A newcomer's walk through docs/how-to/kustomize.md on a real cluster: the install without Helm, and its ways out."""
+"""Follows docs/how-to/kustomize.md on a real cluster: installation without Helm, and uninstallation."""
 
 from __future__ import annotations
 
@@ -9,12 +9,12 @@ import yaml
 
 from tests.e2e.pages import walk
 from tests.e2e.site import Site, metacontroller, site
-from tests.e2e.test_install import TREE, answered, live, uids
+from tests.e2e.test_install import TREE, edited, live, refused, uids
 
 pytestmark = pytest.mark.real_time
 
 PAGE = "docs/how-to/kustomize.md"
-STEPS = ["1. Metacontroller", "2. The kinds", "3. Namespace and Secrets", "4. The operator"]
+STEPS = ["1. Metacontroller", "2. The CRDs", "3. Namespace and Secrets", "4. The operator"]
 
 
 async def test_install_look_switch_on_upgrade_and_take_away(tmp_path: Path) -> None:
@@ -28,7 +28,7 @@ async def test_install_look_switch_on_upgrade_and_take_away(tmp_path: Path) -> N
         await live(here)
         await _rotated(here)
         before, calls = await uids(here), await here.writes()
-        await walk(here, PAGE, ["Take it away"])
+        await walk(here, PAGE, ["Uninstall"])
         assert (await uids(here), await here.writes()) == (before, calls)
         await here.sh("kubectl -n aruba-system get secret aruba-operator-secret aruba-hook-token")
         await here.sh("kubectl delete project shop --wait=false && kubectl apply -k operator")
@@ -38,7 +38,7 @@ async def test_install_look_switch_on_upgrade_and_take_away(tmp_path: Path) -> N
 
 async def _installed(here: Site) -> None:
     async def engine(_command: str) -> str:
-        """Its manifests are in a public repository; its flags are the page's."""
+        """The manifests are in a public repository, so they are replaced, with the page's flags."""
         (patch,) = yaml.safe_load((here.folder / "engine" / "kustomization.yaml").read_text())["patches"]
         await metacontroller(here, yaml.safe_load(patch["patch"])[0]["value"])
         return ""
@@ -51,7 +51,7 @@ async def _installed(here: Site) -> None:
 
 
 def _with_cloud(here: Site, name: str, text: str) -> str:
-    """The page's own kustomization, with our cloud among its settings."""
+    """Adds the simulated cloud to the settings in the page's kustomization."""
     if name != "operator/kustomization.yaml":
         return text
     made = yaml.safe_load(text)
@@ -62,21 +62,20 @@ def _with_cloud(here: Site, name: str, text: str) -> str:
 
 
 def _switch_on(here: Site) -> None:
-    """As the page says."""
+    """Changes the mode as the page says."""
     file = here.folder / "operator" / "kustomization.yaml"
     assert "mode: observe" in file.read_text()
     file.write_text(file.read_text().replace("mode: observe", "mode: manage"))
 
 
 async def _rotated(here: Site) -> None:
-    """With the new token all goes on, and the old one lets nobody in."""
+    """Checks that the new token works and that the old one is rejected."""
     old = await here.sh(
         "kubectl -n aruba-system get secret aruba-hook-token --template='{{.data.token | base64decode}}'"
     )
     await walk(here, PAGE, ["Rotate"])
-    assert await answered(here, old) == "401"
-    await here.sh('kubectl patch vpc shop --type=merge -p \'{"spec":{"tags":["rotated"]}}\'')
-    await here.sh("kubectl wait --for=jsonpath='{.status.observedGeneration}'=2 vpc/shop --timeout=60s")
+    await here.until(lambda: refused(here, old))
+    await edited(here, "rotated")
 
 
 async def _says_what_it_would_send(here: Site) -> bool:

@@ -1,6 +1,7 @@
-"""docs/how-to/migrate.md, walked on a real cluster with a real Helm, from each kind of install of the Go operator.
+"""Follows docs/how-to/migrate.md on a real cluster with a real Helm, from each installation of the Go operator.
 
-Judged by the cloud's own books, by UIDs and by the IDs in the statuses. Why the steps are needed is shown at the end.
+The tests check the simulated cloud, the UIDs and the IDs in the statuses. The last part shows why the steps are
+necessary.
 """
 
 from __future__ import annotations
@@ -14,14 +15,15 @@ from typing import Any
 
 import pytest
 
-from tests.cases.estate import Key, key
-from tests.cases.test_takeover import theirs
-from tests.e2e.gooperator.before import KINDS, Before, conditions, kinds, left_by_go, objects, told
+from tests.behaviour.go_operator.test_takeover import theirs
+from tests.e2e.gooperator.before import KINDS, Before, kinds, left_by_go, objects, told
 from tests.e2e.gooperator.install import CHART, chart, kustomization
 from tests.e2e.gooperator.left import leave, tree
 from tests.e2e.pages import walk
 from tests.e2e.site import KEYS, Site, metacontroller, site
-from tests.world.house import API, GROUP, PLURALS
+from tests.support.adoption import Key, key
+from tests.support.checks import current
+from tests.support.house import API, GROUP, PLURALS
 
 pytestmark = pytest.mark.real_time
 
@@ -35,11 +37,11 @@ RUNS = "kubectl -n aruba-system wait --for=condition=Available deployment --all 
 
 
 async def changed_over(before: Before, section: str) -> str:
-    """The page's steps up to an operator that only watches, and what was read there."""
+    """Runs the page's steps until the operator observes. Returns the output of step 4."""
     here = before.here
 
     async def engine(command: str) -> str:
-        """Its chart is in a public registry; its flags are the page's."""
+        """The chart is in a public registry, so it is installed differently, with the page's flags."""
         (flags,) = re.findall(r"commandArgs=\{(.*?)\}", command)
         await metacontroller(here, flags.split(","))
         return ""
@@ -47,17 +49,17 @@ async def changed_over(before: Before, section: str) -> str:
     async def before_it_is_there(command: str) -> str:
         return await here.sh(command, fails=True)
 
-    looked = await walk(here, PAGE, ["1. Look first"], {"doctor": before_it_is_there})
+    looked = await walk(here, PAGE, ["1. Check the cluster"], {"doctor": before_it_is_there})
     assert "the Go operator runs" in looked
     await walk(here, PAGE, [section])
-    third = ["3. This operator, which only watches"]
+    third = ["3. Install this operator in observe mode"]
     await walk(here, PAGE, third, {"oci://": engine}, lambda _name, text: here.with_cloud(text))
     await here.until(lambda: _watched(before))
-    return await walk(here, PAGE, ["4. Read"])
+    return await walk(here, PAGE, ["4. Check the result"])
 
 
 async def _taken_up(here: Site) -> bool:
-    """Each object is held by this operator, and known to its owner."""
+    """Checks that each object has Metacontroller's finalizer and the label of its owner."""
     found = [item["metadata"] for item in await objects(here)]
     held = [any(name.startswith("metacontroller.io/") for name in meta.get("finalizers", ())) for meta in found]
     owned = [meta for meta in found if any("/owner-" in name for name in meta.get("labels", {}))]
@@ -65,7 +67,7 @@ async def _taken_up(here: Site) -> bool:
 
 
 async def _watched(before: Before) -> bool:
-    """Each object has been looked at, and what would be done is told."""
+    """Checks that each object was reconciled and shows what the operator would do."""
     now = await told(before.here)
     return {name: said[:2] for name, said in now.items()} == {
         key(one.item): BY_NAME.get(key(one.item), RESTING)[:2] for one in before.ones
@@ -73,7 +75,7 @@ async def _watched(before: Before) -> bool:
 
 
 def read_well(read: str) -> None:
-    """What page and commands say of each other: nothing fails, the warning, and each call that would be sent."""
+    """Checks that `doctor` reports no failure but the expected warning, and that all planned calls are listed."""
     assert not re.search("^fail", read, re.MULTILINE), read
     assert "warn  the Go operator's finalizer is on" in read
     for said in ("Would send DELETE", "Would send POST", "Would adopt"):
@@ -81,7 +83,7 @@ def read_well(read: str) -> None:
 
 
 async def watched(before: Before) -> None:
-    """Observed: what is at rest is Active, of all else it is told what would be done; nothing has been sent."""
+    """Checks that idle objects are Active, the others show what the operator would do, and nothing was sent."""
     await before.unchanged()
     assert await before.here.writes() == []
     now = await told(before.here)
@@ -98,14 +100,14 @@ BY_NAME: Mapping[Key, tuple[str, str, str]] = MappingProxyType(
         ("ElasticIP", "half-way"): ("Pending", "Observing", "Would adopt"),
         ("BlockStorage", "late"): ("Pending", "Observing", "Would adopt"),
         ("ElasticIP", "going"): ("Deleting", "Observing", "Would send DELETE"),
-        ("CloudServer", "shop"): ("Active", "Drifted", "Not as the spec asks: spec.dataVolumeReferences"),
+        ("CloudServer", "shop"): ("Active", "Drifted", "Drift: spec.dataVolumeReferences"),
     }
 )
-"""All others are Active and Ready. The Go operator never attached the server's data volume (W12)."""
+"""All other objects are Active and Ready. The Go operator never attached the server's data volume (W12)."""
 
 
 async def switched_on(before: Before) -> None:
-    """What was going goes, what was waiting is made; else only statuses move. An edit is carried out."""
+    """Checks that pending deletions and creates are sent, nothing else changes, and an edit works."""
     here = before.here
 
     async def one_namespace_is_on(command: str) -> str:
@@ -132,27 +134,29 @@ async def _sent(here: Site, call: str) -> bool:
 
 
 async def _settled(here: Site, count: int) -> bool:
+    """Checks that all objects are Active and that their origin is recorded."""
     found = await objects(here)
-    return len(found) == count and all(item["status"]["phase"] == "Active" for item in found)
+    done = [item for item in found if item["status"]["phase"] == "Active" and "origin" in item["status"]]
+    return len(found) == len(done) == count and all(map(current, done))
 
 
 async def test_from_its_helm_release_back_and_for_good(tmp_path: Path) -> None:
-    """At the end the whole Project goes with one deletion, as it would have under the Go operator."""
+    """At the end, deleting the Project deletes everything, as with the Go operator."""
     async with site(tmp_path) as here:
         chart(here.folder)
         its_values(here)
         await here.sh(f"{INSTALL} && {RUNS}")
         before = await left_by_go(here)
-        read_well(await changed_over(before, "2. Its Helm release"))
+        read_well(await changed_over(before, "2. Stop the Go operator (Helm)"))
         held = await here.sh("helm get manifest arubacloud-operator --namespace aruba-system")
         assert "replicas: 0" in held
         assert "CustomResourceDefinition" not in held
         await watched(before)
         await switched_on(before)
-        await gone_back(before, "Back to its Helm release")
+        await gone_back(before, "Start the Go operator again (Helm)")
         await here.sh(f"{UPGRADE} --reuse-values --set controller.replicas=0 && {OURS}")
         await here.until(lambda: _taken_up(here))
-        await walk(here, PAGE, ["6. Take its release away"])
+        await walk(here, PAGE, ["6. Remove the Go operator (Helm)"])
         await before.unchanged(gone=True)
         assert await here.sh("helm list -A --short") == "aruba\n"
         assert len(await here.writes()) == 3, "those of the switch, and the edit"
@@ -164,10 +168,10 @@ async def test_from_its_helm_release_back_and_for_good(tmp_path: Path) -> None:
 
 
 async def gone_back(before: Before, section: str) -> None:
-    """The Go operator runs, and could go on: nobody else holds its objects. Played is its first pass over them."""
+    """The Go operator runs again and no other finalizer is left. The test adds those of the Go operator."""
     here = before.here
     asked = await here.writes()
-    printed = await walk(here, PAGE, ["The way back", section])
+    printed = await walk(here, PAGE, ["Go back", section])
     assert "Not released" not in printed
     await here.sh(RUNS)
     await before.unchanged(gone=True)
@@ -181,7 +185,7 @@ async def gone_back(before: Before, section: str) -> None:
 
 
 async def with_kinds_of_their_own(here: Site) -> None:
-    """Kinds that are a release of their own: Helm forgets it, and they stay."""
+    """If the CRDs are a separate release, Helm forgets the release and the CRDs stay."""
     await here.sh("helm uninstall aruba --namespace aruba-system")
     before = await kinds(here)
     await here.sh(f"helm install its-kinds {CHART}-crd --namespace aruba-system --take-ownership")
@@ -191,24 +195,24 @@ async def with_kinds_of_their_own(here: Site) -> None:
 
 
 async def without_the_steps(here: Site) -> None:
-    """Case 107: its release takes the kinds along, and with them every object; the annotation alone saves nothing."""
+    """Without the steps, uninstalling the Go operator deletes the CRDs and all objects, despite the annotation."""
     await here.sh(f"{INSTALL} --take-ownership")
     await leave(here, tree()[:1], {("Project", "shop"): "any"})
-    await objects(here)  # every kind is served again: one that is deleted before is a long time about it
+    await objects(here)  # wait until every kind is served again, since deleting a CRD takes long otherwise
     await here.sh(f"kubectl annotate crd {' '.join(KINDS)} helm.sh/resource-policy=keep --overwrite")
     await here.sh("helm uninstall arubacloud-operator --namespace aruba-system")
     await here.until(lambda: _on_their_way(here))
-    (project,) = json.loads(await here.sh("kubectl get projects -A -o json"))["items"]
-    assert project["metadata"]["deletionTimestamp"], "held by its finalizer alone: the Go operator would delete it now"
 
 
 async def _on_their_way(here: Site) -> bool:
-    """All kinds are gone, or about to go; a kind whose objects have been asked to go says so."""
+    """Checks that all CRDs and the Project are being deleted.
+
+    Only its finalizer still holds the Project. The Go operator would delete its resource now.
+    """
     items = json.loads(await here.sh("kubectl get crd -o json"))["items"]
-    left = {item["metadata"]["name"]: item for item in items if item["spec"]["group"] == GROUP}
-    projects = conditions(left["projects.arubacloud.com"])
-    going = all(item["metadata"].get("deletionTimestamp") for item in left.values())
-    return going and projects.get("Terminating", {}).get("status") == "True"
+    left = [item for item in items if item["spec"]["group"] == GROUP]
+    (project,) = json.loads(await here.sh("kubectl get projects -A -o json"))["items"]
+    return all(item["metadata"].get("deletionTimestamp") for item in [*left, project])
 
 
 async def test_from_its_kustomization_back_and_for_good(tmp_path: Path) -> None:
@@ -217,11 +221,11 @@ async def test_from_its_kustomization_back_and_for_good(tmp_path: Path) -> None:
         its_settings(here)
         await here.sh(f"kubectl apply -k gooperator && {RUNS}")
         before = await left_by_go(here)
-        read_well(await changed_over(before, "2. Its kustomization"))
+        read_well(await changed_over(before, "2. Stop the Go operator (kustomize)"))
         await watched(before)
         await switched_on(before)
-        await gone_back(before, "Back to its kustomization")
-        await walk(here, PAGE, ["6. Take its kustomization away"])
+        await gone_back(before, "Start the Go operator again (kustomize)")
+        await walk(here, PAGE, ["6. Remove the Go operator (kustomize)"])
         await before.unchanged(gone=True)
         left = await here.sh(f"kubectl get -k gooperator --ignore-not-found -o name | grep -v {GROUP}")
         assert left == "namespace/aruba-system\n"
@@ -237,7 +241,7 @@ def its_values(here: Site) -> None:
 
 
 def its_settings(here: Site) -> None:
-    """What its users write into the kustomization's two files."""
+    """Writes the two files that users add to the kustomization."""
     lines = [f"api-gateway={here.cloud}", f"keycloak-url={here.cloud}/auth", "realm-api=cmp-new-apikey"]
     here.write("gooperator/config.env", "\n".join(lines) + "\n")
     here.write("gooperator/secrets.env", "".join(f"{name}={text}\n" for name, text in KEYS.items()))

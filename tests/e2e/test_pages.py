@@ -1,4 +1,4 @@
-"""No command of a page that is walked is left out: each of its sections is in some walk."""
+"""Every section with commands on these pages must be used by a test."""
 
 from __future__ import annotations
 
@@ -6,14 +6,14 @@ import re
 
 import pytest
 
-from tests.pages import TOP, steps
+from tests.support.pages import TOP, steps
 
 PAGES = {
     "docs/how-to/install.md": ("test_install", "test_upgrade", "test_trust", "test_vault"),
     "docs/how-to/kustomize.md": ("test_kustomize",),
     "docs/how-to/migrate.md": ("test_migrate",),
 }
-"""By the tests that walk it."""
+"""By the tests that follow the page."""
 
 
 @pytest.mark.parametrize("page", PAGES)

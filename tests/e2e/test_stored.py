@@ -1,12 +1,11 @@
-"""Field case 113 on a real API server: objects stored under looser schemas are seen to, or say why not, and can go.
+"""Objects that were stored under less strict schemas, on a real API server (cases 113).
 
-Mirrors what tests/cases and tests/manifests hold in the simulated world; what the API server itself makes of objects
-that its schemas would refuse today (ratcheting, pruning) can be judged only here.
+Valid objects work, others say what is wrong, and all can be deleted. Only a real API server shows how it treats stored
+objects that its schema would reject today (ratcheting, pruning).
 """
 
 from __future__ import annotations
 
-import asyncio
 from copy import deepcopy
 from pathlib import Path
 from typing import Any
@@ -14,17 +13,19 @@ from typing import Any
 import pytest
 
 from hooks.aruba.kinds import discover
+from hooks.aruba.manifests import crds
 from hooks.clock import seeded
 from hooks.http import AsyncClient
-from hooks.manifests import crds
-from tests.cases import nine
 from tests.e2e.controlplane.cluster import Cluster, apply
-from tests.e2e.house import PATHS, RealHouse, install, real_house
+from tests.e2e.house import RealHouse, install, real_house
+from tests.e2e.installed import PATHS
 from tests.e2e.rest import at_rest, key
-from tests.world.house import API, PLURALS
-from tests.world.judge import condition, settled
-from tests.world.life import all_settled, delete_all
-from tests.world.manifests import fixture_set, make, name_of, ref
+from tests.e2e.waiting import until
+from tests.support import kinds
+from tests.support.apply_and_delete import all_settled, delete_all
+from tests.support.checks import condition, current, settled
+from tests.support.house import API, PLURALS
+from tests.support.manifests import fixture_set, make, name_of, ref
 
 pytestmark = pytest.mark.real_time
 
@@ -32,7 +33,7 @@ Object = dict[str, Any]
 ANYTHING: Object = {"type": "object", "x-kubernetes-preserve-unknown-fields": True}
 LOOSE: Object = {"type": "object", "properties": {"spec": ANYTHING, "status": ANYTHING}}
 PROBE = {"tenant": "../t-200"}
-"""No kind's schema lets this in, and every loose one does."""
+"""A spec that every strict schema rejects and every loose one accepts."""
 STRANGE = {"colour": "blue", "placement": {"rack": 7}}
 INVALID = "IntentionValidationFailed"
 UNREADABLE = f"{INVALID}: [SpecUnreadable] spec."
@@ -40,8 +41,8 @@ WITHOUT = object()
 
 
 def _broken(kind: str, name: str, told: str, **spec: Any) -> tuple[Object, str]:
-    """An object with parts of its spec wrong or left out, and what it has to say."""
-    item = nine.subject(kind)
+    """Returns an object with a wrong or incomplete spec, and the text that its status must show."""
+    item = kinds.subject(kind)
     item["metadata"]["name"] = name
     item["spec"] = {key: value for key, value in {**item["spec"], **spec}.items() if value is not WITHOUT}
     return item, told
@@ -61,7 +62,7 @@ BROKEN = [
         projectReference=ref("nowhere"),
     ),
     _broken("Subnet", "no-range", f"{UNREADABLE}cidr", cidr="10.0.0.0"),
-    _broken("Subnet", "public-range", f"{INVALID}: [Possible] spec.cidr 8.8.8.0/24", cidr="8.8.8.0/24"),
+    _broken("Subnet", "public-range", f"{INVALID}: [CidrMustBeValid] spec.cidr 8.8.8.0/24", cidr="8.8.8.0/24"),
     _broken("Subnet", "unknown-type", f"{UNREADABLE}type", type="Fancy"),
     _broken("SecurityGroup", "another-tenant", "TenantMismatch: [TenantMustMatchProject]", tenant="t-200"),
     _broken("SecurityRule", "unknown-protocol", f"{UNREADABLE}protocol", protocol="GRE"),
@@ -89,21 +90,21 @@ SPOILT: dict[str, Object] = {
     "BlockStorage": {"sizeGB": 0},
     "CloudServer": {"securityGroupReferences": [], "bootVolumeReference": None},
 }
-"""What a looser schema lets users do to what is live already: no object can be read any more."""
+"""Edits that a loose schema accepts and that make existing objects unreadable."""
 
 
 async def test_case_113_stored_before_the_operator_came(cluster: Cluster, tmp_path: Path) -> None:
-    """Case 113: a good set becomes Active; what breaks a rule says which, costs nothing, and can be edited and go."""
+    """Valid objects become Active. The others name the violated rule, send nothing, and can be edited and deleted."""
     good = _strange(fixture_set("Test10"))
     async with cluster.client() as kube:
-        await install(cluster, kube)
+        await install(kube)
         await loosen(kube)
         for item in [*good, *(item for item, _ in BROKEN), _without_spec()]:
             answer = await kube.post(f"{API}/namespaces/default/{PLURALS[item['kind']]}", json=item)
             assert answer.status_code == 201, answer.text
         await tighten(kube)
     async with real_house(cluster, tmp_path) as house:
-        await house.until(lambda: _as_expected(house), within=25)
+        await house.until(lambda: _as_expected(house))
         await at_rest(house)
         await _labelled(house)
         await at_rest(house)
@@ -116,9 +117,7 @@ async def test_case_113_stored_before_the_operator_came(cluster: Cluster, tmp_pa
 
 
 async def test_case_113_live_objects_through_an_upgrade(cluster: Cluster, tmp_path: Path) -> None:
-    """Case 113: the schemas become strict while everything runs: nothing is lost, no label edit is refused, the cloud
-    is not asked to change anything; edits of the spec go through.
-    """
+    """The schemas become strict while everything is running. Nothing is lost or sent, and edits still work."""
     async with real_house(cluster, tmp_path) as house:
         await loosen(house.kube)
         await house.apply(*_strange(fixture_set("Test10")))
@@ -127,6 +126,7 @@ async def test_case_113_live_objects_through_an_upgrade(cluster: Cluster, tmp_pa
         assert all(item["spec"].get("colour") == "blue" for item in before.values())
         await tighten(house.kube)
         await _labelled(house)
+        await house.until(lambda: all_settled(house))
         await at_rest(house)
         assert len(await house.writes()) == writes
         for item in await house.objects():
@@ -143,7 +143,7 @@ async def test_case_113_live_objects_through_an_upgrade(cluster: Cluster, tmp_pa
 
 
 async def test_case_113_live_objects_spoilt_under_looser_schemas(cluster: Cluster, tmp_path: Path) -> None:
-    """Case 113: specs that cannot be read any more keep their resources, say so, and are deleted cloud and all."""
+    """Objects whose spec has become unreadable keep their resources, say so, and can be deleted with them."""
     async with real_house(cluster, tmp_path) as house:
         await house.apply(*fixture_set("Test10"))
         await house.until(lambda: all_settled(house))
@@ -153,7 +153,7 @@ async def test_case_113_live_objects_spoilt_under_looser_schemas(cluster: Cluste
         for item in await house.objects():
             await house.patch(item["kind"], name_of(item), {"spec": SPOILT[item["kind"]]})
         await tighten(house.kube)
-        await house.until(lambda: _all_say(house, "[SpecUnreadable]"), within=25)
+        await house.until(lambda: _all_say(house, "[SpecUnreadable]"))
         await _labelled(house)
         await at_rest(house)
         assert {key(item): item["status"]["resourceID"] for item in await house.objects()} == ids
@@ -162,7 +162,7 @@ async def test_case_113_live_objects_spoilt_under_looser_schemas(cluster: Cluste
 
 
 async def loosen(kube: AsyncClient) -> None:
-    """The nine kinds, and anything goes."""
+    """Installs the nine CRDs without any checks."""
     definitions = deepcopy(crds(discover()))
     for item in definitions:
         item["spec"]["versions"][0]["schema"]["openAPIV3Schema"] = LOOSE
@@ -170,26 +170,25 @@ async def loosen(kube: AsyncClient) -> None:
 
 
 async def tighten(kube: AsyncClient) -> None:
-    """Our own definitions over whatever there is, as `install` does it."""
+    """Installs the real CRDs over the existing ones."""
     await _install(kube, crds(discover()), 422)
 
 
 async def _install(kube: AsyncClient, definitions: list[Object], answer: int) -> None:
-    """Until the API server goes by them, by what it says to the probe."""
+    """Applies the CRDs and waits until the API server uses them, which a test request shows."""
     for item in definitions:
         await apply(kube, PATHS["CustomResourceDefinition"], item)
     for kind, plural in PLURALS.items():
         url, probe = f"{API}/namespaces/default/{plural}", make(kind, "probe", PROBE)
-        for _ in range(300):
-            if (await kube.post(url, json=probe, params={"dryRun": "All"})).status_code == answer:
-                break
-            await asyncio.sleep(0.1)
-        else:
-            raise AssertionError(f"the new schema of {kind} is not in force")
+
+        async def in_force(url: str = url, probe: Object = probe) -> bool:
+            return (await kube.post(url, json=probe, params={"dryRun": "All"})).status_code == answer
+
+        await until(in_force, lambda kind=kind: f"the new schema of {kind} is not in force")
 
 
 def _strange(items: list[Object]) -> list[Object]:
-    """With fields that no schema of ours knows, and a tag in upper case."""
+    """Adds fields that no schema knows, and a tag in upper case."""
     for item in items:
         item["spec"] |= STRANGE
         if item["kind"] == "VPC":
@@ -204,7 +203,7 @@ def _without_spec() -> Object:
 
 
 async def _as_expected(house: RealHouse) -> bool:
-    """The good ones are settled; each of the others says what is wrong, in Ready and in the message."""
+    """Checks that valid objects are Ready and that the others show what is wrong."""
     told = {key(item): text for item, text in BROKEN} | {"VPC without-spec": f"{UNREADABLE}projectReference"}
     for item in await house.objects():
         text = told.get(key(item))
@@ -218,7 +217,8 @@ def _says(item: Object, told: str) -> bool:
     reason, _, words = told.partition(": ")
     stalled = "False" if reason == "WaitingForReferences" else "True"
     return (
-        (ready.get("status"), ready.get("reason")) == ("False", reason)
+        current(item)
+        and (ready.get("status"), ready.get("reason")) == ("False", reason)
         and words in message
         and words in ready["message"]
         and condition(item, "Stalled")["status"] == stalled
@@ -226,10 +226,11 @@ def _says(item: Object, told: str) -> bool:
 
 
 async def _all_say(house: RealHouse, words: str) -> bool:
-    return all(words in condition(item, "Ready").get("message", "") for item in await house.objects())
+    items = await house.objects()
+    return all(current(item) and words in condition(item, "Ready")["message"] for item in items)
 
 
 async def _labelled(house: RealHouse) -> None:
-    """An edit that has nothing to do with anybody; `patch` raises when the API server refuses it."""
+    """Changes a label, which must always work. `patch` fails if the API server rejects it."""
     for item in await house.objects():
         await house.patch(item["kind"], name_of(item), {"metadata": {"labels": {"team": "blue"}}})

@@ -1,4 +1,4 @@
-"""docs/how-to/install.md, "With TLS and client certificates": both sides know each other by certificates."""
+"""The section "With TLS and client certificates" of docs/how-to/install.md."""
 
 from __future__ import annotations
 
@@ -18,7 +18,7 @@ SERVICE = "aruba-cloud-operator-hooks.aruba-system.svc"
 
 
 async def test_hooks_with_tls_that_ask_for_a_certificate(tmp_path: Path) -> None:
-    """Everything works through them, and without a certificate nobody gets in."""
+    """Everything works with certificates. Calls without one are rejected."""
     async with site(tmp_path) as here:
         ca = certificates(here.folder)
         await newcomer(here, "helm install aruba", "rollout status", "aruba-hooks doctor")
@@ -37,7 +37,7 @@ async def test_hooks_with_tls_that_ask_for_a_certificate(tmp_path: Path) -> None
 
 
 def certificates(folder: Path) -> str:
-    """Pairs for both sides, as the page's commands name the files; the authority of the hooks' own in PEM."""
+    """Creates certificates for both sides, with the file names of the page. Returns the webhooks' CA in PEM."""
     servers, callers = trustme.CA(), trustme.CA()
     for name, issued in (("tls", servers.issue_cert(SERVICE)), ("client", callers.issue_cert("metacontroller"))):
         issued.private_key_pem.write_to_path(folder / f"{name}.key")

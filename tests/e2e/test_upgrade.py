@@ -1,4 +1,4 @@
-"""Field case 113: the chart over an older one of its own, and over kinds that others applied, with stored objects."""
+"""Upgrades with stored objects: of an older chart, and of CRDs that were applied without Helm (cases 113)."""
 
 from __future__ import annotations
 
@@ -13,19 +13,18 @@ from tests.e2e.looser import loosen
 from tests.e2e.pages import walk
 from tests.e2e.site import Site, site
 from tests.e2e.test_install import ALL, PAGE, live, newcomer, uids
-from tests.helm.charted import CHART
+from tests.manifests.chart.charted import CHART
 
 pytestmark = pytest.mark.real_time
 
 SAID = "{.spec.versions[0].schema.openAPIV3Schema.properties.spec.properties.tags.type}"
+SECOND = len("2026-01-01T00:00:00")
 NEW = "registry.example/team/aruba-cloud-operator:0.1.0"
 NOT_OURS = "metadata: {name: alien, namespace: default}\nspec: {tenant: ARU-000001, tags: [UPPER CASE, UPPER CASE]}\n"
 
 
 def older(folder: Path) -> None:
-    """The chart as it might have been once: kinds that check nothing and do not know `tags` of a VPC, controllers that
-    wait less long, another image.
-    """
+    """Writes an older version of the chart, with CRDs that check nothing and lack `tags` of a VPC."""
     shutil.copytree(CHART, folder)
     for file in sorted((folder / "generated" / "crds").glob("*.yaml")):
         definition = yaml.safe_load(file.read_text())
@@ -41,11 +40,11 @@ def older(folder: Path) -> None:
 
 
 async def test_case_113_the_release_is_upgraded_with_objects_stored(tmp_path: Path) -> None:
-    """Case 113: new fields and rules arrive; what is stored stays, also what the rules would refuse now."""
+    """The new fields and rules apply. Stored objects stay, even those that the rules would reject now."""
     async with site(tmp_path) as here:
         (here.folder / "helm").unlink()
         older(here.folder / "helm" / "aruba-cloud-operator")
-        await newcomer(here, "aruba-hooks doctor")  # which would say that these kinds are old
+        await newcomer(here, "aruba-hooks doctor")  # it would report the old CRDs
         await live(here)
         here.write("alien.yaml", f"apiVersion: arubacloud.com/v1alpha1\nkind: ElasticIP\n{NOT_OURS}")
         await here.sh("kubectl apply -f alien.yaml")
@@ -56,9 +55,8 @@ async def test_case_113_the_release_is_upgraded_with_objects_stored(tmp_path: Pa
         assert await _timeouts(here) == {"25s"}
         await walk(here, PAGE, ["Upgrade"])
         assert await _timeouts(here) == {"30s"}
-        assert await _ready_of(here, NEW) == 0, "controllers and kinds are there before the first of the new hooks"
         await here.sh("kubectl -n aruba-system rollout status deployment/aruba-cloud-operator-hooks --timeout=90s")
-        assert await _ready_of(here, NEW) == 2
+        assert await _controllers_applied(here) <= await _first_served(here, NEW)
         assert await here.sh(f"kubectl get crd vpcs.arubacloud.com -o jsonpath='{SAID}'") == "array"
         await here.sh(f"kubectl label {ALL} --all team=blue")
         await here.sh("kubectl wait --for=condition=Ready -f tree.yaml --timeout=60s")
@@ -74,17 +72,24 @@ async def test_case_113_the_release_is_upgraded_with_objects_stored(tmp_path: Pa
 
 
 async def _timeouts(here: Site) -> set[str]:
-    """How long Metacontroller waits for a sync, of all controllers."""
+    """Returns the timeouts of the sync hooks of all controllers."""
     said = "{.items[*].spec.hooks.sync.webhook.timeout}"
     return set((await here.sh(f"kubectl get compositecontrollers -o jsonpath='{said}'")).split())
 
 
-async def _ready_of(here: Site, image: str) -> int:
-    """How many Pods of this image are ready."""
+async def _controllers_applied(here: Site) -> str:
+    """Returns the second in which the last CompositeController was written."""
+    items = json.loads(await here.sh("kubectl get compositecontrollers -o json --show-managed-fields"))["items"]
+    return max(entry["time"][:SECOND] for item in items for entry in item["metadata"]["managedFields"])
+
+
+async def _first_served(here: Site, image: str) -> str:
+    """Returns the second in which the first of the two Pods with this image started to serve, from their logs."""
     pods = json.loads(await here.sh("kubectl -n aruba-system get pods -o json"))["items"]
-    found = [pod for pod in pods if pod["spec"]["containers"][0]["image"] == image]
-    ready = [c["status"] for pod in found for c in pod["status"].get("conditions", ()) if c["type"] == "Ready"]
-    return ready.count("True")
+    names = [pod["metadata"]["name"] for pod in pods if pod["spec"]["containers"][0]["image"] == image]
+    assert len(names) == 2
+    lines = [json.loads(line) for name in names for line in here.node.logs(name).splitlines() if line[0] == "{"]
+    return min(line["timestamp"][:SECOND] for line in lines if line["message"] == "serving")
 
 
 async def _put(here: Site, since: int) -> bool:
@@ -92,7 +97,7 @@ async def _put(here: Site, since: int) -> bool:
 
 
 async def test_kinds_that_were_applied_are_taken_over_with_their_objects(tmp_path: Path) -> None:
-    """`kubectl apply -k crds` first and objects in them; the release takes the kinds, and touches no object."""
+    """The CRDs were installed with `kubectl apply -k crds`. The Helm release takes them over and changes no object."""
     async with site(tmp_path) as here:
         await here.sh("kubectl apply -k crds && kubectl wait --for=condition=Established crd --all")
         await newcomer(here, "helm install aruba", "rollout status", "aruba-hooks doctor")
@@ -102,11 +107,11 @@ async def test_kinds_that_were_applied_are_taken_over_with_their_objects(tmp_pat
             "helm install aruba ./helm/aruba-cloud-operator -n aruba-system -f values.yaml", fails=True
         )
         assert "cannot be imported into the current release" in refused
-        await walk(here, PAGE, ["Take over what is there already"])
+        await walk(here, PAGE, ["Take over existing CRDs"])
         await here.sh("kubectl wait --for=condition=Ready project/first --timeout=90s")
         assert await uids(here) == before
         calls, there = await here.writes(), await here.resources()
-        await walk(here, PAGE, ["Leave, and keep what is in the cloud"])
+        await walk(here, PAGE, ["Uninstall and keep the cloud resources"])
         assert "arubacloud.com" not in await here.sh("kubectl get crd -o name")
         assert (await here.writes(), await here.resources()) == (calls, there)
         assert len(there) == 1

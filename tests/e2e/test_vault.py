@@ -1,6 +1,6 @@
-"""A key for each tenant from a real OpenBao, which asks the real API server whose the hooks' token is.
+"""Credentials of each tenant in a real OpenBao, with login through the webhooks' service account.
 
-docs/how-to/vault.md and the section of docs/how-to/install.md about it, walked.
+Follows docs/how-to/vault.md and the section about it in docs/how-to/install.md.
 """
 
 from __future__ import annotations
@@ -13,17 +13,17 @@ import yaml
 from tests.e2e.pages import walk
 from tests.e2e.site import Site, site
 from tests.e2e.test_install import PAGE, live, newcomer
-from tests.vault import bao
+from tests.process.vault import bao
 
 pytestmark = pytest.mark.real_time
 
 VAULT = "docs/how-to/vault.md"
-FURNISHED = ["1. A place for the secrets", "2. A policy that may read them and nothing else", "3. A way in"]
+FURNISHED = ["1. Enable a secrets engine", "2. Create a read-only policy", "3. Configure the login"]
 OTHER = "apiVersion: arubacloud.com/v1alpha1\nkind: Project\nmetadata: {name: other, namespace: default}\n"
 
 
 async def test_hooks_that_log_in_to_vault_by_their_service_account(tmp_path: Path) -> None:
-    """No secret of Vault's is in the cluster; another tenant than the Namespace's is refused by the API server."""
+    """The cluster has no secret of Vault. The API server rejects a tenant that the Namespace does not allow."""
     bao.needed()
     (tmp_path / "bao").mkdir()
     with bao.dev(tmp_path / "bao") as server:
@@ -45,7 +45,7 @@ async def test_hooks_that_log_in_to_vault_by_their_service_account(tmp_path: Pat
 
 
 async def _furnished(here: Site) -> None:
-    """As the page says, with the address and the key that there are here."""
+    """Follows the page, with the address and key of this test."""
 
     async def reachable(command: str) -> str:
         return await here.sh(command.replace("https://kubernetes.example:6443", here.cluster.url))
@@ -55,11 +55,11 @@ async def _furnished(here: Site) -> None:
 
     (here.folder / "ca.crt").write_bytes((here.cluster.folder / "ca.crt").read_bytes())
     await walk(here, VAULT, FURNISHED, {"kubernetes_host=": reachable})
-    await walk(here, VAULT, ["4. The secret of a tenant"], {"bao kv put": known})
+    await walk(here, VAULT, ["4. Store a tenant's API key"], {"bao kv put": known})
 
 
 def _with_bao(here: Site, url: str, text: str) -> str:
-    """A development server speaks no TLS."""
+    """Removes the CA, since a development server has no TLS."""
     values = yaml.safe_load(here.with_cloud(text))
     vault = values["config"]["auth"]["multi"]["vault"]
     del vault["ca"]

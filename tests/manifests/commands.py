@@ -1,4 +1,4 @@
-"""Commands run as `python -m hooks` runs them, and kinds that exist for one test only."""
+"""Runs commands like `python -m hooks`, and adds a kind for one test."""
 
 from __future__ import annotations
 
@@ -19,13 +19,13 @@ def run(command: ModuleType, *words: str) -> int:
 
 
 def checkout(folder: Path) -> Path:
-    """A folder that looks like a checkout, without any kind of its own."""
+    """Creates a folder that looks like a checkout without any kinds."""
     (folder / "hooks" / "aruba" / "kinds").mkdir(parents=True)
     return folder
 
 
-def lend(monkeypatch: pytest.MonkeyPatch, folder: Path, module: str) -> None:
-    """Makes a module of this folder a kind like those of the house, for the time of the test."""
+def add_kind(monkeypatch: pytest.MonkeyPatch, folder: Path, module: str) -> None:
+    """Adds the kind in this module until the end of the test."""
     monkeypatch.setattr(kinds, "__path__", [*kinds.__path__, str(folder)])
     monkeypatch.setattr(sys, "dont_write_bytecode", True)
     name = f"{kinds.__name__}.{module}"

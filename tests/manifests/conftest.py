@@ -3,8 +3,8 @@ from __future__ import annotations
 import pytest
 
 from hooks.aruba.kinds import discover
+from hooks.aruba.manifests import crds
 from hooks.aruba.model.catalog import Catalog
-from hooks.manifests import crds
 
 
 @pytest.fixture(scope="session")
@@ -14,5 +14,5 @@ def catalog() -> Catalog:
 
 @pytest.fixture(scope="session")
 def crd_of(catalog: Catalog) -> dict[str, dict]:
-    """Kind to CustomResourceDefinition."""
+    """Returns the CustomResourceDefinition of each kind."""
     return {crd["spec"]["names"]["kind"]: crd for crd in crds(catalog)}

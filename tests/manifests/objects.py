@@ -1,4 +1,4 @@
-"""An API server's view of an object, in little: defaults, schema faults, unknown fields, CEL refusals."""
+"""Checks objects like an API server: defaults, schema errors, unknown fields and CEL rules."""
 
 from __future__ import annotations
 
@@ -24,7 +24,7 @@ def part(crd: dict[str, Any], name: str) -> dict[str, Any]:
 
 
 def defaulted(schema: dict[str, Any], value: Any) -> Any:
-    """The value with every missing member that has a default."""
+    """Adds the default of every missing field."""
     if isinstance(value, dict):
         value = dict(value)
         for name, inner in schema.get("properties", {}).items():
@@ -38,7 +38,7 @@ def defaulted(schema: dict[str, Any], value: Any) -> Any:
 
 
 def faults(crd: dict[str, Any], thing: dict[str, Any]) -> list[str]:
-    """What an API server with strict field validation says against an object; empty when it takes it."""
+    """Returns the errors of an API server with strict field validation."""
     schema = schema_of(crd)
     thing = defaulted(schema, thing)
     found = jsonschema_rs.Draft4Validator(schema, validate_formats=True).iter_errors(thing)
@@ -47,7 +47,7 @@ def faults(crd: dict[str, Any], thing: dict[str, Any]) -> list[str]:
 
 
 def unknown(schema: dict[str, Any], value: Any, path: str = "") -> list[str]:
-    """Members that the schema does not know, which an API server drops."""
+    """Returns the fields that the schema does not have. An API server drops them."""
     if isinstance(value, list):
         return [text for item in value for text in unknown(schema.get("items", {}), item, f"{path}[]")]
     if not isinstance(value, dict):
@@ -59,7 +59,7 @@ def unknown(schema: dict[str, Any], value: Any, path: str = "") -> list[str]:
 
 
 def refusals(crd: dict[str, Any], old: dict[str, Any], new: dict[str, Any]) -> list[str]:
-    """Field paths of the rules that refuse an update from old to new, defaults applied to both as on a server."""
+    """Returns the field paths of the rules that reject this update. Both objects get their defaults first."""
     schema = schema_of(crd)
     old, new = defaulted(schema, old), defaulted(schema, new)
     refused = _broken(schema, old, new)

@@ -1,6 +1,6 @@
-"""The rules of structural schemas, written from the Kubernetes documentation of CustomResourceDefinitions.
+"""The rules of structural schemas, from the Kubernetes documentation of CustomResourceDefinitions.
 
-kubernetes-validate knows the shape of a CRD, but not these: an API server refuses or silently weakens what breaks them.
+kubernetes-validate does not check them. An API server rejects schemas that violate them, or silently ignores parts.
 """
 
 from __future__ import annotations
@@ -15,6 +15,7 @@ import jsonschema_rs
 Node = dict[str, Any]
 
 RULES = "x-kubernetes-validations"
+ANY = "x-kubernetes-preserve-unknown-fields"
 WORDS = {
     "string": {"minLength", "maxLength", "pattern", "enum", "format"},
     "integer": {"minimum", "maximum", "exclusiveMinimum", "exclusiveMaximum", "multipleOf", "enum", "format"},
@@ -23,14 +24,14 @@ WORDS = {
     "array": {"items", "minItems", "maxItems", "x-kubernetes-list-type", "x-kubernetes-list-map-keys"},
     "object": {"properties", "additionalProperties", "required", "minProperties", "maxProperties"},
 }
-ANYWHERE = {"type", "description", "default", RULES}
+ANYWHERE = {"type", "description", "default", "nullable", RULES}
 REASONS = {"FieldValueInvalid", "FieldValueForbidden", "FieldValueRequired", "FieldValueDuplicate"}
 CORE = {"has", "size"}
 PYTHON = {"string": str, "integer": int, "number": (int, float), "boolean": bool, "array": list, "object": dict}
 
 
 def complaints(root: Node) -> list[str]:
-    """Everything that is wrong with a root schema, one line each."""
+    """Returns one line for each error in a root schema."""
     found = list(_node(root, ""))
     if root["properties"].get("metadata") != {"type": "object"}:
         found.append(".metadata: only its type may be said")
@@ -38,6 +39,8 @@ def complaints(root: Node) -> list[str]:
 
 
 def _node(node: Node, path: str) -> Iterator[str]:
+    if set(node) <= {ANY, "description"} and node.get(ANY) is True:
+        return
     kind = node.get("type", "")
     if kind not in WORDS:
         yield f"{path}: no type"

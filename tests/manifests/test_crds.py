@@ -1,4 +1,4 @@
-"""CRDs: valid for Kubernetes, structural, and saying what the declarations say."""
+"""The CRDs are valid for Kubernetes, structural, and match the declarations of the kinds."""
 
 from __future__ import annotations
 
@@ -8,7 +8,7 @@ import kubernetes_validate
 import pytest
 
 from hooks.aruba.kinds import discover
-from hooks.manifests import crd
+from hooks.aruba.manifests import crd
 from tests.manifests.objects import part, schema_of
 from tests.manifests.structural import complaints
 
@@ -16,11 +16,11 @@ KINDS = [kind.names.kind for kind in discover()]
 
 
 @pytest.mark.parametrize("kind", KINDS)
-def test_kubernetes_validate_takes_it_strictly(crd_of, kind):
+def test_kubernetes_accepts_every_crd(crd_of, kind):
     kubernetes_validate.validate(crd_of[kind], kubernetes_validate.latest_version(), strict=True)
 
 
-def test_kubernetes_validate_would_say_no(crd_of):
+def test_the_validation_finds_a_misspelt_field(crd_of):
     broken = copy.deepcopy(crd_of["VPC"])
     schema_of(broken)["propertes"] = {}
     with pytest.raises(kubernetes_validate.ValidationError):
@@ -50,13 +50,13 @@ def test_the_schema_is_structural(crd_of, kind):
         (lambda _, root: root["properties"]["metadata"].update(properties={}), "only its type"),
     ],
 )
-def test_the_check_of_structure_finds_faults(crd_of, spoil, said):
+def test_the_check_for_structural_schemas_finds_errors(crd_of, spoil, said):
     root = copy.deepcopy(schema_of(crd_of["Subnet"]))
     spoil(root["properties"]["spec"], root)
     assert any(said in complaint for complaint in complaints(root))
 
 
-def test_names_do_not_collide(catalog):
+def test_names_are_unique(catalog):
     words = [word for kind in catalog for word in {*kind.names, kind.names.singular}]
     assert sorted(set(words)) == sorted(words)
 
@@ -93,13 +93,13 @@ def test_conditions_merge_by_type(crd_of, kind):
 
 
 @pytest.mark.parametrize("kind", KINDS)
-def test_referenced_ids_follow_from_references(catalog, crd_of, kind):
+def test_the_status_has_an_id_field_for_each_reference(catalog, crd_of, kind):
     status = part(crd_of[kind], "status")["properties"]
     for field in catalog[kind].references:
         assert status[field.id_field]["type"] == ("array" if field.many else "string")
 
 
-def test_numbers_have_the_format_of_their_bounds(crd_of):
+def test_numbers_and_times_have_a_format(crd_of):
     assert part(crd_of["BlockStorage"], "spec")["properties"]["sizeGB"]["format"] == "int32"
     assert part(crd_of["VPC"], "status")["properties"]["observedGeneration"]["format"] == "int64"
     assert part(crd_of["VPC"], "status")["properties"]["phaseStartTime"]["format"] == "date-time"
@@ -134,5 +134,5 @@ def test_printer_columns(crd_of, kind):
     assert columns[-1]["type"] == "date"
 
 
-def test_a_crd_is_the_same_each_time(catalog):
+def test_a_crd_is_reproducible(catalog):
     assert crd(catalog["CloudServer"]) == crd(discover()["CloudServer"])

@@ -1,4 +1,4 @@
-"""Drop-in: the schemas accept every value that upstream's accept (behaviour §1), written down here by hand."""
+"""The schemas accept every value that the Go operator's schemas accept (go §1). Its fields are listed here by hand."""
 
 from __future__ import annotations
 
@@ -13,12 +13,12 @@ import yaml
 from hooks.aruba.model.tenant import TENANT
 from tests.manifests.objects import faults, part
 
-SAMPLES = Path(__file__).parents[1] / "fixtures" / "samples"
+SAMPLES = Path(__file__).parents[1] / "support" / "fixtures" / "samples"
 CIDR = r"^([0-9]{1,3}\.){3}[0-9]{1,3}\/[0-9]{1,2}$"
 
 
 class Upstream(NamedTuple):
-    """A field of upstream's schemas."""
+    """A field in the Go operator's schemas."""
 
     type: str
     required: bool = False
@@ -111,7 +111,7 @@ FIELDS = [(kind, name) for kind, fields in SPECS.items() for name in fields]
 
 
 def at(spec: dict[str, Any], path: str) -> tuple[dict[str, Any], bool]:
-    """The schema of a field, and whether its object asks for it."""
+    """Returns the schema of a field, and whether the field is required."""
     required = False
     for step in path.split("."):
         required = step in spec.get("required", ())
@@ -120,21 +120,21 @@ def at(spec: dict[str, Any], path: str) -> tuple[dict[str, Any], bool]:
 
 
 @pytest.mark.parametrize(("kind", "name"), FIELDS)
-def test_a_field_takes_every_value_that_upstream_takes(crd_of, kind, name):
+def test_a_field_accepts_every_value_that_the_go_operator_accepts(crd_of, kind, name):
     theirs = SPECS[kind][name]
     ours, required = at(part(crd_of[kind], "spec"), name)
     assert ours["type"] == theirs.type
     assert theirs.required or not required
     assert ours.get("default") == theirs.default or theirs.default is None
     assert set(theirs.enum) <= set(ours.get("enum", theirs.enum))
-    # A tenant names a path in Vault (cases 3b): what no tenant was ever called is refused.
+    # A tenant is part of a path in Vault (cases 3), so names that no tenant can have are rejected.
     assert ours.get("pattern") == (TENANT if name == "tenant" else theirs.limits.get("pattern"))
     assert all(ours[word] <= theirs.limits.get(word, 0) for word in NARROWS_UP if word in ours)
     assert all(ours[word] >= theirs.limits.get(word, float("inf")) for word in NARROWS_DOWN if word in ours)
 
 
 @pytest.mark.parametrize("kind", SPECS)
-def test_enums_and_limits_that_users_rely_on_are_there(crd_of, kind):
+def test_enums_and_limits_are_those_of_the_go_operator(crd_of, kind):
     for name, theirs in SPECS[kind].items():
         ours, _ = at(part(crd_of[kind], "spec"), name)
         assert set(ours.get("enum", ())) == set(theirs.enum), name
@@ -142,21 +142,21 @@ def test_enums_and_limits_that_users_rely_on_are_there(crd_of, kind):
 
 
 @pytest.mark.parametrize("kind", SPECS)
-def test_nothing_is_asked_for_that_upstream_does_not_know(crd_of, kind):
+def test_no_additional_field_is_required(crd_of, kind):
     spec = part(crd_of[kind], "spec")
     assert set(spec.get("required", ())) <= {name for name, field in SPECS[kind].items() if field.required}
     assert set(spec["properties"]) == {name for name in SPECS[kind] if "." not in name}
 
 
 @pytest.mark.parametrize("kind", SPECS)
-def test_status_has_upstreams_fields(crd_of, kind):
+def test_the_status_has_the_go_operators_fields(crd_of, kind):
     status = part(crd_of[kind], "status")["properties"]
     assert {*STATUS, *IDS[kind].split()} <= set(status)
     assert all(status[name]["type"] == "string" for name in IDS[kind].split())
     assert "enum" not in status["phase"]
 
 
-def test_a_servers_status_lists_what_upstream_lists(crd_of):
+def test_the_status_of_a_server_has_the_go_operators_lists(crd_of):
     status = part(crd_of["CloudServer"], "status")["properties"]
     for name in ("subnetIDs", "securityGroupIDs", "dataVolumeIDs", "volumeIDs"):
         assert status[name]["type"] == "array"
@@ -174,24 +174,24 @@ def test_a_reference_needs_name_and_namespace(crd_of):
     assert set(reference["properties"]) == {"name", "namespace"}
 
 
-def test_an_object_without_a_spec_is_taken_as_upstream_takes_it(crd_of):
+def test_an_object_without_a_spec_is_accepted_as_by_the_go_operator(crd_of):
     bare = {"apiVersion": "arubacloud.com/v1alpha1", "kind": "Project", "metadata": {"name": "bare"}}
     assert faults(crd_of["Project"], bare) == []
 
 
 def manifests() -> dict[str, list[dict[str, Any]]]:
-    """Upstream's sample manifests, by the name that the fixture sets call them."""
+    """Returns the Go operator's sample manifests by their names in the fixture sets."""
     found = SAMPLES.glob("arubacloud.com_v1alpha1_*.yaml")
     return {path.stem.split("v1alpha1_")[1]: [d for d in yaml.safe_load_all(path.read_text()) if d] for path in found}
 
 
 @pytest.mark.parametrize("name", sorted(manifests()))
-def test_upstreams_samples_are_taken_whole(crd_of, name):
+def test_the_go_operators_samples_are_accepted(crd_of, name):
     for thing in manifests()[name]:
         assert faults(crd_of[thing["kind"]], thing) == []
 
 
-def test_every_fixture_set_names_samples_that_are_there():
+def test_every_sample_in_a_fixture_set_exists():
     sets = yaml.safe_load((SAMPLES / "fixture-sets.yaml").read_text())
     named = {name for group in sets.values() for names in group.values() for name in names}
     assert named <= set(manifests())
@@ -211,7 +211,7 @@ def test_every_fixture_set_names_samples_that_are_there():
         ("VPC", {"projectReference": {"name": "shop"}}, "spec.projectReference"),
     ],
 )
-def test_what_upstream_refuses_is_refused(catalog, crd_of, kind, change, said):
+def test_values_that_the_go_operator_rejects_are_rejected(catalog, crd_of, kind, change, said):
     spec = {**catalog[kind].sample, **change}
     thing = {"apiVersion": "arubacloud.com/v1alpha1", "kind": kind, "metadata": {"name": "x"}, "spec": spec}
     (found,) = faults(crd_of[kind], thing)

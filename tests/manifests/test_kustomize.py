@@ -1,4 +1,4 @@
-"""The real kubectl builds what the kustomizations tie together."""
+"""The real kubectl builds the kustomizations."""
 
 from __future__ import annotations
 
@@ -19,11 +19,22 @@ def build(folder: Path) -> Counter[str]:
     return Counter(thing["kind"] for thing in yaml.safe_load_all(done.stdout))
 
 
-def test_crds_alone():
+def test_the_crds():
     assert build(TOP / "crds") == {"CustomResourceDefinition": 9}
 
 
-def test_all_together():
+def test_the_component_operator():
+    """Each operator installs only its own kinds."""
+    assert build(TOP / "component-operator" / "metacontroller") == {
+        "CustomResourceDefinition": 3,
+        "CompositeController": 2,
+        "ServiceAccount": 1,
+        "ClusterRole": 2,
+        "ClusterRoleBinding": 1,
+    }
+
+
+def test_the_whole_installation():
     assert build(TOP / "metacontroller") == {
         "CustomResourceDefinition": 9,
         "CompositeController": 9,

@@ -1,4 +1,4 @@
-"""`new-kind NAME`: a starting file that works as it stands."""
+"""`new-kind NAME` writes a first version of a kind that works without changes."""
 
 from __future__ import annotations
 
@@ -9,9 +9,9 @@ from pathlib import Path
 import pytest
 
 from hooks.aruba.kinds import discover
+from hooks.aruba.manifests import crd
 from hooks.cli import generate, new_kind
-from hooks.manifests import crd
-from tests.manifests.commands import checkout, lend, run
+from tests.manifests.commands import add_kind, checkout, run
 from tests.manifests.objects import faults, schema_of
 from tests.manifests.structural import complaints
 
@@ -23,11 +23,11 @@ def root(tmp_path):
     return checkout(tmp_path)
 
 
-def test_the_starting_file_imports_and_generates(root, monkeypatch, capsys):
+def test_the_new_file_can_be_imported_and_generates_manifests(root, monkeypatch, capsys):
     assert run(new_kind, "LoadBalancer", "--root", str(root)) == 0
     path = root / "hooks" / "aruba" / "kinds" / "loadbalancer.py"
     assert f"Wrote {path}" in capsys.readouterr().out
-    lend(monkeypatch, path.parent, "loadbalancer")
+    add_kind(monkeypatch, path.parent, "loadbalancer")
 
     kind = discover()["LoadBalancer"]
     assert kind.names == ("LoadBalancer", "loadbalancers", "lb", "arulb")
@@ -41,12 +41,12 @@ def test_the_starting_file_imports_and_generates(root, monkeypatch, capsys):
     assert (root / "crds" / "loadbalancers.yaml").exists()
 
 
-def test_the_starting_file_is_clean(root):
+def test_the_new_file_passes_ruff(root):
     run(new_kind, "Registry", "--root", str(root))
     path = root / "hooks" / "aruba" / "kinds" / "registry.py"
     ruff = [Path(sys.executable).parent / "ruff"]
     config = ["--config", TOP / "pyproject.toml", "--no-cache"]
-    # The rules by path speak of the checkout: field names are the API's there.
+    # pyproject.toml disables these rules for the real folder of the kinds
     for words in (["check", *config, "--ignore", "N815,INP001"], ["format", "--check", *config]):
         done = subprocess.run([*ruff, *words, path], capture_output=True, text=True, check=False, timeout=60)
         assert done.returncode == 0, done.stdout + done.stderr
@@ -60,38 +60,38 @@ def test_the_starting_file_is_clean(root):
         ("Bus", ("buses", "bus", "arubus")),
     ],
 )
-def test_names_are_guessed_as_kubernetes_guesses(name, names):
+def test_default_names_are_like_those_of_kubernetes(name, names):
     assert new_kind.propose(name)[1:] == names
 
 
-def test_names_may_be_said():
+def test_names_can_be_given():
     assert new_kind.propose("KaaS", "kaas", "kc") == ("KaaS", "kaas", "kc", "arukc")
 
 
 @pytest.mark.parametrize(
     ("words", "said"),
     [
-        (("loadbalancer",), "written like LoadBalancer"),
-        (("../Evil",), "written like LoadBalancer"),
-        (("Registry", "--plural", "My Registries"), "small letters and digits only"),
-        (("Snapshot", "--short", "sn"), "'sn' already stands for Subnet"),
-        (("Vpc",), "'vpcs' already stands for VPC"),
+        (("loadbalancer",), "use a name such as LoadBalancer"),
+        (("../Evil",), "use a name such as LoadBalancer"),
+        (("Registry", "--plural", "My Registries"), "use only lowercase letters and digits"),
+        (("Snapshot", "--short", "sn"), "'sn' is already a name of Subnet"),
+        (("Vpc",), "'vpcs' is already a name of VPC"),
     ],
 )
-def test_names_that_cannot_be_had_are_refused(root, capsys, words, said):
+def test_invalid_names_and_those_in_use_are_rejected(root, capsys, words, said):
     assert run(new_kind, *words, "--root", str(root)) == 1
-    assert said in capsys.readouterr().out
+    assert said in capsys.readouterr().err
     assert list((root / "hooks" / "aruba" / "kinds").iterdir()) == []
 
 
-def test_a_file_is_never_overwritten(root, capsys):
+def test_an_existing_file_is_not_overwritten(root, capsys):
     path = root / "hooks" / "aruba" / "kinds" / "registry.py"
     path.write_text("mine")
     assert run(new_kind, "Registry", "--root", str(root)) == 1
-    assert "is there already" in capsys.readouterr().out
+    assert "already exists" in capsys.readouterr().err
     assert path.read_text() == "mine"
 
 
-def test_outside_a_checkout_nothing_is_written(tmp_path, capsys):
+def test_outside_of_a_checkout_nothing_is_written(tmp_path, capsys):
     assert run(new_kind, "Registry", "--root", str(tmp_path)) == 2
     assert list(tmp_path.iterdir()) == []

@@ -1,4 +1,4 @@
-"""From pydantic's schema to Kubernetes': what it keeps, turns round and refuses."""
+"""The conversion of pydantic's schemas to Kubernetes schemas."""
 
 from __future__ import annotations
 
@@ -7,7 +7,7 @@ from typing import Annotated, Any, Literal
 import pytest
 from pydantic import BaseModel, Field
 
-from hooks.manifests.schema import structural
+from hooks.manifests.schema import structural, without
 
 
 class Inner(BaseModel):
@@ -25,11 +25,11 @@ def field(annotation: Any, **more: Any) -> dict[str, Any]:
     return of(annotation, **more)["properties"]["x"]
 
 
-def test_optional_is_not_required_and_has_no_null():
+def test_an_optional_field_is_not_required_and_has_no_null():
     assert of(str | None, x=None) == {"type": "object", "properties": {"x": {"type": "string"}}}
 
 
-def test_required_stays_required():
+def test_a_field_without_a_default_is_required():
     assert of(str)["required"] == ["x"]
 
 
@@ -39,17 +39,17 @@ def test_a_default_makes_a_field_optional():
     assert schema["properties"]["x"] == {"type": "boolean", "default": False}
 
 
-def test_one_word_is_an_enum_of_one():
+def test_a_literal_becomes_an_enum():
     assert field(Literal["a"]) == {"type": "string", "enum": ["a"]}
 
 
-def test_references_are_written_out():
+def test_references_are_replaced_by_their_schema():
     inner = {"type": "object", "properties": {"name": {"type": "string"}}, "required": ["name"]}
     assert field(Inner) == {"description": "What an inner part is.", **inner}
     assert field(list[Inner])["items"]["properties"] == inner["properties"]
 
 
-def test_the_description_of_the_field_wins():
+def test_the_description_of_the_field_has_priority():
     assert field(Annotated[Inner, Field(description="This one\n  here.")])["description"] == "This one here."
 
 
@@ -65,7 +65,21 @@ def test_a_map_keeps_the_type_of_its_values():
     assert field(dict[str, int])["additionalProperties"] == {"type": "integer", "format": "int64"}
 
 
+def test_a_field_for_any_json_needs_a_keyword():
+    keep = {"x-kubernetes-preserve-unknown-fields": True}
+    assert field(Annotated[Any, Field(json_schema_extra=keep)], x=None) == keep
+
+
+def test_a_keyword_is_removed_at_all_levels():
+    inner = {"type": "string", "default": "a"}
+    outer = {"type": "array", "items": {"type": "object", "properties": {"default": inner}}, "default": []}
+    assert without(outer, "default") == {
+        "type": "array",
+        "items": {"type": "object", "properties": {"default": {"type": "string"}}},
+    }
+
+
 @pytest.mark.parametrize("annotation", [int | str, Any, tuple[int, str], dict[str, Any]])
-def test_what_kubernetes_cannot_say_is_refused_aloud(annotation):
-    with pytest.raises(ValueError, match="a CRD has no word for"):
+def test_types_that_a_crd_cannot_have_are_rejected(annotation):
+    with pytest.raises(ValueError, match="a CRD does not support"):
         of(annotation)

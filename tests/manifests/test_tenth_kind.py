@@ -1,11 +1,11 @@
-"""A tenth kind is one new file in kinds/ plus `make generate`: nothing else is touched."""
+"""A new kind needs only one file in kinds/ and `make generate`."""
 
 from __future__ import annotations
 
 import yaml
 
 from hooks.cli import generate
-from tests.manifests.commands import checkout, lend, run
+from tests.manifests.commands import add_kind, checkout, run
 
 TOY = '''
 """Toy: a kind that a test adds."""
@@ -54,12 +54,12 @@ TOY = Kind(
 '''
 
 
-def test_one_file_makes_a_tenth_kind(tmp_path, monkeypatch):
+def test_one_file_adds_a_kind(tmp_path, monkeypatch):
     root = checkout(tmp_path / "top")
     folder = tmp_path / "more"
     folder.mkdir()
     (folder / "toy.py").write_text(TOY)
-    lend(monkeypatch, folder, "toy")
+    add_kind(monkeypatch, folder, "toy")
     assert run(generate, "--root", str(root)) == 0
 
     crd = yaml.safe_load((root / "crds" / "toys.yaml").read_text())
@@ -93,6 +93,6 @@ def test_one_file_makes_a_tenth_kind(tmp_path, monkeypatch):
     assert (root / "docs" / "reference" / "samples" / "toys-minimal.yaml").exists()
 
 
-def test_it_is_gone_with_its_file(tmp_path, catalog):
+def test_without_its_file_the_kind_does_not_exist(tmp_path, catalog):
     assert [str(kind) for kind in catalog if kind.names.plural == "toys"] == []
     assert len(list(catalog)) == 9

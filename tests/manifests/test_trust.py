@@ -1,4 +1,4 @@
-"""CompositeControllers for hooks that ask who is calling, as the command prints them."""
+"""The command `controllers` prints CompositeControllers for hooks that authenticate their callers."""
 
 from __future__ import annotations
 
@@ -26,14 +26,14 @@ def ca(tmp_path) -> Path:
     return tmp_path / "ca.crt"
 
 
-def test_without_words_they_are_those_that_are_committed(capsys):
+def test_without_arguments_the_output_is_the_committed_file(capsys):
     controllers, roles = printed(capsys)
     committed = yaml.safe_load_all(Path("metacontroller/compositecontrollers.yaml").read_text())
     assert controllers == list(committed)
     assert roles == []
 
 
-def test_every_hook_carries_ca_token_and_certificate(capsys, ca):
+def test_every_hook_has_ca_token_and_client_certificate(capsys, ca):
     words = ["--base-url", f"{BASE}/", "--ca-file", str(ca), "--bearer-secret", "aruba-system/hook-token"]
     controllers, _ = printed(capsys, *words, "--client-secret", "aruba-system/hook-client", "--edition", "2 a")
     hooks = [(c, name, hook) for c in controllers for name, hook in c["spec"]["hooks"].items()]
@@ -49,8 +49,8 @@ def test_every_hook_carries_ca_token_and_certificate(capsys, ca):
         assert webhook["clientTLS"] == {"secretRef": {"namespace": "aruba-system", "name": "hook-client"}}
 
 
-def test_only_what_names_a_secret_makes_metacontroller_read_secrets(capsys, ca):
-    """Its cache would watch all of them (mc §1.3): so the right comes with the need, and for reading alone."""
+def test_metacontroller_can_read_secrets_only_if_a_controller_needs_one(capsys, ca):
+    """Its cache would watch all Secrets (mc §1.3), so the right is granted only if needed, and only for reading."""
     assert printed(capsys, "--base-url", BASE, "--ca-file", str(ca))[1] == []
     (role,) = printed(capsys, "--bearer-secret", "a/b:c")[1]
     assert role["rules"] == [{"apiGroups": [""], "resources": ["secrets"], "verbs": ["get", "list", "watch"]}]
@@ -67,7 +67,7 @@ def test_only_what_names_a_secret_makes_metacontroller_read_secrets(capsys, ca):
         (["--base-url", f"{BASE}?x=1"], "--base-url"),
     ],
 )
-def test_what_cannot_work_is_refused_in_one_line(capsys, words, says):
+def test_invalid_combinations_are_rejected_with_one_line(capsys, words, says):
     assert main(["controllers", *words]) == 2
     told = capsys.readouterr()
     assert told.out == ""
@@ -76,14 +76,14 @@ def test_what_cannot_work_is_refused_in_one_line(capsys, words, says):
 
 
 @pytest.mark.parametrize("words", [["--bearer-secret", "x"], ["--client-secret", "a/b/c"], ["--resync-period", "0"]])
-def test_a_wrong_word_ends_with_2(capsys, words):
+def test_unknown_arguments_end_with_2(capsys, words):
     with pytest.raises(SystemExit) as ended:
         main(["controllers", *words])
     assert ended.value.code == 2
 
 
-def test_the_commands_of_the_page_are_understood(capsys, ca, monkeypatch):
-    """docs/how-to/secure-the-hooks.md: each `aruba-hooks controllers` in it, with files of these names at hand."""
+def test_the_commands_in_the_documentation_work(capsys, ca, monkeypatch):
+    """Runs each `aruba-hooks controllers` in docs/how-to/secure-the-hooks.md with files of the same names."""
     text = Path("docs/how-to/secure-the-hooks.md").read_text().replace("\\\n", " ")
     monkeypatch.chdir(ca.parent)
     lines = [line.strip(" `").partition("|")[0] for line in text.splitlines()]

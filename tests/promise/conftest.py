@@ -1,11 +1,11 @@
-"""The two films as fixtures: recorded once a session, read by many tests."""
+"""The two recordings as fixtures, made once per session."""
 
 from __future__ import annotations
 
 import pytest
 
 from tests.promise.films import record, stuck_and_recovered, whole_life
-from tests.world.film import Film
+from tests.support.film import Film
 
 
 @pytest.fixture(scope="session")

@@ -1,6 +1,6 @@
-"""The recorded worlds that many promise tests read: one whole life, and one in which things get stuck and recover.
+"""Two recordings for the promise tests: a complete life, and a run in which objects get stuck and recover.
 
-conftest.py records each at most once a session; a film is plain data, so sharing it is safe.
+conftest.py makes each at most once per session. A recording is plain data, so tests can share it.
 """
 
 from __future__ import annotations
@@ -11,12 +11,12 @@ from collections.abc import Awaitable, Callable
 import looptime
 
 from hooks.simulator import REALISTIC
-from tests.world.film import Film, filming
-from tests.world.house import House, living
-from tests.world.manifests import fixture_set, make, project, ref, vpc
+from tests.support.film import Film, filming
+from tests.support.house import House, running_house
+from tests.support.manifests import fixture_set, make, project, ref, vpc
 
 REST = 700.0
-"""Seconds for which the life stands still while everything is Active: two rounds of looking at what is at rest."""
+"""Seconds without any change while everything is Active. All objects are read at least twice in this time."""
 MINUTE = 60.0
 
 
@@ -30,8 +30,8 @@ async def _finish(film: Callable[[], Awaitable[Film]]) -> Film:
 
 
 async def whole_life() -> Film:
-    """All nine kinds at the platform's own pace: applied last things first, left at rest, deleted by their Project."""
-    async with living(timings=REALISTIC) as house, filming(house) as film:
+    """Runs all nine kinds at the platform's pace and deletes them through their Project."""
+    async with running_house(timings=REALISTIC) as house, filming(house) as film:
         await house.apply(*reversed(fixture_set("Test10")))
         await house.until(house.all_active, every=1)
         film.marks["active"] = house.clock.now()
@@ -43,12 +43,12 @@ async def whole_life() -> Film:
 
 
 async def stuck_and_recovered() -> Film:
-    """Twelve minutes in which nothing can get on, then everything is well again.
+    """Blocks several objects for twelve minutes, then removes all faults.
 
-    VPC net-a never leaves Creating; net-b makes one step of progress after eight minutes; the cloud answers 500 to
+    VPC net-a never leaves Creating. net-b makes one step of progress after eight minutes. The cloud answers 500 to
     every POST of an elastic IP and to every DELETE of a key pair.
     """
-    async with living() as house, filming(house) as film:
+    async with running_house() as house, filming(house) as film:
         await house.quirks(neverSettle="VPC")
         await house.faults(broken("POST", "elasticIps$"), broken("DELETE", "keyPairs/"))
         await house.apply(project(), vpc(), vpc("net-b"), address(), key())
@@ -67,7 +67,7 @@ async def stuck_and_recovered() -> Film:
 
 
 def broken(method: str, path: str) -> dict[str, object]:
-    """A fault: the cloud fails at every such call, and says so."""
+    """Returns a fault that answers 500 with a detail to every matching call."""
     body = {"title": "Internal Server Error", "status": 500, "detail": "the storage of this service is down"}
     return {"match": {"method": method, "path": path}, "times": None, "then": {"status": 500, "body": body}}
 
@@ -86,6 +86,6 @@ async def has_phase(house: House, kind: str, name: str, phase: str, namespace: s
 
 
 async def set_state(house: House, kind: str, name: str, state: str, **change: object) -> None:
-    """The platform changes a resource's state; found by its name."""
+    """Sets the state of a resource, found by name, as the platform does."""
     row = next(row for row in await house.resources(kind) if row["name"] == name)
     await house.admin("POST", f"resources/{row['id']}", {"state": state, **change})

@@ -2,13 +2,13 @@
 
 from __future__ import annotations
 
-from tests.world.house import House, living
-from tests.world.judge import owner_tags
-from tests.world.manifests import project, vpc
+from tests.support.checks import owner_tags
+from tests.support.house import House, running_house
+from tests.support.manifests import project, vpc
 
 
 async def test_en_01_resources_are_managed_declaratively() -> None:
-    async with living() as house:
+    async with running_house() as house:
         assert await house.calls() == []
         await house.apply(vpc(tags=["front"]), project(description="Web shop"))
         await house.until(house.all_active)
@@ -21,8 +21,8 @@ async def test_en_01_resources_are_managed_declaratively() -> None:
 
 
 async def test_en_02_cluster_and_cloud_are_brought_together_and_kept_so() -> None:
-    """Created, looked at again while at rest, made again after somebody deleted it at the console, updated, deleted."""
-    async with living() as house:
+    """A VPC is created, restored after somebody deleted it in the console, updated and deleted."""
+    async with running_house() as house:
         await house.apply(project(), vpc())
         await house.until(house.all_active)
         (before,) = await house.resources("VPC")

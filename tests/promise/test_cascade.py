@@ -12,10 +12,10 @@ from hooks.simulator import load_timings
 from tests.promise.films import has_phase
 from tests.promise.test_conditions import calls_of
 from tests.promise.test_ownership import OWNERS
-from tests.world.film import Film, first, when
-from tests.world.house import House, living
-from tests.world.judge import no_refusals
-from tests.world.manifests import fixture_set, make, project, ref, spread, vpc
+from tests.support.checks import no_refusals
+from tests.support.film import Film, first, when
+from tests.support.house import House, running_house
+from tests.support.manifests import fixture_set, make, project, ref, spread, vpc
 
 Object = dict[str, Any]
 DIRECT = {kind for kind, owner in OWNERS.items() if owner == "Project"}
@@ -23,7 +23,7 @@ PARENTS = [("SecurityGroup", ["SecurityRule"]), ("VPC", ["Subnet", "SecurityGrou
 
 
 def marked(life: Film, kind: str, name: str) -> datetime:
-    """When the object first showed a deletionTimestamp."""
+    """Returns the time at which the object got its deletionTimestamp."""
     return next(frame.at for frame in life.of(kind, name) if "deletionTimestamp" in frame.meta)
 
 
@@ -32,7 +32,7 @@ def children(life: Film, kinds: list[str]) -> list[tuple[str, str]]:
 
 
 def deleted(life: Film, kind: str, name: str = "shop") -> datetime:
-    """When the DELETE of its resource arrived at the cloud."""
+    """Returns the time at which the DELETE of the object's resource arrived at the cloud."""
     return calls_of(life, kind, name)[1]
 
 
@@ -49,7 +49,7 @@ def test_en_42_the_parent_waits_for_its_children_to_be_deleted(life: Film) -> No
         shown = [first(life.of(kind, name), "Deleted").at for kind, name in children(life, kinds)]
         assert max(shown) < deleted(life, parent)
         waiting = first(life.of(parent), "Deleting", "ShallSynchronize")
-        assert waiting.status["message"].startswith("Waiting until what belongs to it is gone: ")
+        assert waiting.status["message"].startswith("Waiting until these are deleted: ")
         named = [kind for kind in kinds if f"{kind} default/" in waiting.status["message"]]
         assert named, waiting.status["message"]
 
@@ -66,7 +66,7 @@ def test_en_43_the_parent_is_then_deleted_in_the_cloud(life: Film) -> None:
 
 
 def test_en_44_the_finalizer_goes_last(life: Film) -> None:
-    """Kept through Deleted, until the cloud's own answer has shown that the resource is gone."""
+    """The object keeps the finalizer in phase Deleted, until a 404 has shown that the resource is gone."""
     for (kind, name), frames in life.objects().items():
         finalizer = f"metacontroller.io/compositecontroller-{_plural(kind)}.arubacloud.com"
         holding = [frame for frame in frames[1:] if frame.verb == "MODIFIED"]
@@ -85,7 +85,7 @@ def _plural(kind: str) -> str:
 
 
 def test_en_45_deleting_a_project_cleans_up_everything_in_order(life: Film) -> None:
-    """Servers first, then what they used, groups after their rules, the VPC after its parts; no DELETE is refused."""
+    """Servers are deleted first, then what they used. The Project is last. The cloud rejects no DELETE."""
     assert [row["kind"] for row in life.resources if not row["deletedAt"]] == []
     assert {c["status"] for c in life.sent("DELETE")} == {202, 204}
     server = next(row["deletedAt"] for row in life.resources if row["kind"] == "CloudServer")
@@ -97,11 +97,11 @@ def test_en_45_deleting_a_project_cleans_up_everything_in_order(life: Film) -> N
 
 
 async def test_en_46_a_deep_hierarchy_may_take_minutes_and_still_ends(tmp_path: Path) -> None:
-    """Four levels, four minutes each: longer than the time-out of a phase, and nothing fails on the way."""
+    """Four levels of four minutes each take longer than the timeout of a phase. Nothing fails."""
     kinds = ["VPC", "SecurityGroup", "SecurityRule"]
     file = tmp_path / "slow.yaml"
     file.write_text(yaml.safe_dump({kind: {"create": "1s", "update": "1s", "delete": "240s"} for kind in kinds}))
-    async with living(timings=load_timings(str(file))) as house:
+    async with running_house(timings=load_timings(str(file))) as house:
         await house.apply(*fixture_set("Test4"))
         await house.until(house.all_active)
         await house.delete("Project", "shop")
@@ -120,8 +120,8 @@ async def _gone_noting(house: House, seen: set[str]) -> bool:
 
 
 async def test_en_47_deleting_the_project_empties_the_namespace() -> None:
-    """Whatever state its objects are in: Active, Pending for ever, refused by the cloud, or in conflict."""
-    async with living() as house:
+    """This works in every state: Active, Pending without end, rejected by the cloud, or in conflict."""
+    async with running_house() as house:
         spec = {"tenant": "t-100", "projectReference": ref("prj-a", "shop")}
         group = make("SecurityGroup", "sg-pending", {**spec, "vpcReference": ref("net-refused", "shop")}, "shop")
         await house.apply(
@@ -146,8 +146,8 @@ async def _no_namespace(house: House, name: str) -> bool:
 
 
 async def test_en_48_everything_beneath_the_project_goes() -> None:
-    """In whatever namespace it lies; what belongs to another Project stays, in the same namespaces too."""
-    async with living() as house:
+    """This includes other Namespaces. Objects of another Project stay, even in the same Namespaces."""
+    async with running_house() as house:
         spaces = ["blue", "green", "red"]
         await house.apply(*spread(fixture_set("Test5"), spaces), *spread(fixture_set("Test5", "other"), spaces))
         await house.until(house.all_active)

@@ -8,10 +8,10 @@ from datetime import datetime
 from itertools import pairwise
 
 from tests.promise.films import has_phase
-from tests.world.film import Film, Frame, first, steps, when
-from tests.world.house import House, living
-from tests.world.judge import condition, phases
-from tests.world.manifests import project, vpc
+from tests.support.checks import condition, phases
+from tests.support.film import Film, Frame, first, steps, when
+from tests.support.house import House, running_house
+from tests.support.manifests import project, vpc
 
 REASONS = {
     "ShallSynchronize",
@@ -76,7 +76,7 @@ def test_en_19_the_condition_is_named_after_the_phase_and_its_reason_refines_it(
 
 
 def calls_of(life: Film, kind: str, name: str) -> tuple[datetime, datetime]:
-    """When the POST that made an object's resource arrived, and when its DELETE did."""
+    """Returns the times at which the POST and the DELETE of the object's resource arrived."""
     resource_id = first(life.of(kind, name), "Active").status["resourceID"]
     row = next(row for row in life.resources if row["id"] == resource_id)
     collection, _, _ = row["uri"].rpartition("/")
@@ -110,7 +110,7 @@ def test_en_21_synchronizing_means_sent_and_not_yet_confirmed(life: Film) -> Non
 
 
 def test_en_22_synchronized_means_confirmed_and_stable(life: Film) -> None:
-    """What is Active is settled in the cloud; at rest all that is noticed is what the server took."""
+    """An Active object is settled in the cloud, and then nothing changes."""
     ready = {"", "Active", "NotUsed", "Used", "InUse", "Reserved", "Running"}
     for frame in told(life):
         if frame.phase == "Active":
@@ -119,10 +119,7 @@ def test_en_22_synchronized_means_confirmed_and_stable(life: Film) -> None:
             assert frame.status.get("cloudState", "") in ready
             assert frame.status["resourceID"] in {row["id"] for row in life.resources}
     still = [f for f in life.frames if life.marks["active"] < f.at < life.marks["delete"]]
-    assert {f.step for f in still} <= {"Active/Synchronized"}
-    news = sorted((f.kind, f.name, f.status["cloudState"]) for f in still)
-    taken = [("BlockStorage", "shop"), ("BlockStorage", "shop-data"), ("ElasticIP", "shop")]
-    assert news == [(*one, "Used") for one in taken]
+    assert still == []
     quiet = [c for c in life.calls if life.marks["active"] < when(c) < life.marks["delete"]]
     assert {c["method"] for c in quiet} == {"GET"}
 
@@ -139,8 +136,8 @@ def test_en_23_failed_means_timed_out_or_refused_by_the_api(stuck: Film) -> None
 
 
 async def test_en_24_validation_failed_means_the_api_refused_the_request() -> None:
-    """A 4xx with an error about a field of the request; a 4xx about the moment is waited for instead."""
-    async with living() as house:
+    """This applies to a 4xx with an error about a field of the request. Other 4xx responses are retried."""
+    async with running_house() as house:
         body = {"title": "Bad Request", "status": 400, "detail": "the account is being checked"}
         match = {"method": "POST", "path": "vpcs$"}
         wrong = {"title": "Validation", "status": 400, "errors": [{"field": "Tag", "message": "must not be blue"}]}
@@ -169,7 +166,7 @@ async def _tried(house: House, times: int) -> bool:
 
 
 async def test_en_25_intention_validation_failed_means_a_conflict_before_any_call() -> None:
-    async with living() as house:
+    async with running_house() as house:
         await house.apply(project(tenant="t-100"), vpc(tenant="t-200"))
         await house.until(lambda: has_phase(house, "VPC", "net-a", "Failed"))
         item = await house.get("VPC", "net-a")
@@ -178,7 +175,7 @@ async def test_en_25_intention_validation_failed_means_a_conflict_before_any_cal
         assert (failed["status"], failed["reason"]) == ("True", "IntentionValidationFailed")
         assert failed["message"] == (
             "Failed IntentionValidationFailed - ERROR: validation failed: "
-            '[TenantMustMatchProject] tenant mismatch with Project: "t-200" != "t-100"'
+            "[TenantMustMatchProject] spec.tenant is 't-200', but Project default/prj-a has 't-100'"
         )
         await house.until(lambda: has_phase(house, "Project", "prj-a", "Active"))
         await asyncio.sleep(60)
@@ -186,8 +183,8 @@ async def test_en_25_intention_validation_failed_means_a_conflict_before_any_cal
 
 
 async def test_en_26_post_validation_failed_means_the_cloud_and_the_objects_disagree_about_parents() -> None:
-    """Seen after the resource was created: the live resource names another project than its objects lead to."""
-    async with living(environ={"ARUBA_LISTING_AGE": "20s"}) as house:
+    """The check runs after creation: the live resource is in another project than spec.projectReference leads to."""
+    async with running_house(environ={"ARUBA_LISTING_AGE": "20s"}) as house:
         await house.apply(project(), vpc())
         await house.until(house.all_active)
         own = (await house.status("Project", "prj-a"))["resourceID"]
@@ -199,8 +196,8 @@ async def test_en_26_post_validation_failed_means_the_cloud_and_the_objects_disa
         failed = condition(item, "Failed")
         assert (failed["status"], failed["reason"]) == ("True", "PostValidationFailed")
         assert failed["message"] == (
-            "Failed PostValidationFailed - ERROR: validation failed: [ProjectMustMatchCloud] the cloud says that it "
-            f"belongs to Project {'a' * 24}, but spec.projectReference leads to {own}"
+            "Failed PostValidationFailed - ERROR: validation failed: [ProjectMustMatchCloud] the cloud shows it in "
+            f"Project {'a' * 24}, but spec.projectReference refers to {own}"
         )
         assert item["status"]["resourceID"] == found
         await house.admin("POST", f"resources/{found}", {"metadata": {"project": {"id": own}}})

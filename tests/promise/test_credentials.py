@@ -1,16 +1,16 @@
-"""Chapter "Authentication Modes" (EN-49 to EN-55). With a real Vault the same is tried in tests/vault."""
+"""Chapter "Authentication Modes" (EN-49 to EN-55). tests/process/vault repeats this with a real Vault."""
 
 from __future__ import annotations
 
 from typing import Any
 
-from hooks.settings import Settings
+from hooks.aruba.settings import Settings
 from hooks.simulator import token_path
 from tests.promise.films import has_phase
-from tests.world.film import Film, first
-from tests.world.house import API, PLURALS, House, living
-from tests.world.manifests import fixture_set, name_of, project, ref, vpc
-from tests.world.vault import FakeVault, of_vault
+from tests.support.film import Film, first
+from tests.support.house import API, PLURALS, House, running_house
+from tests.support.manifests import fixture_set, name_of, project, ref, vpc
+from tests.support.vault import FakeVault, of_vault
 
 Object = dict[str, Any]
 SECRET = {"client-id": "aruba-local", "client-secret": "aruba-local-secret"}
@@ -18,7 +18,7 @@ CONFIG = {"api-gateway": "http://cloud.test", "keycloak-url": "http://cloud.test
 
 
 def test_en_49_the_config_map_chooses_the_mode() -> None:
-    """`vault-enabled`: left out or "false" is direct mode; "true" never falls back to the direct credentials."""
+    """Direct mode is the default. With `vault-enabled: "true"` the direct credentials are never used."""
     for chosen in ({}, {"vault-enabled": "false"}, {"vault-enabled": ""}):
         loaded = Settings.load({**CONFIG, **chosen}, SECRET, {})
         assert loaded.faults == ()
@@ -31,8 +31,8 @@ def test_en_49_the_config_map_chooses_the_mode() -> None:
 
 
 async def test_en_50_direct_mode_uses_one_set_of_credentials() -> None:
-    """Objects of three tenants: every call carries the one client ID, from one token."""
-    async with living() as house:
+    """Objects of three tenants use one client ID and one token."""
+    async with running_house() as house:
         tenants = ["ARU-1", "ARU-2", "ARU-3"]
         for tenant in tenants:
             own = f"prj-{tenant.lower()}"
@@ -51,7 +51,7 @@ async def _token_calls(house: House) -> list[Object]:
 
 
 def test_en_51_tenant_may_be_given_on_each_resource(life: Film) -> None:
-    """Every object's tenant is kept as it was given, and noted on the object as the one its resource was made under."""
+    """Every object keeps its tenant. An annotation records the tenant whose credentials created the resource."""
     for frames in life.objects().values():
         frame = first(frames, "Active")
         assert frame.object["spec"]["tenant"] == "ARU-000001"
@@ -59,9 +59,9 @@ def test_en_51_tenant_may_be_given_on_each_resource(life: Film) -> None:
 
 
 async def test_en_52_with_vault_each_tenant_has_credentials_of_its_own() -> None:
-    """Two tenants, one operator: what each one's objects need is called with the pair that Vault has for it."""
+    """Two tenants share one operator. Calls for an object use the credentials that Vault has for its tenant."""
     vault = FakeVault(t_100=("one", "s1"), t_200=("two", "s2"))
-    async with living(**of_vault(vault)) as house:
+    async with running_house(**of_vault(vault)) as house:
         await house.admin("POST", "tokens", {"clients": {"one": "s1", "two": "s2"}})
         clients = {"t-100": "one", "t-200": "two"}
         for tenant in clients:
@@ -75,9 +75,9 @@ async def test_en_52_with_vault_each_tenant_has_credentials_of_its_own() -> None
 
 
 async def test_en_53_each_tenant_is_a_look_up_of_its_own() -> None:
-    """One look-up for each of three tenants, however many objects name it; a fourth that has no secret is told of."""
+    """The operator reads one secret per tenant, not per object. A tenant without a secret is reported."""
     vault = FakeVault(t_1=("one", "s1"), t_2=("two", "s2"), t_3=("three", "s3"))
-    async with living(**of_vault(vault)) as house:
+    async with running_house(**of_vault(vault)) as house:
         await house.admin("POST", "tokens", {"clients": {"one": "s1", "two": "s2", "three": "s3"}})
         for number in range(9):
             await house.apply(project(f"prj-{number}", tenant=f"t-{number % 3 + 1}"))
@@ -92,7 +92,7 @@ async def _says(house: House, name: str, text: str) -> bool:
 
 
 async def test_en_54_tenant_can_be_changed_except_on_a_project() -> None:
-    """Accepted by the API server for every kind, before and after its resource exists; for a Project never."""
+    """The API server accepts the change for every other kind, with and without a cloud resource."""
     house = House()
     await house.prepare()
     try:
@@ -128,7 +128,7 @@ async def _change_tenant(house: House, item: Object, tenant: str) -> None:
 
 
 async def test_en_55_a_wrong_tenant_is_corrected_in_place() -> None:
-    async with living() as house:
+    async with running_house() as house:
         await house.apply(project(tenant="t-100"), vpc(tenant="t-999"))
         await house.until(lambda: has_phase(house, "VPC", "net-a", "Failed"))
         before = await house.get("VPC", "net-a")

@@ -8,9 +8,9 @@ from typing import Any
 
 from tests.promise.films import has_phase
 from tests.promise.test_conditions import calls_of
-from tests.world.film import Film, first
-from tests.world.house import living
-from tests.world.manifests import TARGETS, fixture_set, project, references, vpc
+from tests.support.film import Film, first
+from tests.support.house import running_house
+from tests.support.manifests import TARGETS, fixture_set, project, references, vpc
 
 Object = dict[str, Any]
 TOGETHER = timedelta(seconds=0.5)
@@ -25,12 +25,12 @@ def active(life: Film, kind: str, name: str = "shop") -> datetime:
 
 
 def needed(item: Object) -> list[tuple[str, str]]:
-    """Kind and name of everything that must be Active before this one is made; data volumes are attached later."""
+    """Returns everything that must be Active before the object is created. Data volumes are attached later."""
     return [(TARGETS[field], one["name"]) for field, one in references(item) if field != "dataVolumeReferences"]
 
 
 def test_en_34_creation_follows_dependency_order(life: Film) -> None:
-    """Applied in the opposite order; made in the order of what needs what, and none refused."""
+    """The objects are applied in reverse order. Their resources are still created in order of dependency."""
     for (kind, name), frames in life.objects().items():
         for other in needed(frames[0].object):
             assert active(life, *other) < made(life, kind, name), f"{kind} {name} before {other}"
@@ -38,7 +38,7 @@ def test_en_34_creation_follows_dependency_order(life: Film) -> None:
 
 
 def test_en_35_pending_until_all_references_are_active(life: Film) -> None:
-    """Pending for as long as one is missing, and no longer: on its way within a second of the last."""
+    """An object stays Pending until its last reference is Active, and continues within a second."""
     for (kind, name), frames in life.objects().items():
         others = needed(frames[0].object)
         if not others:
@@ -50,10 +50,10 @@ def test_en_35_pending_until_all_references_are_active(life: Film) -> None:
 
 
 async def test_en_36_the_project_comes_first(life: Film) -> None:
-    """Nothing but the project is asked for while it is not Active, however long that takes."""
+    """While the Project is not Active, no other resource is requested."""
     posts = life.sent("POST")
     assert posts[0]["path"] == "/projects"
-    async with living() as house:
+    async with running_house() as house:
         await house.faults({"match": {"method": "POST", "path": "projects$"}, "times": None, "then": {"status": 503}})
         await house.apply(*reversed(fixture_set("Test8")))
         await asyncio.sleep(90)
@@ -65,14 +65,13 @@ async def test_en_36_the_project_comes_first(life: Film) -> None:
 
 
 async def test_en_37_a_vpc_waits_for_its_project() -> None:
-    async with living() as house:
+    async with running_house() as house:
         await house.apply(vpc())
         await asyncio.sleep(60)
         status = await house.status("VPC", "net-a")
         assert status["phase"] == "Pending"
         assert status["message"] == (
-            "Waiting: Project default/prj-a does not exist. "
-            "Create what does not exist, or correct spec.projectReference"
+            "Waiting: Project default/prj-a does not exist. Create the missing object, or correct spec.projectReference"
         )
         assert await house.calls() == []
         await house.apply(project())
@@ -95,7 +94,7 @@ def test_en_38_five_kinds_wait_for_their_parents_and_start_in_parallel(life: Fil
 
 
 async def test_en_39_a_rule_waits_for_its_group() -> None:
-    async with living() as house:
+    async with running_house() as house:
         items = fixture_set("Test4")
         group = next(item for item in items if item["kind"] == "SecurityGroup")
         await house.apply(*[item for item in items if item is not group])
@@ -104,7 +103,7 @@ async def test_en_39_a_rule_waits_for_its_group() -> None:
         for rule in await house.list("SecurityRule"):
             assert rule["status"]["phase"] == "Pending"
             assert rule["status"]["message"] == (
-                "Waiting: SecurityGroup default/shop does not exist. Create what does not exist, or correct "
+                "Waiting: SecurityGroup default/shop does not exist. Create the missing object, or correct "
                 "spec.securityGroupReference"
             )
         assert await house.calls(path="securityGroups") == []
@@ -118,8 +117,8 @@ SEVEN = ["Project", "KeyPair", "BlockStorage", "VPC", "Subnet", "SecurityGroup",
 
 
 async def test_en_40_a_server_waits_for_all_it_refers_to() -> None:
-    """Each of the seven in turn: the server names what is missing. One that wants no address needs none."""
-    async with living() as house:
+    """The server names each of the seven missing objects. A server without an elastic IP does not wait for one."""
+    async with running_house() as house:
         items = [*fixture_set("Test9"), *_server_without_address()]
         await house.apply(*[item for item in items if item["kind"] == "CloudServer"])
         for kind in SEVEN:
@@ -135,7 +134,7 @@ async def test_en_40_a_server_waits_for_all_it_refers_to() -> None:
 
 
 def _server_without_address() -> list[Object]:
-    """A second server, from a boot volume of its own, and without an elastic IP."""
+    """Returns a second server with its own boot volume and without an elastic IP."""
     server, boot = (_named("bare", kind) for kind in ("CloudServer", "BlockStorage"))
     del server["spec"]["elasticIPReference"]
     server["spec"]["bootVolumeReference"]["name"] = "bare"

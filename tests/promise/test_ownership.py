@@ -4,13 +4,13 @@ from __future__ import annotations
 
 import json
 
-from hooks.aruba.engine.notes import uses
 from hooks.aruba.kinds import discover
-from hooks.manifests import crds
+from hooks.aruba.manifests import crds
+from hooks.aruba.model.annotations import user_label
 from tests.promise.films import has_phase
-from tests.world.film import Film, Frame, when
-from tests.world.house import House, living
-from tests.world.manifests import fixture_set
+from tests.support.film import Film, Frame, when
+from tests.support.house import House, running_house
+from tests.support.manifests import fixture_set
 
 OWNERS = {
     "VPC": "Project",
@@ -35,12 +35,12 @@ USED_BY_SERVER = {
 
 
 def at_rest(life: Film) -> list[Frame]:
-    """The last frame of every object before its Project is deleted."""
+    """Returns the last frame of every object before its Project is deleted."""
     return [[f for f in frames if f.at <= life.marks["delete"]][-1] for frames in life.objects().values()]
 
 
 def owner(frame: Frame) -> dict[str, str] | None:
-    """The one owner that an object names, by annotation and by label alike."""
+    """Returns the object's owner. Annotation and label must agree."""
     named = json.loads(frame.meta.get("annotations", {}).get("arubacloud.com/owner-references", "[]"))
     labels = {k: v for k, v in frame.meta.get("labels", {}).items() if k.startswith("arubacloud.com/owner-")}
     assert labels == {f"arubacloud.com/owner-{entry['kind'].lower()}": entry["uid"] for entry in named}
@@ -49,7 +49,7 @@ def owner(frame: Frame) -> dict[str, str] | None:
 
 
 def schemas() -> dict[str, dict[str, dict[str, object]]]:
-    """The spec schema of every kind, as installed."""
+    """Returns the spec schema of every kind."""
     installed = crds(discover())
     versions = {crd["spec"]["names"]["kind"]: crd["spec"]["versions"][0] for crd in installed}
     return {kind: v["schema"]["openAPIV3Schema"]["properties"]["spec"] for kind, v in versions.items()}
@@ -91,7 +91,7 @@ def test_en_05_cascade_delete_removes_children_before_the_parent(life: Film) -> 
 
 
 async def test_en_06_each_owner_takes_its_children_with_it() -> None:
-    async with living() as house:
+    async with running_house() as house:
         await house.apply(*fixture_set("Test6"))
         await house.until(house.all_active)
         left = ["Project", "VPC", "Subnet", "SecurityGroup", "SecurityRule", "BlockStorage"]
@@ -125,7 +125,7 @@ def test_en_07_a_server_is_owned_by_its_project_and_refers_to_others(life: Film)
     assert (named["kind"], named["uid"]) == ("Project", frames["Project", "shop"].meta["uid"])
     used = {label for label in server.meta["labels"] if label.startswith("arubacloud.com/uses-")}
     others = [(kind, "shop") for kind in ("VPC", "Subnet", "SecurityGroup", "KeyPair", "BlockStorage", "ElasticIP")]
-    assert used == {uses(frames[key].meta["uid"]) for key in [*others, ("BlockStorage", "shop-data")]}
+    assert used == {user_label(frames[key].meta["uid"]) for key in [*others, ("BlockStorage", "shop-data")]}
 
 
 def test_en_08_a_server_uses_network_group_key_volume_and_address(life: Film) -> None:
@@ -149,24 +149,22 @@ def test_en_08_a_server_uses_network_group_key_volume_and_address(life: Film) ->
 
 
 async def test_en_09_deleting_what_a_server_uses_leaves_the_server() -> None:
-    """What a server cannot do without waits for it and says so; what can be detached goes. The server stays Active."""
-    async with living() as house:
+    """Everything that the server uses waits in Deleting and names the server."""
+    async with running_house() as house:
         await house.apply(*fixture_set("Test10"))
         await house.until(house.all_active)
         (server,) = await house.resources("CloudServer")
         for kind in ("VPC", "KeyPair", "BlockStorage", "ElasticIP"):
             await house.delete(kind, "shop")
-        await house.until(lambda: _has_gone(house, "ElasticIP"), within=60)
-        for kind in ("VPC", "KeyPair", "BlockStorage"):
+        for kind in ("VPC", "KeyPair", "BlockStorage", "ElasticIP"):
             await house.until(lambda: has_phase(house, kind, "shop", "Deleting"))  # noqa: B023
             told = (await house.status(kind, "shop"))["message"]
             assert told.startswith("Still used by CloudServer default/shop"), f"{kind}: {told}"
-        for kind in ("Subnet", "SecurityGroup"):  # what is in the network is not touched before the server is gone
+        for kind in ("Subnet", "SecurityGroup"):  # the contents of the network stay until the server is gone
             assert await has_phase(house, kind, "shop", "Active")
         item = await house.get("CloudServer", "shop")
         assert item is not None
         assert "deletionTimestamp" not in item["metadata"]
         assert item["status"]["phase"] == "Active"
         assert [row["id"] for row in await house.resources("CloudServer")] == [server["id"]]
-        deleted = {call["path"].split("/")[-2] for call in await house.calls(method="DELETE")}
-        assert deleted == {"elasticIps"}
+        assert await house.calls(method="DELETE") == []

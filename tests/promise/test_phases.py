@@ -6,10 +6,10 @@ import asyncio
 from datetime import timedelta
 
 from tests.promise.films import has_phase, set_state
-from tests.world.film import Film, first, walk
-from tests.world.house import House, living
-from tests.world.judge import condition
-from tests.world.manifests import make, project, ref, vpc
+from tests.support.checks import condition
+from tests.support.film import Film, first, walk
+from tests.support.house import House, running_house
+from tests.support.manifests import make, project, ref, vpc
 
 MADE = ["Pending", "Creating", "Provisioning", "Active", "Deleting", "Deleted"]
 WALKS = {
@@ -23,18 +23,15 @@ WALKS = {
     "BlockStorage": MADE,
     "CloudServer": ["Pending", "Creating", "Provisioning", "WaitingCondition", "Active", "Deleting", "Deleted"],
 }
-"""At the platform's pace. A Project waits for nobody; projects, keys and rules are ready by the first look."""
+"""The phases at the platform's pace. Projects, keys and rules are ready at the first read."""
 PHASES = {phase for walked in WALKS.values() for phase in walked} | {"Updating", "Failed"}
 LIMIT = timedelta(minutes=10)
 LOOK = timedelta(seconds=31)
 WINDOW = timedelta(seconds=60)
-"""The longest time between two looks at an object that waits."""
+"""The longest time between two reads of an object that waits."""
 
 
-FAILED_NET = (
-    "Waiting: VPC default/net-a has failed. "
-    "The message of what has failed says why; this goes on by itself once that is Active"
-)
+FAILED_NET = "Waiting: VPC default/net-a has failed. The message of the failed object says what to correct"
 
 
 def test_en_10_every_kind_goes_through_the_phases_in_order(life: Film) -> None:
@@ -71,8 +68,8 @@ def test_en_12_transitory_phases_have_ten_minutes(stuck: Film) -> None:
 
 
 async def test_en_12_an_update_that_never_shows_has_ten_minutes_too() -> None:
-    """A cloud that takes a change again and again without applying it makes no progress."""
-    async with living() as house:
+    """A cloud that accepts a change but never applies it makes no progress."""
+    async with running_house() as house:
         await house.apply(project(), vpc())
         await house.until(house.all_active)
         taken = {"match": {"method": "PUT", "path": "vpcs/"}, "times": None, "then": {"status": 200, "body": {}}}
@@ -91,7 +88,7 @@ async def test_en_12_an_update_that_never_shows_has_ten_minutes_too() -> None:
 
 
 def test_en_13_without_progress_the_object_fails(stuck: Film) -> None:
-    """Failed/Failed with the phase that took too long; one step of progress gives another ten minutes."""
+    """The message names the phase that took too long. One step of progress restarts the ten minutes."""
     for kind, phase in {"VPC": "Provisioning", "ElasticIP": "Creating", "KeyPair": "Deleting"}.items():
         frame = first(stuck.of(kind, {"VPC": "net-a"}.get(kind, "")), "Failed", "Failed")
         told = f"{phase} Failed - phase timeout exceeded (10m0s)"
@@ -107,7 +104,7 @@ def test_en_13_without_progress_the_object_fails(stuck: Film) -> None:
 def test_en_14_provisioning_and_waiting_condition_are_shown(life: Film) -> None:
     server = life.of("CloudServer")
     provisioning, waiting = first(server, "Provisioning"), first(server, "WaitingCondition")
-    assert provisioning.status["message"] == "The cloud reports InCreation; waiting until it is done"
+    assert provisioning.status["message"] == "The cloud reports InCreation; waiting until it is ready"
     assert waiting.status["message"] == "Waiting until the cloud has applied spec.dataVolumeReferences"
     assert condition(waiting.object, "Ready")["status"] == "False"
     (attach,) = life.sent("POST", "attachDetachDataVolumes")
@@ -115,7 +112,7 @@ def test_en_14_provisioning_and_waiting_condition_are_shown(life: Film) -> None:
 
 
 def test_en_15_the_pipeline_advances_without_the_user(life: Film) -> None:
-    """From the first frame to Active nobody but us touches anything: the spec stays at its first generation."""
+    """The spec stays at its first generation until the object is Active."""
     through = [frames for frames in life.objects().values() if "Provisioning" in walk(frames)]
     assert len(through) == 7
     for frames in through:
@@ -126,7 +123,7 @@ def test_en_15_the_pipeline_advances_without_the_user(life: Film) -> None:
 
 
 async def test_en_16_failed_is_recoverable(stuck: Film) -> None:
-    """From a time-out, and from a failure that the platform reports, as soon as the cloud is well again."""
+    """The object recovers after a timeout and after a failure that the platform reported."""
     for kind, name, end in [
         ("VPC", "net-a", "Active"),
         ("ElasticIP", "ip-a", "Active"),
@@ -135,10 +132,10 @@ async def test_en_16_failed_is_recoverable(stuck: Film) -> None:
         frames = stuck.of(kind, name)
         assert "Failed" in walk(frames)
         assert walk(frames)[-1] == end
-        # A 500 leaves the outcome of a POST unknown, and a window is waited before the next.
+        # A 500 leaves the outcome of a POST unknown, so the operator waits for one window before the next POST.
         within = LOOK + WINDOW if kind == "ElasticIP" else LOOK
         assert first([f for f in frames if f.at > stuck.marks["healed"]], end).at - stuck.marks["healed"] < within
-    async with living() as house:
+    async with running_house() as house:
         await house.quirks(neverSettle="VPC")
         await house.apply(project(), vpc())
         await house.until(lambda: has_phase(house, "VPC", "net-a", "Provisioning"))
@@ -150,8 +147,8 @@ async def test_en_16_failed_is_recoverable(stuck: Film) -> None:
 
 
 async def test_en_17_a_corrected_cause_is_retried_without_being_asked() -> None:
-    """An invalid field corrected, and a dependency resolved: what waits for it goes on by itself."""
-    async with living() as house:
+    """The user corrects an invalid field. The object and everything that waits for it continue automatically."""
+    async with running_house() as house:
         wrong = {"title": "Validation", "status": 400, "errors": [{"field": "Tag", "message": "must not be blue"}]}
         match = {"method": "POST", "path": "vpcs$"}
         await house.faults({"match": match, "times": 1, "then": {"status": 400, "body": wrong}})

@@ -10,18 +10,18 @@ import yaml
 
 from tests.promise.films import has_phase
 from tests.promise.test_ownership import schemas
-from tests.world.film import Film, first
-from tests.world.house import API, House, living
-from tests.world.judge import condition, phases
-from tests.world.manifests import TARGETS, fixture_set, make, name_of, project, ref, references, spread, vpc
+from tests.support.checks import condition, phases
+from tests.support.film import Film, first
+from tests.support.house import API, House, running_house
+from tests.support.manifests import TARGETS, fixture_set, make, name_of, project, ref, references, spread, vpc
 
 Object = dict[str, Any]
 
 
 async def test_en_27_a_reference_is_a_name_and_a_namespace() -> None:
-    """The very lines of the promise, and every reference field of every kind; neither half may be left out."""
+    """Tests the example of the published text and every reference field. Both name and namespace are required."""
     lines = "projectReference:\n  name: my-project\n  namespace: default\n"
-    async with living() as house:
+    async with running_house() as house:
         await house.apply(project("my-project"), make("VPC", "net-a", {"tenant": "t-100", **yaml.safe_load(lines)}))
         await house.until(house.all_active)
         for half in ({"name": "my-project"}, {"namespace": "default"}):
@@ -43,8 +43,8 @@ def _references(spec: Object) -> dict[str, Object]:
 
 
 async def test_en_28_name_and_namespace_identify_the_object() -> None:
-    """Two projects of one name: which one a VPC is made in depends on the namespace alone."""
-    async with living() as house:
+    """Two projects have the same name. The namespace decides in which one a VPC is created."""
+    async with running_house() as house:
         homes = ("blue", "green")
         await house.apply(*[project("prj-b", home) for home in homes])
         await house.apply(*[vpc(f"net-{home}", "default", projectReference=ref("prj-b", home)) for home in homes])
@@ -57,7 +57,7 @@ async def test_en_28_name_and_namespace_identify_the_object() -> None:
 
 
 def test_en_29_the_referenced_resource_id_goes_into_the_call(life: Film) -> None:
-    """Every ID in a creation, in its path as in its body, is the status.resourceID of what the object refers to."""
+    """All IDs in the path and body of a create request are the status.resourceID of referenced objects."""
     ids = {key: first(frames, "Active").status["resourceID"] for key, frames in life.objects().items()}
     collections = {row["uri"].rpartition("/")[0]: row["kind"] for row in life.resources}
     checked = 0
@@ -75,8 +75,8 @@ def test_en_29_the_referenced_resource_id_goes_into_the_call(life: Film) -> None
 
 
 async def test_en_30_references_and_ownership_cross_namespaces() -> None:
-    """Each object in another namespace than those it refers to: all become Active, and the Project takes them along."""
-    async with living() as house:
+    """Each object is in another Namespace than its references. Deleting the Project deletes all."""
+    async with running_house() as house:
         items = spread(fixture_set("Test6"), ["blue", "green", "red"])
         crossing = [one for item in items for _, one in references(item) if one["namespace"] != _home(item)]
         assert len(crossing) >= 8
@@ -121,11 +121,11 @@ MISFITS = {
         "CloudServer", "x-5", {**NET_B, **SERVER, "vpcReference": ref("net-a"), "zone": "ITBG-2"}
     ),
 }
-"""By the rule that each breaks; what they refer to fits together among itself."""
+"""By the rule that each object breaks. The objects that they refer to are consistent."""
 
 
 async def test_en_31_references_are_checked_against_each_other_before_provisioning() -> None:
-    async with living() as house:
+    async with running_house() as house:
         subnet = make("Subnet", "sn-a", {**PLACE, **SUBNET, "vpcReference": ref("net-a")})
         group = make("SecurityGroup", "sg-a", {**PLACE, "vpcReference": ref("net-a")})
         key = make("KeyPair", "key-a", {**PLACE, "value": "ssh-ed25519 AAAAC3NzaC1lZDI1NTE5AAAAIJqk"})
@@ -144,22 +144,23 @@ async def test_en_31_references_are_checked_against_each_other_before_provisioni
 
 
 async def test_en_32_a_subnets_tenant_matches_its_vpcs() -> None:
-    async with living() as house:
+    async with running_house() as house:
         other = make("Subnet", "sn-x", {**PLACE, **SUBNET, "tenant": "t-200", "vpcReference": ref("net-a")})
         same = make("Subnet", "sn-a", {**PLACE, **SUBNET, "vpcReference": ref("net-a")})
         await house.apply(project(), vpc(), other, same)
         await house.until(lambda: has_phase(house, "Subnet", "sn-a", "Active"))
         status = await house.status("Subnet", "sn-x")
         assert status["phase"] == "Failed"
-        assert '[TenantMustMatchVPC] tenant mismatch with VPC: "t-200" != "t-100"' in status["message"]
+        others = "Project default/prj-a and VPC default/net-a"
+        assert f"spec.tenant is 't-200', but {others} have 't-100'" in status["message"]
 
 
 CHILDREN = ["VPC", "Subnet", "SecurityGroup", "SecurityRule", "KeyPair", "ElasticIP", "BlockStorage", "CloudServer"]
 
 
 async def test_en_33_a_mismatch_fails_before_any_api_call() -> None:
-    """Every kind of child under a Project of another tenant: no call is ever made about any of them."""
-    async with living() as house:
+    """Children of all kinds refer to a Project of another tenant. The operator sends no request for them."""
+    async with running_house() as house:
         items = fixture_set("Test10")
         for item in items:
             item["spec"]["tenant"] = "ARU-000001" if item["kind"] == "Project" else "ARU-000002"

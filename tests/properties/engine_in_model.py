@@ -1,33 +1,44 @@
-"""The real `know`, `observe`, `situate` and `decide` in the place of the create protocol's `first_step`.
+"""The engine's real decisions in place of `first_step` in the model of the create protocol.
 
-One tick of the model is 15 seconds, so that its window of 4 ticks is the real 60 seconds. Each distinct question is put
-to the engine once and remembered: the search asks a few thousand different ones millions of times.
+One tick of the model is 15 seconds, so its window of 4 ticks is the real 60 seconds. Results are cached: the search
+asks a few thousand different questions millions of times.
 """
 
 from __future__ import annotations
 
 from collections.abc import Coroutine, Iterator
+from dataclasses import replace
 from datetime import datetime, timedelta
 from functools import cache
 from typing import Any, NamedTuple
 
-from hooks.aruba.engine import notes
-from hooks.aruba.engine.decide.step import decide
-from hooks.aruba.engine.findings import Comparison, Kin
+from hooks.aruba.engine.decide.step import Step, classify, decide
+from hooks.aruba.engine.observe.dependents import Dependents
+from hooks.aruba.engine.observe.diff import Diff
 from hooks.aruba.engine.observe.resource import observe
-from hooks.aruba.engine.read.context import know
-from hooks.aruba.engine.situate import situate
-from hooks.aruba.engine.story import Policy
-from hooks.aruba.engine.values import Mark, Memory, Step
+from hooks.aruba.engine.read.context import build_context
+from hooks.aruba.engine.read.metadata import Claim
+from hooks.aruba.engine.read.policies import EngineSettings
+from hooks.aruba.engine.read.status import History
 from hooks.aruba.kinds import discover
+from hooks.aruba.model.annotations import (
+    CreateMark,
+    Place,
+    mark_attempt,
+    mark_created,
+    mark_intent,
+    mark_refused,
+    owner_tag,
+)
 from hooks.aruba.model.live import Live
-from hooks.aruba.model.wire import Around, Listing, Reading
+from hooks.aruba.model.wire import Listing, ProjectVisibility, Reading
 from hooks.contract.requests import Parent, SyncCall
 from hooks.meta.deadline import Deadline
 from hooks.meta.objects import ObjectMeta
+from hooks.meta.times import format_time
 from tests.properties import create_protocol as model
 from tests.properties.create_protocol import INTENT, Obj, Rules, World, answer, listed, patch, replace_call
-from tests.world.time import EPOCH
+from tests.support.time import EPOCH
 
 TICK = timedelta(seconds=15)
 UID = "0b6f6d0e-2f0a-4a58-9f27-3e3f1b1f0001"
@@ -41,12 +52,20 @@ PROJECT = {
 
 
 class Ruling(NamedTuple):
-    """The engine's answer: the step, the resource that it saw, and how its past and mark looked to it."""
+    """The engine's decision: the step, the resource that it found, and how it classified the history and the mark."""
 
     step: Step
     seen: int | None
-    memory: Memory
-    mark: Mark
+    memory: History
+    mark: CreateMark
+
+
+class Seen(NamedTuple):
+    """A resource in a listing."""
+
+    rid: int
+    lands: int
+    tagged: bool
 
 
 def at_tick(tick: int) -> datetime:
@@ -54,32 +73,41 @@ def at_tick(tick: int) -> datetime:
 
 
 class OneListing:
-    """A cloud that hands out one listing, started at a given tick; `asked` is the freshness that was demanded first.
+    """A cloud with one listing that started at the given tick. `asked` is the freshness that the first call required.
 
-    A second, fresher look at an empty listing shows the same here: the search is harder on the engine than the world.
+    A second, newer listing has the same content. This makes the search stricter than the real cloud.
     """
 
-    def __init__(self, found: frozenset[int], at: int) -> None:
-        self.rows = tuple(_row(rid) for rid in sorted(found))
+    def __init__(self, found: frozenset[Seen], at: int) -> None:
+        self.rows = tuple(map(_row, sorted(found)))
         self.started = at_tick(at)
         self.asked: datetime | None = None
 
-    async def listing(self, tenant: str, path: str, since: datetime, deadline: Deadline, *, proof: bool) -> Listing:
+    async def list_resources(
+        self, tenant: str, path: str, since: datetime, deadline: Deadline, *, proof: bool
+    ) -> Listing:
         self.asked = self.asked or since
         return Listing(self.rows, True, self.started)
 
-    async def item(
+    async def get_resource(
         self, tenant: str, path: str, resource_id: str, since: datetime, deadline: Deadline, *, proof: bool
     ) -> Reading:
         self.asked = since
         return Reading(next((row for row in self.rows if row.id == resource_id), None), self.started)
 
-    async def around(self, tenant: str, path: str, resource_id: str, since: datetime, deadline: Deadline) -> Around:
-        return Around.STANDS
+    async def account(self, tenant: str, deadline: Deadline) -> str:
+        return "account"
+
+    async def project_visibility(
+        self, tenant: str, path: str, resource_id: str, since: datetime, deadline: Deadline
+    ) -> ProjectVisibility:
+        return ProjectVisibility.PROJECT_ANSWERS
 
 
-def _row(rid: int) -> Live:
-    metadata = {"id": str(rid), "name": "net-x", "tags": [notes.owner_tag(UID)]}
+def _row(seen: Seen) -> Live:
+    created = format_time(at_tick(seen.lands))
+    tags = [owner_tag(UID)] if seen.tagged else []
+    metadata = {"id": str(seen.rid), "name": "net-x", "tags": tags, "creationDate": created}
     return Live({"metadata": metadata, "status": {"state": "Active"}, "properties": {}})
 
 
@@ -100,8 +128,14 @@ def _parent(obj: Obj) -> Parent:
     plain = ObjectMeta.model_validate(meta)
     if obj.mark is not None:
         path = KIND.collection.at({"project": "project-1"})
-        tried = notes.attempt(plain, at_tick(obj.mark), "", path) if obj.mark != INTENT else notes.intent(plain, "")
-        annotations |= tried
+        tried = (
+            mark_attempt(plain, at_tick(obj.mark), Place("", path, "account"))
+            if obj.mark != INTENT
+            else mark_intent(plain, "")
+        )
+        annotations |= tried | (mark_refused(plain, at_tick(obj.mark)) if obj.refused else {})
+    if obj.created is not None:
+        annotations |= mark_created(plain, str(obj.created))
     meta["annotations"] = annotations
     meta["labels"] = {}
     return Parent.model_validate(
@@ -134,50 +168,53 @@ def _status(obj: Obj) -> dict[str, Any]:
 
 
 @cache
-def ruling(obj: Obj, now: int, found: frozenset[int], at: int) -> tuple[Ruling, int | None]:
-    """The engine's ruling on one view, and the tick from which it wanted its listing (None: it did not look)."""
+def ruling(obj: Obj, now: int, found: frozenset[Seen], at: int) -> tuple[Ruling, int | None]:
+    """Returns the engine's decision for one view, and the earliest tick for its listing, if it needed one."""
     call = SyncCall(
         parent=_parent(obj), related={"Project.arubacloud.com/v1alpha1": {"n/p": PROJECT}}, finalizing=obj.deleting
     )
-    known = know(KIND, CATALOG, call, Policy(), at_tick(now))
-    known = known.__class__(**{**vars(known), "claim": known.claim._replace(annotations={}, labels={})})
+    known = build_context(KIND, CATALOG, call, EngineSettings(), at_tick(now))
+    known = replace(known, claim=Claim({}, {}))
     cloud = OneListing(found, at)
     observed = _run(observe(known, cloud, Deadline(1e9)))
-    step = decide(situate(known, observed, Comparison(), (), Kin()))
+    step = decide(classify(known, observed, Diff(), (), Dependents()))
     seen = int(observed.live.id) if observed.live is not None else None
     asked = None if cloud.asked is None else -((EPOCH - cloud.asked) // TICK)
-    return Ruling(step, seen, known.memory, known.mark), asked
+    return Ruling(step, seen, known.history, known.mark), asked
 
 
 def by_engine(w: World, i: int, rules: Rules) -> Iterator[World]:
-    """Every outcome of what a call does before its fence: the listing it is handed may be as old as it allows."""
+    """Yields all results of everything before a call's fence. The listing may be as old as the engine accepts."""
     view = w.calls[i].view._replace(rv=0)
     _, asked = ruling(view, w.now, frozenset(), w.now)
     for at in {w.now} if asked is None else {w.now, min(w.now, max(0, asked))}:
-        found = frozenset(k for k in listed(w) if w.cloud[k].shows <= at)
+        shown = ((k, w.cloud[k]) for k in listed(w) if w.cloud[k].shows <= at)
+        found = frozenset(Seen(k, resource.lands, resource.whose != "other") for k, resource in shown)
         yield from effect(w, i, rules, ruling(view, w.now, found, at)[0])
 
 
 def effect(w: World, i: int, rules: Rules, said: Ruling) -> Iterator[World]:
-    """What the model's world becomes by a ruling."""
+    """Yields the states of the model that follow from a decision."""
     v, step = w.calls[i].view, said.step
     hung_up = replace_call(w, i, None)
-    if step is Step.REMARK:
+    if step is Step.RESTORE_MARK:
         yield replace_call(patch(w, i, w.now, rules) or w, i, None)
     elif step is Step.CREATE:
         yield replace_call(w, i, w.calls[i]._replace(pc="fence"))
     elif step is Step.DELETE:
         cloud = tuple(r._replace(dead=True) if k == said.seen else r for k, r in enumerate(w.cloud))
         yield from answer(w._replace(cloud=cloud), i, v.phase, v.rid)
-    elif step is Step.ANNOUNCE:
-        first = said.memory is Memory.NEW and said.mark is Mark.MISSING
+    elif step is Step.RECORD_INTENT:
+        first = v.rid is not None or v.created is not None or said.mark is CreateMark.MISSING
         after = patch(w, i, INTENT, rules) if first else w
         yield from answer(after, i, "Creating", None) if after else (hung_up,)
-    elif step is Step.SETTLE and v.deleting:
+    elif step is Step.DONE and v.deleting:
         yield hung_up._replace(obj=None)
-    elif step is Step.SETTLE:
+    elif step is Step.DONE:
         yield from answer(w, i, "Active", said.seen)
-    elif step is Step.WAIT and v.rid is None and said.mark is Mark.YOUNG and not v.deleting:
+    elif step is Step.BLOCKED or (
+        step is Step.WAIT and v.rid is None and said.mark is CreateMark.RECENT and not v.deleting
+    ):
         yield hung_up
     elif step is Step.WAIT:
         yield from answer(w, i, v.phase, v.rid)

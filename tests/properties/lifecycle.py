@@ -1,6 +1,6 @@
-"""What the lifecycle machine plays with: objects of all nine kinds, their edits, faults, quirks, and a watched house.
+"""The data of the lifecycle machine: objects of all nine kinds, edits, faults and quirks, and a counter of hook calls.
 
-`test_lifecycle_machine` chooses, `lifecycle_truth` judges.
+`test_lifecycle_machine` chooses from them, and `lifecycle_truth` checks the result.
 """
 
 from __future__ import annotations
@@ -11,22 +11,23 @@ from typing import Any
 
 from hooks.http import ConnectError, Request, Response
 from hooks.simulator import FAST
-from tests.world.house import HOOKS, House
-from tests.world.manifests import make, name_of, ref
+from tests.support.house import HOOKS, House
+from tests.support.manifests import make, name_of, ref
 
 Object = dict[str, Any]
 ENVIRON = {"ARUBA_LISTING_AGE": "60s"}
-"""What somebody changes in the cloud is noticed within a minute or so."""
+"""The operator notices changes in the cloud within about a minute."""
 STRANGER = "k8s-stranger"
-"""How another object's owner tag begins, where the machine puts one on a resource."""
+"""The start of an owner tag that belongs to another object."""
 HOOKS_A_MINUTE = 150
-"""Calls of one object's hooks in a minute of virtual time, whatever happens: a failure that lasts is asked about each
-second at the very most, and what happens around an object wakes it.
+"""The limit for hook calls of one object within a minute of virtual time.
+
+During a lasting failure the operator retries at most once per second, and changes to related objects cause calls too.
 """
 WRITES_A_MINUTE = 60
-"""New versions of one object in a minute."""
+"""The limit for new versions of one object within a minute."""
 AT_ONCE = 200
-"""Hook calls at one moment for all objects together: more is a loop that would never end."""
+"""The limit for simultaneous hook calls of all objects. More calls mean an endless loop."""
 PLACE = {"tenant": "t-100", "region": "ITBG-Bergamo", "projectReference": ref("prj-a")}
 INSIDE = PLACE | {"vpcReference": ref("net-a")}
 VOLUME = PLACE | {"zone": "ITBG-1", "sizeGB": 20, "billingPeriod": "Hour"}
@@ -71,9 +72,9 @@ SPECS: dict[str, tuple[str, Object]] = {
         },
     ),
 }
-"""The pool: every object that may be there, by name."""
+"""All objects that may exist, by name."""
 FIRST = tuple(name for name in SPECS if not name.endswith("-b"))
-"""What is applied at the start; the rest comes when the machine says so."""
+"""The objects that are applied at the start. The machine may add the others later."""
 TAGS: tuple[Any, ...] = (["blue"], ["blue", "green"], [], None, ["no"])
 EDITS: dict[str, dict[str, tuple[Any, ...]]] = {
     "Project": {"tags": TAGS, "description": ("one", "two", None)},
@@ -92,7 +93,7 @@ EDITS: dict[str, dict[str, tuple[Any, ...]]] = {
         "securityGroupReferences": ([ref("grp-a")], [ref("grp-a"), ref("grp-b")], [ref("grp-b")]),
     },
 }
-"""Fields that a user may edit, by kind, with values right and wrong. What the schema fixes is not among them."""
+"""Fields that a user can edit, by kind, with valid and invalid values. Immutable fields are not included."""
 ANNOTATIONS: dict[str, tuple[str | None, ...]] = {
     "drift-policy": ("report", "correct", "perhaps", None),
     "on-external-delete": ("recreate", "report", None),
@@ -117,7 +118,7 @@ ANSWERS: dict[str, Object] = {
     "very slow": {"delay": 27.0},
 }
 SPOKEN = ("invalid", "not ready", "not found")
-"""Only writes meet these: of a read they would be lies by which anybody must lose track."""
+"""Responses that only writes get. For a read they would be false, and the operator could not handle that."""
 QUIRKS: dict[str, tuple[Any, ...]] = {
     "readLag": (0.0, 3.0, 15.0),
     "listLag": (0.0, 3.0, 20.0),
@@ -135,16 +136,16 @@ BY_HAND: dict[str, Object] = {
     "ElasticIP": {"billingPlan": {"billingPeriod": "Month"}},
     "Project": {"description": "by hand"},
 }
-"""What a person at the console changes besides tags."""
+"""Changes in the console, besides tags."""
 
 
 def strange(tags: list[str] | None) -> bool:
-    """Whether a resource was made to look like another object's."""
+    """Checks whether a resource has the owner tag of another object."""
     return any(tag.startswith(STRANGER) for tag in tags or ())
 
 
 def stranger(name: str) -> str:
-    """An owner tag that no object has, another one for each name."""
+    """Returns an owner tag that no object has. Each name has its own."""
     return f"{STRANGER}{name.replace('-', '')}{'a' * 16}"[:20]
 
 
@@ -154,12 +155,12 @@ def manifest(name: str) -> Object:
 
 
 def house() -> Object:
-    """Options of a house for the machine."""
+    """Returns the options of the house for the machine."""
     return {"timings": FAST, "environ": ENVIRON}
 
 
 class Watched:
-    """Stands before the network: counts hook calls, per object and minute, and new versions of each object."""
+    """Counts the hook calls and new versions of each object per minute, before the network handles them."""
 
     def __init__(self, house: House) -> None:
         self.calls: Counter[tuple[str, int]] = Counter()

@@ -1,4 +1,4 @@
-"""One object of the lifecycle machine as it stands, with all that its words can be held against."""
+"""An object of the lifecycle machine, with everything that is needed to check its status."""
 
 from __future__ import annotations
 
@@ -7,16 +7,16 @@ from typing import Any, NamedTuple
 
 from hooks.simulator.resource import Resource
 from tests.properties.lifecycle_fulfilled import differences
-from tests.world.judge import condition
-from tests.world.manifests import TARGETS
+from tests.support.checks import condition
+from tests.support.manifests import TARGETS
 
 Object = dict[str, Any]
 DETACHABLE = ("dataVolumeReferences", "elasticIPReference")
-"""What a server lets go of when it is on its way out."""
+"""References that a server gives up while it is being deleted."""
 
 
 class Case(NamedTuple):
-    """One object as it stands, its resource if that lives, and all there is besides."""
+    """One object, its resource if that exists, and all other objects and resources."""
 
     item: Object
     resource: Resource | None
@@ -24,7 +24,7 @@ class Case(NamedTuple):
     living: dict[str, Resource]
     now: datetime
     refused: bool
-    """The cloud's last word on a write about it was a 400."""
+    """The last write for the resource got a 400."""
 
     @property
     def name(self) -> str:

@@ -1,6 +1,6 @@
-"""Whether a resource of the simulated cloud is what an object's spec asks for; judged without the operator's own rules.
+"""Compares a resource of the simulated cloud with an object's spec, without the operator's own rules.
 
-Each kind's differences by field of the spec, as the cloud's own book-keeping has them. For `lifecycle_truth`.
+`lifecycle_truth` uses the result, which has the differences by field of the spec.
 """
 
 from __future__ import annotations
@@ -9,11 +9,11 @@ from collections.abc import Callable
 from typing import Any
 
 from hooks.simulator.resource import Resource
-from tests.world.judge import OWNER_TAG
+from tests.support.checks import OWNER_TAG
 
 Object = dict[str, Any]
 Ids = Callable[[str, Any], set[str]]
-"""From a reference field and its value to the IDs that the named objects have."""
+"""Returns the IDs of the objects in a reference field with this value."""
 MUTABLE_TAGS = ("Project", "VPC", "Subnet", "SecurityGroup", "SecurityRule", "ElasticIP", "BlockStorage")
 BOUND = {
     "subnetReferences": "Subnet",
@@ -24,7 +24,7 @@ BOUND = {
 
 
 def differences(item: Object, resource: Resource, ids: Ids) -> dict[str, tuple[Any, Any]]:
-    """Field of the spec -> wanted and actual, for every field in which they are not the same."""
+    """Returns the wanted and the actual value of every field in which they differ."""
     spec, has = item["spec"], resource.properties
     sides = {
         "Project": lambda: {"description": (spec.get("description") or "", has["description"] or "")},
@@ -38,8 +38,8 @@ def differences(item: Object, resource: Resource, ids: Ids) -> dict[str, tuple[A
     if item["kind"] != "Project" and resource.region is not None:
         sides["region"] = (spec["region"], resource.region)
     found = {field: pair for field, pair in sides.items() if pair[0] != pair[1]}
-    wanted = set(spec.get("tags") or ())
     tags = {tag for tag in resource.tags or () if not OWNER_TAG.fullmatch(tag)}
+    wanted = tags if spec.get("tags") is None else set(spec["tags"])
     if tags != wanted and (item["kind"] in MUTABLE_TAGS or not wanted <= tags):
         found["tags"] = (wanted, tags)
     return found
@@ -68,7 +68,7 @@ def _volume(spec: Object, has: Object) -> dict[str, tuple[Any, Any]]:
 
 
 def _server(spec: Object, server: Resource, ids: Ids) -> dict[str, tuple[Any, Any]]:
-    """What was attached by somebody else, beyond the spec, is no difference."""
+    """Compares the references. Links that others added are no difference."""
     found: dict[str, tuple[Any, Any]] = {
         "bootVolumeReference": (ids("bootVolumeReference", spec["bootVolumeReference"]), {server.hidden["boot"].id}),
         "keyPairReference": (ids("keyPairReference", spec["keyPairReference"]), {server.hidden["key"].id}),
@@ -82,6 +82,6 @@ def _server(spec: Object, server: Resource, ids: Ids) -> dict[str, tuple[Any, An
 
 
 def bound(server: Resource, field: str) -> set[str]:
-    """What the server holds, by the field of the spec that it belongs to."""
+    """Returns the IDs of the resources that the server uses for this field."""
     held = {one.id for one in server.bound(BOUND[field])}
     return held - {server.hidden["boot"].id}

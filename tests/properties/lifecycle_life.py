@@ -1,4 +1,4 @@
-"""The lifecycle machine: its user, the console, what goes wrong, and what must be true once nothing is in the way."""
+"""The lifecycle machine's changes in the console, faults and delays, and the checks after them."""
 
 from __future__ import annotations
 
@@ -9,24 +9,24 @@ from hypothesis import strategies as st
 from hypothesis.stateful import invariant, precondition, rule
 
 from hooks.simulator.compute.server import bind
-from hooks.simulator.lifecycle import calm
+from hooks.simulator.lifecycle import refresh_state
 from hooks.simulator.resource import unlink
 from tests.properties import lifecycle, lifecycle_truth
 from tests.properties.lifecycle import ANSWERS, PLACES, QUIRKS, SPECS, SPOKEN
 from tests.properties.lifecycle_stage import NAMES, Stage
-from tests.world.judge import condition, twins
+from tests.support.checks import condition, twins
 
 Object = dict[str, Any]
 STEPS = 14
-"""Of one life."""
+"""The number of steps in one life."""
 PATIENCE = 2400.0
-"""Seconds of calm in which everything must have come to rest: the time-out, the longest pauses and some more."""
+"""Seconds without faults after which all objects must be correct. It covers the timeout and the longest backoff."""
 QUIET = 150.0
-"""Seconds in which then nothing may move."""
+"""Seconds after that in which nothing may change."""
 
 
 class Life(Stage):
-    """Everybody else, and the judgement."""
+    """Everything besides the user's actions, and the checks."""
 
     # the console
 
@@ -58,7 +58,7 @@ class Life(Stage):
 
     @rule(name=st.sampled_from(["data-a", "data-b", "eip-a", "grp-b"]))
     def rewire_at_console(self, name: str) -> None:
-        """What is attached to the server is detached from it, what is free is attached."""
+        """Detaches what is attached to the server, and attaches what is free."""
         self._run(self._rewired(name))
 
     async def _rewired(self, name: str) -> None:
@@ -69,18 +69,18 @@ class Life(Stage):
             return
         if other.id in server.links:
             unlink(server, other)
-            calm(other, now)
+            refresh_state(other, now)
         elif not other.bound("CloudServer"):
             bind(server, other, now)
 
     @rule(kind=st.sampled_from(["VPC", "Subnet", "Snapshot", "KeyPair"]))
     def make_at_console(self, kind: str) -> None:
-        """Something of somebody's in our project: a namesake, a neighbour, a snapshot."""
+        """Creates a resource of another owner: with the same name, with an overlapping network, or a snapshot."""
         self._run(
             self._made_at_console({"kind": kind, "name": {"VPC": "net-a", "KeyPair": "key-a"}.get(kind, "theirs")})
         )
 
-    # what goes wrong
+    # faults
 
     @rule(
         place=st.sampled_from(PLACES),
@@ -89,7 +89,7 @@ class Life(Stage):
         times=st.sampled_from([1, 2, 4, None]),
     )
     def fault(self, place: str, method: str | None, answer: str, times: int | None) -> None:
-        """Some calls fare otherwise, or all of a sort until the calm."""
+        """Makes some calls fail, or all calls of one sort until the faults end."""
         if answer in SPOKEN and method in ("GET", None):
             method = "POST"
         match = {"path": f"/{place}" if place else ""} | ({"method": method} if method else {})
@@ -102,7 +102,7 @@ class Life(Stage):
 
     @rule()
     def revoke_tokens(self) -> None:
-        """The simplest of all steps, so the one that the first life of each seed is made of: nothing to judge there."""
+        """Revokes all tokens. The first life of each seed has only this simplest step and needs no check."""
         self._idle += 1
         self._run(self.house.admin("POST", "tokens", {"revoke": "all"}))
 
@@ -113,7 +113,7 @@ class Life(Stage):
     @precondition(lambda self: self._asked < 3)
     @rule()
     def wait_long(self) -> None:
-        """Longer than the time-out of a phase."""
+        """Waits longer than the timeout of a phase."""
         self._asked += 1
         self._run(asyncio.sleep(700.0))
 
@@ -121,7 +121,7 @@ class Life(Stage):
     def never_two(self) -> None:
         assert not twins(self._run(self.house.resources(everything=True)))
 
-    # at rest
+    # the checks after the faults
 
     def teardown(self) -> None:
         try:
@@ -133,7 +133,7 @@ class Life(Stage):
             self._runner.close()
 
     async def _rest(self) -> None:
-        """Calm, until all is true; and then nothing moves."""
+        """Ends all faults, waits until every check passes, and then checks that nothing changes any more."""
         await self._calm()
         found = await self._until_true()
         assert not found, await self._told(found)
@@ -155,7 +155,7 @@ class Life(Stage):
         await asyncio.sleep(5.0)
 
     async def _until_true(self) -> list[str]:
-        """What the cloud found invalid is tried again when somebody asks for it."""
+        """Waits until the checks pass. For specs that the cloud rejected it requests another reconcile."""
         until = self.house.clock.monotonic() + PATIENCE
         while found := await lifecycle_truth.faults(self.house, self._foreign):
             if self.house.clock.monotonic() > until or self.watched.struck:
@@ -167,7 +167,7 @@ class Life(Stage):
         return {item["metadata"]["name"]: item for item in await self.house.objects()}
 
     async def _end(self) -> None:
-        """What others put in the way is taken out of it, everything is deleted, and nothing of it is left."""
+        """Removes obstacles that others made, deletes all objects, and checks that none of their resources is left."""
         await self._cleared()
         await asyncio.sleep(QUIET)
         until = self.house.clock.monotonic() + PATIENCE
@@ -186,7 +186,7 @@ class Life(Stage):
                 await self.house.admin("DELETE", f"resources/{row['id']}")
 
     async def _gone(self) -> bool:
-        """An object that got its finalizer only now is deleted now."""
+        """Checks that no object is left. Objects that got their finalizer only now are deleted now."""
         left = await self._objects()
         for name in left:
             await self._delete(name)
@@ -198,7 +198,7 @@ class Life(Stage):
 
 
 def _news(before: Object, after: Object) -> Object:
-    """What is new about an object."""
+    """Returns what has changed in an object."""
     parts = [(part, key) for part in ("metadata", "spec", "status") for key in after.get(part, {})]
     changed = {f"{p}.{k}": after[p][k] for p, k in parts if after[p][k] != before.get(p, {}).get(k)}
     return {key: value for key, value in changed.items() if key != "metadata.managedFields"}

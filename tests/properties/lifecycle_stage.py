@@ -1,6 +1,6 @@
-"""The lifecycle machine's house and loop, and its user: applies, edits, annotates, replaces and deletes.
+"""The lifecycle machine's house, event loop and user, who applies, edits, annotates, replaces and deletes objects.
 
-`lifecycle_life` adds everybody else, and what is judged.
+`lifecycle_life` adds faults, changes in the console, and the checks.
 """
 
 from __future__ import annotations
@@ -16,14 +16,14 @@ from hypothesis.stateful import RuleBasedStateMachine, initialize, rule
 from hooks.simulator import ADMIN
 from tests.properties import lifecycle
 from tests.properties.lifecycle import ANNOTATIONS, EDITS, FIRST, SPECS, Watched
-from tests.world.house import House, living
+from tests.support.house import House, running_house
 
 Object = dict[str, Any]
 NAMES = st.sampled_from(list(SPECS))
 
 
 class Stage(RuleBasedStateMachine):
-    """One house and one loop of virtual time; each rule runs on it until it is done."""
+    """One house and one event loop in virtual time. Each rule runs on it to its end."""
 
     def __init__(self) -> None:
         super().__init__()
@@ -32,11 +32,11 @@ class Stage(RuleBasedStateMachine):
         self._foreign: set[str] = set()
         self._sound, self._idle = True, 0
         self._asked = 0
-        self.house: House = self._run(self._open.enter_async_context(living(**lifecycle.house())))
+        self.house: House = self._run(self._open.enter_async_context(running_house(**lifecycle.house())))
         self.watched = Watched(self.house)
 
     def _run(self, work: Any) -> Any:
-        """After a failure nothing more is judged."""
+        """Runs a coroutine. After a failure there are no further checks."""
         sound, self._sound = self._sound, False
         result = self._runner.run(work)
         self._sound = sound
@@ -44,7 +44,7 @@ class Stage(RuleBasedStateMachine):
 
     @initialize(order=st.permutations(FIRST), whole=st.booleans())
     def begin(self, order: list[str], whole: bool) -> None:
-        """Somebody else has a project too; ours is applied, and perhaps has time to become Active."""
+        """Creates a project of another owner, applies the objects, and may wait until they are Active."""
         self._run(self._begin(order, whole))
 
     async def _begin(self, order: list[str], whole: bool) -> None:
@@ -67,14 +67,14 @@ class Stage(RuleBasedStateMachine):
         self._run(self._delete(name))
 
     async def _delete(self, name: str) -> None:
-        """Once the finalizer is there: before it nobody could be told."""
+        """Deletes the object if it has its finalizer. Without it the operator does not see the deletion."""
         live = await self._get(name)
         if live is not None and live["metadata"].get("finalizers"):
             await self.house.delete(SPECS[name][0], name)
 
     @rule(name=NAMES, data=st.data())
     def edit(self, name: str, data: st.DataObject) -> None:
-        """A field that may be edited."""
+        """Changes a field that can be edited."""
         fields = EDITS[SPECS[name][0]]
         field = data.draw(st.sampled_from(sorted(fields)))
         value = data.draw(st.sampled_from(fields[field]))
@@ -87,14 +87,14 @@ class Stage(RuleBasedStateMachine):
         self._run(self._patch(name, {"metadata": {"annotations": {f"arubacloud.com/{key}": value}}}))
 
     async def _patch(self, name: str, patch: Object) -> None:
-        """As far as the schema's rules let it be written."""
+        """Sends a patch. The schema's rules may reject it."""
         url = f"{self.house.path(lifecycle.manifest(name))}/{name}"
         answer = await self.house.kube.patch(url, json=patch, headers={"Content-Type": "application/merge-patch+json"})
         assert answer.status_code in (200, 404, 422), answer.text
 
     @rule(name=NAMES)
     def replace(self, name: str) -> None:
-        """With the manifest of the pool, metadata and all; where the schema lets that be written."""
+        """Replaces the object, including its metadata, with the original manifest. The schema's rules may reject it."""
         self._run(self._replace(name))
 
     async def _replace(self, name: str) -> None:
@@ -106,7 +106,7 @@ class Stage(RuleBasedStateMachine):
         return await self.house.get(SPECS[name][0], name)
 
     async def _made_at_console(self, body: Object) -> None:
-        """As far as there is a place for it."""
+        """Creates a resource in the console if its parents exist."""
         status = {name: (await self._get(name) or {}).get("status", {}) for name in ("prj-a", "net-a", "data-a")}
         place = {"projectId": status["prj-a"].get("resourceID"), "parentId": status["net-a"].get("resourceID")}
         if body["kind"] == "Snapshot":

@@ -1,7 +1,7 @@
-"""What must be true at rest: each object is as the cloud has it or says truly why not; nothing lives in the cloud
-without an object but what somebody else made; and nothing was ever there twice.
+"""The checks of the lifecycle machine after all faults have ended.
 
-For the lifecycle machine; `lifecycle_words` checks what an object says.
+Each object matches the cloud or has a true message why not. Only resources of other owners have no object. There were
+never duplicates. `lifecycle_words` checks the messages.
 """
 
 from __future__ import annotations
@@ -13,12 +13,12 @@ from hooks.simulator.resource import Resource
 from tests.properties.lifecycle import strange
 from tests.properties.lifecycle_case import Case, leaving
 from tests.properties.lifecycle_words import TRUTHS
-from tests.world.house import House
-from tests.world.judge import condition, twins
+from tests.support.checks import condition, twins
+from tests.support.house import House
 
 
 async def faults(house: House, foreign: set[str]) -> list[str]:
-    """`foreign` are the IDs of what was made at the console."""
+    """Returns everything that is wrong. `foreign` are the IDs of resources that were created in the console."""
     now = house.simulator.world.settle()
     living = {one.id: one for one in house.simulator.world.store if one.alive}
     items = await house.objects()
@@ -38,7 +38,7 @@ async def faults(house: House, foreign: set[str]) -> list[str]:
 
 
 async def _refused(house: House) -> set[str]:
-    """Names of the resources about which the last write was answered 400."""
+    """Returns the names of the resources whose last write got a 400."""
     last: dict[str, int] = {}
     names = {row["id"]: row["name"] for row in await house.resources(everything=True)}
     for call in await house.writes():
@@ -58,7 +58,7 @@ def _left(living: dict[str, Resource], foreign: set[str], recorded: set[Any]) ->
 
 
 def untrue(case: Case) -> list[str]:
-    """What is wrong with what the object says."""
+    """Returns what is wrong with the status of an object."""
     if not case.ready:
         return [f"it has said nothing yet: {case.status}"]
     asked = case.annotation("reconcile-at")

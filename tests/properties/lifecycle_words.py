@@ -1,6 +1,6 @@
-"""Every message true: what an object says, by `Ready.reason`, held against the simulated cloud and the other objects.
+"""Checks that status messages are true, by the reason of Ready, against the simulated cloud and the other objects.
 
-Each check yields what is untrue. `lifecycle_truth` asks them once the world is at rest.
+Each check yields the faults that it finds. `lifecycle_truth` calls them when nothing changes any more.
 """
 
 from __future__ import annotations
@@ -15,13 +15,14 @@ from hooks.simulator.resource import BROKEN
 from tests.properties.lifecycle import strange
 from tests.properties.lifecycle_case import Case, leaving
 from tests.properties.lifecycle_fulfilled import bound
-from tests.world.judge import condition, owner_tags
+from tests.support.checks import condition, owner_tags
 
 Object = dict[str, Any]
 WAITS = re.compile(r"(\w+) default/([\w-]+) (does not exist|is being deleted|has failed|is (\w+))")
-VALUES = re.compile(r"spec\.([\w.]+): wanted (.+?), the cloud has (.+?)(?=; spec\.|\. [A-Z]|\.?$)")
-ALSO = re.compile(r"the cloud also has (.+?) at spec\.(\w+), not by us; it is left alone[^;]*")
-UNREADABLE = re.compile(r"the annotation arubacloud\.com/([\w-]+): '(.*?)' is (?:neither|no) [^;]*")
+REFERENCE = re.compile(r"(\w+) \(([A-Z]\w+) default/([\w-]+)\)")
+VALUES = re.compile(r"spec\.([\w.]+) is (.+?), the cloud has (.+?)(?=; spec\.|\. [A-Z]|\.?$)")
+ALSO = re.compile(r"[Tt]he cloud also has (.+?) at spec\.(\w+), which the operator did not attach[^;]*")
+UNREADABLE = re.compile(r"[Tt]he annotation arubacloud\.com/([\w-]+) has the invalid value '(.*?)'[^;]*")
 RULE = re.compile(r"\[(\w+)\] ")
 NAMED = re.compile(r"\(([0-9a-f]{24})\)")
 MEMBER = re.compile(r"([A-Z]\w+) default/([\w-]+) \((\w+)\)")
@@ -44,13 +45,16 @@ def _available(case: Case) -> Iterator[str]:
 
 
 def _columns(case: Case) -> Iterator[str]:
-    """What stands beside the phase: the cloud's own state, who holds it, its address and that of its server."""
+    """Checks the other fields of the status: the cloud's state, users, and addresses."""
     if case.resource is None:
         return
     holders = [one.id for one in case.resource.bound("CloudServer")]
     real = {"cloudState": case.resource.state, "address": case.resource.properties.get("address")}
     if case.kind in ("ElasticIP", "BlockStorage"):
         real["usedBy"] = ", ".join(f"cloudServers/{one}" for one in holders) or None
+        servers = [o for o in case.objects.values() if o.get("status", {}).get("resourceID") in holders]
+        if case.status.get("usedBy") in [f"default/{server['metadata']['name']}" for server in servers]:
+            real["usedBy"] = case.status["usedBy"]
     if case.kind == "CloudServer":
         addresses = [one.properties["address"] for one in case.resource.bound("ElasticIP")]
         real = {"publicIP": addresses[0] if addresses else None}
@@ -64,7 +68,7 @@ def _columns(case: Case) -> Iterator[str]:
 
 
 def _noted(case: Case) -> Iterator[str]:
-    """What is told beside: things attached by somebody else, and policies that nobody can read."""
+    """Checks the notes in the message: resources attached by somebody else, and invalid annotations."""
     for also in ALSO.finditer(case.message):
         there = bound(case.resource, also[2]) if case.resource is not None else set()
         if not set(also[1].split(", ")) <= there - case.ids(also[2], case.item["spec"].get(also[2])):
@@ -113,7 +117,7 @@ def _drifted(case: Case) -> Iterator[str]:
 
 
 def _values(case: Case) -> Iterator[str]:
-    """The values named are the real ones."""
+    """Checks the values in the message."""
     real, named = case.differences(), {match[1]: match for match in VALUES.finditer(case.message)}
     if not named:
         yield "it names no values"
@@ -121,10 +125,17 @@ def _values(case: Case) -> Iterator[str]:
         wanted, actual = real.get(field, (None, None))
         if field not in real:
             yield f"spec.{field} does not differ"
-        elif (match[2], match[3]) != (_shown(wanted), _shown(actual)):
+        elif (_without_object(case, match[2]), match[3]) != (_shown(wanted), _shown(actual)):
             yield f"spec.{field} is {_shown(wanted)} here and {_shown(actual)} there"
     if missing := set(real) - set(named):
         yield f"{missing} differ too"
+
+
+def _without_object(case: Case, text: str) -> str:
+    """Returns the ID of a reference in a message if the object after it has that ID."""
+    named = REFERENCE.fullmatch(text)
+    item = case.objects.get((named[2], named[3])) if named else None
+    return named[1] if named and item is not None and item["status"]["resourceID"] == named[1] else text
 
 
 def _shown(value: Any) -> str:
@@ -132,12 +143,20 @@ def _shown(value: Any) -> str:
 
 
 def _invalid(case: Case) -> Iterator[str]:
-    """The cloud's last word about it was a refusal."""
+    """Checks that the cloud refused the last write."""
+    yield from _works(case)
     if not case.refused:
         yield "the last write about it was not refused"
 
 
+def _works(case: Case) -> Iterator[str]:
+    """Checks that a refused spec fails only an object without a resource."""
+    if case.resource is not None and case.status["phase"] == "Failed":
+        yield "its resource lives"
+
+
 def _intention(case: Case) -> Iterator[str]:
+    yield from _works(case)
     spec = case.item["spec"]
     broken = {
         "TagsFit": any(not TAG.fullmatch(tag) for tag in spec.get("tags") or ()),
@@ -159,7 +178,7 @@ def _twice(refs: list[Object]) -> bool:
 
 
 def _taken(case: Case) -> Iterator[str]:
-    """Somebody else's of this name, or its own that carries another's tag."""
+    """Checks that the named resource has this name and another owner, or is ours with another object's tag."""
     named = [one for one in case.living.values() if one.id in case.message]
     if not named:
         yield "what it names does not live"
@@ -193,7 +212,7 @@ def _going(case: Case) -> Iterator[str]:
 
 
 def _late(case: Case) -> Iterator[str]:
-    """Without progress for the time-out, and still not what was waited for."""
+    """Checks that the phase took longer than the timeout and is not finished."""
     text = case.annotation("timeout")
     limit = parse_duration(text) if text == "3m" else timedelta(minutes=10)
     began = datetime.fromisoformat(case.status.get("phaseStartTime", "2999-01-01T00:00:00Z"))
@@ -206,7 +225,7 @@ def _late(case: Case) -> Iterator[str]:
 
 
 def _kept(case: Case) -> Iterator[str]:
-    """What stands in the way of its end lives, and has no object."""
+    """Checks that the named resources exist and have no object."""
     recorded = {item.get("status", {}).get("resourceID") for item in case.objects.values()}
     named = NAMED.findall(case.message)
     held = case.resource is not None and case.resource.bound("CloudServer")
@@ -227,6 +246,13 @@ def _kin(case: Case) -> Iterator[str]:
             yield f"{kind} {name} is not {phase}"
 
 
+def _invisible(case: Case) -> Iterator[str]:
+    """The project was deleted in the cloud. Its contents wait until the Project object has another one."""
+    [project, *_] = re.findall(r"\b[0-9a-f]{24}\b", case.message) or [""]
+    if project in case.living:
+        yield "its project exists"
+
+
 TRUTHS: dict[str, Callable[[Case], Iterator[str]]] = {
     "Available": _available,
     "WaitingForReferences": _waits,
@@ -237,6 +263,7 @@ TRUTHS: dict[str, Callable[[Case], Iterator[str]]] = {
     "IntentionValidationFailed": _intention,
     "AlreadyExists": _taken,
     "ExternallyDeleted": _gone,
+    "TenantUnreadable": _invisible,
     "CloudFailed": _failed,
     "UnknownState": _unknown,
     "BeingDeleted": _going,
@@ -247,4 +274,4 @@ TRUTHS: dict[str, Callable[[Case], Iterator[str]]] = {
     "InUse": _kin,
     "ChildrenExist": _kin,
 }
-"""What may be said at rest, and the check of each; everything else passes by itself once nothing is in the way."""
+"""The reasons that may remain when nothing changes any more, each with its check."""

@@ -1,4 +1,4 @@
-"""`decide` over the whole product of its enums: total, and never rash in any of its 550,000 or so situations."""
+"""`decide` for all combinations of its inputs, about 550,000: it always returns a step, and never a dangerous one."""
 
 from __future__ import annotations
 
@@ -8,15 +8,22 @@ from itertools import product
 
 import pytest
 
-from hooks.aruba.engine.decide.step import decide
-from hooks.aruba.engine.values import Cloud, Diff, Family, Mark, Memory, Refs, Situation, Step, Wish
+from hooks.aruba.engine.decide.step import ReferenceState, Situation, Step, decide
+from hooks.aruba.engine.observe.dependents import DependentState
+from hooks.aruba.engine.observe.diff import DiffKind
+from hooks.aruba.engine.observe.observation import ResourceState
+from hooks.aruba.engine.read.context import Goal
+from hooks.aruba.engine.read.status import History
+from hooks.aruba.model.annotations import CreateMark
 
 Table = dict[Step, list[Situation]]
 BOTH = (False, True)
 
 
 def situations() -> Iterator[Situation]:
-    for values in product(Wish, BOTH, Refs, Cloud, Mark, Diff, Family, Memory, BOTH, BOTH, BOTH):
+    for values in product(
+        Goal, BOTH, ReferenceState, ResourceState, CreateMark, DiffKind, DependentState, History, BOTH, BOTH, BOTH
+    ):
         yield Situation(*values)
 
 
@@ -29,79 +36,92 @@ def table() -> Table:
 
 
 def test_every_situation_has_a_step_and_every_step_a_situation(table: Table) -> None:
-    everything = 4 * 2 * 3 * 12 * 4 * 4 * 5 * 6 * 2 * 2 * 2
+    everything = 4 * 2 * 3 * 12 * 5 * 4 * 5 * 7 * 2 * 2 * 2
     assert sum(map(len, table.values())) == everything
-    assert set(table) == set(Step) - {Step.PROPOSE, Step.SUSPEND}
+    assert set(table) == set(Step) - {Step.DRY_RUN, Step.SUSPEND}
 
 
-def test_nothing_is_created_but_what_is_wanted_ready_absent_and_not_under_way(table: Table) -> None:
+def test_create_needs_a_wanted_object_ready_references_and_proven_absence(table: Table) -> None:
     for s in table[Step.CREATE]:
-        assert s.wish is Wish.KEEP
+        assert s.goal is Goal.KEEP
         assert s.claimed
-        assert s.refs is Refs.READY
-        assert s.cloud is Cloud.ABSENT
-        assert s.mark in (Mark.INTENT, Mark.OLD)
-        assert s.memory is Memory.ANNOUNCED
+        assert s.references is ReferenceState.READY
+        assert s.resource is ResourceState.GONE
+        assert s.mark in (CreateMark.INTENT, CreateMark.REFUSED, CreateMark.EXPIRED)
+        assert s.history is History.INTENT_RECORDED
         assert s.due
 
 
-def test_nothing_is_deleted_but_what_is_unwanted_present_childless_and_unused(table: Table) -> None:
+def test_delete_needs_an_unwanted_existing_resource_without_dependents(table: Table) -> None:
     for s in table[Step.DELETE]:
-        assert s.wish is Wish.DELETE
-        assert s.family is Family.NONE
-        assert s.cloud in (Cloud.SETTLED, Cloud.FAILED, Cloud.STRANGE, Cloud.AMBIGUOUS, Cloud.CHANGING)
-        assert s.cloud is not Cloud.CHANGING or s.overdue
+        assert s.goal is Goal.DELETE
+        assert s.dependents is DependentState.NONE
+        assert s.resource in (
+            ResourceState.READY,
+            ResourceState.FAILED,
+            ResourceState.UNKNOWN,
+            ResourceState.IN_PROGRESS,
+        )
+        assert s.resource is not ResourceState.IN_PROGRESS or s.overdue
         assert s.due
-        assert s.memory is not Memory.GONE
+        assert s.history is not History.DELETED
 
 
-def test_an_object_is_let_go_only_when_nothing_of_it_is_left(table: Table) -> None:
-    for s in table[Step.LET_GO]:
-        foreign = s.cloud is Cloud.FOREIGN and s.family in (Family.NONE, Family.USED)
-        left = s.wish is Wish.ORPHAN and s.family not in (Family.SOME, Family.UNREAD)
-        gone = s.wish is Wish.DELETE and (s.memory is Memory.GONE or foreign)
-        assert s.wish is Wish.RELEASE or left or gone
+def test_an_object_is_released_only_if_nothing_of_it_is_left(table: Table) -> None:
+    for s in table[Step.RELEASE]:
+        foreign = s.resource is ResourceState.NOT_OURS and s.dependents in (DependentState.NONE, DependentState.IN_USE)
+        left = s.goal is Goal.ORPHAN and s.dependents not in (DependentState.CHILDREN, DependentState.UNKNOWN)
+        gone = s.goal is Goal.DELETE and (s.history is History.DELETED or foreign)
+        assert s.goal is Goal.RELEASE or left or gone
 
 
-def test_nothing_is_adopted_but_what_may_be_and_what_is_ready_for_it(table: Table) -> None:
+def test_adoption_needs_an_adoptable_resource_and_ready_references(table: Table) -> None:
     for s in table[Step.ADOPT]:
-        assert s.cloud is Cloud.ADOPTABLE
-        assert s.wish in (Wish.KEEP, Wish.DELETE)
-        assert s.wish is Wish.DELETE or (s.claimed and s.refs is Refs.READY)
+        assert s.resource is ResourceState.ADOPTABLE
+        assert s.goal in (Goal.KEEP, Goal.DELETE)
+        assert s.goal is Goal.DELETE or (s.claimed and s.references is ReferenceState.READY)
 
 
-def test_what_is_to_stay_is_never_deleted_nor_anything_under_a_protection(table: Table) -> None:
-    for step in (Step.DELETE, Step.CASCADE):
-        assert not [s for s in table[step] if s.family in (Family.BLOCKED, Family.UNREAD)]
-    assert not [s for s in table[Step.DELETE] if s.wish is not Wish.DELETE]
+def test_nothing_is_deleted_if_it_must_stay_or_is_protected(table: Table) -> None:
+    for step in (Step.DELETE, Step.DELETE_CHILDREN):
+        assert not [s for s in table[step] if s.dependents in (DependentState.PROTECTED, DependentState.UNKNOWN)]
+    assert not [s for s in table[Step.DELETE] if s.goal is not Goal.DELETE]
 
 
-def test_a_lost_mark_is_never_taken_for_an_untried_create(table: Table) -> None:
-    for step in (Step.CREATE, Step.ANNOUNCE):
-        assert not [s for s in table[step] if s.mark is Mark.MISSING and s.memory is not Memory.NEW]
+def test_a_lost_create_mark_never_leads_to_a_new_creation(table: Table) -> None:
+    assert not [s for s in table[Step.CREATE] if s.mark is CreateMark.MISSING]
+    known = (History.NEW, History.CREATED, History.ADOPTED, History.CONFIRMED, History.DELETED)
+    assert {s.history for s in table[Step.RECORD_INTENT] if s.mark is CreateMark.MISSING} <= set(known)
 
 
-def test_what_another_owns_or_what_is_in_doubt_is_never_touched(table: Table) -> None:
-    for step in (Step.CREATE, Step.CHANGE, Step.ANNOUNCE):
-        assert not [s for s in table[step] if s.cloud in (Cloud.FOREIGN, Cloud.AMBIGUOUS)]
-    assert not [s for s in table[Step.DELETE] if s.cloud is Cloud.FOREIGN]
+def test_a_resource_that_the_cloud_never_showed_is_awaited(table: Table) -> None:
+    """Neither a new creation nor the end of a deletion comes before the timeout of the phase."""
+    for step in (Step.CREATE, Step.RECORD_INTENT, Step.DONE):
+        hasty = [s for s in table[step] if s.history is History.CREATED and s.resource is ResourceState.GONE]
+        assert all(s.overdue for s in hasty)
 
 
-def test_no_cloud_call_follows_from_a_spec_that_is_wrong(table: Table) -> None:
-    for step in (Step.CREATE, Step.CHANGE):
-        assert not [s for s in table[step] if s.refs is Refs.WRONG]
+def test_resources_of_other_owners_and_ambiguous_ones_are_not_changed(table: Table) -> None:
+    for step in (Step.CREATE, Step.UPDATE, Step.RECORD_INTENT):
+        assert not [s for s in table[step] if s.resource in (ResourceState.NOT_OURS, ResourceState.AMBIGUOUS)]
+    assert not [s for s in table[Step.DELETE] if s.resource is ResourceState.NOT_OURS]
 
 
-def test_a_change_is_made_only_on_a_settled_resource(table: Table) -> None:
-    for s in table[Step.CHANGE]:
-        assert s.cloud is Cloud.SETTLED
-        assert s.diff in (Diff.CHANGE, Diff.BOTH)
-        assert s.wish is Wish.KEEP
+def test_an_invalid_spec_leads_to_no_create_or_update(table: Table) -> None:
+    for step in (Step.CREATE, Step.UPDATE):
+        assert not [s for s in table[step] if s.references is ReferenceState.INVALID]
 
 
-def test_an_intent_is_recorded_before_any_look_and_a_vanished_resource_only_by_policy(table: Table) -> None:
-    for s in table[Step.ANNOUNCE]:
-        assert s.wish is Wish.KEEP
-        if s.memory is Memory.SEEN:
-            assert s.cloud is Cloud.ABSENT
-            assert s.recreate
+def test_an_update_needs_a_resource_in_a_stable_state(table: Table) -> None:
+    for s in table[Step.UPDATE]:
+        assert s.resource is ResourceState.READY
+        assert s.diff in (DiffKind.PENDING, DiffKind.BOTH)
+        assert s.goal is Goal.KEEP
+
+
+def test_the_intent_is_recorded_first_and_for_a_lost_resource_only_by_policy(table: Table) -> None:
+    for s in table[Step.RECORD_INTENT]:
+        assert s.goal is Goal.KEEP
+        if s.history is History.CONFIRMED:
+            assert s.resource is ResourceState.GONE
+            assert s.recreates_lost

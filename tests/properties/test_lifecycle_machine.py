@@ -1,11 +1,11 @@
-"""Random lives of all nine kinds through the whole house, and what must be true whenever the world comes to rest.
+"""Random lives of objects of all nine kinds with the whole operator, and checks after each of them.
 
-A machine edits, annotates, creates, deletes and replaces objects, meddles at the console, lets calls fail and the cloud
-be odd, and lets time pass. At rest (nothing in the way any more) each object is as the cloud has it or says truly why
-not, nothing was made twice, is too much or is lost, and nobody is busy for nothing.
+A machine edits, annotates, creates, deletes and replaces objects, changes resources in the console, makes calls fail,
+lets the cloud behave oddly, and lets time pass. Then all faults end. Now each object must match the cloud or have a
+true message why not. No resource may be duplicated, left over or lost, and the operator must not make needless calls.
 
-Few lives are played, the same at every run: four for each of two seeds. `SEEDS=N` in the environment (so also `make
-sweep SEEDS=N`) plays N seeds; a failing test names its seed, and the steps of the life that failed.
+Every run plays the same few lives: four for each of two seeds. With `SEEDS=N` in the environment (or `make sweep
+SEEDS=N`) it plays N seeds. A failing test shows its seed and the steps of the failed life.
 """
 
 from __future__ import annotations
@@ -27,34 +27,35 @@ LIVES = 4
 Object = dict[str, Any]
 
 
+@pytest.mark.sweep
 @pytest.mark.slow
 @pytest.mark.parametrize("number", [0, *(pytest.param(n, marks=pytest.mark.sweep) for n in range(1, SEEDS))])
-def test_whatever_happens_every_message_comes_to_be_true(number: int) -> None:
-    """Not made shorter when it fails: a life is short, and a turn of them should not take long."""
+def test_after_any_events_every_message_becomes_true(number: int) -> None:
+    """A failing life is not shortened: it is short already, and each attempt would take long."""
     checks = [HealthCheck.too_slow, HealthCheck.data_too_large, HealthCheck.filter_too_much]
     few = settings(max_examples=LIVES, stateful_step_count=STEPS, phases=[Phase.generate], suppress_health_check=checks)
     run_state_machine_as_test(seed(number)(type("Life", (Life,), {})), settings=few)
 
 
 LIVED: dict[str, list[tuple[str, Object]]] = {
-    "an address gone from under its server": [("remove_at_console", {"name": "eip-a"})],
-    "an address taken off its server, then broken": [
+    "an address in use is removed": [("remove_at_console", {"name": "eip-a"})],
+    "an address is detached and then fails": [
         ("rewire_at_console", {"name": "eip-a"}),
         ("change_state_at_console", {"name": "eip-a", "state": "Failed"}),
     ],
-    "a network gone with all that is in it": [
+    "a network is removed with its contents": [
         ("remove_at_console", {"name": "net-a"}),
         ("wait", {"seconds": 12.0}),
         ("delete", {"name": "net-a"}),
     ],
 }
-"""Lives in which something was not true."""
+"""Lives that failed before."""
 
 
 @pytest.mark.sweep
 @pytest.mark.slow
 @pytest.mark.parametrize("steps", LIVED.values(), ids=list(LIVED))
-def test_lives_that_went_wrong_before(steps: list[tuple[str, Object]]) -> None:
+def test_lives_that_failed_before(steps: list[tuple[str, Object]]) -> None:
     life = Life()
     try:
         life.begin(order=list(FIRST), whole=True)

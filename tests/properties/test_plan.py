@@ -1,8 +1,8 @@
-"""What `plan` says is what then happens: the same calls, in the same order for each object, and the same ends.
+"""The output of `plan` matches what then happens: the same calls in the same order per object, and the same results.
 
-Random sets of manifests are applied to random beginnings: nothing there, everything there, some of it left by somebody
-else. Seeds are shown in the tests' names. What the cloud refuses for a moment, such as a group in a VPC that is being
-changed, is sent again: only what it took is compared.
+Random sets of manifests are applied to random initial states: nothing exists, everything exists, or resources of others
+exist. The names of the tests have the seeds. Calls that the cloud rejects for a short time, such as a group in a VPC
+that is being changed, are repeated, so only accepted calls are compared.
 """
 
 from __future__ import annotations
@@ -15,20 +15,20 @@ from typing import Any
 
 import pytest
 
-from hooks import stack
 from hooks.aruba.kinds import discover
+from hooks.aruba.operator import policy
 from hooks.aruba.planning import Outcome, Planned, Resources, play
 from hooks.aruba.planning.play import ShadowClock
+from hooks.aruba.settings import Settings
 from hooks.cli.cluster import Cluster
-from hooks.cli.importing.patient import Patient
-from hooks.cli.plan import shadow, told
+from hooks.cli.importing.retrying import RetryingCloud
+from hooks.cli.plan import render, shadow
 from hooks.clock import Random, seeded
 from hooks.http import AsyncClient
 from hooks.meta.times import format_time
-from hooks.settings import Settings
-from tests.cases.estate import adopting, estate, key
-from tests.world.house import House, living
-from tests.world.manifests import fixture_set, spread
+from tests.support.adoption import key, orphaned_resources, with_resource_id
+from tests.support.house import House, running_house
+from tests.support.manifests import fixture_set, spread
 
 Object = dict[str, Any]
 SEEDS = [*range(6), *(pytest.param(seed, marks=pytest.mark.sweep) for seed in range(6, 30))]
@@ -46,13 +46,13 @@ EDITS: dict[str, list[Object]] = {
 
 
 class Plan:
-    """A plan made of a house as it stands."""
+    """A plan for the current state of a house."""
 
     def __init__(self, planned: list[Planned], ends: list[Outcome], ids: dict[tuple[str, str], str]) -> None:
         self.planned = planned
         self.ends = ends
         self.ids = ids
-        """Kind and namespace/name to the ID that the plan gave it, or found."""
+        """The ID that the plan found or assigned, by kind and namespace/name."""
 
 
 async def plan(house: House, manifests: list[Object]) -> Plan:
@@ -62,10 +62,10 @@ async def plan(house: House, manifests: list[Object]) -> Plan:
     objects = await shadow(catalog, Cluster(house.kube, house.clock), manifests)
     time = ShadowClock(house.clock.now())
     keys = [objects.apply(item, format_time(time.now())) for item in manifests]
-    async with Patient(settings, AsyncClient(transport=house.net), house.clock, "", lambda text: None) as cloud:
+    async with RetryingCloud(settings, AsyncClient(transport=house.net), house.clock, "", lambda text: None) as cloud:
         resources = Resources(catalog, cloud.of, time)
         concerned = objects.concerned(keys)
-        planned, ends = await play(catalog, objects, resources, time, stack.policy(settings), concerned)
+        planned, ends = await play(catalog, objects, resources, time, policy(settings), concerned)
     found = [(objects.get(one) or {}) for one in concerned]
     ids = {(item["kind"], path(item)): (item.get("status") or {}).get("resourceID", "") for item in found}
     return Plan(planned, ends, ids)
@@ -76,7 +76,7 @@ def path(item: Object) -> str:
 
 
 def said(made: Plan, real: dict[tuple[str, str], str]) -> dict[str, list[str]]:
-    """The planned calls by the collection and resource that they go to, with the IDs that things then got."""
+    """Returns the planned calls by collection and resource, with the IDs that the resources then got."""
     names = {one: real[where] for where, one in made.ids.items() if one.startswith("new-") and real.get(where)}
     calls = [(one.call.method, one.call.path, one.call.body) for one in made.planned if one.call is not None]
     return _grouped(calls, names)
@@ -95,7 +95,7 @@ def _grouped(calls: list[tuple[str, str, Any]], names: dict[str, str]) -> dict[s
 
 
 def _plain(body: Any) -> Any:
-    """Without our tags: they are made from UIDs, which a plan cannot know."""
+    """Removes the operator's tags: they depend on UIDs, which a plan cannot know."""
     body = deepcopy(body or {})
     tags = (body.get("metadata") or {}).get("tags")
     if tags:
@@ -104,11 +104,11 @@ def _plain(body: Any) -> Any:
 
 
 async def beginning(house: House, chance: Random, items: list[Object]) -> list[Object]:
-    """Some way to begin, and the manifests to apply from there."""
+    """Creates a random initial state. Returns the manifests to apply then."""
     way = chance.choice(["empty", "all", "all", "part", "left by somebody"])
     if way == "left by somebody":
-        ids = await estate(house, *deepcopy(items))
-        return [adopting(item, ids[key(item)]) for item in items]
+        ids = await orphaned_resources(house, *deepcopy(items))
+        return [with_resource_id(item, ids[key(item)]) for item in items]
     if way != "empty":
         part = items if way == "all" else [item for item in items if item["kind"] in ("Project", "VPC", "BlockStorage")]
         await house.apply(*map(noted_down, deepcopy(part)))
@@ -118,14 +118,14 @@ async def beginning(house: House, chance: Random, items: list[Object]) -> list[O
 
 
 def noted_down(item: Object) -> Object:
-    """With what `kubectl apply` writes on an object."""
+    """Adds the annotation that `kubectl apply` writes."""
     said = json.dumps({"metadata": {}, "spec": item["spec"]})
     item["metadata"].setdefault("annotations", {})["kubectl.kubernetes.io/last-applied-configuration"] = said
     return item
 
 
 def edited(chance: Random, items: list[Object]) -> list[Object]:
-    """Some of the manifests, changed here and there, in any order; the project always comes along."""
+    """Returns some of the manifests in random order and with random changes. The project is always included."""
     chosen = [item for item in items if item["kind"] == "Project" or chance.random() < 0.8]
     for item in chosen:
         if chance.random() < 0.5:
@@ -135,11 +135,12 @@ def edited(chance: Random, items: list[Object]) -> list[Object]:
     return chosen
 
 
+@pytest.mark.sweep
 @pytest.mark.parametrize("seed", SEEDS)
-async def test_what_a_plan_says_is_what_then_happens(seed: int) -> None:
+async def test_a_plan_matches_the_calls_and_results_that_follow(seed: int) -> None:
     chance = seeded(seed)
     items = fixture_set(chance.choice(["Test10", "Test9", "Test5", "Test8"]))
-    async with living(seed=seed) as house:
+    async with running_house(seed=seed) as house:
         if chance.random() < 0.3:
             spread(items, ["default", "team-b"])
         manifests = edited(chance, await beginning(house, chance, items))
@@ -153,7 +154,7 @@ async def test_what_a_plan_says_is_what_then_happens(seed: int) -> None:
         real = {(i["kind"], path(i)): i["status"].get("resourceID", "") for i in await house.objects()}
         taken = [row for row in await house.writes(since) if row["status"] < 300]
         happened = [(row["method"], row["path"], row["requestBody"]) for row in taken]
-        assert _grouped(happened, {}) == said(made, real), "\n".join(told(made.planned, made.ends))
+        assert _grouped(happened, {}) == said(made, real), "\n".join(render(made.planned, made.ends))
         print(f"seed {seed}: {len(made.planned)} steps planned for {len(manifests)} manifests")  # noqa: T201 - shown with -s
         for end in made.ends:
             status = await house.status(end.kind, end.path.split("/")[1], end.path.split("/")[0])
@@ -161,7 +162,7 @@ async def test_what_a_plan_says_is_what_then_happens(seed: int) -> None:
 
 
 async def _apply(house: House, manifests: list[Object]) -> None:
-    """As `kubectl apply` does: what is there is changed."""
+    """Applies the manifests like `kubectl apply`: existing objects are changed."""
     for item in manifests:
         meta = item["metadata"]
         if await house.get(item["kind"], meta["name"], meta["namespace"]) is None:

@@ -1,10 +1,11 @@
-"""No dead state: from wherever an object can get there is a way to Active, when the world allows it, and a way to gone.
+"""There is no dead end: from every reachable state an object can become Active, if the cloud allows it, and be deleted.
 
-The real `reconcile` is played with a small cloud in memory. From every station of a life everything that can happen is
-tried (how each call of a pass fares, time, the platform, other people, edits, references, lost metadata or status,
-deletion), and from every state found both ways are walked: a person does only what the message asks for.
+The tests run the real `reconcile` with a small cloud in memory. They start from every stage of a life and try
+everything that can happen: the result of each call of a pass, time, changes by the platform and other people, edits,
+references, lost metadata or status, and deletion. From every state that they find, they follow both ways. The user does
+only what the message asks for.
 
-The search of one kind ends at 1200 states; `SEEDS=N` in the environment (so also `make test SEEDS=N`) makes it 100 N.
+The search for one kind ends after 1200 states. `SEEDS=N` in the environment (or `make test SEEDS=N`) makes it 100 N.
 """
 
 from __future__ import annotations
@@ -22,7 +23,7 @@ pytestmark = pytest.mark.every_kind
 
 STATES = 100 * int(os.environ.get("SEEDS") or 12)
 FIRST = 1200
-"""In so many, of each kind, all that can be said has been said."""
+"""The number of states per kind that are enough to find every reason."""
 
 
 @cache
@@ -30,11 +31,12 @@ def found(kind: str, states: int) -> Found:
     return Search(kind, states).run()
 
 
+@pytest.mark.sweep
 @pytest.mark.slow
 @pytest.mark.parametrize("kind", SPECS)
-def test_from_every_state_there_is_a_way_to_active_and_a_way_to_gone(kind: str) -> None:
-    """At its end the object is Active, Ready and as the cloud has it, or the message and Stalled ask for a person; once
-    deleted, nothing of it is left. Nowhere are there two resources for it.
+def test_every_state_has_a_way_to_active_and_a_way_to_deletion(kind: str) -> None:
+    """In the end the object is Active, Ready and matches the cloud, or its message and Stalled ask for a person's help.
+    After a deletion nothing is left of it. It never has two resources.
     """
     result = found(kind, STATES)
     met = sorted({phase for phase, _ in result.pairs})
@@ -43,11 +45,14 @@ def test_from_every_state_there_is_a_way_to_active_and_a_way_to_gone(kind: str) 
     assert result.states >= STATES
 
 
+@pytest.mark.sweep
 @pytest.mark.slow
-def test_everything_that_the_engine_can_say_was_met() -> None:
-    """The words come from the sources of the engine: a new one asks for a move that leads to it."""
+def test_the_search_finds_every_reason_that_the_engine_can_report() -> None:
+    """The reasons are read from the engine's source code. A new one needs a move that leads to it."""
     met = set.union(*(found(kind, FIRST).pairs for kind in SPECS))
     print(*(f"{phase}/{reason}" for phase, reason in sorted(met)))  # noqa: T201 - shown with -s
+    assert words()
+    assert pairs()
     assert words() - {reason for _, reason in met} == set()
     assert pairs() - met == set()
     assert {reason for _, reason in met} - words() == set()

@@ -1,6 +1,6 @@
-"""The engine's port to the cloud of a `World`, and the weather: how each sort of call fares during one pass.
+"""The engine's interface to the cloud of a `World`, and the weather: the result of each sort of call during one pass.
 
-Failures are made by the real classifier from what the API would say. `ways_ports` builds one for each pass.
+The real classifier creates the failures from responses of the API. `ways_ports` creates one instance for each pass.
 """
 
 from __future__ import annotations
@@ -13,17 +13,17 @@ from typing import Any, NamedTuple
 from hooks.aruba.cloud.errors import classify
 from hooks.aruba.model.failure import Cause, Failure
 from hooks.aruba.model.live import Live, last_segment
-from hooks.aruba.model.wire import Around, Call, Listing, Reading
+from hooks.aruba.model.wire import Call, Listing, ProjectVisibility, Reading
 from hooks.meta.deadline import Deadline
 from tests.properties.ways_world import Object, World, live_of, row_of
-from tests.world.time import EPOCH
+from tests.support.time import EPOCH
 
 LATE = 20.0
-"""How long a lag hides a new resource, at most: within what the window allows for."""
+"""The longest delay until reads show a new resource, which is shorter than the propagation window."""
 
 
 class Weather(NamedTuple):
-    """How each kind of call fares during one pass; `good` is as it should be."""
+    """The result of each sort of call during one pass. `good` means success."""
 
     post: str = "good"
     put: str = "good"
@@ -55,7 +55,7 @@ FAILURES = {
     "unauthorized": _refused(401),
 }
 WORKS = ("good", "thin", "lost", "late", "lingers")
-"""The weathers in which a write is carried out all the same."""
+"""The weathers in which a write still takes effect."""
 
 
 class Clock:
@@ -70,7 +70,7 @@ class Clock:
 
 
 class CloudSide:
-    """Reads are always of now; what a lag hides is not there yet. `used` collects the sorts of calls made."""
+    """Reads always show the current state, except for delayed resources. `used` has the sorts of calls made."""
 
     def __init__(self, world: World, weather: Weather, used: set[str]) -> None:
         self._world = world
@@ -78,40 +78,43 @@ class CloudSide:
         self._used = used
         self._clock = Clock(world)
 
-    async def ready(self, tenant: str, deadline: Deadline) -> Failure | None:
+    async def reserve(self, tenant: str, deadline: Deadline) -> Failure | None:
         return None
 
-    async def listing(
+    async def list_resources(
         self, tenant: str, path: str, since: datetime, deadline: Deadline, *, proof: bool
     ) -> Listing | Failure:
         self._used.add("read")
         failure = FAILURES.get(self._weather.read)
         if failure is not None:
             return failure
-        blind = path != "/projects" and self._around() is not Around.STANDS
+        blind = path != "/projects" and self._around() is not ProjectVisibility.PROJECT_ANSWERS
         rows = () if blind else tuple(live_of(row) for row in self._rows(path))
         return Listing(rows, self._weather.read != "incomplete", self._clock.now())
 
-    async def item(
+    async def get_resource(
         self, tenant: str, path: str, resource_id: str, since: datetime, deadline: Deadline, *, proof: bool
     ) -> Reading | Failure:
         self._used.add("read")
         failure = FAILURES.get(self._weather.read)
         if failure is not None:
             return failure
-        rows = self._rows(path) if self._around() is Around.STANDS else []
+        rows = self._rows(path) if self._around() is ProjectVisibility.PROJECT_ANSWERS else []
         found = next((live_of(row) for row in rows if row["id"] == resource_id.lower()), None)
         return Reading(found, self._clock.now())
 
-    async def around(
+    async def account(self, tenant: str, deadline: Deadline) -> str:
+        return "account"
+
+    async def project_visibility(
         self, tenant: str, path: str, resource_id: str, since: datetime, deadline: Deadline
-    ) -> Around | Failure:
+    ) -> ProjectVisibility | Failure:
         return FAILURES.get(self._weather.read) or self._around()
 
-    async def send(self, tenant: str, call: Call, deadline: Deadline, leave_by: float | None = None) -> Live | Failure:
+    async def write(self, tenant: str, call: Call, deadline: Deadline, leave_by: float | None = None) -> Live | Failure:
         sort, write = self._write(call)
         self._used.add(sort)
-        if self._around() is not Around.STANDS:
+        if self._around() is not ProjectVisibility.PROJECT_ANSWERS:
             return FAILURES["not found"]
         weather = "not ready" if _in_the_way(self._world, sort, call) else getattr(self._weather, sort)
         row = write(call, weather) if weather in WORKS else None
@@ -129,10 +132,16 @@ class CloudSide:
             return "post", self._make
         return "put", self._change
 
-    def _around(self) -> Around:
-        """A project itself is not behind another one: of it only a whole tenant that looks empty tells a lie."""
-        found = {"nothing": Around.NOTHING, "project gone": Around.GONE}.get(self._weather.read, Around.STANDS)
-        return Around.STANDS if self._world.kind == "Project" and found is Around.GONE else found
+    def _around(self) -> ProjectVisibility:
+        """Returns the visibility. For a project itself it is wrong only if the whole tenant looks empty."""
+        found = {"nothing": ProjectVisibility.NOTHING_VISIBLE, "project gone": ProjectVisibility.PROJECT_GONE}.get(
+            self._weather.read, ProjectVisibility.PROJECT_ANSWERS
+        )
+        return (
+            ProjectVisibility.PROJECT_ANSWERS
+            if self._world.kind == "Project" and found is ProjectVisibility.PROJECT_GONE
+            else found
+        )
 
     def _rows(self, path: str) -> list[Object]:
         if path.endswith("/resources"):
@@ -181,7 +190,9 @@ class CloudSide:
 
 
 def _in_the_way(world: World, sort: str, call: Call) -> bool:
-    """What the cloud itself would refuse: what has contents or a snapshot cannot go, what is held cannot be had."""
+    """Checks whether the cloud rejects a call: a resource with contents or a snapshot cannot be deleted, and one in use
+    cannot be attached.
+    """
     if sort == "delete":
         inside = any(row["path"].startswith(f"{call.path}/") for row in world.rows)
         return inside or any(_named(row, "volume") == last_segment(call.path) for row in world.rows)
@@ -195,7 +206,7 @@ def _named(row: Object, name: str) -> str:
 
 
 def _shown(kind: str, sent: Object) -> Object:
-    """What an answer shows of the properties of a request: a server shows them elsewhere (api §8.9)."""
+    """Returns the properties of a response. For a server they have another structure than in the request (api §8.9)."""
     if kind != "CloudServer":
         return deepcopy(sent)
     kept = {name: sent[name] for name in ("dataCenter", "vpc", "keyPair", "bootVolume")}
@@ -206,7 +217,7 @@ def _shown(kind: str, sent: Object) -> Object:
 
 
 def _moved(properties: Object, body: Object) -> None:
-    """An action's coming and going among a server's links."""
+    """Adds and removes links of a server."""
     for name, uris in body.items():
         for one in uris:
             if name == "subnetsToAssociate":

@@ -1,6 +1,6 @@
-"""What is in the cloud before the subject stands for anything: resources of its name, and who else has them.
+"""Existing resources with the name of the subject, and other objects that own them.
 
-For `ways_moves` and `ways_stations`; like everywhere, each function says whether that was possible.
+Used by `ways_moves` and `ways_stations`. Each function returns whether the change was possible.
 """
 
 from __future__ import annotations
@@ -8,7 +8,7 @@ from __future__ import annotations
 import json
 from functools import cache
 
-from hooks.aruba.engine.notes import RESOURCE_ID
+from hooks.aruba.model.annotations import RESOURCE_ID
 from tests.properties.ways_platform import home, name_of, settled
 from tests.properties.ways_ports import step
 from tests.properties.ways_user import annotates, seen
@@ -17,7 +17,7 @@ from tests.properties.ways_world import FINALIZER, NAMESPACE, STRANGER, TAG, Obj
 
 @cache
 def _made(kind: str) -> str:
-    """What an object of the kind has in the cloud once it is Active."""
+    """Returns the resource that an Active object of the kind has."""
     world = fresh(kind)
     for _ in range(12):
         step(world)
@@ -32,7 +32,7 @@ def foreign(world: World) -> list[Object]:
 
 
 def namesake(world: World, tags: tuple[str, ...] = ()) -> bool:
-    """Somebody else makes one of the same name, and quite as the subject asks for it."""
+    """Another owner creates a resource with the same name and the values of the subject's spec."""
     if world.subject is None or world.mine() or foreign(world):
         return False
     row: Object = json.loads(_made(world.kind))
@@ -50,12 +50,12 @@ def namesake_leaves(world: World) -> bool:
 
 
 def left_behind(world: World) -> bool:
-    """It has the tag of an object that is not in this cluster."""
+    """The resource has the tag of an object that is not in this cluster."""
     return namesake(world, (STRANGER,))
 
 
 def another(world: World) -> bool:
-    """A second one of that name."""
+    """Adds a second resource with this name."""
     if world.subject is None or len(foreign(world)) != 1:
         return False
     world.rows.append({**json.loads(json.dumps(foreign(world)[0])), "id": world.new_id()})
@@ -63,7 +63,7 @@ def another(world: World) -> bool:
 
 
 def names_it(world: World) -> bool:
-    """The annotation resource-id names what somebody else made, or no longer does."""
+    """The annotation resource-id gets the ID of another owner's resource, or is removed."""
     return bool(foreign(world)) and annotates("resource-id", foreign(world)[0]["id"], world)
 
 
@@ -72,7 +72,7 @@ def names_nothing(world: World) -> bool:
 
 
 def rival(world: World) -> bool:
-    """Another object of this cluster adopted it."""
+    """Another object of this cluster adopts the resource."""
     if world.subject is None or not foreign(world) or "rival-a" in world.others:
         return False
     if world.status.get("resourceID") == foreign(world)[0]["id"]:

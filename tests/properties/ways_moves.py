@@ -13,7 +13,7 @@ from typing import NamedTuple
 from tests.properties import ways_estate as estate
 from tests.properties import ways_platform as platform
 from tests.properties import ways_user as user
-from tests.properties.ways_world import RELATIVES, REST, World, relative
+from tests.properties.ways_world import RELATIVES, REST, UID, World, relative
 
 Do = Callable[[World], bool]
 VARIED = {
@@ -73,9 +73,10 @@ WORDS = (
     ("mode", "observe"),
     ("suspend", "true"),
     ("deletion-protection", "true"),
+    ("installation", f"- another-cluster {UID}"),
 )
 KIN_WORDS = (("deletion-protection", "true"), ("delete-policy", "orphan"))
-PAUSES = ((1.0, "a second"), (61.0, "a minute"), (601.0, "the time-out"), (3601.0, "an hour"))
+PAUSES = ((1.0, "a second"), (61.0, "a minute"), (601.0, "the timeout"), (3601.0, "an hour"))
 
 
 def moves(kind: str) -> Iterator[Move]:

@@ -1,6 +1,6 @@
-"""The two ways out of a state: to Active in a world that allows it, and to gone; walked pass by pass.
+"""Leads an object out of any state, pass by pass: to Active if the world allows it, or to the end of its deletion.
 
-What a person must do first is done only when the object's own message says so, in the words that `FIXES` names.
+If a person must act first, the test does so only if the object's message asks for it, with the words in `FIXES`.
 """
 
 from __future__ import annotations
@@ -8,7 +8,16 @@ from __future__ import annotations
 from collections.abc import Callable
 from typing import NamedTuple
 
-from hooks.aruba.engine.notes import ADOPTION_POLICY, DELETE_POLICY, MODE, PROTECTION, RESOURCE_ID, SUSPEND
+from hooks.aruba.model.annotations import (
+    ADOPTION_POLICY,
+    DELETE_POLICY,
+    INSTALLATION,
+    MODE,
+    PROTECTION,
+    RESOURCE_ID,
+    SUSPEND,
+)
+from hooks.aruba.model.installation import THIS
 from hooks.aruba.model.live import last_segment
 from tests.properties.ways_moves import heal
 from tests.properties.ways_ports import step
@@ -16,11 +25,11 @@ from tests.properties.ways_user import FIXED, deleted, parts
 from tests.properties.ways_world import REST, SPECS, Object, World, ref
 
 PASSES, SECONDS = 90, 3 * 3600.0
-"""How long a way may be."""
+"""The most passes and the longest time until the end is reached."""
 
 
 class Fix(NamedTuple):
-    """What a person does, and the words by which the message must ask for it."""
+    """An action of a person, and the words with which the message must ask for it."""
 
     words: str
     do: Callable[[World], None]
@@ -42,7 +51,7 @@ def put_right(world: World) -> None:
 
 
 def another_value(world: World) -> None:
-    """Another spec than the one that the cloud refused; of a server, one that asks for no change."""
+    """Writes another spec than the one that the cloud refused; for a server, one without a change."""
     assert world.subject is not None
     row = world.known()
     if world.kind == "CloudServer" and row is not None:
@@ -57,7 +66,7 @@ def another_value(world: World) -> None:
 
 
 def old_value(world: World) -> None:
-    """What the cloud has, where the schema lets it be written (a size); what the platform moved, it moves back."""
+    """Restores the old value: in the spec if the schema allows it, for example a size, else in the cloud."""
     row = world.known()
     if row is None or world.subject is None:
         return
@@ -81,38 +90,32 @@ def make_again(world: World) -> None:
 
 
 def put_back(world: World) -> None:
-    """The policy that lets the difference be put right."""
+    """Removes the policy that prevents the correction."""
     world.annotations.pop("arubacloud.com/drift-policy", None)
     world.touched()
 
 
-def only_one(world: World) -> None:
-    named = str(world.status["message"])
-    mine = sorted(world.mine(), key=lambda row: row["id"] not in named)
-    world.rows = [row for row in world.rows if row not in mine[1:]]
-
-
 def repaired(world: World) -> None:
-    """The platform's own people."""
+    """Does what the provider's support would do."""
     known = world.known()
     for row in (*world.mine(), *((known,) if known else ())):
         row["state"] = REST.get(row["kind"], "Active")
 
 
 def emptied(world: World) -> None:
-    """Only what the message names."""
+    """Deletes only the resources that the message names."""
     named = str(world.status["message"])
     world.rows = [row for row in world.rows if not (row.get("inside") and row["id"] in named)]
 
 
 def given_up(world: World) -> None:
-    """A user that the message names is deleted."""
+    """Deletes the object that still uses this one, if the message names it."""
     if "kin-a" in str(world.status["message"]):
         parts(world)
 
 
 def unclaimed(world: World) -> None:
-    """What is found by its name would be found again, where the message asks for no other one."""
+    """Removes the annotation, and sets another name if the message asks for it."""
     world.annotations.pop(RESOURCE_ID, None)
     if "and set another arubacloud.com/resource-name" in str(world.status["message"]):
         world.annotations["arubacloud.com/resource-name"] = "unit-b"
@@ -120,13 +123,13 @@ def unclaimed(world: World) -> None:
 
 
 def taken(world: World) -> None:
-    """Nobody else manages it any more."""
+    """Confirms that nobody else manages the resource."""
     world.annotations[ADOPTION_POLICY] = "always"
     world.touched()
 
 
 def one_named(world: World) -> None:
-    """One of those that the message tells of."""
+    """Chooses one of the resources that the message names."""
     named = str(world.status["message"])
     world.annotations[RESOURCE_ID] = next(row["id"] for row in world.rows if row["id"] in named)
     world.touched()
@@ -143,13 +146,13 @@ def managed(world: World) -> None:
 
 
 def unblocked(world: World) -> None:
-    """What the message asks for, of the child that it names or of the object itself."""
+    """Changes the annotation that the message asks for, on the dependent that it names or on the object itself."""
     named, kin = str(world.status["message"]), world.others.get("kin-a")
     if kin is not None and "kin-a is protected" in named:
         kin["metadata"]["annotations"].pop(PROTECTION, None)
     elif kin is not None and "kin-a" in named:
         kin["metadata"].setdefault("annotations", {})[DELETE_POLICY] = "delete"
-    elif "It is protected" in named:
+    elif "this object is protected" in named:
         world.annotations.pop(PROTECTION, None)
     world.touched()
 
@@ -159,29 +162,34 @@ def brought_home(world: World) -> None:
         row.pop("strayed", None)
 
 
+def handed_over(world: World) -> None:
+    world.annotations[INSTALLATION] = THIS
+    world.touched()
+
+
 FIXES = {
     "IntentionValidationFailed": Fix("validation failed: [", put_right),
     "ValidationFailed": Fix("Correct the spec", another_value),
-    "ChangeRefused": Fix("Cannot be changed once created", old_value),
+    "ChangeRefused": Fix("The cloud cannot change this", old_value),
     "AlreadyExists": Fix("set the annotation arubacloud.com/resource-name", another_name),
-    "Ambiguous": Fix("delete all but one in the cloud", only_one),
+    "Ambiguous": Fix("et the annotation arubacloud.com/resource-id", one_named),
     "ExternallyDeleted": Fix("arubacloud.com/on-external-delete: recreate", make_again),
-    "PostValidationFailed": Fix("the cloud says that it belongs to", brought_home),
-    "CloudFailed": Fix("It is looked at again", repaired),
+    "PostValidationFailed": Fix("the cloud shows it in", brought_home),
+    "CloudFailed": Fix("Repair the resource in the cloud", repaired),
     "Drifted": Fix("arubacloud.com/drift-policy", put_back),
-    "DeleteRefused": Fix("Still inside", emptied),
+    "DeleteRefused": Fix("Delete these resources in the cloud", emptied),
     "SnapshotsExist": Fix("snapshot", emptied),
     "InUse": Fix("Still used by", given_up),
     "Adopted by another": Fix("remove the annotation arubacloud.com/resource-id from one of the two", unclaimed),
     "A stranger's": Fix("if nobody manages it any more", taken),
-    "Several": Fix("set the annotation arubacloud.com/resource-id to the one that is meant", one_named),
-    "Suspended": Fix("until arubacloud.com/suspend is gone", resumed),
-    "Observing": Fix("arubacloud.com/mode: observe", managed),
+    "Suspended": Fix("until arubacloud.com/suspend is removed", resumed),
+    "Observing": Fix("arubacloud.com/mode is observe", managed),
+    "ManagedElsewhere": Fix("arubacloud.com/installation=this", handed_over),
     "DeletionBlocked": Fix("The deletion waits", unblocked),
 }
-"""By the reason that such a message has first; a time-out or a pause may have another word beside the same text."""
+"""By the reason of Ready. After a timeout the reason differs, but the text is the same."""
 ASKING = frozenset({"Drifted", "InUse", "Timeout", "Observing", "Suspended"})
-"""What a person may act on although it is not Stalled."""
+"""Reasons that a person can resolve although Stalled is False."""
 PASSING = frozenset(
     {
         "ApiUnreachable",
@@ -196,9 +204,9 @@ PASSING = frozenset(
         "DependencyFailed",
     }
 )
-"""What cannot be true for long in a world that allows everything."""
+"""Reasons that must disappear soon in a world that allows everything."""
 LONGEST = 360.0
-"""How long one of these may stand there: the longest pause after such a failure, and a look."""
+"""Seconds after which they must be gone: the longest backoff and one lookup."""
 
 
 def _held_by_schema(world: World) -> bool:
@@ -218,8 +226,9 @@ PERSON: dict[str, Callable[[World], bool]] = {
     "AlreadyExists": lambda world: bool(world.status.get("resourceID")),
     "ChangeRefused": _held_by_schema,
 }
-"""Where no way to Active is promised, but Stalled and a true message: the recorded resource is another object's by
-now, or the value was edited while the creation was under way and the schema holds it since (delete, create anew).
+"""States without a way to Active, in which the object must be Stalled with a true message.
+
+Either the recorded resource belongs to another object now, or an immutable value was edited during the creation.
 """
 
 
@@ -227,7 +236,7 @@ Seen = Callable[[World], bool]
 
 
 def to_active(world: World, seen: Seen) -> str:
-    """Walk on until Active, Ready and true; the fault when that does not come. `seen` ends a walk on known ground."""
+    """Runs passes until the object is Active and Ready, and returns what is wrong. `seen`: states already checked."""
 
     def there() -> bool:
         held = PERSON.get(str(world.ready().get("reason")))
@@ -237,7 +246,7 @@ def to_active(world: World, seen: Seen) -> str:
 
 
 def to_gone(world: World, seen: Seen) -> str:
-    """Delete it, if that is not under way, and walk on until the finalizer goes; nothing of it may be left."""
+    """Deletes the object and runs passes until its finalizer is removed. Nothing may be left in the cloud."""
     if not world.deleting and not deleted(world):
         step(world)  # which brings the finalizer
         deleted(world)
@@ -252,7 +261,7 @@ def to_gone(world: World, seen: Seen) -> str:
 
 
 def _to_stay(world: World) -> set[str]:
-    """What nobody is deleting, and this object's end must not take along: all that it did not make."""
+    """Returns the resources that must survive the deletion: those that the object did not create."""
     if world.subject is None or world.annotations.get(DELETE_POLICY) == "delete":
         return set()
     orphan, mine = world.annotations.get(DELETE_POLICY) == "orphan", {row["id"] for row in world.mine()}

@@ -1,6 +1,6 @@
-"""What time, the platform and other people do to a `World`. `ways_moves` names each as a move.
+"""Changes to a `World` by time, by the platform and by other people. `ways_moves` gives each a name.
 
-Every function changes the world in place and says whether that was possible.
+Every function changes the world in place and returns whether that was possible.
 """
 
 from __future__ import annotations
@@ -16,7 +16,7 @@ def after(world: World, seconds: float) -> bool:
 
 
 def appointed(world: World) -> bool:
-    """Until the next pass that was asked for."""
+    """Waits until the next scheduled pass."""
     if world.appointed <= world.now:
         return False
     world.now = world.appointed
@@ -24,7 +24,7 @@ def appointed(world: World) -> bool:
 
 
 def settled(world: World) -> bool:
-    """What is under way at the cloud comes to its end."""
+    """Completes everything that is in progress in the cloud."""
     moving = [row for row in world.rows if row["state"] in ("InCreation", "Updating", "Deleting") or row.get("lingers")]
     for row in moving:
         if row["state"] == "Deleting" or row.get("lingers"):
@@ -51,7 +51,7 @@ def vanishes(world: World) -> bool:
 
 
 def stolen(world: World) -> bool:
-    """Its tag is replaced by another object's."""
+    """Replaces the owner tag with that of another object."""
     row = world.known()
     if row is None or TAG not in row["tags"]:
         return False
@@ -68,7 +68,7 @@ def drifts(world: World) -> bool:
 
 
 def moves_away(world: World) -> bool:
-    """A value that nothing can change is another one now."""
+    """Changes a value that no call can change."""
     row = world.known()
     if row is None or row["kind"] not in ("VPC", "BlockStorage", "CloudServer") or row["region"] != "ITBG-Bergamo":
         return False
@@ -77,7 +77,7 @@ def moves_away(world: World) -> bool:
 
 
 def strays(world: World) -> bool:
-    """The cloud says that it belongs to another project."""
+    """The cloud shows the resource in another project."""
     row = world.known()
     if row is None or row["kind"] == "Project" or row.get("strayed"):
         return False
@@ -94,7 +94,7 @@ def twin(world: World) -> bool:
 
 
 def furnished(world: World) -> bool:
-    """Somebody puts something into it, or makes a snapshot of it, that no object here stands for."""
+    """Another owner puts a resource into it or makes a snapshot of it, without an object in the cluster."""
     row = world.known()
     if row is None or any(one.get("inside") for one in world.rows):
         return False
@@ -113,7 +113,7 @@ def furnished(world: World) -> bool:
 
 
 def held(world: World) -> bool:
-    """Another server takes the address and the data volume."""
+    """Another server uses the address and the data volume."""
     rows = [row for row in world.rows if row["id"] in ("of-eip-a", "of-data-a")]
     if world.kind != "CloudServer" or any(row["properties"].get("linkedResources") for row in rows):
         return False
@@ -124,7 +124,7 @@ def held(world: World) -> bool:
 
 
 def home(world: World) -> str:
-    """The collection that the subject's resource belongs to."""
+    """Returns the collection of the subject's resource."""
     ids = {"project": "of-prj-a", "vpc": "of-net-a"}
     return CATALOG[world.kind].collection.at(ids)
 

@@ -1,18 +1,18 @@
-"""The engine's port to Kubernetes onto a `World`, and one pass by Metacontroller's rules over the real `reconcile`."""
+"""The engine's interface to Kubernetes for a `World`, and a pass of the real `reconcile` as Metacontroller runs it."""
 
 from __future__ import annotations
 
 from collections.abc import Coroutine, Mapping
 from typing import Any
 
-from hooks.aruba.engine.notes import DELETE_POLICY, OWNER, PROTECTION, USES
-from hooks.aruba.engine.ports import Ports
+from hooks.aruba.engine.read.policies import EngineSettings
 from hooks.aruba.engine.reconcile import reconcile
-from hooks.aruba.engine.story import Policy
-from hooks.contract.replies import Busy, FinalizeReply, Reply
+from hooks.aruba.model.annotations import DELETE_POLICY, OWNER_LABEL, PROTECTION, USER_LABEL
+from hooks.aruba.model.ports import Ports
+from hooks.contract.replies import FinalizeReply, Reply, RetryLater
 from hooks.contract.requests import Parent, Related, SyncCall
 from hooks.meta.deadline import Deadline
-from hooks.meta.outcomes import Patched, Stale, Trouble
+from hooks.meta.outcomes import KubeFailure, Patched, Stale
 from tests.properties.ways_cloud import Clock, CloudSide, Weather
 from tests.properties.ways_world import CATALOG, FINALIZER, Object, World, stamp
 
@@ -20,14 +20,14 @@ FINE = Weather()
 
 
 class KubeSide:
-    """The Kubernetes API; a write of the subject makes a new version of it."""
+    """The Kubernetes API. A write to the subject creates a new version of it."""
 
     def __init__(self, world: World, weather: Weather, used: set[str]) -> None:
         self._world = world
         self._weather = weather
         self._used = used
 
-    async def annotate(
+    async def patch_metadata(
         self,
         plural: str,
         namespace: str,
@@ -38,7 +38,7 @@ class KubeSide:
         annotations: Mapping[str, str | None],
         labels: Mapping[str, str | None],
         deadline: Deadline,
-    ) -> Patched | Stale | Trouble:
+    ) -> Patched | Stale | KubeFailure:
         self._used.add("patch")
         subject = self._world.subject
         if self._weather.patch != "good":
@@ -55,7 +55,9 @@ class KubeSide:
         self._world.touched()
         return Patched(_copy(subject))
 
-    async def read(self, plural: str, namespace: str, name: str, deadline: Deadline) -> Object | Trouble | None:
+    async def get_object(
+        self, plural: str, namespace: str, name: str, deadline: Deadline
+    ) -> Object | KubeFailure | None:
         self._used.add("look")
         if self._weather.look != "good":
             return _trouble(self._weather.look)
@@ -64,7 +66,7 @@ class KubeSide:
             return _copy(subject)
         return self._world.others.get(name)
 
-    async def labelled(self, plural: str, selector: str, deadline: Deadline) -> list[Object] | Trouble:
+    async def list_objects(self, plural: str, selector: str, deadline: Deadline) -> list[Object] | KubeFailure:
         self._used.add("family")
         if self._weather.family != "good":
             return _unread(self._weather.family)
@@ -74,14 +76,14 @@ class KubeSide:
 
     async def delete(
         self, plural: str, namespace: str, name: str, uid: str, deadline: Deadline
-    ) -> Stale | Trouble | None:
+    ) -> Stale | KubeFailure | None:
         item = self._world.others.get(name)
         if item is not None:
             item["harmed"] = _against_its_will(self._world, item["metadata"])
             item["metadata"].setdefault("deletionTimestamp", stamp(self._world.now))
         return None
 
-    async def unfinalize(
+    async def set_finalizers(
         self,
         plural: str,
         namespace: str,
@@ -91,23 +93,26 @@ class KubeSide:
         resource_version: str,
         finalizers: list[str],
         deadline: Deadline,
-    ) -> Patched | Stale | Trouble:
+    ) -> Patched | Stale | KubeFailure:
         raise AssertionError("nothing here was made by the Go operator")
 
-    async def space(self, name: str, deadline: Deadline) -> Object | Trouble | None:
+    async def get_namespace(self, name: str, deadline: Deadline) -> Object | KubeFailure | None:
         self._used.add("family")
         return _unread(self._weather.family) if self._weather.family != "good" else {"metadata": {"name": name}}
 
-    async def leaving(self, plural: str, deadline: Deadline) -> bool | Trouble:
+    async def cluster_id(self, deadline: Deadline) -> str:
+        return "cluster"
+
+    async def crd_deleting(self, plural: str, deadline: Deadline) -> bool | KubeFailure:
         self._used.add("family")
         return _unread(self._weather.family) if self._weather.family != "good" else False
 
-    def tell(self, raw: Object, kind: str, warning: bool, reason: str, message: str) -> None:
-        """Events are not what is searched here."""
+    def record_event(self, raw: Object, kind: str, warning: bool, reason: str, message: str) -> None:
+        """Ignores events, which do not matter for the search."""
 
 
 def _selected(item: Object, selector: str) -> bool:
-    """`key=value`, or `key in (a,b)`; an empty one selects all."""
+    """Supports `key=value` and `key in (a,b)`. An empty selector matches all objects."""
     labels = item["metadata"].get("labels") or {}
     if " in (" in selector:
         key, _, values = selector.partition(" in (")
@@ -117,7 +122,7 @@ def _selected(item: Object, selector: str) -> bool:
 
 
 def _against_its_will(world: World, meta: Object) -> bool:
-    """What is protected goes only without its resource, or where the deletion was under way before that was said."""
+    """Checks whether a deletion violates the protection. Keeping the resource is allowed, as is an earlier one."""
     said = meta.get("annotations") or {}
     begun = world.ready().get("reason") == "ChildrenExist"
     orphan = said.get(DELETE_POLICY) == "orphan" and world.annotations.get(DELETE_POLICY) == "orphan"
@@ -125,20 +130,20 @@ def _against_its_will(world: World, meta: Object) -> bool:
 
 
 def _copy(item: Object) -> Object:
-    """As it is now: later writes put new values into an object and its metadata, and change none."""
+    """Returns a copy. Later writes do not change it, since they replace values and never modify them."""
     return {**item, "metadata": dict(item["metadata"])}
 
 
-def _unread(weather: str) -> Trouble:
-    return Trouble("no", lasting=weather == "forbidden")
+def _unread(weather: str) -> KubeFailure:
+    return KubeFailure("no", permanent=weather == "forbidden")
 
 
-def _trouble(weather: str) -> Stale | Trouble:
-    return Stale("another version") if weather == "stale" else Trouble("no", lasting=weather == "forbidden")
+def _trouble(weather: str) -> Stale | KubeFailure:
+    return Stale("another version") if weather == "stale" else KubeFailure("no", permanent=weather == "forbidden")
 
 
 def step(world: World, weather: Weather = FINE) -> set[str]:
-    """One pass, and what Metacontroller makes of its answer; the sorts of calls that were made."""
+    """Runs one pass and applies its reply like Metacontroller. Returns the sorts of calls that were made."""
     used: set[str] = set()
     subject, before = world.subject, world.version
     if subject is None:
@@ -149,19 +154,19 @@ def step(world: World, weather: Weather = FINE) -> set[str]:
     call = SyncCall(parent=Parent.model_validate(subject), related=_related(world), finalizing=world.deleting)
     ports = Ports(CloudSide(world, weather, used), KubeSide(world, weather, used), Clock(world))
     deadline = Deadline(world.now + 28.0)
-    reply = _run(reconcile(CATALOG[world.kind], CATALOG, call, ports, Policy(), deadline))
+    reply = _run(reconcile(CATALOG[world.kind], CATALOG, call, ports, EngineSettings(), deadline))
     world.appointed = world.now + 1.0
     if weather.answer == "good":
         _answered(world, reply)
     if world.version != before:
-        world.appointed = world.now  # what is written wakes the next pass
+        world.appointed = world.now  # a write causes the next pass
     return used
 
 
 def _answered(world: World, reply: Reply) -> None:
     subject = world.subject
     assert subject is not None
-    if isinstance(reply, Busy):
+    if isinstance(reply, RetryLater):
         world.appointed = world.now + reply.retry_after
         return
     world.appointed = world.now + (reply.resyncAfterSeconds or 30.0)
@@ -175,11 +180,11 @@ def _answered(world: World, reply: Reply) -> None:
 
 
 def _related(world: World) -> Related:
-    """What `customize` asks for: what the spec refers to; at the end, what names the subject by a label."""
+    """Returns what `customize` selects: objects in the spec, and during a deletion those that use the subject."""
     found: Related = {}
     for item in world.others.values():
         labels = item["metadata"].get("labels") or {}
-        by_label = any(key.startswith((OWNER, USES)) for key in labels)
+        by_label = any(key.startswith((OWNER_LABEL, USER_LABEL)) for key in labels)
         if by_label == world.deleting:
             meta = item["metadata"]
             group = found.setdefault(f"{item['kind']}.arubacloud.com/v1alpha1", {})

@@ -1,8 +1,8 @@
-"""The search: breadth first from every station of a life, everything that can happen tried in every state.
+"""The search: breadth first from every stage of a life, with everything that can happen in every state.
 
-States are compared by what the engine can go by: texts are left out, times are taken as classes of age, IDs by order.
-The first state of each outline (what a user would tell apart) comes before all further ones, so that a search which
-ends at its limit has been everywhere once.
+States are compared by what the engine can distinguish: without texts, with classes of age instead of times, and with
+numbered IDs. The first state with each outline (what a user can distinguish) comes before all others. So a search that
+reaches its limit has seen every outline once.
 """
 
 from __future__ import annotations
@@ -20,7 +20,7 @@ from tests.properties import ways_moves, ways_out
 from tests.properties.ways_ports import FINE, step
 from tests.properties.ways_stations import stations
 from tests.properties.ways_world import Object, World
-from tests.world.time import EPOCH
+from tests.support.time import EPOCH
 
 FARES = {
     "post": "semantic, not ready, account, odd, forbidden, conflict, throttled, away, lost, late, thin, not found",
@@ -32,7 +32,7 @@ FARES = {
     "family": "away, forbidden",
     "answer": "lost",
 }
-"""How each sort of call of a pass may fare, besides well."""
+"""The possible results of each sort of call, besides success."""
 AGES = (-1800.0, -300.0, -30.0, 0.0, 2.2, 10.0, 60.0, 600.0, 3600.0)
 _TIME = re.compile(r"\d{4}-\d\d-\d\dT\d\d:\d\d:\d\d(?:\.\d+)?Z")
 _ID = re.compile(r"\bid\d+\b")
@@ -40,7 +40,7 @@ _ID = re.compile(r"\bid\d+\b")
 
 @dataclass
 class Found:
-    """What a search came to. `ends` are the dead ends, each with its trace; `pairs` every phase with its reason."""
+    """The result of a search. `ends` are the dead ends with their traces. `pairs` are all phases with their reasons."""
 
     kind: str
     states: int = 0
@@ -50,7 +50,7 @@ class Found:
 
 
 def key(world: World) -> str:
-    """One text for all worlds that the engine cannot tell apart, and that go on alike."""
+    """Returns the same text for all worlds that the engine cannot distinguish and that continue in the same way."""
     names: dict[str, str] = {}
 
     def age(match: re.Match[str]) -> str:
@@ -87,7 +87,7 @@ def _relative(item: Object) -> Any:
 
 
 def _outline(world: World) -> tuple[Any, ...]:
-    """What a user would tell apart."""
+    """Returns what a user can distinguish."""
     row, status, ready = world.known(), world.status, world.ready()
     newest = world.subject is not None and ready.get("observedGeneration") == world.subject["metadata"]["generation"]
     told = (status.get("phase"), ready.get("reason"), world.stalled(), newest, world.deleting)
@@ -95,7 +95,7 @@ def _outline(world: World) -> tuple[Any, ...]:
 
 
 class Search:
-    """Of one kind, until `limit` states are known."""
+    """Searches one kind until `limit` states are known."""
 
     def __init__(self, kind: str, limit: int) -> None:
         self.found = Found(kind)
@@ -119,20 +119,20 @@ class Search:
         return self.found
 
     def _next(self, packed: bytes) -> Iterator[tuple[str, World]]:
-        world: World = pickle.loads(packed)  # noqa: S301 - what was packed here
+        world: World = pickle.loads(packed)  # noqa: S301 - packed by this module
         used = {"answer"}
         if world.subject is not None:
             used |= step(world)
             yield "pass", world
         for sort, fares in FARES.items():
             for weather in fares.split(", ") if sort in used and len(used) > 1 else ():
-                world = pickle.loads(packed)  # noqa: S301 - likewise
+                world = pickle.loads(packed)  # noqa: S301 - packed by this module
                 step(world, FINE._replace(**{sort: weather}))
                 yield f"pass, {sort}: {weather}", world
         for move in self._moves:
-            world = pickle.loads(packed)  # noqa: S301 - likewise
+            world = pickle.loads(packed)  # noqa: S301 - packed by this module
             if world.subject is not None and move.do(world):
-                yield move.label, pickle.loads(pickle.dumps(world))  # noqa: S301 - likewise
+                yield move.label, pickle.loads(pickle.dumps(world))  # noqa: S301 - packed by this module
                 step(world)
                 yield f"{move.label}, pass", world
 
@@ -149,8 +149,8 @@ class Search:
             queue = self._first if len(self._outlines) > known else self._further
             (self._further if label in self._bare else queue).append((packed, here))
             if not world.deleting:
-                self._walk(pickle.loads(packed), here, gone=False)  # noqa: S301 - likewise
-            self._walk(pickle.loads(packed), here, gone=True)  # noqa: S301 - likewise
+                self._walk(pickle.loads(packed), here, gone=False)  # noqa: S301 - packed by this module
+            self._walk(pickle.loads(packed), here, gone=True)  # noqa: S301 - packed by this module
 
     def _walk(self, world: World, here: str, gone: bool) -> None:
         passed: list[str] = []
@@ -179,7 +179,7 @@ class Search:
             self._tell("a protected child was deleted", here)
 
     def _tell(self, fault: str, here: str) -> None:
-        """One example, the first and so a shortest one, for each place that it ends in."""
+        """Records one example for each fault. The first one has a shortest trace."""
         outline = re.sub(r"\d+", "N", fault)[:160]
         if outline not in self.found.ends:
             trace = [fault]

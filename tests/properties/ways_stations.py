@@ -1,4 +1,4 @@
-"""Where `ways_search` begins: the stations of an untroubled life, of a refused change and of an end that is held up."""
+"""The start states of `ways_search`: from a life without faults, a rejected change, and a deletion that is delayed."""
 
 from __future__ import annotations
 
@@ -22,10 +22,17 @@ def stations(kind: str) -> Iterator[Station]:
     active = fresh(kind)
     yield from _passes(active, "made", 12)
     yield from _slowly(kind)
+    dropped = _copy(active)
+    if ways_user.protects("eip-a", dropped) and ways_user.detaches("elasticIPReference", dropped):
+        yield "a protected address dropped", dropped
     for policy, value in POLICIES:
         told = _copy(active)
         ways_user.annotates(policy, value, told)
         yield f"active, {policy}: {value}", told
+    copied = _copy(active)
+    if ways_platform.twin(copied) and ways_platform.vanishes(copied):
+        copied.now += 601.0
+        yield "only a copy of the resource is left", copied
     yield from _kept(_copy(active))
     yield from _adopted(kind)
     yield from _decided(active)
@@ -34,11 +41,12 @@ def stations(kind: str) -> Iterator[Station]:
     yield from _refused(_copy(active))
     yield from _passes(active, "changed", 8)
     ways_user.deleted(active)
+    yield from _undeletable(_copy(active))
     yield from _passes(active, "gone", 8)
 
 
 def _passes(world: World, label: str, most: int) -> Iterator[Station]:
-    """Each appointed pass, until all is well or the object gone."""
+    """Yields the state before each scheduled pass, until the object is Active or gone."""
     for turn in range(most):
         yield f"{label} {turn}", _copy(world)
         step(world)
@@ -49,7 +57,7 @@ def _passes(world: World, label: str, most: int) -> Iterator[Station]:
 
 
 def _slowly(kind: str) -> Iterator[Station]:
-    """The cloud takes its time over a new resource."""
+    """The cloud takes a long time to create the resource."""
     world = fresh(kind)
     for _ in range(8):
         step(world)
@@ -58,7 +66,7 @@ def _slowly(kind: str) -> Iterator[Station]:
 
 
 def _refused(world: World) -> Iterator[Station]:
-    """A change that the cloud finds invalid, and what happens to the resource while that is not tried again."""
+    """The cloud rejects a change as invalid, and then the resource changes before the next attempt."""
     for _ in range(4):
         step(world, FINE._replace(put="semantic"))
         if world.stalled():
@@ -77,19 +85,32 @@ def _refused(world: World) -> Iterator[Station]:
         yield "a change refused, then Failed, then mended while nobody could ask", world
 
 
+def _undeletable(world: World) -> Iterator[Station]:
+    """The cloud accepts the DELETE and then reports that the resource has failed."""
+    while (row := world.known()) is not None and row["state"] != "Deleting":
+        step(world)
+        world.now = max(world.now + 0.01, world.appointed)
+    if ways_platform.becomes("Failed", world):
+        step(world)
+        yield "the deletion failed", _copy(world)
+        world.now += 601.0
+        step(world)
+        yield "the deletion failed and was sent again", world
+
+
 def _kept(world: World) -> Iterator[Station]:
-    """An end that takes longer than a phase may, with something inside, or with a child or a user."""
+    """A deletion takes longer than the timeout, because of a resource inside, a child or a user."""
     for hindrance in (ways_platform.furnished, ways_user.joins):
         late = _copy(world)
         if hindrance(late) and ways_user.deleted(late):
-            for moment in ("asked", "a minute later", "after the time-out"):
+            for moment in ("asked", "a minute later", "after the timeout"):
                 step(late)
                 yield f"deleted with {hindrance.__name__}, {moment}", _copy(late)
                 late.now += 61.0 if moment == "asked" else 601.0
 
 
 def _adopted(kind: str) -> Iterator[Station]:
-    """By its ID and by its name, to the end of the object."""
+    """Yields adopted objects, by ID and by name, until they are deleted."""
     for label, want in (("by ID", ways_estate.names_it), ("by name", partial(ways_user.annotates, *BY_NAME))):
         world = fresh(kind)
         ways_estate.namesake(world)
@@ -105,7 +126,7 @@ def _adopted(kind: str) -> Iterator[Station]:
 
 
 def _decided(active: World) -> Iterator[Station]:
-    """A person's word that stands in the way, said of the object before and while it is deleted, or of its child."""
+    """Yields states in which an annotation on the object or its child blocks the creation or the deletion."""
     for name, value in IN_THE_WAY:
         for label, world in (("fresh", fresh(active.kind)), ("active", _copy(active))):
             ways_user.annotates(name, value, world)
@@ -122,6 +143,6 @@ def _decided(active: World) -> Iterator[Station]:
 
 
 def _copy(world: World) -> World:
-    """As plain data, so that nothing is shared."""
-    copied: World = pickle.loads(pickle.dumps(world))  # noqa: S301 - what was packed here
+    """Returns an independent copy."""
+    copied: World = pickle.loads(pickle.dumps(world))  # noqa: S301 - packed by this module
     return copied

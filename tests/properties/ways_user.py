@@ -1,14 +1,14 @@
-"""What the user does to the subject of a `World`, and what becomes of the objects around it. `ways_moves` names each.
+"""The user's changes to the subject of a `World` and to the objects around it. `ways_moves` gives each a name.
 
-Every function changes the world in place and says whether that was possible.
+Every function changes the world in place and returns whether that was possible.
 """
 
 from __future__ import annotations
 
 from typing import Any
 
-from hooks.aruba.engine.notes import CREATE_PENDING as MARK
-from hooks.aruba.engine.notes import RESOURCE_ID, uses
+from hooks.aruba.model.annotations import CREATE_PENDING as MARK
+from hooks.aruba.model.annotations import RESOURCE_ID, user_label
 from tests.properties.ways_world import FINALIZER, NAMESPACE, SPECS, UID, World, ref, stamp
 
 POLICIES = (
@@ -22,18 +22,18 @@ POLICIES = (
     "suspend",
     "deletion-protection",
 )
-"""What a manifest would say again; not resource-id, which the operator keeps by itself once it has adopted."""
+"""Annotations that a user's manifest contains. The operator keeps resource-id itself after an adoption."""
 FIXED = {"VPC": "region", "Subnet": "type", "BlockStorage": "zone", "CloudServer": "flavorName"}
 OTHERWISE = {"region": "ITBG-Other", "type": "Basic", "zone": "ITBG-2", "flavorName": "CSO4A8"}
-"""A field of each kind that cannot be changed later, and another value for it."""
+"""An immutable field of each kind, and another value for it."""
 KIN = {"Project": ("VPC", "projectReference"), "VPC": ("Subnet", "vpcReference")}
-"""What a subject may own, and by which reference."""
+"""The kind of a child for each kind, and its reference to the owner."""
 USER = {"Subnet": "subnetReferences", "BlockStorage": "bootVolumeReference"}
-"""By which reference a server may use a subject."""
+"""The reference with which a server uses a subject."""
 
 
 def edits(field: str, one: Any, other: Any, world: World) -> bool:
-    """Between two values."""
+    """Switches a field between two values."""
     assert world.subject is not None
     spec = world.subject["spec"]
     spec[field] = one if spec.get(field) == other else other
@@ -42,7 +42,7 @@ def edits(field: str, one: Any, other: Any, world: World) -> bool:
 
 
 def edits_fixed(world: World) -> bool:
-    """A value that cannot be changed later: the schema's rules hold it once an ID is recorded."""
+    """Changes an immutable field. The schema's rules allow it only until the status has an ID."""
     field = FIXED.get(world.kind)
     if field is None or world.status.get("resourceID"):
         return False
@@ -54,7 +54,7 @@ def shrinks(world: World) -> bool:
 
 
 def attaches(world: World) -> bool:
-    """One volume more, whose object may not be there yet."""
+    """Adds a volume, whose object may not exist yet."""
     wanted = SPECS["CloudServer"]["dataVolumeReferences"]
     return world.kind == "CloudServer" and edits("dataVolumeReferences", wanted, [*wanted, ref("data-b")], world)
 
@@ -64,14 +64,14 @@ def detaches(field: str, world: World) -> bool:
 
 
 def goes_wrong(world: World) -> bool:
-    """A spec that breaks a rule, or one put right again."""
+    """Makes the spec violate a rule, or corrects it."""
     if world.kind == "Project":
         return annotates("resource-name", "a", world)
     return edits("tenant", "t-100", "t-200", world)
 
 
 def annotates(name: str, value: str, world: World) -> bool:
-    """A policy is set, or taken back."""
+    """Sets a policy, or removes it."""
     key = f"arubacloud.com/{name}"
     if world.annotations.get(key) == value:
         del world.annotations[key]
@@ -82,7 +82,7 @@ def annotates(name: str, value: str, world: World) -> bool:
 
 
 def replaced(world: World) -> bool:
-    """`kubectl replace` with a manifest that knows only what the user wrote. Not while the status is lost as well."""
+    """Replaces the object with the user's manifest, like `kubectl replace`. Not possible if the status is lost too."""
     assert world.subject is not None
     meta = world.subject["metadata"]
     if world.deleting or not meta["annotations"] or not _recorded(world):
@@ -95,14 +95,14 @@ def replaced(world: World) -> bool:
 
 
 def _recorded(world: World) -> bool:
-    """The status knows that a resource was asked for, if one was."""
+    """Checks whether the status shows that a resource was requested, if there was a request."""
     status = world.status
     asked = any(c["type"] == "Creating" for c in status.get("conditions", ())) or "resourceID" in status
     return asked or not world.mine()
 
 
 def wiped(world: World) -> bool:
-    """The status is lost. Not while the metadata is lost as well: then nothing knows of the resource but its tag."""
+    """Removes the status. Not possible if the metadata is lost too: only the tag would lead to the resource then."""
     if world.subject is None or not world.status or not {MARK, RESOURCE_ID} & set(world.annotations):
         return False
     world.subject["status"] = None
@@ -111,7 +111,7 @@ def wiped(world: World) -> bool:
 
 
 def deleted(world: World) -> bool:
-    """Once the finalizer is there: before it nobody could be told."""
+    """Deletes the object if it has its finalizer. Without it the operator does not see the deletion."""
     if world.subject is None or world.deleting or not world.subject["metadata"]["finalizers"]:
         return False
     world.subject["metadata"]["deletionTimestamp"] = stamp(world.now)
@@ -129,6 +129,16 @@ def fares(name: str, phase: str, world: World) -> bool:
     return seen(world)
 
 
+def protects(name: str, world: World) -> bool:
+    """Protects an object that this one refers to."""
+    item = world.others.get(name)
+    if item is None or item["metadata"].get("annotations"):
+        return False
+    item["metadata"]["annotations"] = {"arubacloud.com/deletion-protection": "true"}
+    item["metadata"]["labels"] = {"arubacloud.com/owner-project": world.others["prj-a"]["metadata"]["uid"]}
+    return seen(world)
+
+
 def leaves(name: str, world: World) -> bool:
     item = world.others.get(name)
     if item is None or "deletionTimestamp" in item["metadata"]:
@@ -138,12 +148,12 @@ def leaves(name: str, world: World) -> bool:
 
 
 def is_lost(name: str, world: World) -> bool:
-    """Its object is gone; what it stood for in the cloud is not."""
+    """Removes the object. Its cloud resource remains."""
     return world.others.pop(name, None) is not None and seen(world)
 
 
 def joins(world: World) -> bool:
-    """A child, or a user, of the subject's."""
+    """Adds a child of the subject, or an object that uses it."""
     if world.subject is None or world.deleting or "kin-a" in world.others:
         return False
     if world.kind in KIN:
@@ -153,7 +163,7 @@ def joins(world: World) -> bool:
     elif world.kind in USER:
         kind, field = "CloudServer", USER[world.kind]
         what = [ref("unit-a")] if field.endswith("s") else ref("unit-a")
-        labels, spec = {uses(UID): "true"}, {field: what}
+        labels, spec = {user_label(UID): "true"}, {field: what}
     else:
         return False
     metadata = {
@@ -169,7 +179,7 @@ def joins(world: World) -> bool:
 
 
 def kin_says(name: str, value: str, world: World) -> bool:
-    """The child's own word on what becomes of it, or that taken back."""
+    """Sets a policy on the child, or removes it."""
     kin = world.others.get("kin-a")
     if kin is None or world.kind not in KIN:
         return False
@@ -180,7 +190,7 @@ def kin_says(name: str, value: str, world: World) -> bool:
 
 
 def kin_adopted(world: World) -> bool:
-    """The child stands for something that it did not make."""
+    """The child has adopted its resource, not created it."""
     kin = world.others.get("kin-a")
     if kin is None or world.kind not in KIN or "origin" in kin["status"]:
         return False
@@ -189,11 +199,11 @@ def kin_adopted(world: World) -> bool:
 
 
 def parts(world: World) -> bool:
-    """The child or user is gone."""
+    """Removes the child or the user."""
     return world.others.pop("kin-a", None) is not None and seen(world)
 
 
 def seen(world: World) -> bool:
-    """Metacontroller wakes whoever refers to what changed."""
+    """Schedules a pass, since Metacontroller reconciles the objects that refer to a changed one."""
     world.appointed = world.now
     return True

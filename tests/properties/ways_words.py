@@ -1,7 +1,7 @@
-"""What the engine can say of an object, collected from its sources: the words of `Ready.reason`, and phases with them.
+"""Everything that the engine can report, read from its source code: the reasons of `Ready`, and their phases.
 
-A pair stands in the sources where a verdict names both, or where a helper that makes verdicts of one phase is given the
-word. A new word or verdict shows up here by itself, and `test_ways_out` then asks for a way to it and out of it.
+A pair is found where a verdict has both, or where a helper for verdicts of one phase gets the reason. A new reason or
+verdict is found automatically, and `test_ways_out` then needs a way to it and out of it.
 """
 
 from __future__ import annotations
@@ -12,21 +12,24 @@ from collections.abc import Iterator
 from pathlib import Path
 
 import hooks.aruba.engine
+from hooks.aruba.engine.decide.failures import FailureRule
+from hooks.aruba.engine.report.progress import Progress
 from hooks.aruba.model.phases import Phase
 
 Pair = tuple[str, str]
 WORD = re.compile(r"[A-Z][a-z]+(?:[A-Z][a-z]+)*")
-SPEAKS = re.compile(r"\bVerdict\(|\bEffect\(|\bready_reason=")
+VERDICT = Progress.__name__
+SPEAKS = re.compile(rf"\b{VERDICT}\(|\b{FailureRule.__name__}\(|\bready_reason=")
 NO_REASONS = frozenset({"Ready", "Stalled", "True", "False", "Unknown", "Changing", "It"})
-"""Words of that form in those modules that are something else: names and values of conditions, words of a sentence."""
+"""Texts in these modules that look like a reason, but are names or values of conditions, or words of a message."""
 COMPUTED = frozenset(
     {"SnapshotsExist", "TenantMismatch", *(str(p) for p in (Phase.UPDATING, Phase.WAITING, Phase.PROVISIONING))}
 )
-"""Words that are put together: from the name of a phase, or of what keeps a resource from going."""
+"""Reasons that are computed, from the name of a phase or from what blocks a deletion."""
 
 
 def sources() -> list[ast.Module]:
-    """The modules that make verdicts."""
+    """Returns the modules that create verdicts."""
     texts = [path.read_text() for path in sorted(Path(hooks.aruba.engine.__file__).parent.rglob("*.py"))]
     return [ast.parse(text) for text in texts if SPEAKS.search(text)]
 
@@ -44,17 +47,17 @@ def pairs() -> set[Pair]:
         makers = {function.name: made for function in functions if (made := _maker(function))}
         for call in _calls(tree):
             name = call.func.id if isinstance(call.func, ast.Name) else ""
-            phase, at = makers.get(name) or (_phase(call) if name == "Verdict" else "", 3)
+            phase, at = makers.get(name) or (_phase(call) if name == VERDICT else "", 3)
             if phase and at < len(call.args):
                 found |= {(phase, word) for word in _constants(call.args[at])}
     return found
 
 
 def _maker(function: ast.FunctionDef) -> tuple[str, int] | None:
-    """The phase of a helper's verdicts and the place of the argument that becomes their word."""
+    """Returns the phase of a helper's verdicts, and the position of the argument with the reason."""
     names = [argument.arg for argument in function.args.args]
     for call in _calls(function):
-        named = isinstance(call.func, ast.Name) and call.func.id == "Verdict" and len(call.args) > 3 and _phase(call)
+        named = isinstance(call.func, ast.Name) and call.func.id == VERDICT and len(call.args) > 3 and _phase(call)
         word = call.args[3] if named else None
         if named and isinstance(word, ast.Name) and word.id in names:
             return str(named), names.index(word.id)
@@ -68,7 +71,7 @@ def _phase(call: ast.Call) -> str:
 
 
 def _constants(node: ast.expr) -> Iterator[str]:
-    """The words that an expression may come to."""
+    """Yields the texts that an expression can have."""
     if isinstance(node, ast.Constant) and node.value:
         yield str(node.value)
     elif isinstance(node, ast.IfExp):

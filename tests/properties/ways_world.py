@@ -1,7 +1,7 @@
-"""One object, its relatives and a small cloud, all in memory: the world in which ways out are looked for.
+"""One object, its related objects and a small cloud, all in memory, for the search for dead ends.
 
-`World` is plain data, so that a search can copy and compare it; `ways_ports` plays the real `reconcile` on it,
-`ways_moves` says what else can happen to it, `ways_search` searches. Times are seconds after `EPOCH`.
+`World` is plain data, so that the search can copy and compare it. `ways_ports` runs the real `reconcile` on it,
+`ways_moves` has all other events, and `ways_search` searches. Times are seconds after `EPOCH`.
 """
 
 from __future__ import annotations
@@ -11,18 +11,18 @@ from dataclasses import dataclass, field
 from datetime import timedelta
 from typing import Any
 
-from hooks.aruba.engine import notes
 from hooks.aruba.kinds import discover
+from hooks.aruba.model.annotations import owner_tag
 from hooks.aruba.model.live import Live
 from hooks.meta.times import format_time
-from tests.world.time import EPOCH
+from tests.support.time import EPOCH
 
 Object = dict[str, Any]
 CATALOG = discover()
 NAMESPACE = "team"
 UID = "0b6f6d0e-2f0a-4a58-9f27-3e3f1b1f0001"
-TAG = notes.owner_tag(UID)
-STRANGER = notes.owner_tag("somebody-else")
+TAG = owner_tag(UID)
+STRANGER = owner_tag("somebody-else")
 FINALIZER = "metacontroller.io/compositecontroller-ways"
 REST = {"BlockStorage": "NotUsed", "ElasticIP": "NotUsed"}
 CHANGING = ("InCreation", "Updating", "Deleting")
@@ -52,7 +52,7 @@ SPECS: dict[str, Object] = {
         "elasticIPReference": ref("eip-a"),
     },
 }
-"""The subjects of the search, each as its user wants it."""
+"""The specs of the subjects."""
 RELATIVES: dict[str, tuple[str, Object]] = {
     "prj-a": ("Project", {"tenant": "t-100"}),
     "net-a": ("VPC", _PLACE),
@@ -64,7 +64,7 @@ RELATIVES: dict[str, tuple[str, Object]] = {
     "data-b": ("BlockStorage", SPECS["BlockStorage"]),
     "eip-a": ("ElasticIP", _PLACE | {"billingPeriod": "Hour"}),
 }
-"""What subjects refer to, by name."""
+"""The objects that subjects refer to, by name."""
 NEEDED = {
     "Project": (),
     "VPC": ("prj-a",),
@@ -72,12 +72,12 @@ NEEDED = {
     "BlockStorage": ("prj-a",),
     "CloudServer": ("prj-a", "net-a", "sub-a", "grp-a", "key-a", "boot-a", "data-a", "eip-a"),
 }
-"""Which of them are there from the start."""
+"""The objects that exist from the start, for each kind of subject."""
 
 
 @dataclass
 class World:
-    """`subject` is None once the object is gone; `others` are further objects by name; `rows` is the cloud."""
+    """`subject` is None once the object is gone. `others` are further objects by name, `rows` the cloud's resources."""
 
     kind: str
     subject: Object | None
@@ -108,12 +108,12 @@ class World:
         return any(c["type"] == "Stalled" and c["status"] == "True" for c in self.status.get("conditions", ()))
 
     def suspended(self) -> Object:
-        """The condition of that name, while it is True."""
+        """Returns the condition Suspended if it is True."""
         found = (c for c in self.status.get("conditions", ()) if c["type"] == "Suspended" and c["status"] == "True")
         return next(found, {})
 
     def touched(self) -> None:
-        """The subject was written to: a new version, and a pass at once, since Metacontroller watches it."""
+        """Gives the subject a new version and schedules a pass, since Metacontroller watches it."""
         assert self.subject is not None
         self.version += 1
         self.subject["metadata"]["resourceVersion"] = str(self.version)
@@ -125,11 +125,11 @@ class World:
         self.touched()
 
     def mine(self) -> list[Object]:
-        """Live resources that carry the subject's tag and nobody else's."""
+        """Returns the resources that have the subject's tag and no other owner tag."""
         return [row for row in self.rows if TAG in row["tags"] and STRANGER not in row["tags"]]
 
     def known(self) -> Object | None:
-        """The resource that the status names, or else one with the subject's tag."""
+        """Returns the resource in the status, or one with the subject's tag."""
         named = [row for row in self.rows if row["id"] == self.status.get("resourceID")]
         return next(iter([*named, *self.mine()]), None)
 
@@ -142,7 +142,7 @@ class World:
 
 
 def fresh(kind: str) -> World:
-    """The object as just applied, everything that it refers to Active."""
+    """Returns a newly applied object. Everything that it refers to is Active."""
     world = World(kind, None)
     for name in NEEDED[kind]:
         world.others[name] = relative(world, name)
@@ -157,7 +157,7 @@ def fresh(kind: str) -> World:
 
 
 def relative(world: World, name: str) -> Object:
-    """One object that a subject refers to, Active, with its resource in the cloud."""
+    """Returns an Active object that a subject refers to, with its resource in the cloud."""
     kind, spec = RELATIVES[name]
     declared = CATALOG[kind]
     ids = {f.id_field: f"of-{f.to.kind.lower()}" for f in declared.references if f.to is not None}
@@ -177,7 +177,7 @@ def relative(world: World, name: str) -> Object:
 
 
 def _stand(world: World, kind: str, name: str, status: Object) -> None:
-    """The relative's own resource."""
+    """Creates the resource of such an object."""
     places = {"project": status.get("projectID", ""), "vpc": status.get("vpcID", "")}
     path = CATALOG[kind].collection.at({p: places[p] for p in CATALOG[kind].collection.placeholders})
     if not any(row["id"] == status["resourceID"] for row in world.rows):
@@ -187,7 +187,7 @@ def _stand(world: World, kind: str, name: str, status: Object) -> None:
 def row_of(
     kind: str, path: str, resource_id: str, name: str, tags: list[str], properties: Object, shows: float
 ) -> Object:
-    """A resource at rest; `shows` is when reads begin to show it."""
+    """Returns a resource in a stable state. Reads show it from the time `shows`."""
     return {
         "kind": kind,
         "path": path,
@@ -202,7 +202,7 @@ def row_of(
 
 
 def live_of(row: Object) -> Live:
-    """A resource as the API shows it."""
+    """Returns a resource as the API shows it."""
     metadata = {"id": row["id"], "name": row["name"], "tags": row["tags"], "location": {"value": row["region"]}}
     if row["kind"] != "Project":
         metadata["project"] = {"id": row.get("strayed") or row["path"].split("/")[2]}

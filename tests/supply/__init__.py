@@ -1,5 +1,5 @@
-"""What the operator is shipped with and as: pinned lists, bill of materials, audit, image; and tests of them.
+"""Supply chain: pinned dependencies, bill of materials, audit and image, with their tests.
 
-`python -m tests.supply sbom|audit|image` is what `make sbom`, `make audit` and `make image` run. None of it is part of
-the operator, which is why it lives here.
+`python -m tests.supply sbom|audit|image` is what `make sbom`, `make audit` and `make image` run. It is not part of the
+operator, so it is not in `hooks`.
 """

@@ -1,4 +1,4 @@
-"""`python -m tests.supply COMMAND`: the three commands, each in its module; only the one asked for is imported."""
+"""The commands `sbom`, `audit` and `image`. Each module is imported only when its command runs."""
 
 from __future__ import annotations
 

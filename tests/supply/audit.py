@@ -1,6 +1,7 @@
-"""`make audit`: what is wrong with the pinned lists, and in plain words what could not be found out here.
+"""`make audit`: checks the pinned lists, and says what it could not check.
 
-1 when something is wrong or a vulnerability is known; with AUDIT_STRICT=1 also when something could not be checked.
+Exits with 1 if something is wrong or a vulnerability is known. With AUDIT_STRICT=1 also if something could not be
+checked.
 """
 
 from __future__ import annotations
@@ -15,13 +16,13 @@ from tests.supply.installed import Look, look
 from tests.supply.pins import IMAGE, Pinned
 
 ASKED = ("runtime", "test", "build")
-"""The lists whose vulnerabilities are asked for: what the image holds and is built with, and what developers run."""
+"""The lists that are checked for vulnerabilities: the image, its build, and the developers' tools."""
 
 
 def audit(root: Path, environ: Mapping[str, str], look: Look = look, run: known.Run = known.execute) -> int:
     listed = offline.lists(root)
     wrong = offline.faults(root, listed, look)
-    _tell_pins(listed, wrong)
+    _print_pins(listed, wrong)
     if any(pinned.faults for pinned in listed):
         print("audit: pins WRONG; vulnerabilities NOT checked: the lists cannot be read as they are")
         return 1
@@ -29,16 +30,16 @@ def audit(root: Path, environ: Mapping[str, str], look: Look = look, run: known.
     names = {pin.name for pinned in asked for pin in pinned.pins if pin.wanted({}) or pin.wanted(IMAGE)}
     answer = known.ask(names, [root / "requirements" / pinned.file for pinned in asked], environ, run)
     unchecked = sorted(names - {canonicalize_name(name) for name in answer.checked})
-    _tell_known(answer, len(names), unchecked)
-    print("not looked at: whether a pinned release was withdrawn (yanked) since; pip warns when it installs such a one")
+    _print_known(answer, len(names), unchecked)
+    print("not checked: whether a pinned release has been yanked; pip warns when it installs one")
     print(_verdict(wrong, answer, len(names), unchecked))
     strict = environ.get("AUDIT_STRICT", "") not in {"", "0"}
     return int(bool(wrong or answer.found or (strict and unchecked)))
 
 
-def _tell_pins(listed: list[Pinned], wrong: list[str]) -> None:
+def _print_pins(listed: list[Pinned], wrong: list[str]) -> None:
     lines = sum(len(pinned.pins) for pinned in listed)
-    print(f"pins: {lines} lines in {len(listed)} lists, {len(wrong) or 'nothing'} wrong; looked at for")
+    print(f"pins: {lines} lines in {len(listed)} lists, {len(wrong) or 'nothing'} wrong; checked:")
     print("      one version each, sha256 hashes, no index, no duplicate;")
     print("      agreement of the lists with each other, with pyproject.toml and with what is installed;")
     print(f"      licences ({', '.join(sorted(offline.ALLOWED))}); Requires-Python")
@@ -46,7 +47,7 @@ def _tell_pins(listed: list[Pinned], wrong: list[str]) -> None:
         print(f"WRONG {fault}")
 
 
-def _tell_known(answer: known.Known, asked: int, unchecked: list[str]) -> None:
+def _print_known(answer: known.Known, asked: int, unchecked: list[str]) -> None:
     for line in answer.found:
         print(f"FOUND {line}")
     if not unchecked:
@@ -62,7 +63,7 @@ def _tell_known(answer: known.Known, asked: int, unchecked: list[str]) -> None:
 
 
 def _verdict(wrong: list[str], answer: known.Known, asked: int, unchecked: list[str]) -> str:
-    """The last line, for whoever reads no other."""
+    """Returns the last line, which has the result."""
     pins = "pins WRONG" if wrong else "pins ok"
     if answer.found:
         rest = f"; {len(unchecked)} of {asked} NOT checked" if unchecked else ""

@@ -1,7 +1,7 @@
-"""`make sbom`: what the image holds, as CycloneDX 1.6: the operator, every pinned distribution, who needs whom.
+"""`make sbom`: the contents of the image as CycloneDX 1.6: the operator, all pinned packages and their dependencies.
 
-Read from requirements/runtime.txt (versions, hashes) and from the installed metadata (licences, needs), so that the
-file follows from what is in the repository: the same list gives the same bytes.
+Versions and hashes come from requirements/runtime.txt, licences and dependencies from the installed metadata. The same
+list always gives the same bytes.
 """
 
 from __future__ import annotations
@@ -32,11 +32,11 @@ from tests.supply.pins import IMAGE, Pin, read
 
 
 class CannotTell(Exception):
-    """The bill would not be true; the text says what to do."""
+    """The bill of materials would be wrong. The message says what to do."""
 
 
 def write(root: Path, output: Path, environ: Mapping[str, str]) -> int:
-    """0 and one line on stdout; 2 and one line on stderr when the bill would not be true."""
+    """Writes the file. Returns 0, or 2 with one line on stderr if the bill would be wrong."""
     try:
         text = bill(root, epoch(environ.get("SOURCE_DATE_EPOCH", "")))
     except CannotTell as fault:
@@ -49,7 +49,7 @@ def write(root: Path, output: Path, environ: Mapping[str, str]) -> int:
 
 
 def epoch(text: str) -> datetime | None:
-    """The build's date by the convention of reproducible builds, or no date at all."""
+    """Parses the build date of reproducible builds, if there is one."""
     if not text:
         return None
     try:
@@ -59,7 +59,7 @@ def epoch(text: str) -> datetime | None:
 
 
 def bill(root: Path, when: datetime | None = None, look: Look = look) -> str:
-    """The document as text; raises `CannotTell` for a faulty list, or metadata of other versions than those pinned."""
+    """Returns the document. Raises `CannotTell` for a faulty list, or if other versions are installed."""
     listed = read(root / "requirements" / "runtime.txt")
     if listed.faults:
         raise CannotTell(listed.faults[0])
@@ -98,8 +98,10 @@ def _root(project: dict[str, Any]) -> Component:
 
 
 def _part(pin: Pin, found: Installed) -> Component:
-    """The hashes stand at a reference of type distribution, as CycloneDX' own tool for such lists has them: each is of
-    one file that will do (a wheel of a platform, or the source), none is of the component on every platform.
+    """Returns the component of a pinned package.
+
+    The hashes are in an external reference of type distribution, as in CycloneDX's own tool. Each belongs to one
+    possible file (a wheel for a platform, or the source), not to the component itself.
     """
     purl = PackageURL("pypi", name=pin.name, version=pin.version)
     files = ExternalReference(
@@ -122,16 +124,14 @@ def _part(pin: Pin, found: Installed) -> Component:
 
 
 def _needed(wishes: Iterable[Requirement], parts: Mapping[str, Component]) -> list[Component]:
-    """What of the list these wishes come to in the image. Nothing there asks for an extra; a part that only an extra
-    needed would stand alone, and a test would say so.
-    """
+    """Returns the components that these requirements install in the image, without extras."""
     holds = [wish for wish in wishes if wish.marker is None or wish.marker.evaluate({**IMAGE, "extra": ""})]
     names = sorted({canonicalize_name(wish.name) for wish in holds})
     return [parts[name] for name in names if name in parts]
 
 
 def _settled(text: str, when: datetime | None) -> str:
-    """With the date asked for or none, and a serial number that follows from the content."""
+    """Sets the given date, and a serial number that depends only on the content."""
     document = json.loads(text)
     del document["serialNumber"], document["metadata"]["timestamp"]
     if when is not None:

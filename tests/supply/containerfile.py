@@ -1,4 +1,4 @@
-"""Reads Containerfile and .dockerignore as far as this repository uses them, for the test of what they promise."""
+"""Parses Containerfile and .dockerignore, as far as this repository uses their syntax."""
 
 from __future__ import annotations
 
@@ -10,7 +10,7 @@ from fnmatch import fnmatchcase
 
 @dataclass(frozen=True)
 class Stage:
-    """One FROM and what follows; `steps` are (instruction, its argument on one line)."""
+    """One FROM and its instructions. `steps` are pairs of instruction and argument."""
 
     base: str
     name: str
@@ -20,17 +20,17 @@ class Stage:
         return [argument for word, argument in self.steps if word == instruction]
 
     def words(self, instruction: str) -> list[str]:
-        """The last such instruction's list in its JSON form, the only one that starts no shell."""
+        """Returns the list of the last such instruction, which must be in JSON form."""
         return list(json.loads(self.all(instruction)[-1]))
 
     def pairs(self, instruction: str) -> dict[str, str]:
-        """NAME=value of ENV and LABEL."""
+        """Returns the NAME=value pairs of ENV and LABEL."""
         found = (pair for argument in self.all(instruction) for pair in re.findall(r'([\w.]+)=("[^"]*"|\S+)', argument))
         return {name: value.strip('"') for name, value in found}
 
 
 def stages(text: str) -> tuple[dict[str, str], list[Stage]]:
-    """The ARG defaults before the first FROM, and the stages in order."""
+    """Returns the ARG defaults before the first FROM, and the stages in order."""
     made: list[Stage] = []
     arguments: dict[str, str] = {}
     for word, argument in steps(text):
@@ -53,7 +53,7 @@ def steps(text: str) -> list[tuple[str, str]]:
 
 
 def ignored(path: str, rules: str) -> bool:
-    """Whether a builder leaves this path out: the last rule that matches it or a folder above it decides."""
+    """Checks whether a builder ignores this path: the last rule for it or a parent folder decides."""
     out = False
     parts = path.split("/")
     above = ["/".join(parts[: length + 1]) for length in range(len(parts))]

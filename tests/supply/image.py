@@ -1,4 +1,4 @@
-"""`make image`: builds the Containerfile with whichever engine there is and answers, or says what is needed."""
+"""`make image`: builds the image with an installed container engine, or says what is missing."""
 
 from __future__ import annotations
 
@@ -11,13 +11,13 @@ from pathlib import Path
 from types import MappingProxyType
 
 PROBES = MappingProxyType({"docker": ("version",), "podman": ("info",), "buildah": ("info",)})
-"""Engines in the order of trying, each with the question that fails when it cannot build."""
+"""Engines in the order of preference, each with a command that fails if it cannot build."""
 
 Find = Callable[[str], str | None]
 
 
 def build(root: Path, tag: str, base: str | None = None, find: Find = shutil.which) -> int:
-    """0 when it is built, 1 when the build failed, 2 with one line when there is nothing to build with."""
+    """Builds the image. Returns 0, 1 if the build fails, or 2 with one line if there is no engine."""
     engine, why = choose(find)
     if engine is None:
         print(f"image: {why}", file=sys.stderr)
@@ -28,7 +28,7 @@ def build(root: Path, tag: str, base: str | None = None, find: Find = shutil.whi
 
 
 def choose(find: Find = shutil.which) -> tuple[str | None, str]:
-    """The path of an engine that answers; or None and why there is none."""
+    """Returns the path of a working engine, or None and the reason."""
     silent = []
     for name, question in PROBES.items():
         path = find(name)
@@ -44,7 +44,7 @@ def choose(find: Find = shutil.which) -> tuple[str | None, str]:
 
 
 def _complaint(words: Sequence[str]) -> str | None:
-    """None from an engine that answers; else its last words."""
+    """Returns None if the engine works, otherwise its error message."""
     try:
         done = subprocess.run(words, capture_output=True, text=True, timeout=30, check=False)
     except (OSError, subprocess.TimeoutExpired) as fault:
@@ -56,7 +56,7 @@ def _complaint(words: Sequence[str]) -> str | None:
 
 
 def command(engine: str, root: Path, tag: str, base: str | None) -> list[str]:
-    """What each of the three engines understands alike."""
+    """Returns a build command that all three engines accept."""
     version = tomllib.loads((root / "pyproject.toml").read_text("utf-8"))["project"]["version"]
     told = {"VERSION": version, "REVISION": _revision(root), **({"BASE": base} if base else {})}
     arguments = [word for name, value in told.items() for word in ("--build-arg", f"{name}={value}")]
@@ -64,7 +64,7 @@ def command(engine: str, root: Path, tag: str, base: str | None) -> list[str]:
 
 
 def _revision(root: Path) -> str:
-    """The commit, marked when files differ from it; "unknown" outside a checkout."""
+    """Returns the commit, with a mark if files have changed, or "unknown" outside of a repository."""
     try:
         words = ["git", "-C", str(root), "describe", "--always", "--dirty", "--abbrev=40", "--exclude=*"]
         done = subprocess.run(words, capture_output=True, text=True, timeout=30, check=False)

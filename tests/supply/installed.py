@@ -1,4 +1,4 @@
-"""What installed distributions say of themselves: version, licence, needs. For the audit and the bill of materials."""
+"""Reads version, licence and dependencies of installed packages, for the audit and the bill of materials."""
 
 from __future__ import annotations
 
@@ -26,13 +26,15 @@ ALIASES = MappingProxyType(
         "Mozilla Public License 2.0 (MPL 2.0)": "MPL-2.0",
     }
 )
-"""What those without a License-Expression write, in their field or classifier, and the SPDX name it stands for.
-`BSD License` leaves open which one: those that are pinned have three clauses."""
+"""SPDX names for the licence texts of packages without a License-Expression.
+
+`BSD License` is ambiguous; the pinned packages have the version with three clauses.
+"""
 
 
 @dataclass(frozen=True)
 class Installed:
-    """`licence` is an SPDX expression, "" where the metadata name none that is known; `python` is Requires-Python."""
+    """`licence` is an SPDX expression, or empty if the metadata name no known licence. `python` is Requires-Python."""
 
     version: str
     licence: str
@@ -44,7 +46,7 @@ Look = Callable[[str], Installed | None]
 
 
 def look(name: str) -> Installed | None:
-    """The distribution as it is in this environment, or None where it is not."""
+    """Returns the installed package, or None."""
     try:
         told = metadata(name)
     except PackageNotFoundError:
@@ -58,7 +60,7 @@ def look(name: str) -> Installed | None:
 
 
 def licence(offered: Iterable[str | None]) -> str:
-    """The first of these texts that means a licence, as an SPDX expression; "" when none does."""
+    """Returns the first known licence in these texts as an SPDX expression, or an empty text."""
     for text in offered:
         if not text:
             continue

@@ -1,7 +1,7 @@
-"""The half of the audit that needs a service: known vulnerabilities, asked for by pip-audit.
+"""The part of the audit that needs a service: pip-audit checks for known vulnerabilities.
 
-pip-audit takes a distribution that its service does not know for one without vulnerabilities, and ends well. An index
-mirror that answers no such questions would so pass for a clean bill: here, what was skipped counts as not checked.
+pip-audit succeeds even if its service does not know a package, as with some index mirrors. Here such packages count as
+not checked.
 """
 
 from __future__ import annotations
@@ -20,7 +20,7 @@ Run = Callable[[Sequence[str]], tuple[str, str]]
 
 @dataclass
 class Known:
-    """`checked`: the names some service answered for; `found`: a line a vulnerability; `silent`: who said nothing."""
+    """`checked`: packages that a service knows. `found`: known vulnerabilities. `silent`: services that failed."""
 
     checked: set[str] = field(default_factory=set)
     found: list[str] = field(default_factory=list)
@@ -28,7 +28,7 @@ class Known:
 
 
 def services(environ: Mapping[str, str]) -> list[tuple[str, list[str]]]:
-    """Whom to ask, in this order, each only while something is unanswered; AUDIT_OSV_URL names the only one to ask."""
+    """Returns the services in the order to ask them, until all packages are checked. AUDIT_OSV_URL replaces them."""
     url = environ.get("AUDIT_OSV_URL", "")
     if url:
         return [(url, ["--vulnerability-service", "osv", "--osv-url", url])]
@@ -49,7 +49,7 @@ COMMAND = (sys.executable, "-m", "pip_audit", "--disable-pip", "--format", "json
 
 
 def execute(words: Sequence[str]) -> tuple[str, str]:
-    """Five minutes are plenty for a hundred questions; a service that hangs is one that does not answer."""
+    """Runs the command for at most five minutes. A service that takes longer counts as not available."""
     try:
         done = subprocess.run(words, capture_output=True, text=True, timeout=300, check=False)
     except subprocess.TimeoutExpired:
@@ -81,6 +81,6 @@ def _line(answer: dict[str, Any], entry: dict[str, Any]) -> str:
 
 
 def _reason(err: str) -> str:
-    """The last line of a traceback or of pip-audit's own complaint, which names host and cause."""
+    """Returns the last line of the error, which has the host and the cause."""
     lines = [line.strip() for line in err.splitlines() if line.strip()]
     return lines[-1][:300] if lines else "no answer, and no reason given"

@@ -1,4 +1,4 @@
-"""The half of the audit that needs no network: pins, agreement between lists, what is installed, licences, Pythons."""
+"""The part of the audit that needs no network: pins, consistency, installed packages, licences and Python versions."""
 
 from __future__ import annotations
 
@@ -17,7 +17,7 @@ from tests.supply.pins import Pin, Pinned, read
 AUDITED = ("runtime", "local", "vault", "test", "build", "audit")
 
 ALLOWED = frozenset({"Apache-2.0", "BSD-2-Clause", "BSD-3-Clause", "ISC", "MIT", "MIT-0", "MPL-2.0", "PSF-2.0"})
-"""Licences under which a part may be shipped beside Apache-2.0 code without conditions on that code."""
+"""Licences that are compatible with Apache-2.0 and put no conditions on this repository's code."""
 
 
 def lists(root: Path) -> list[Pinned]:
@@ -25,19 +25,19 @@ def lists(root: Path) -> list[Pinned]:
 
 
 def faults(root: Path, listed: list[Pinned], look: Look) -> list[str]:
-    """One sentence for each thing that is wrong."""
+    """Returns one sentence for each problem."""
     project = tomllib.loads((root / "pyproject.toml").read_text("utf-8"))["project"]
     found = [fault for pinned in listed for fault in pinned.faults]
     found += _disagreements(listed)
     found += _unmet(project, listed)
     everything = {pin.name: pin for pinned in listed for pin in pinned.pins if pin.wanted({})}
     for pin in everything.values():
-        found += _told(pin, look(pin.name), _pythons(project))
+        found += _problems(pin, look(pin.name), _pythons(project))
     return found
 
 
 def _disagreements(listed: list[Pinned]) -> Iterator[str]:
-    """Two lists that pin one thing differently could not be installed side by side, as the make targets do."""
+    """Yields packages with different versions in two lists. The make targets install several lists together."""
     first: dict[str, tuple[str, Pin]] = {}
     for pinned in listed:
         for pin in pinned.pins:
@@ -47,7 +47,7 @@ def _disagreements(listed: list[Pinned]) -> Iterator[str]:
 
 
 def _unmet(project: dict[str, Any], listed: list[Pinned]) -> Iterator[str]:
-    """What pyproject.toml asks for and the list of that name does not hold, or holds in a version that will not do."""
+    """Yields requirements of pyproject.toml that are missing in their list, or have a wrong version there."""
     extras = project["optional-dependencies"]
     for pinned in listed:
         name = pinned.file.removesuffix(".txt")
@@ -62,12 +62,12 @@ def _unmet(project: dict[str, Any], listed: list[Pinned]) -> Iterator[str]:
 
 
 def _pythons(project: dict[str, Any]) -> list[str]:
-    """The Python versions that pyproject.toml promises, such as 3.11."""
+    """Returns the Python versions in pyproject.toml, such as 3.11."""
     prefix = "Programming Language :: Python :: 3."
     return [entry.rpartition(" :: ")[2] for entry in project["classifiers"] if entry.startswith(prefix)]
 
 
-def _told(pin: Pin, found: Installed | None, pythons: list[str]) -> Iterator[str]:
+def _problems(pin: Pin, found: Installed | None, pythons: list[str]) -> Iterator[str]:
     if found is None:
         yield f"{pin.name} {pin.version} is pinned and not installed here: run `make audit`, which installs the lists"
         return
@@ -84,5 +84,5 @@ def _told(pin: Pin, found: Installed | None, pythons: list[str]) -> Iterator[str
 
 
 def allowed(licence: str) -> bool:
-    """Whether an SPDX expression can be met: any side of OR, every side of AND, which binds closer. Brackets: no."""
+    """Checks an SPDX expression: one side of OR, and every side of AND. Brackets are not supported."""
     return any(all(word.strip() in ALLOWED for word in side.split(" AND ")) for side in licence.split(" OR "))

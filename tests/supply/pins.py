@@ -1,4 +1,4 @@
-"""Reads a pinned list and says what is wrong with it. Used by the audit, the bill of materials and their tests."""
+"""Reads a pinned list and reports its errors, for the audit and the bill of materials."""
 
 from __future__ import annotations
 
@@ -27,7 +27,7 @@ IMAGE = MappingProxyType(
         "sys_platform": "linux",
     }
 )
-"""The markers' view of what the image is (a test compares it with the Containerfile): the same on every machine."""
+"""The environment of the image for markers. A test compares it with the Containerfile."""
 
 EXACT = re.compile(r"==[^*,=<>~]+\Z")
 HASH = re.compile(r"\s--hash=(\S+)")
@@ -36,7 +36,7 @@ SHA256 = re.compile(r"sha256:[0-9a-f]{64}\Z")
 
 @dataclass(frozen=True)
 class Pin:
-    """One distribution of a list: its canonical name, the one version, where it is wanted, the files that will do."""
+    """One package of a list: its canonical name, version, marker and the hashes of its files."""
 
     name: str
     version: str
@@ -44,13 +44,13 @@ class Pin:
     hashes: tuple[str, ...]
 
     def wanted(self, environment: Mapping[str, str]) -> bool:
-        """Whether an environment of that kind installs it; the empty mapping stands for this very one."""
+        """Checks whether this environment installs the package. An empty mapping means the current one."""
         return self.marker is None or self.marker.evaluate(Environment(**environment))  # type: ignore[typeddict-item]
 
 
 @dataclass(frozen=True)
 class Pinned:
-    """A list as read: its pins, and one sentence for each line that will not do."""
+    """The pins of a list, and one sentence for each wrong line."""
 
     file: str
     pins: tuple[Pin, ...]
@@ -58,7 +58,7 @@ class Pinned:
 
 
 def read(path: Path) -> Pinned:
-    """Every line of a list; a faulty one is reported and, as far as it names a version, kept."""
+    """Reads a list. Wrong lines are reported, and kept if they name a version."""
     pins: list[Pin] = []
     faults: list[str] = []
     for number, line in _lines(path.read_text("utf-8")):
@@ -70,7 +70,7 @@ def read(path: Path) -> Pinned:
 
 
 def _lines(text: str) -> Iterator[tuple[int, str]]:
-    """Logical lines, without comments, each with the number of its first physical line."""
+    """Yields logical lines without comments, each with the number of its first physical line."""
     begun, start = "", 0
     for number, raw in enumerate(text.splitlines(), 1):
         start = start if begun else number
@@ -107,7 +107,7 @@ def _pin(line: str) -> tuple[Pin | None, list[str]]:
 
 
 def _twice(file: str, pins: list[Pin]) -> Iterator[str]:
-    """A name that one environment would be told twice; lists for several environments may repeat it under markers."""
+    """Yields names that one environment would install twice. Different markers make a second line valid."""
     for index, pin in enumerate(pins):
         if any(pin.name == earlier.name and _overlap(pin, earlier) for earlier in pins[:index]):
             yield f"{file}: {pin.name} is listed twice"

@@ -1,7 +1,6 @@
-"""Finds what looks like a real secret in a text. A table of shapes, since the shapes here are few.
+"""Finds texts that look like a real secret, with a table of patterns (cases 87).
 
-The test of field case 87 runs it over every tracked file. A library of such tables, detect-secrets, was tried: half a
-minute for this repository, and it does not know Vault's tokens.
+The library detect-secrets needs half a minute for this repository and does not know Vault's tokens.
 """
 
 from __future__ import annotations
@@ -28,7 +27,7 @@ SHAPES = MappingProxyType(
         "password in a URL": re.compile(r"\b[a-z][a-z0-9+]*://[^\s/:@'\"{}<>$]+:(?P<value>[^\s/:@'\"{}<>$]{3,})@"),
     }
 )
-"""Shapes that are secrets wherever they stand; `value` is the part that is one, if not all of it."""
+"""Patterns that are always secrets. `value` is the secret part of a match, if it is not all of it."""
 
 NAMED = re.compile(
     WORDS
@@ -36,7 +35,7 @@ NAMED = re.compile(
     + r"(?P<value>[A-Za-z0-9+/=_.\-]{16,})",
     re.IGNORECASE,
 )
-"""A long value beside a word for it: `client-secret: …`, `TOKEN=…`, `--role-id …`, `name: …, value: …`."""
+"""A long value after a word for a secret: `client-secret: …`, `TOKEN=…`, `--role-id …`, `name: …, value: …`."""
 
 UUID = re.compile(r"[0-9a-f]{8}(?:-[0-9a-f]{4}){3}-[0-9a-f]{12}\Z", re.IGNORECASE)
 HEX = re.compile(r"(?:0x)?[0-9a-f]{16,}\Z", re.IGNORECASE)
@@ -46,12 +45,12 @@ MIXED = re.compile(r"(?=.*[0-9])(?=.*[A-Za-z])[A-Za-z0-9+/=_-]+\Z")
 MADE_UP = re.compile(
     r"example|canary|made[-_]?up|dummy|fake|placeholder|changeme|not[-_]?(?:a[-_]?)?(?:real|secret)", re.IGNORECASE
 )
-"""A value that says of itself that it is none. Tests that plant secrets spell them so."""
+"""Values that say that they are invented. Tests with planted secrets use such values."""
 
 
 @dataclass(frozen=True)
 class Finding:
-    """Where it is, what it looks like, and the value itself, of which a report shows the beginning only."""
+    """Where the value is, and what it looks like. Reports show only its first characters."""
 
     file: str
     line: int
@@ -63,7 +62,7 @@ class Finding:
 
 
 def scan(file: str, text: str) -> Iterator[Finding]:
-    """Every look-alike of a text, each value once."""
+    """Yields everything that looks like a secret, each value once."""
     seen: set[str] = set()
     for shape, value, start in _values(text):
         if value not in seen and not MADE_UP.search(value):
@@ -82,7 +81,7 @@ def _values(text: str) -> Iterator[tuple[str, str, int]]:
 
 
 def random_looking(value: str) -> bool:
-    """Whether chance made it rather than a person: identifiers, words and paths repeat letters, and have few digits."""
+    """Checks whether a value looks random. Identifiers, words and paths repeat letters and have few digits."""
     if UUID.match(value):
         return entropy(value) > 2.5
     if HEX.match(value):
@@ -95,5 +94,5 @@ def random_looking(value: str) -> bool:
 
 
 def entropy(value: str) -> float:
-    """Bits a character: 4 at most for hex, 6 for base64; English text comes to about 3 in words of this length."""
+    """Returns the entropy in bits per character: up to 4 for hex, up to 6 for base64, about 3 for English."""
     return -sum(count / len(value) * math.log2(count / len(value)) for count in Counter(value).values())

@@ -1,4 +1,4 @@
-"""The audit finds what is wrong, and never takes silence for a clean bill."""
+"""The audit finds every problem, and never treats a missing answer as a good result."""
 
 from __future__ import annotations
 
@@ -20,9 +20,7 @@ DEAF = ("", "Traceback\nConnectionError: could not resolve osv.example\n")
 
 
 def here(name):
-    """What is installed; parts of the audit's own list, which the tests do not need, count as installed well: a virtual
-    environment brings a pip of its own, of another version than the one that is pinned there.
-    """
+    """Returns the installed package. The audit's own packages always count as installed."""
     listed = {pinned.file: {pin.name: pin.version for pin in pinned.pins} for pinned in offline.lists(ROOT)}
     if name not in listed["test.txt"] and name in listed["audit.txt"]:
         return Installed(listed["audit.txt"][name], "MIT", "", ())
@@ -30,7 +28,7 @@ def here(name):
 
 
 def asked():
-    """All names that are asked for."""
+    """Returns the name and version of all packages that are checked for vulnerabilities."""
     listed = [pinned for pinned in offline.lists(ROOT) if pinned.file.removesuffix(".txt") in ASKED]
     return {pin.name: pin.version for pinned in listed for pin in pinned.pins if pin.wanted({}) or pin.wanted(IMAGE)}
 
@@ -48,8 +46,8 @@ def answer(vulnerable=(), skipped=()):
 FLAW = {"id": "PYSEC-2026-1", "fix_versions": ["9.9"], "aliases": ["CVE-2026-1"], "description": "bad"}
 
 
-def tell(capsys, answers, look=here, **environ):
-    """Exit code, the output's lines and the command lines that were run, with one answer after the other."""
+def run_audit(capsys, answers, look=here, **environ):
+    """Runs the audit. Returns its exit code, its output and the commands it ran."""
     ran = []
 
     def run(words):
@@ -60,7 +58,7 @@ def tell(capsys, answers, look=here, **environ):
     return code, capsys.readouterr().out.splitlines(), ran
 
 
-def test_the_lists_of_this_repository_are_in_order():
+def test_the_lists_of_this_repository_have_no_errors():
     assert offline.faults(ROOT, offline.lists(ROOT), here) == []
 
 
@@ -69,24 +67,27 @@ def test_no_list_names_an_index():
         assert "://" not in path.read_text("utf-8"), path
 
 
-def test_all_checked_and_nothing_known(capsys):
-    code, lines, ran = tell(capsys, [answer()])
+@pytest.mark.sweep
+def test_no_known_vulnerabilities(capsys):
+    code, lines, ran = run_audit(capsys, [answer()])
     assert (code, len(ran)) == (0, 1)
     assert lines[-1] == f"audit: pins ok; no known vulnerabilities in {len(asked())} distributions"
     assert "--disable-pip" in ran[0]
     assert str(ROOT / "requirements" / "runtime.txt") in ran[0]
 
 
-def test_a_known_vulnerability_fails_it_and_is_named_with_its_fix(capsys):
-    code, lines, _ = tell(capsys, [answer(vulnerable={"starlette"})])
+@pytest.mark.sweep
+def test_a_known_vulnerability_is_reported_with_its_fix(capsys):
+    code, lines, _ = run_audit(capsys, [answer(vulnerable={"starlette"})])
     assert code == 1
     assert f"FOUND starlette {asked()['starlette']}: PYSEC-2026-1, CVE-2026-1; fixed in 9.9" in lines
     assert lines[-1] == "audit: pins ok; 1 known vulnerabilities"
 
 
+@pytest.mark.sweep
 @pytest.mark.parametrize(("strict", "code"), [("", 0), ("0", 0), ("1", 1)])
-def test_what_no_service_answers_is_said_in_the_last_line(capsys, strict, code):
-    got, lines, ran = tell(capsys, [DEAF, DEAF], AUDIT_STRICT=strict)
+def test_packages_that_were_not_checked_appear_in_the_last_line(capsys, strict, code):
+    got, lines, ran = run_audit(capsys, [DEAF, DEAF], AUDIT_STRICT=strict)
     assert (got, len(ran)) == (code, 2)
     number = len(asked())
     assert lines[-1] == (
@@ -96,33 +97,38 @@ def test_what_no_service_answers_is_said_in_the_last_line(capsys, strict, code):
     assert any("to check: run `make audit` where" in line for line in lines)
 
 
-def test_what_a_mirror_does_not_know_is_not_checked_though_pip_audit_ends_well(capsys):
-    code, lines, _ = tell(capsys, [answer(skipped=set(asked())), DEAF])
+@pytest.mark.sweep
+def test_packages_unknown_to_the_service_count_as_not_checked(capsys):
+    code, lines, _ = run_audit(capsys, [answer(skipped=set(asked())), DEAF])
     number = len(asked())
     assert code == 0
     assert f"NOT CHECKED for known vulnerabilities: {number} of {number} distributions (all)" in lines
     assert "vulnerabilities NOT checked" in lines[-1]
 
 
-def test_a_second_service_is_asked_for_what_the_first_did_not_know(capsys):
-    code, lines, ran = tell(capsys, [answer(skipped={"anyio", "h11"}), answer(vulnerable={"h11"})])
+@pytest.mark.sweep
+def test_a_second_service_checks_the_remaining_packages(capsys):
+    code, lines, ran = run_audit(capsys, [answer(skipped={"anyio", "h11"}), answer(vulnerable={"h11"})])
     assert (code, len(ran)) == (1, 2)
     assert lines[-1] == "audit: pins ok; 1 known vulnerabilities"
 
 
-def test_one_that_stays_unknown_is_named(capsys):
-    code, lines, _ = tell(capsys, [answer(skipped={"anyio"}), DEAF], AUDIT_STRICT="1")
+@pytest.mark.sweep
+def test_a_package_that_no_service_knows_is_named(capsys):
+    code, lines, _ = run_audit(capsys, [answer(skipped={"anyio"}), DEAF], AUDIT_STRICT="1")
     assert code == 1
     assert any(line.endswith("distributions (anyio)") for line in lines)
 
 
-def test_an_answer_without_one_of_the_names_does_not_count_for_it(capsys):
+@pytest.mark.sweep
+def test_a_package_missing_in_the_answer_counts_as_not_checked(capsys):
     told = json.loads(answer()[0])
     told["dependencies"] = [entry for entry in told["dependencies"] if entry["name"] != "uvicorn"]
-    _, lines, _ = tell(capsys, [(json.dumps(told), ""), DEAF])
+    _, lines, _ = run_audit(capsys, [(json.dumps(told), ""), DEAF])
     assert lines[-1].startswith("audit: pins ok; vulnerabilities NOT checked: 1 of ")
 
 
+@pytest.mark.sweep
 @pytest.mark.parametrize(
     ("change", "words"),
     [
@@ -133,20 +139,20 @@ def test_an_answer_without_one_of_the_names_does_not_count_for_it(capsys):
         (None, "is pinned and not installed here"),
     ],
 )
-def test_what_is_wrong_with_an_installed_one_is_told(capsys, change, words):
+def test_problems_of_an_installed_package_are_reported(capsys, change, words):
     def odd(name):
         found = here(name)
         kept = {"version": found.version, "licence": found.licence, "python": found.python, "needs": ()}
         return found if name != "h11" else change if change is None else Installed(**{**kept, **change})
 
-    code, lines, _ = tell(capsys, [answer()], look=odd)
+    code, lines, _ = run_audit(capsys, [answer()], look=odd)
     assert code == 1
     assert any(line.startswith("WRONG h11 ") and words in line for line in lines), lines
     assert lines[-1].startswith("audit: pins WRONG; no known vulnerabilities")
 
 
 def copy(tmp_path, change):
-    """This repository's lists, one of them changed."""
+    """Copies this repository's lists and changes one of them."""
     (tmp_path / "requirements").mkdir()
     (tmp_path / "pyproject.toml").write_bytes((ROOT / "pyproject.toml").read_bytes())
     for path in (ROOT / "requirements").glob("*.txt"):
@@ -155,7 +161,8 @@ def copy(tmp_path, change):
     return tmp_path
 
 
-def test_lists_that_disagree_are_told(tmp_path):
+@pytest.mark.sweep
+def test_lists_with_different_versions_are_reported(tmp_path):
     def change(name, text):
         return re.sub(r"^anyio==\S+", "anyio==99.0", text, flags=re.MULTILINE) if name == "runtime.txt" else text
 
@@ -163,7 +170,8 @@ def test_lists_that_disagree_are_told(tmp_path):
     assert any(line.startswith("local.txt: anyio is ") and line.endswith("and 99.0 in runtime.txt") for line in found)
 
 
-def test_a_dependency_that_the_list_lacks_or_holds_too_old_is_told(tmp_path):
+@pytest.mark.sweep
+def test_missing_and_outdated_dependencies_are_reported(tmp_path):
     def change(name, text):
         text = re.sub(r"^hvac==(.*\n)( +--hash.*\n)+", "", text, flags=re.MULTILINE)
         return re.sub(r"^anyio==\S+", "anyio==1.0", text, flags=re.MULTILINE)
@@ -173,7 +181,8 @@ def test_a_dependency_that_the_list_lacks_or_holds_too_old_is_told(tmp_path):
     assert "runtime.txt: anyio 1.0 is not >=4.16, as pyproject.toml has it" in found
 
 
-def test_a_list_that_cannot_be_read_is_not_sent_to_anyone(tmp_path, capsys):
+@pytest.mark.sweep
+def test_an_unreadable_list_is_not_sent_to_a_service(tmp_path, capsys):
     root = copy(tmp_path, lambda name, text: text + "surprise\n" if name == "test.txt" else text)
     assert audit(root, {}, here, lambda words: pytest.fail("asked")) == 1
     assert capsys.readouterr().out.splitlines()[-1].startswith("audit: pins WRONG; vulnerabilities NOT checked")
@@ -189,7 +198,7 @@ def test_a_list_that_cannot_be_read_is_not_sent_to_anyone(tmp_path, capsys):
         ([None, "All rights reserved", ""], ""),
     ],
 )
-def test_licences_are_read_as_they_are_spelt(offered, name):
+def test_licence_texts_become_spdx_names(offered, name):
     assert licence(offered) == name
 
 
@@ -205,12 +214,12 @@ def test_licences_are_read_as_they_are_spelt(offered, name):
         ("", False),
     ],
 )
-def test_licences_are_allowed_by_name(expression, fine):
+def test_allowed_licences(expression, fine):
     assert offline.allowed(expression) is fine
 
 
 class Osv(BaseHTTPRequestHandler):
-    """The answers of an OSV that knows one flaw, of h11."""
+    """Answers like an OSV service that knows one vulnerability, of h11."""
 
     def do_POST(self):
         told = json.loads(self.rfile.read(int(self.headers["Content-Length"])))["package"]["name"]
@@ -222,10 +231,10 @@ class Osv(BaseHTTPRequestHandler):
         self.wfile.write(body)
 
     def log_message(self, *args):
-        """A test's server says nothing."""
+        """Logs nothing."""
 
 
-def test_the_real_pip_audit_asks_the_service_it_is_given():
+def test_the_real_pip_audit_uses_the_configured_service():
     pytest.importorskip("pip_audit", reason="pip-audit is of requirements/audit.txt: make audit installs it")
     server = ThreadingHTTPServer(("127.0.0.1", 0), Osv)
     threading.Thread(target=server.serve_forever, daemon=True).start()

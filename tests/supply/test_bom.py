@@ -1,4 +1,4 @@
-"""The bill of materials is true, complete, valid by CycloneDX' own schema, and the same each time."""
+"""The bill of materials is correct, complete, valid CycloneDX, and reproducible."""
 
 from __future__ import annotations
 
@@ -39,7 +39,7 @@ def test_the_operator_is_the_root(document):
     assert root["licenses"][0]["license"]["id"] == "Apache-2.0"
 
 
-def test_it_holds_what_the_image_installs_and_no_more(document):
+def test_it_has_exactly_the_packages_of_the_image(document):
     pins = {pin.name: pin for pin in read(ROOT / "requirements" / "runtime.txt").pins if pin.wanted(IMAGE)}
     parts = {part["name"]: part for part in document["components"]}
     assert parts.keys() == pins.keys()
@@ -53,7 +53,7 @@ def test_it_holds_what_the_image_installs_and_no_more(document):
         assert part["licenses"], name
 
 
-def test_every_part_is_there_because_something_needs_it(document):
+def test_every_package_is_a_dependency(document):
     needs = {entry["ref"]: entry.get("dependsOn", []) for entry in document["dependencies"]}
     reached, waiting = set(), [document["metadata"]["component"]["bom-ref"]]
     while waiting:
@@ -65,7 +65,7 @@ def test_every_part_is_there_because_something_needs_it(document):
     assert len(needs) == len(document["components"]) + 1
 
 
-def test_the_same_list_gives_the_same_bytes_and_another_one_another_serial(text, document):
+def test_it_is_reproducible(text, document):
     assert bom.bill(ROOT) == text
     assert "timestamp" not in document["metadata"]
 
@@ -76,19 +76,19 @@ def test_the_same_list_gives_the_same_bytes_and_another_one_another_serial(text,
     assert json.loads(bom.bill(ROOT, look=relicensed))["serialNumber"] != document["serialNumber"]
 
 
-def test_the_date_is_the_builds_own_when_it_has_one():
+def test_it_has_the_date_of_the_build():
     dated = json.loads(bom.bill(ROOT, bom.epoch("1767225600")))
     assert dated["metadata"]["timestamp"] == "2026-01-01T00:00:00+00:00"
 
 
-def test_the_command_writes_it(tmp_path, capsys):
+def test_the_command_writes_the_file(tmp_path, capsys):
     output = tmp_path / "deep" / "sbom.json"
     assert bom.write(ROOT, output, {}) == 0
     assert json.loads(output.read_text("utf-8"))["bomFormat"] == "CycloneDX"
     assert "components in" in capsys.readouterr().out
 
 
-def test_a_date_that_is_none_is_refused_in_one_line(tmp_path, capsys):
+def test_an_invalid_date_is_rejected(tmp_path, capsys):
     assert bom.write(ROOT, tmp_path / "sbom.json", {"SOURCE_DATE_EPOCH": "yesterday"}) == 2
     assert capsys.readouterr().err == (
         "sbom: SOURCE_DATE_EPOCH is 'yesterday': give whole seconds since 1970, or leave it unset\n"
@@ -100,6 +100,6 @@ def test_a_date_that_is_none_is_refused_in_one_line(tmp_path, capsys):
     ("found", "words"),
     [(None, "is not installed here"), (Installed("0", "MIT", "", ()), "but 0 is installed")],
 )
-def test_metadata_of_another_version_make_no_bill(found, words):
+def test_other_installed_versions_are_rejected(found, words):
     with pytest.raises(bom.CannotTell, match=words):
         bom.bill(ROOT, look=lambda name: found)

@@ -17,7 +17,7 @@ RULES = (ROOT / ".dockerignore").read_text("utf-8")
 
 
 def copied(stage):
-    """(sources, target) of each COPY from the build context."""
+    """Returns sources and target of each COPY from the build context."""
     return [(words[:-1], words[-1]) for c in stage.all("COPY") if not c.startswith("--from=") for words in [c.split()]]
 
 
@@ -26,14 +26,14 @@ def test_the_stages_share_a_slim_base_that_can_be_pinned_by_digest():
     assert [(stage.base, stage.name) for stage in STAGES] == [("${BASE}", "build"), ("${BASE}", "runtime")]
 
 
-def test_the_bill_of_materials_and_the_project_know_the_bases_python():
+def test_the_python_version_matches_the_bill_of_materials_and_the_project():
     python = re.search(r"python:(3\.\d+)", ARGUMENTS["BASE"])[1]
     project = tomllib.loads((ROOT / "pyproject.toml").read_text("utf-8"))["project"]
     assert IMAGE["python_version"] == python
     assert f"Programming Language :: Python :: {python}" in project["classifiers"]
 
 
-def test_only_hashed_wheels_are_installed_and_the_operator_without_dependencies():
+def test_only_wheels_with_hashes_are_installed():
     installs = [part for run in BUILD.all("RUN") for part in run.split("&&") if " install " in part]
     *foreign, own = installs
     lists = [re.search(r"--requirement (\S+)", words)[1] for words in foreign]
@@ -48,13 +48,13 @@ def test_only_hashed_wheels_are_installed_and_the_operator_without_dependencies(
         assert all(pin.hashes for pin in listed.pins)
 
 
-def test_the_build_list_is_what_the_build_system_asks_for():
+def test_the_build_list_has_the_requirements_of_the_build_system():
     project = tomllib.loads((ROOT / "pyproject.toml").read_text("utf-8"))
     assert project["dependency-groups"]["build"] == project["build-system"]["requires"]
     assert {"hatchling"} <= {pin.name for pin in read(ROOT / "requirements" / "build.txt").pins}
 
 
-def test_what_is_copied_exists_and_is_sent_to_the_builder():
+def test_copied_files_exist_and_are_not_ignored():
     sources = [source for words, _ in copied(BUILD) for source in words]
     assert {"hooks", "crds", "metacontroller", "pyproject.toml", "README.md", "LICENSE"} <= set(sources)
     for source in sources:
@@ -68,17 +68,17 @@ def test_what_is_copied_exists_and_is_sent_to_the_builder():
     "path", [".git/config", ".venv/bin/python", "tests/conftest.py", ".local-state/kubeconfig", "dist/x.whl",
              "hooks/__pycache__/clock.cpython-313.pyc", "hooks/edge/__pycache__/app.cpython-313.pyc", ".env"],
 )  # fmt: skip
-def test_nothing_else_is_sent(path):
+def test_other_files_are_ignored(path):
     assert ignored(path, RULES)
 
 
-def test_it_runs_as_a_number_that_is_not_root_and_nothing_resets_it():
+def test_it_runs_as_a_numeric_user_without_root_rights():
     assert RUNTIME.all("USER") == ["65532:65532"]
     after = RUNTIME.steps[[word for word, _ in RUNTIME.steps].index("USER") :]
     assert not {"RUN", "COPY", "ADD"} & {word for word, _ in after}
 
 
-def test_it_writes_nothing_by_itself():
+def test_python_writes_no_files():
     assert RUNTIME.pairs("ENV") == {
         "PATH": "/opt/aruba-hooks/bin:/usr/local/bin:/usr/bin:/bin",
         "HOME": "/nonexistent",
@@ -92,7 +92,7 @@ def test_it_writes_nothing_by_itself():
     assert not RUNTIME.all("VOLUME")
 
 
-def test_the_entry_point_is_a_console_script_and_its_words_are_understood():
+def test_entry_point_and_arguments_are_valid():
     project = tomllib.loads((ROOT / "pyproject.toml").read_text("utf-8"))["project"]
     [script] = RUNTIME.words("ENTRYPOINT")
     assert script in project["scripts"]
@@ -104,12 +104,12 @@ def test_the_entry_point_is_a_console_script_and_its_words_are_understood():
     parser = ArgumentParser(exit_on_error=False)
     serve.add_arguments(parser)
     read_back = parser.parse_args(words)
-    assert (command, read_back.host) == ("serve", "0.0.0.0")  # noqa: S104 - a pod has a network of its own
+    assert (command, read_back.host) == ("serve", "0.0.0.0")  # noqa: S104 - a pod has its own network
     assert RUNTIME.all("EXPOSE") == [f"{read_back.port} {read_back.metrics_port}"] == ["8080 8081"]
     assert RUNTIME.all("STOPSIGNAL") == ["SIGTERM"]
 
 
-def test_labels_say_what_it_is():
+def test_labels():
     labels = RUNTIME.pairs("LABEL")
     project = tomllib.loads((ROOT / "pyproject.toml").read_text("utf-8"))["project"]
     prefix = "org.opencontainers.image."
@@ -132,5 +132,5 @@ def test_labels_say_what_it_is():
         ("x/a", "a", False),
     ],
 )
-def test_rules_of_what_is_ignored(path, rules, out):
+def test_dockerignore_rules(path, rules, out):
     assert ignored(path, rules) is out

@@ -1,4 +1,4 @@
-"""`make image`: which engine it takes, and what it says when there is none."""
+"""`make image` chooses a working container engine, or says what is missing."""
 
 from __future__ import annotations
 
@@ -15,7 +15,7 @@ ROOT = Path(__file__).parents[2]
 
 @pytest.fixture
 def engine(tmp_path):
-    """Makes an engine that is a script, and hands out a `find` that knows the made ones only."""
+    """Creates scripts that act as container engines."""
 
     def make(name, script):
         path = tmp_path / name
@@ -31,14 +31,14 @@ def find(tmp_path):
     return lambda name: str(path) if (path := tmp_path / name).exists() else None
 
 
-def test_without_any_engine_one_line_names_them(capsys, find):
+def test_without_an_engine_the_message_names_all(capsys, find):
     assert build(ROOT, "x", find=find) == 2
     assert capsys.readouterr().err == (
         "image: no container engine is installed: install one of docker, podman, buildah\n"
     )
 
 
-def test_an_engine_whose_daemon_is_away_is_named_with_its_words(capsys, engine, find):
+def test_an_engine_without_its_daemon_is_reported(capsys, engine, find):
     engine("docker", "echo noise; echo 'Cannot connect to the daemon' >&2; exit 1")
     assert build(ROOT, "x", find=find) == 2
     assert capsys.readouterr().err == (
@@ -47,13 +47,13 @@ def test_an_engine_whose_daemon_is_away_is_named_with_its_words(capsys, engine, 
     )
 
 
-def test_the_next_one_that_answers_is_taken(engine, find):
+def test_the_first_working_engine_is_used(engine, find):
     engine("docker", "exit 1")
     podman = engine("podman", "exit 0")
     assert choose(find) == (podman, "")
 
 
-def test_it_builds_with_the_name_asked_for(capfd, engine, find):
+def test_it_builds_with_the_given_name_and_base(capfd, engine, find):
     engine("podman", 'test "$1" = info || echo "BUILT $@"')
     assert build(ROOT, "shop.example/operator:1", "python@sha256:abc", find=find) == 0
     told = capfd.readouterr().out
@@ -62,12 +62,12 @@ def test_it_builds_with_the_name_asked_for(capfd, engine, find):
     assert f"--build-arg BASE=python@sha256:abc --tag shop.example/operator:1 {ROOT}" in told
 
 
-def test_a_build_that_fails_is_a_failure(capfd, engine, find):
+def test_a_failed_build_is_reported(capfd, engine, find):
     engine("buildah", 'test "$1" = info')
     assert build(ROOT, "x", find=find) == 1
 
 
-def test_every_argument_is_one_that_the_containerfile_takes():
+def test_the_containerfile_has_every_build_argument():
     text = (ROOT / "Containerfile").read_text("utf-8")
     words = command("docker", ROOT, "x", "y")
     for word, value in itertools.pairwise(words):

@@ -1,4 +1,4 @@
-"""What the image does, tried without an engine: the wheel in a tree that nobody may write, served unprivileged."""
+"""Runs the image's contents without a container engine: the installed wheel, read-only and without privileges."""
 
 from __future__ import annotations
 
@@ -36,14 +36,14 @@ users: [{name: none, user: {}}]
 
 
 def build_wheel(folder: Path) -> Path:
-    """As the build stage does."""
+    """Builds the wheel like the build stage."""
     words = [sys.executable, "-m", "hatchling", "build", "--target", "wheel", "--directory", str(folder)]
     subprocess.run(words, cwd=ROOT, check=True, capture_output=True)
     return next(folder.glob("*.whl"))
 
 
 def install(tree: Path, wheel: Path) -> Path:
-    """As the build stage does, except that what the operator depends on is what these tests run with."""
+    """Installs the wheel like the build stage, but with the dependencies of the test environment."""
     subprocess.run([sys.executable, "-m", "venv", "--without-pip", str(tree)], check=True)
     python = tree / "bin" / "python"
     ask = [python, "-c", "import sysconfig; print(sysconfig.get_path('purelib'))"]
@@ -58,7 +58,7 @@ def install(tree: Path, wheel: Path) -> Path:
 
 @contextmanager
 def read_only(folder: Path) -> Iterator[None]:
-    """Nobody may write in it, until the test is over and it is to be cleared away."""
+    """Makes everything in the folder read-only until the end of the test."""
     everything = [folder, *(path for path in folder.rglob("*") if not path.is_symlink())]
     modes = {path: path.stat().st_mode for path in everything}
     for path, mode in modes.items():
@@ -71,8 +71,9 @@ def read_only(folder: Path) -> Iterator[None]:
 
 
 def unprivileged(python: Path) -> list[str]:
-    """What goes before a command so that read-only holds: root becomes the image's user where that one may reach
-    Python, else root without capabilities, which must obey file modes as well.
+    """Returns a command prefix that removes root's rights, so that read-only files are really protected.
+
+    It switches to the image's user if that user can reach Python. Otherwise it keeps root without capabilities.
     """
     setpriv = shutil.which("setpriv")
     if os.geteuid() != 0 or setpriv is None:
@@ -86,7 +87,7 @@ def unprivileged(python: Path) -> list[str]:
 
 
 def refused(lowered: list[str], python: Path, file: Path) -> bool:
-    """Whether whoever serves may not make this file."""
+    """Checks that the server's user cannot create this file."""
     words = [*lowered, python, "-c", f"open({str(file)!r}, 'w')"]
     return subprocess.run(words, capture_output=True, check=False).returncode != 0
 
@@ -97,7 +98,7 @@ def snapshot(*folders: Path) -> dict[str, tuple[int, int]]:
 
 
 def mounted(folder: Path) -> list[str]:
-    """The files that a pod mounts, and the words of `serve` that point at them."""
+    """Writes the files that a pod mounts. Returns the arguments of `serve` for them."""
     for name, key, text in [
         ("config", "api-gateway", "http://127.0.0.1:9"),
         ("config", "keycloak-url", "http://127.0.0.1:9/auth"),
@@ -114,8 +115,8 @@ def mounted(folder: Path) -> list[str]:
     ]
 
 
-async def told_url(process: asyncio.subprocess.Process) -> str:
-    """Where it serves, from its own log."""
+async def read_url(process: asyncio.subprocess.Process) -> str:
+    """Returns the URL from the server's log."""
     assert process.stderr is not None
     async with asyncio.timeout(20):
         while line := await process.stderr.readline():
@@ -127,14 +128,14 @@ async def told_url(process: asyncio.subprocess.Process) -> str:
 
 @pytest.fixture
 def room():
-    """A folder that other users may enter, which pytest's own are not."""
+    """A folder that other users can enter, unlike pytest's own."""
     with tempfile.TemporaryDirectory() as name:
         Path(name).chmod(0o755)
         yield Path(name)
 
 
 @pytest.mark.real_time
-async def test_the_wheel_serves_from_a_read_only_tree_and_writes_nothing(room):
+async def test_the_wheel_runs_read_only(room):
     tree, mounts = room / "tree", room / "mounts"
     mounts.mkdir()
     python = install(tree, build_wheel(room / "wheel"))
@@ -150,7 +151,7 @@ async def test_the_wheel_serves_from_a_read_only_tree_and_writes_nothing(room):
             *lowered, script, *words, env=environ, cwd="/", stderr=asyncio.subprocess.PIPE
         )
         try:
-            url = await told_url(process)
+            url = await read_url(process)
             async with AsyncClient(base_url=url, timeout=10) as client:
                 assert (await client.get("/healthz")).status_code == 200
                 assert (await client.get("/readyz")).status_code == 200
@@ -176,17 +177,17 @@ class Lacking:
             raise ModuleNotFoundError(f"the image has no {name}", name=name)
 
 sys.meta_path.insert(0, Lacking())
-import hooks.cli.serve, hooks.stack
+import hooks.cli.serve, hooks.aruba.operator
 rooms = "aruba.cloud aruba.credentials aruba.engine contract edge kube meta settings telemetry"
 for room in rooms.split():
     for found in pkgutil.walk_packages(import_module(f"hooks.{room}").__path__, f"hooks.{room}."):
         import_module(found.name)
 """
-"""What `serve` may come to need, at once or late; the commands that import and plan belong to a person's machine."""
+"""Imports everything that `serve` can need. Other commands run on a person's machine."""
 
 
-def test_what_serves_imports_nothing_that_the_image_lacks():
-    """The tree above is lent all that the tests have; the image has the runtime list and no more."""
+def test_serve_needs_only_the_packages_of_the_image():
+    """The test above has all packages of the test environment. The image has only the runtime list."""
     held = {pin.name for pin in read(ROOT / "requirements" / "runtime.txt").pins}
     owners = {name: {canonicalize_name(o) for o in some} for name, some in packages_distributions().items()}
     lacking = [name for name, some in owners.items() if name.isidentifier() and not some & held]

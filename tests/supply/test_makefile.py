@@ -1,4 +1,4 @@
-"""What the make targets of this part would run, without running it."""
+"""The commands of the make targets for the supply chain, without running them."""
 
 from __future__ import annotations
 
@@ -12,20 +12,20 @@ ROOT = Path(__file__).parents[2]
 
 
 def would_run(tmp_path, *words):
-    """The commands of a fresh machine: no virtual environment is there yet."""
+    """Returns the commands on a new machine without a virtual environment."""
     command = ["make", "--dry-run", "--no-print-directory", f"VENV={tmp_path}/venv", *words]
-    environ = {"PATH": os.environ["PATH"]}  # these tests may run under make, whose own flags are not meant here
+    environ = {"PATH": os.environ["PATH"]}  # make's own flags must not reach these tests
     return subprocess.run(command, cwd=ROOT, env=environ, capture_output=True, text=True, check=True).stdout
 
 
-def test_the_demo_is_as_it_was_without_a_variable(tmp_path):
+def test_the_demo_by_default(tmp_path):
     told = would_run(tmp_path, "demo")
     assert "-r requirements/local.txt" in told
     assert "vault" not in told.splitlines()[-1]
     assert "--tenants" not in told
 
 
-def test_the_demo_with_vault_installs_one_first(tmp_path):
+def test_the_demo_with_vault_installs_openbao(tmp_path):
     told = would_run(tmp_path, "demo", "TENANTS=vault")
     assert "-r requirements/vault.txt" in told
     assert told.splitlines()[-1].endswith("-m hooks demo --tenants vault")
@@ -40,7 +40,7 @@ def test_the_demo_with_vault_installs_one_first(tmp_path):
         (["image", "BASE=c@sha256:d"], [], "-m tests.supply image aruba-cloud-operator --base c@sha256:d"),
     ],
 )
-def test_each_target_installs_what_it_needs_by_hashes(tmp_path, words, lists, command):
+def test_each_target_installs_its_lists_with_hashes(tmp_path, words, lists, command):
     told = would_run(tmp_path, *words)
     assert told.splitlines()[-1].strip().endswith(command)
     installs = [line for line in told.splitlines() if " pip install " in line]
@@ -48,7 +48,7 @@ def test_each_target_installs_what_it_needs_by_hashes(tmp_path, words, lists, co
     assert all("--require-hashes" in line for line in installs)
 
 
-def test_what_tests_need_satisfies_the_vault_demo(tmp_path):
+def test_the_test_environment_includes_the_vault_demo(tmp_path):
     (tmp_path / "venv" / "bin").mkdir(parents=True)
     (tmp_path / "venv" / "bin" / "python").touch()
     (tmp_path / "venv" / ".vault").touch()

@@ -44,12 +44,12 @@ def test_a_pin_has_its_name_version_marker_and_hashes(tmp_path):
         (f"{GOOD}# more\nbeta==1\n", "some.txt:5: beta has no hash"),
     ],
 )
-def test_each_fault_is_told_with_its_line(tmp_path, text, fault):
+def test_errors_are_reported_with_their_line(tmp_path, text, fault):
     found = listed(tmp_path, text).faults
     assert any(fault in line for line in found), found
 
 
-def test_one_name_under_markers_that_exclude_each_other_is_no_duplicate(tmp_path):
+def test_a_package_can_have_two_lines_with_different_markers(tmp_path):
     hashed = f"--hash=sha256:{'e' * 64}"
     text = f"a==1 ; sys_platform == 'win32' {hashed}\na==2 ; sys_platform != 'win32' {hashed}\n"
     assert listed(tmp_path, text).faults == ()

@@ -1,6 +1,4 @@
-"""Field case 87: documentation that carried values in the shape of live credentials, and a role that could read every
-Secret. Nothing in this repository looks like a secret, and nobody is granted Secrets.
-"""
+"""No file of this repository contains something that looks like a secret, and no role may read Secrets (cases 87)."""
 
 from __future__ import annotations
 
@@ -20,7 +18,7 @@ ROOT = Path(__file__).parents[2]
 
 @dataclass(frozen=True)
 class Allowed:
-    """A value that only looks like a secret: where it may stand, how it begins, and why it is none."""
+    """A value that only looks like a secret: its files, its first characters, and why it is none."""
 
     files: str
     begins: str
@@ -31,7 +29,7 @@ class Allowed:
 
 
 ALLOWED: tuple[Allowed, ...] = ()
-"""None so far: prefer a value that says it is made up (scanner.MADE_UP) to an entry here."""
+"""Prefer a value that says that it is invented (scanner.MADE_UP) to an entry here."""
 
 
 def tracked() -> list[str]:
@@ -45,7 +43,7 @@ def findings(names: list[str]) -> Iterator[Finding]:
         yield from scan(name, (ROOT / name).read_text("utf-8", errors="replace"))
 
 
-def test_case_87_no_tracked_file_holds_what_looks_like_a_secret():
+def test_case_87_no_file_contains_a_secret():
     names = tracked()
     assert {"README.md", "hooks/http.py", "requirements/runtime.txt"} <= set(names), "it looks at the right files"
     found = list(findings(names))
@@ -55,7 +53,7 @@ def test_case_87_no_tracked_file_holds_what_looks_like_a_secret():
 
 
 def turned(text: str) -> str:
-    """The planted values stand here backwards, or this file would be a finding itself."""
+    """Reverses a text. The planted values are written backwards, since this file is checked too."""
     return text[::-1]
 
 
@@ -101,7 +99,7 @@ def test_case_87_a_planted_secret_is_found(text, shape):
 
 
 @pytest.mark.parametrize("name", ["README.md", "docs/tutorial/first-steps.md", "hooks/cli/demo/__init__.py"])
-def test_case_87_it_is_found_within_a_real_file(name):
+def test_case_87_a_planted_secret_is_found_in_a_real_file(name):
     text = (ROOT / name).read_text("utf-8")
     assert list(scan(name, text)) == []
     middle = text.index("\n", len(text) // 2)
@@ -124,7 +122,7 @@ def test_case_87_it_is_found_within_a_real_file(name):
         "secretName: aruba-cloud-operator-credentials-2",
     ],
 )
-def test_case_87_words_and_what_says_it_is_made_up_are_no_findings(text):
+def test_case_87_ordinary_texts_and_invented_values_are_ignored(text):
     assert list(scan("docs/some.md", text)) == []
 
 
@@ -133,23 +131,23 @@ def test_case_87_words_and_what_says_it_is_made_up_are_no_findings(text):
     [(LIVE, True), (UUID, True), (HEX, True), ("aruba-cloud-operator-hooks", False), ("ARU-000001-ITBG-2026", False),
      ("11111111-1111-1111-1111-111111111111", False), ("0000000000000000", False)],
 )  # fmt: skip
-def test_case_87_chance_is_told_from_names(value, random):
+def test_case_87_random_values_and_names_are_distinguished(value, random):
     assert random_looking(value) is random
 
 
 def rules() -> Iterator[tuple[str, dict]]:
-    """Every rule of every role that an installation applies."""
+    """Yields every rule of every role that an installation applies."""
     for folder in ("metacontroller", "helm"):
         for path in sorted((ROOT / folder).rglob("*.yaml")):
             if {"templates", "overlays"} & set(path.parts):
-                continue  # those are rendered, and looked at, by the chart's own tests
+                continue  # the chart's own tests check the rendered templates
             for document in yaml.safe_load_all(path.read_text("utf-8")):
                 if document and document.get("kind") in {"Role", "ClusterRole"}:
                     for rule in document.get("rules") or ():
                         yield f"{path.name}: {document['metadata']['name']}", rule
 
 
-def test_case_87_nobody_is_granted_secrets_or_everything():
+def test_case_87_no_role_grants_secrets_or_wildcards():
     seen = set()
     for role, rule in rules():
         seen.add(role.partition(":")[0])
@@ -161,7 +159,7 @@ def test_case_87_nobody_is_granted_secrets_or_everything():
     assert seen == {"rbac-hooks.yaml", "rbac-metacontroller.yaml"}
 
 
-def test_case_87_roles_are_granted_by_name_and_widened_by_nobody():
+def test_case_87_role_bindings_refer_to_the_operators_own_roles():
     for path in sorted((ROOT / "metacontroller").glob("*.yaml")):
         for document in yaml.safe_load_all(path.read_text("utf-8")):
             if document and document.get("kind", "").endswith("RoleBinding"):

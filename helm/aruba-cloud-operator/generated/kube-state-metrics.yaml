@@ -17,7 +17,7 @@ spec:
           - name
       metrics:
         - name: object_phase
-          help: The phase that an object is in
+          help: Phase of the object
           each:
             type: StateSet
             stateSet:
@@ -50,7 +50,7 @@ spec:
           - name
       metrics:
         - name: object_phase
-          help: The phase that an object is in
+          help: Phase of the object
           each:
             type: StateSet
             stateSet:
@@ -83,7 +83,7 @@ spec:
           - name
       metrics:
         - name: object_phase
-          help: The phase that an object is in
+          help: Phase of the object
           each:
             type: StateSet
             stateSet:
@@ -116,7 +116,7 @@ spec:
           - name
       metrics:
         - name: object_phase
-          help: The phase that an object is in
+          help: Phase of the object
           each:
             type: StateSet
             stateSet:
@@ -149,7 +149,7 @@ spec:
           - name
       metrics:
         - name: object_phase
-          help: The phase that an object is in
+          help: Phase of the object
           each:
             type: StateSet
             stateSet:
@@ -182,7 +182,7 @@ spec:
           - name
       metrics:
         - name: object_phase
-          help: The phase that an object is in
+          help: Phase of the object
           each:
             type: StateSet
             stateSet:
@@ -215,7 +215,7 @@ spec:
           - name
       metrics:
         - name: object_phase
-          help: The phase that an object is in
+          help: Phase of the object
           each:
             type: StateSet
             stateSet:
@@ -248,7 +248,7 @@ spec:
           - name
       metrics:
         - name: object_phase
-          help: The phase that an object is in
+          help: Phase of the object
           each:
             type: StateSet
             stateSet:
@@ -281,7 +281,7 @@ spec:
           - name
       metrics:
         - name: object_phase
-          help: The phase that an object is in
+          help: Phase of the object
           each:
             type: StateSet
             stateSet:

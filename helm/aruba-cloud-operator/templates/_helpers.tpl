@@ -1,4 +1,4 @@
-{{/* One name for all objects: another release of the same name in the cluster would fight this one anyway. */}}
+{{/* The name does not contain the release's name, because a cluster can have only one release of this chart. */}}
 {{- define "aruba.name" -}}
 {{- .Values.nameOverride | default "aruba-cloud-operator-hooks" -}}
 {{- end }}
@@ -29,7 +29,7 @@ labels:
   {{- include "aruba.labels" . | nindent 2 }}
 {{- end }}
 
-{{/* What upstream's chart calls the image counts where ours is not said. */}}
+{{/* Uses controller.manager.image, as in the Go operator's chart, if image.repository is empty. */}}
 {{- define "aruba.image" -}}
 {{- $theirs := dig "manager" "image" dict .Values.controller -}}
 {{- $repository := .Values.image.repository | default $theirs.repository -}}
@@ -49,19 +49,19 @@ labels:
 {{- ternary 8443 8080 (ne (include "aruba.tls" .) "") -}}
 {{- end }}
 
-{{/* Where Metacontroller reaches the hooks. */}}
+{{/* The URL at which Metacontroller calls the webhooks. */}}
 {{- define "aruba.url" -}}
 {{- $domain := ternary (printf ".%s" .Values.kubernetesClusterDomain) "" (ne .Values.kubernetesClusterDomain "") -}}
 {{- $scheme := ternary "https" "http" (ne (include "aruba.tls" .) "") -}}
 {{- printf "%s://%s.%s.svc%s:%s" $scheme (include "aruba.name" .) .Release.Namespace $domain (include "aruba.port" .) -}}
 {{- end }}
 
-{{/* A setting as text: YAML's whole numbers reach a template as floats, and 67108864 must not become 6.7108864e+07. */}}
+{{/* A setting as text. Helm passes integers as floats, and 67108864 must not become 6.7108864e+07. */}}
 {{- define "aruba.text" -}}
 {{- if and (kindIs "float64" .) (eq (floor .) .) }}{{ printf "%.0f" . }}{{ else }}{{ toString . }}{{ end -}}
 {{- end }}
 
-{{/* A half-empty reference is an empty one to nobody: see _validate.tpl, which refuses it. */}}
+{{/* Checks only the name, because _validate.tpl rejects a reference without a key. */}}
 {{- define "aruba.hasRoleIdFrom" -}}
 {{- if .Values.config.auth.multi.vault.roleIdFrom.secretKeyRef.name }}true{{ end -}}
 {{- end }}
@@ -70,7 +70,7 @@ labels:
 {{- if .Values.config.auth.multi.vault.roleSecretFrom.secretKeyRef.name }}true{{ end -}}
 {{- end }}
 
-{{/* The Secret that the chart makes: only from what stands in the values, and only what the mode has use for. */}}
+{{/* Data of the chart's own Secret: only the credentials in the values that the auth mode uses. */}}
 {{- define "aruba.secretData" -}}
 {{- $auth := .Values.config.auth -}}
 {{- if eq $auth.mode "single" -}}
@@ -90,7 +90,7 @@ role-secret: {{ $auth.multi.vault.roleSecret | quote }}
 {{- end -}}
 {{- end }}
 
-{{/* What --secret-dir is made of. The token comes last: of one file name twice, the kubelet keeps the last. */}}
+{{/* The sources of --secret-dir. If two have the same file name, the last one wins, so the token comes last. */}}
 {{- define "aruba.secretSources" -}}
 {{- $vault := .Values.config.auth.multi.vault -}}
 {{- if .Values.config.existingSecret }}
@@ -112,7 +112,7 @@ role-secret: {{ $auth.multi.vault.roleSecret | quote }}
 {{- end }}
 {{- end }}
 
-{{/* A volume's source from {configMap, secret, key}, with the file named ca.crt. */}}
+{{/* The source of a volume with the file ca.crt, from {configMap, secret, key}. */}}
 {{- define "aruba.caVolume" -}}
 {{- if .configMap -}}
 configMap: {name: {{ .configMap }}, items: [{key: {{ .key }}, path: ca.crt}]}
@@ -129,7 +129,7 @@ secret: {secretName: {{ .secret }}, items: [{key: {{ .key }}, path: ca.crt}], de
 {{- with .Values.hookAuth.clientCertificate.ca }}{{ if or .configMap .secret }}true{{ end }}{{ end -}}
 {{- end }}
 
-{{/* Settings that are read once, at the start: see docs/reference/settings.md. */}}
+{{/* Settings that are read only at startup, see docs/reference/settings.md. */}}
 {{- define "aruba.atStart" -}}
 {{ list "rate-limit" "body-limit" "in-flight" "log-level" | toJson }}
 {{- end }}

@@ -1,4 +1,4 @@
-{{/* Everything that cannot work, told at once and before anything is applied. Called by deployment.yaml. */}}
+{{/* Rejects values that cannot work, with all errors at once. Called by deployment.yaml. */}}
 {{- define "aruba.validate" -}}
 {{- $wrong := concat
       (include "aruba.wrongImage" . | fromJsonArray)
@@ -17,9 +17,9 @@
 {{- $theirs := dig "manager" "image" "repository" "" .Values.controller -}}
 {{- $repository := .Values.image.repository | default $theirs -}}
 {{- if not $repository -}}
-{{- $wrong = append $wrong "image.repository is required: there is no public image. Build one with `make image IMAGE=registry.example/team/aruba-cloud-operator:0.1.0`, push it to a registry of yours, and say --set image.repository=registry.example/team/aruba-cloud-operator (docs/how-to/image.md)" -}}
+{{- $wrong = append $wrong "image.repository is required: there is no public image. Build one with `make image IMAGE=registry.example/team/aruba-cloud-operator:0.1.0`, push it to your registry, and set image.repository: registry.example/team/aruba-cloud-operator (docs/how-to/image.md)" -}}
 {{- else if hasSuffix "arubacloud-resource-operator" $repository -}}
-{{- $wrong = append $wrong (printf "image.repository: %s is the Go operator's image, which this chart cannot run: build this operator's with `make image` (docs/how-to/image.md)" $repository) -}}
+{{- $wrong = append $wrong (printf "image.repository: %s is the Go operator's image, which this chart cannot run: build this operator's image with `make image` and set image.repository to it (docs/how-to/image.md)" $repository) -}}
 {{- end -}}
 {{- toJson $wrong -}}
 {{- end }}
@@ -32,25 +32,26 @@
 {{- $shown := ne $auth.clientCertificate.existingSecret "" -}}
 {{- $tls := ne (include "aruba.tls" .) "" -}}
 {{- if and (not $token) (not $ca) (not $shown) (ne $auth.mode "none") -}}
-{{- $wrong = append $wrong "hookAuth: say who may call the hooks, which otherwise listen at 127.0.0.1 only: a bearer token (hookAuth.token.existingSecret), client certificates (hookAuth.clientCertificate), or everybody (hookAuth.mode: none) where something else keeps strangers away (docs/how-to/secure-the-hooks.md)" -}}
+{{- $wrong = append $wrong "hookAuth: no authentication is set for calls to the webhooks. Set hookAuth.token.existingSecret (a bearer token) or hookAuth.clientCertificate (client certificates). Set hookAuth.mode: none only if something else, such as a NetworkPolicy, blocks other callers (docs/how-to/secure-the-hooks.md)" -}}
 {{- end -}}
 {{- if and (eq $auth.mode "none") (or $token $ca $shown) -}}
-{{- $wrong = append $wrong "hookAuth.mode: none lets everybody in, and a token or client certificate is given as well: take one of the two away" -}}
+{{- $wrong = append $wrong "hookAuth.mode: none disables authentication, but hookAuth.token or hookAuth.clientCertificate is set too: remove one of the two" -}}
 {{- end -}}
 {{- if ne $ca $shown -}}
-{{- $wrong = append $wrong "hookAuth.clientCertificate: both are needed, existingSecret (what Metacontroller shows) and ca.configMap or ca.secret (what the hooks hold it against)" -}}
+{{- $missing := ternary "the CA is missing: set ca.configMap or ca.secret to the CA of Metacontroller's client certificate" "existingSecret is missing: set it to the Secret with Metacontroller's client certificate" $shown -}}
+{{- $wrong = append $wrong (printf "hookAuth.clientCertificate: %s" $missing) -}}
 {{- end -}}
 {{- if and $shown (not $tls) -}}
-{{- $wrong = append $wrong "hookAuth.clientCertificate needs TLS: give tls.existingSecret, and tls.ca" -}}
+{{- $wrong = append $wrong "hookAuth.clientCertificate requires TLS: set tls.existingSecret, and tls.ca if the webhooks' certificate has a private CA" -}}
 {{- end -}}
 {{- if and .Values.tls.ca (not $tls) -}}
-{{- $wrong = append $wrong "tls.ca is given without tls.existingSecret: without the hooks' own certificate they speak no TLS" -}}
+{{- $wrong = append $wrong "tls.ca is set without tls.existingSecret: set tls.existingSecret to the Secret with the webhooks' certificate, or remove tls.ca" -}}
 {{- end -}}
 {{- if and .Values.tls.ca (not (contains "-----BEGIN CERTIFICATE-----" .Values.tls.ca)) -}}
-{{- $wrong = append $wrong "tls.ca: expected certificates in PEM, as by --set-file tls.ca=ca.crt" -}}
+{{- $wrong = append $wrong "tls.ca contains no certificate in PEM format: set it to the content of the file, for example with --set-file tls.ca=ca.crt" -}}
 {{- end -}}
 {{- if and (or $auth.token.acceptedKey) (not $token) -}}
-{{- $wrong = append $wrong "hookAuth.token.acceptedKey is given without hookAuth.token.existingSecret" -}}
+{{- $wrong = append $wrong "hookAuth.token.acceptedKey is set without hookAuth.token.existingSecret: set existingSecret to the Secret with that key, or remove acceptedKey" -}}
 {{- end -}}
 {{- toJson $wrong -}}
 {{- end }}
@@ -61,10 +62,10 @@
 {{- if eq $config.auth.mode "single" -}}
 {{- with $config.auth.single -}}
 {{- if and $config.existingSecret (or .clientId .clientSecret) -}}
-{{- $wrong = append $wrong "config: existingSecret and auth.single.clientId or clientSecret are both given: keep one of the two" -}}
+{{- $wrong = append $wrong "config.existingSecret is set, and config.auth.single.clientId or clientSecret too: remove one of the two" -}}
 {{- else if and (not $config.existingSecret) (not (and .clientId .clientSecret)) -}}
 {{- $missing := ternary "clientId" (ternary "clientSecret" "clientId and clientSecret" (ne .clientId "")) (and (eq .clientId "") (ne .clientSecret "")) -}}
-{{- $wrong = append $wrong (printf "config.auth.single: %s missing: put client-id and client-secret into a Secret and name it in config.existingSecret, or give both values (docs/how-to/direct-mode.md)" $missing) -}}
+{{- $wrong = append $wrong (printf "config.auth.single: %s missing. Put client-id and client-secret into a Secret and set config.existingSecret to its name, or set both values here (docs/how-to/direct-mode.md)" $missing) -}}
 {{- end -}}
 {{- end -}}
 {{- end -}}
@@ -77,26 +78,26 @@
 {{- $vault := $config.auth.multi.vault -}}
 {{- range $name, $ref := dict "roleIdFrom" $vault.roleIdFrom.secretKeyRef "roleSecretFrom" $vault.roleSecretFrom.secretKeyRef -}}
 {{- if ne (empty $ref.name) (empty $ref.key) -}}
-{{- $wrong = append $wrong (printf "config.auth.multi.vault.%s.secretKeyRef: %s missing: name and key go together" $name (ternary "name" "key" (empty $ref.name))) -}}
+{{- $wrong = append $wrong (printf "config.auth.multi.vault.%s.secretKeyRef: %s missing: set both name and key" $name (ternary "name" "key" (empty $ref.name))) -}}
 {{- end -}}
 {{- end -}}
 {{- if and (eq $config.auth.mode "multi") (not $config.existingConfigMap) -}}
 {{- if not $vault.address -}}
-{{- $wrong = append $wrong "config.auth.multi.vault.address missing: the URL of Vault (docs/how-to/vault.md)" -}}
+{{- $wrong = append $wrong "config.auth.multi.vault.address missing: set it to the URL of Vault (docs/how-to/vault.md)" -}}
 {{- end -}}
 {{- if and (eq $vault.auth "kubernetes") (not $vault.role) -}}
-{{- $wrong = append $wrong "config.auth.multi.vault.role missing: the role of Vault's Kubernetes auth method" -}}
+{{- $wrong = append $wrong "config.auth.multi.vault.role missing: set it to the operator's role in Vault's Kubernetes auth method" -}}
 {{- end -}}
 {{- if and (eq $vault.auth "token") (not $vault.tokenFile) -}}
-{{- $wrong = append $wrong "config.auth.multi.vault.tokenFile missing: the file in which an agent keeps Vault's token" -}}
+{{- $wrong = append $wrong "config.auth.multi.vault.tokenFile missing: set it to the file in which a Vault agent stores the token" -}}
 {{- end -}}
 {{- end -}}
 {{- if and (eq $config.auth.mode "multi") (eq $vault.auth "approle") (not $config.existingSecret) -}}
 {{- if not (or $vault.roleId $vault.roleIdFrom.secretKeyRef.name) -}}
-{{- $wrong = append $wrong "config.auth.multi.vault: the role_id is missing: give roleIdFrom.secretKeyRef, or config.existingSecret with key role-id, or roleId" -}}
+{{- $wrong = append $wrong "config.auth.multi.vault: the role_id is missing: set roleIdFrom.secretKeyRef or roleId here, or config.existingSecret to a Secret with the key role-id" -}}
 {{- end -}}
 {{- if not (or $vault.roleSecret $vault.roleSecretFrom.secretKeyRef.name) -}}
-{{- $wrong = append $wrong "config.auth.multi.vault: the secret_id is missing: give roleSecretFrom.secretKeyRef, or config.existingSecret with key role-secret, or roleSecret" -}}
+{{- $wrong = append $wrong "config.auth.multi.vault: the secret_id is missing: set roleSecretFrom.secretKeyRef or roleSecret here, or config.existingSecret to a Secret with the key role-secret" -}}
 {{- end -}}
 {{- end -}}
 {{- toJson $wrong -}}
@@ -108,14 +109,14 @@
 {{- if .Values.config.existingConfigMap -}}
 {{- range $key, $said := .Values.settings -}}
 {{- if not (has $key $once) -}}
-{{- $wrong = append $wrong (printf "settings.%s: with config.existingConfigMap the chart makes no ConfigMap: put the key into that one" $key) -}}
+{{- $wrong = append $wrong (printf "settings.%s has no effect together with config.existingConfigMap: put the setting into that ConfigMap" $key) -}}
 {{- end -}}
 {{- end -}}
 {{- end -}}
 {{- $cas := dict "config.auth.multi.vault.ca" .Values.config.auth.multi.vault.ca "hookAuth.clientCertificate.ca" .Values.hookAuth.clientCertificate.ca -}}
 {{- range $path, $ca := $cas -}}
 {{- if and $ca.configMap $ca.secret -}}
-{{- $wrong = append $wrong (printf "%s: configMap and secret are both given: keep one of the two" $path) -}}
+{{- $wrong = append $wrong (printf "%s: configMap and secret are both set: remove one of the two" $path) -}}
 {{- end -}}
 {{- end -}}
 {{- toJson $wrong -}}
@@ -124,14 +125,14 @@
 {{- define "aruba.wrongUpstream" -}}
 {{- $wrong := list -}}
 {{- if dig "manager" "args" list .Values.controller -}}
-{{- $wrong = append $wrong "controller.manager.args: these are words of the Go operator; this chart sets what the hooks need, and settings hold the rest" -}}
+{{- $wrong = append $wrong "controller.manager.args: arguments of the Go operator are not supported. Remove them, and use the value settings instead (docs/reference/settings.md)" -}}
 {{- end -}}
 {{- if dig "ports" list .Values.metricsService -}}
-{{- $wrong = append $wrong "metricsService.ports: metrics are plain HTTP at port 8081 here; take it away" -}}
+{{- $wrong = append $wrong "metricsService.ports is not supported, because metrics are always plain HTTP on port 8081: remove it" -}}
 {{- end -}}
 {{- $multi := .Values.config.auth.multi -}}
 {{- if or (dig "enabled" false (.Values.vault | default dict)) (and (eq .Values.config.auth.mode "multi") (eq $multi.setup "auto")) -}}
-{{- $wrong = append $wrong "vault.enabled, config.auth.multi.setup: this chart brings no Vault of its own: run one, set vault.enabled: false and config.auth.multi.setup: manual (docs/how-to/vault.md)" -}}
+{{- $wrong = append $wrong "vault.enabled: true and config.auth.multi.setup: auto are not supported, because this chart does not install Vault. Install Vault yourself, and set vault.enabled: false and config.auth.multi.setup: manual (docs/how-to/vault.md)" -}}
 {{- end -}}
 {{- toJson $wrong -}}
 {{- end }}

@@ -16,13 +16,13 @@ spec:
         resources:
           {{- toYaml $kinds.plurals | nindent 10 }}
   matchConditions:
-    # Asked once: what is being deleted already is for the hooks to hold.
+    # Checks only the first deletion request. After that, the operator protects the cloud resource.
     - name: not-under-way
       expression: "!has(oldObject.metadata.deletionTimestamp)"
   variables:
     - name: key
       expression: "'{{ $kinds.group }}/deletion-protection'"
-    # The nearest word counts, as for the hooks: the object's own before its Namespace's.
+    # The object's annotation takes precedence over the Namespace's, as in the operator.
     - name: own
       expression: "has(oldObject.metadata.annotations) && variables.key in oldObject.metadata.annotations"
     - name: shared
@@ -32,7 +32,7 @@ spec:
         variables.own ? oldObject.metadata.annotations[variables.key]
         : variables.shared ? namespaceObject.metadata.annotations[variables.key] : 'false'
   validations:
-    # A word that nobody can read counts as the cautious one.
+    # An invalid value counts as the safest one, 'true'.
     - expression: "variables.word == 'false'"
       reason: Forbidden
       messageExpression: >-
@@ -47,6 +47,107 @@ metadata:
     {{- include "aruba.labels" . | nindent 4 }}
 spec:
   policyName: deletion-protection.{{ $kinds.group }}
+  validationActions: [Deny]
+{{- end }}
+{{- if .Values.admission.inUse.enabled }}
+---
+apiVersion: admissionregistration.k8s.io/v1
+kind: ValidatingAdmissionPolicy
+metadata:
+  name: in-use.{{ $kinds.group }}
+  labels:
+    {{- include "aruba.labels" . | nindent 4 }}
+spec:
+  failurePolicy: Fail
+  matchConstraints:
+    resourceRules:
+      - apiGroups: [{{ $kinds.group }}]
+        apiVersions: ["*"]
+        operations: [DELETE]
+        resources:
+          {{- toYaml $kinds.plurals | nindent 10 }}
+  matchConditions:
+    # The operator writes this annotation, and removes it when the last user is gone or is being deleted.
+    - name: in-use
+      expression: >-
+        !has(oldObject.metadata.deletionTimestamp) && has(oldObject.metadata.annotations) &&
+        '{{ $kinds.group }}/used-by' in oldObject.metadata.annotations
+    # These delete whole hierarchies, in which the users go too. The operator then keeps the order.
+    - name: single-deletion
+      expression: >-
+        !(request.userInfo.username in ['system:kube-controller-manager',
+        'system:serviceaccount:kube-system:namespace-controller',
+        'system:serviceaccount:kube-system:generic-garbage-collector']) &&
+        !request.userInfo.username.endsWith(':{{ include "aruba.account" . }}')
+  variables:
+    - name: key
+      expression: "'{{ $kinds.group }}/delete-policy'"
+    - name: own
+      expression: >-
+        variables.key in oldObject.metadata.annotations ? oldObject.metadata.annotations[variables.key] : ''
+    - name: shared
+      expression: >-
+        has(namespaceObject.metadata.annotations) && variables.key in namespaceObject.metadata.annotations
+        ? namespaceObject.metadata.annotations[variables.key] : ''
+    - name: adopted
+      expression: "has(oldObject.status) && has(oldObject.status.origin) && oldObject.status.origin == 'Adopted'"
+  validations:
+    # Allows deletions that keep the cloud resource. An invalid value counts as the safest one, 'orphan'.
+    - expression: >-
+        variables.adopted ? variables.own != 'delete'
+        : !((variables.own != '' ? variables.own : variables.shared) in ['', 'delete'])
+      reason: Forbidden
+      messageExpression: >-
+        oldObject.metadata.name + ' is in use by ' + oldObject.metadata.annotations['{{ $kinds.group }}/used-by'] +
+        ': first delete the user, or remove the reference from its spec. To delete only the object and keep the cloud ' +
+        'resource, set ' + variables.key + '=orphan on it'
+---
+apiVersion: admissionregistration.k8s.io/v1
+kind: ValidatingAdmissionPolicyBinding
+metadata:
+  name: in-use.{{ $kinds.group }}
+  labels:
+    {{- include "aruba.labels" . | nindent 4 }}
+spec:
+  policyName: in-use.{{ $kinds.group }}
+  validationActions: [Deny]
+{{- end }}
+{{- if .Values.admission.cascadeOrphan.enabled }}
+---
+apiVersion: admissionregistration.k8s.io/v1
+kind: ValidatingAdmissionPolicy
+metadata:
+  name: cascade-orphan.{{ $kinds.group }}
+  labels:
+    {{- include "aruba.labels" . | nindent 4 }}
+spec:
+  failurePolicy: Fail
+  matchConstraints:
+    resourceRules:
+      - apiGroups: [{{ $kinds.group }}]
+        apiVersions: ["*"]
+        operations: [DELETE]
+        resources:
+          {{- toYaml $kinds.plurals | nindent 10 }}
+  validations:
+    # Kubernetes would keep the dependents only if they had its own owner references, which cannot cross Namespaces.
+    - expression: >-
+        !(has(request.options.propagationPolicy) && request.options.propagationPolicy == 'Orphan') &&
+        !(has(request.options.orphanDependents) && request.options.orphanDependents)
+      reason: Forbidden
+      messageExpression: >-
+        '--cascade=orphan would not keep what belongs to ' + oldObject.metadata.name +
+        ': to keep all cloud resources, set {{ $kinds.group }}/delete-policy=orphan on it, and delete it without ' +
+        '--cascade=orphan'
+---
+apiVersion: admissionregistration.k8s.io/v1
+kind: ValidatingAdmissionPolicyBinding
+metadata:
+  name: cascade-orphan.{{ $kinds.group }}
+  labels:
+    {{- include "aruba.labels" . | nindent 4 }}
+spec:
+  policyName: cascade-orphan.{{ $kinds.group }}
   validationActions: [Deny]
 {{- end }}
 {{- if .Values.admission.tenants.enabled }}
@@ -67,7 +168,7 @@ spec:
         resources:
           {{- toYaml $kinds.plurals | nindent 10 }}
   matchConditions:
-    # Only a tenant that is newly said: what is there already must stay changeable, and deletable.
+    # Checks only new or changed tenants, so that users can still change and delete existing objects.
     - name: newly-said
       expression: >-
         has(object.spec) && has(object.spec.tenant) && object.spec.tenant != '' &&
@@ -85,7 +186,7 @@ spec:
       reason: Forbidden
       messageExpression: >-
         "tenant '" + object.spec.tenant + "' is not allowed in Namespace " + request.namespace +
-        ": whoever administers the cluster lists its tenants in its annotation " + variables.key
+        ": a cluster administrator must add it to the annotation " + variables.key + " of the Namespace"
 ---
 apiVersion: admissionregistration.k8s.io/v1
 kind: ValidatingAdmissionPolicyBinding

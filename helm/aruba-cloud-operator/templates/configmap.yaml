@@ -1,7 +1,7 @@
 {{- if not .Values.config.existingConfigMap }}
 {{- $vault := .Values.config.auth.multi.vault }}
 {{- $once := include "aruba.atStart" . | fromJsonArray }}
-# Read again by the running hooks: a change here needs no restart.
+# The running operator reads changes of this ConfigMap. It needs no restart.
 apiVersion: v1
 kind: ConfigMap
 metadata:

@@ -1,4 +1,4 @@
-{{- /* Templates, so that an upgrade brings new fields; kept at uninstall, so that nothing is deleted with them. */}}
+{{- /* The CRDs are templates because Helm never upgrades the folder crds/. `helm uninstall` keeps them. */}}
 {{- if .Values.crds.enabled }}
 {{- range $path, $_ := .Files.Glob "generated/crds/*.yaml" }}
 ---

@@ -27,7 +27,7 @@ spec:
       imagePullSecrets:
         {{- toYaml . | nindent 8 }}
       {{- end }}
-      # Of what its Services' names would put into the environment nothing is read.
+      # The operator does not use the environment variables that Kubernetes adds for each Service.
       enableServiceLinks: false
       {{- with .Values.controller.podSecurityContext }}
       securityContext:
@@ -59,7 +59,7 @@ spec:
             matchLabels:
               {{- include "aruba.selector" . | nindent 14 }}
         {{- end }}
-      # Five seconds in which Services take the Pod off their lists, five in which the hooks stop, and as much again.
+      # 5 s until no Service sends requests to the Pod (preStop), 5 s until the webhooks have stopped, and 10 s reserve.
       terminationGracePeriodSeconds: 20
       containers:
         - name: hooks
@@ -80,7 +80,7 @@ spec:
             {{- if include "aruba.clientCa" . }}
             - --client-ca-file=/etc/aruba/client-ca/ca.crt
             {{- end }}
-          # What is read once stands here: a change makes new Pods. All else is in files, which are read again.
+          # Only settings that are read at startup, because a change replaces the Pods. The others are in mounted files.
           env:
             - name: ARUBA_REPLICAS
               value: {{ max 1 .Values.controller.replicas | quote }}
@@ -118,7 +118,7 @@ spec:
           securityContext:
             {{- toYaml . | nindent 12 }}
           {{- end }}
-          # Whole directories: a file mounted by subPath would never change.
+          # Whole directories, because Kubernetes never updates a file that is mounted with subPath.
           volumeMounts:
             - {name: config, mountPath: /etc/aruba/config, readOnly: true}
             {{- if include "aruba.secretSources" . }}

@@ -18,8 +18,8 @@ spec:
 {{- end }}
 {{- if .Values.kubeStateMetrics.enabled }}
 ---
-# For kube-state-metrics' --custom-resource-state-config-file. Its service account needs to list and watch the kinds:
-# bind it to ClusterRole aruba-cloud-operator-view.
+# For the option --custom-resource-state-config-file of kube-state-metrics. Bind its ServiceAccount to the ClusterRole
+# aruba-cloud-operator-view, so that it can list and watch the objects.
 apiVersion: v1
 kind: ConfigMap
 metadata:

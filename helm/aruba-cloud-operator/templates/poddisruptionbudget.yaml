@@ -4,9 +4,9 @@ kind: PodDisruptionBudget
 metadata:
   {{- include "aruba.metadata" . | nindent 2 }}
 spec:
-  # Not minAvailable: with one replica that would hold up every drain of its node.
+  # Not minAvailable: with one replica, it would block every drain of the node.
   maxUnavailable: 1
-  # A Pod that is not ready serves nobody: it may always go.
+  # A Pod that is not ready serves no requests, so it can always be evicted.
   unhealthyPodEvictionPolicy: AlwaysAllow
   selector:
     matchLabels:

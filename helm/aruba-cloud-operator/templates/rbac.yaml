@@ -32,7 +32,7 @@ rules:
   {{- toYaml $rules.metacontroller | nindent 2 }}
 {{- if $seen }}
 ---
-# A controller that names a Secret makes Metacontroller watch all of them.
+# If a CompositeController refers to a Secret, Metacontroller watches all Secrets.
 apiVersion: rbac.authorization.k8s.io/v1
 kind: ClusterRole
 metadata:

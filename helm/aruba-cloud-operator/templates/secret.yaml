@@ -1,5 +1,5 @@
 {{- with include "aruba.secretData" . }}
-# From the values: whoever may read the release may read them too. Better: config.existingSecret.
+# These values are also stored in the Helm release. config.existingSecret avoids that.
 apiVersion: v1
 kind: Secret
 metadata:

@@ -9,7 +9,7 @@ spec:
   ports:
     - {name: hooks, port: {{ include "aruba.port" . }}, targetPort: hooks, protocol: TCP}
 ---
-# Beside the hooks: it tells no secrets and asks for no token.
+# A separate Service, because metrics need no authentication. They contain no secrets.
 apiVersion: v1
 kind: Service
 metadata:

@@ -1,1 +1,1 @@
-"""The Aruba Cloud REST API on the wire; `client.Cloud` is the port that the engine is given."""
+"""The HTTP client for the Aruba Cloud API; `client.Cloud` is the implementation of the engine's `CloudPort`."""

@@ -1,7 +1,4 @@
-"""The Aruba Cloud API as the engine's `CloudPort`: finds the session of a tenant's credential and answers from it.
-
-`stack` builds one for the process.
-"""
+"""`Cloud`, the engine's access to the Aruba Cloud API: it sends each request with the credential of its tenant."""
 
 from __future__ import annotations
 
@@ -12,19 +9,19 @@ from typing import NamedTuple, TypeVar
 from cachetools import LRUCache
 
 from hooks.aruba.cloud import paths
-from hooks.aruba.cloud.items import Items, Sight
+from hooks.aruba.cloud.items import ItemRead, Items
 from hooks.aruba.cloud.listings import Listings
+from hooks.aruba.cloud.monotonic import monotonic_now, to_datetime, to_monotonic
 from hooks.aruba.cloud.paging import PAGE, Pager, Read
 from hooks.aruba.cloud.problem import read_json
-from hooks.aruba.cloud.proofs import Proofs
+from hooks.aruba.cloud.project_visibility import VisibilityCheck
 from hooks.aruba.cloud.session import Origin, Session
-from hooks.aruba.cloud.stamps import floor, moment, stamp
+from hooks.aruba.cloud.tasks import wait_for
 from hooks.aruba.cloud.wire import Answer, Observer, Wire, ignore
-from hooks.aruba.cloud.work import patiently
 from hooks.aruba.credentials.credential import Credential, Credentials, unavailable
 from hooks.aruba.model.failure import Cause, Failure
 from hooks.aruba.model.live import Live
-from hooks.aruba.model.wire import Around, Call, Listing, Reading
+from hooks.aruba.model.wire import Call, Listing, ProjectVisibility, Reading
 from hooks.clock import Clock, Random
 from hooks.http import AsyncClient
 from hooks.meta.deadline import Deadline
@@ -33,35 +30,35 @@ SESSIONS = 1024
 AGENT = "aruba-cloud-operator"
 
 
-Made = TypeVar("Made")
+Result = TypeVar("Result")
 
 
 class Limits(NamedTuple):
-    """`rate`: requests a second for one credential, already divided by the replicas; `in_flight`: for all together."""
+    """`rate`: requests per second of one credential in this replica; `in_flight`: parallel requests of all tenants."""
 
     rate: float = 50.0
     in_flight: int = 50
     page: int = PAGE
 
 
-class _Desk(NamedTuple):
-    """All that belongs to one credential."""
+class _Connection(NamedTuple):
+    """The session and the caches of one credential."""
 
     credential: Credential
     session: Session
     listings: Listings
     items: Items
-    proofs: Proofs
+    visibility: VisibilityCheck
 
 
-def unmeasured(collection: str, seconds: float) -> None:
-    """Takes the age of a listing that answered a look, where nobody measures it."""
+def ignore_age(collection: str, seconds: float) -> None:
+    """Default for `observe_age`: does nothing."""
 
 
 class Cloud:
-    """Nothing here raises: what went wrong is a `Failure`, an ID that can be no part of a URL included (cases 9).
+    """Errors are returned as a `Failure`, not raised. This includes IDs that are not valid in a URL (cases 9).
 
-    `origin` says where the API is as the settings stand now.
+    `origin` returns the current URLs from the settings; `observe_age` receives the age of each listing that is used.
     """
 
     def __init__(
@@ -73,7 +70,7 @@ class Cloud:
         chance: Random,
         limits: Limits,
         observe: Observer = ignore,
-        aged: Callable[[str, float], None] = unmeasured,
+        observe_age: Callable[[str, float], None] = ignore_age,
     ) -> None:
         self._origin = origin
         self._credentials = credentials
@@ -81,108 +78,116 @@ class Cloud:
         self._clock = clock
         self._chance = chance
         self._limits = limits
-        self._aged = aged
-        self._desks: MutableMapping[tuple[str, Origin], _Desk] = LRUCache(SESSIONS)
+        self._observe_age = observe_age
+        self._connections: MutableMapping[tuple[str, Origin], _Connection] = LRUCache(SESSIONS)
 
-    async def ready(self, tenant: str, deadline: Deadline) -> Failure | None:
-        """Have a token and a place in the rate limit at hand, so that the next `send` leaves at once."""
-        return await self._at_desk(tenant, deadline, lambda desk: desk.session.ready(deadline))
+    async def reserve(self, tenant: str, deadline: Deadline) -> Failure | None:
+        """Gets a token and a slot in the rate limit, so that the next `write` is sent at once."""
+        return await self._run(tenant, deadline, lambda connection: connection.session.ready(deadline))
 
-    async def listing(
+    async def account(self, tenant: str, deadline: Deadline) -> str | Failure:
+        """Returns the digest of the client ID that the tenant's requests use now."""
+        connection = await self._connection(tenant, deadline)
+        return connection if isinstance(connection, Failure) else connection.credential.account
+
+    async def list_resources(
         self, tenant: str, path: str, since: datetime, deadline: Deadline, *, proof: bool
     ) -> Listing | Failure:
-        """The collection, from a reading started at or after `since`; with `proof`, so that absence counts."""
-        least = floor(self._clock, since)
+        """Lists a collection with a read that started at or after `since`; with `proof`, one that proves absence."""
+        earliest = to_monotonic(self._clock, since)
 
-        async def get(desk: _Desk) -> Read | Failure:
-            return await desk.listings.get(paths.checked(path), least, deadline, proof=proof)
+        account = ""
 
-        read = await self._at_desk(tenant, deadline, get)
+        async def get(connection: _Connection) -> Read | Failure:
+            nonlocal account
+            account = connection.credential.account
+            return await connection.listings.get(paths.checked(path), earliest, deadline, proof=proof)
+
+        read = await self._run(tenant, deadline, get)
         if isinstance(read, Failure):
             return read
-        self._aged(paths.label(path), (stamp(self._clock) - read.started).total_seconds())
+        self._observe_age(paths.label(path), (monotonic_now(self._clock) - read.started).total_seconds())
         complete = read.conclusive and (proof or not read.missing)
-        return Listing(read.rows, complete, moment(self._clock, read.started))
+        return Listing(read.rows, complete, to_datetime(self._clock, read.started), account)
 
-    async def item(
+    async def get_resource(
         self, tenant: str, path: str, resource_id: str, since: datetime, deadline: Deadline, *, proof: bool
     ) -> Reading | Failure:
-        """One resource of the collection at `path`; with `proof` by its own URL, so that absence counts."""
-        least = floor(self._clock, since)
+        """Reads one resource of the collection at `path`; with `proof` by its own URL, so that a 404 proves absence."""
+        earliest = to_monotonic(self._clock, since)
 
-        async def get(desk: _Desk) -> Sight | Failure:
-            look = desk.items.look if proof else desk.items.seen
-            return await look(path, resource_id, least, deadline)
+        account = ""
 
-        sight = await self._at_desk(tenant, deadline, get)
-        if isinstance(sight, Failure):
-            return sight
-        return Reading(sight.live, moment(self._clock, sight.started), sight.namesakes)
+        async def get(connection: _Connection) -> ItemRead | Failure:
+            nonlocal account
+            account = connection.credential.account
+            read = connection.items.get if proof else connection.items.find
+            return await read(path, resource_id, earliest, deadline)
 
-    async def around(
+        item = await self._run(tenant, deadline, get)
+        if isinstance(item, Failure):
+            return item
+        return Reading(item.live, to_datetime(self._clock, item.started), item.namesakes, account)
+
+    async def project_visibility(
         self, tenant: str, path: str, resource_id: str, since: datetime, deadline: Deadline
-    ) -> Around | Failure:
-        """What answers around a resource of the collection at `path` that is not found, asked at or after `since`."""
-        least = floor(self._clock, since)
-        return await self._at_desk(
-            tenant, deadline, lambda desk: desk.proofs.around(path, resource_id, least, deadline)
+    ) -> ProjectVisibility | Failure:
+        """Checks whether the project of a missing resource is visible, with reads that started at or after `since`."""
+        earliest = to_monotonic(self._clock, since)
+        return await self._run(
+            tenant, deadline, lambda connection: connection.visibility.run(path, resource_id, earliest, deadline)
         )
 
-    async def send(self, tenant: str, call: Call, deadline: Deadline, leave_by: float | None = None) -> Live | Failure:
-        """Make one write, if it can leave until `leave_by`; a good answer, whatever it leaves out, is a `Live`."""
+    async def write(self, tenant: str, call: Call, deadline: Deadline, leave_by: float | None = None) -> Live | Failure:
+        """Sends one write, but not after `leave_by`. Returns the resource as far as the response shows it."""
 
-        async def write(desk: _Desk) -> Answer | Failure:
-            return await desk.session.write(call._replace(path=paths.checked(call.path)), deadline, leave_by)
+        async def write(connection: _Connection) -> Answer | Failure:
+            return await connection.session.write(call._replace(path=paths.checked(call.path)), deadline, leave_by)
 
-        answer = await self._at_desk(tenant, deadline, write)
+        answer = await self._run(tenant, deadline, write)
         if isinstance(answer, Failure):
             return answer
         body = read_json(answer.body)
         return Live(body if isinstance(body, dict) else {})
 
     async def drain(self, seconds: float) -> None:
-        """Let requests under way finish, for at most so long."""
-        await self._wire.work.drain(seconds)
+        """Waits up to `seconds` for running requests, then cancels them."""
+        await self._wire.tasks.drain(seconds)
 
-    async def _at_desk(
-        self, tenant: str, deadline: Deadline, use: Callable[[_Desk], Awaitable[Made | Failure]]
-    ) -> Made | Failure:
-        """Done with the tenant's pair, and once more where that one is refused and the source has another by now."""
-        desk = await self._desk(tenant, deadline)
-        if isinstance(desk, Failure):
-            return desk
+    async def _run(
+        self, tenant: str, deadline: Deadline, use: Callable[[_Connection], Awaitable[Result | Failure]]
+    ) -> Result | Failure:
+        """Runs `use` with the tenant's credential, and once more if that is rejected and has been replaced."""
+        connection = await self._connection(tenant, deadline)
+        if isinstance(connection, Failure):
+            return connection
         try:
-            made = await use(desk)
-            if not isinstance(made, Failure) or made.cause is not Cause.CREDENTIALS:
-                return made
-            self._credentials.refused(tenant, desk.credential)
-            other = await self._desk(tenant, deadline)
+            result = await use(connection)
+            if not isinstance(result, Failure) or result.cause is not Cause.CREDENTIALS:
+                return result
+            self._credentials.refused(tenant, connection.credential)
+            other = await self._connection(tenant, deadline)
             if isinstance(other, Failure):
                 return other
-            return made if other.credential == desk.credential else await use(other)
-        except ValueError as fault:
-            return _unspeakable(fault)
+            return result if other.credential == connection.credential else await use(other)
+        except ValueError as error:  # from `paths`: the request was not sent, and a retry cannot help
+            return Failure(Cause.SEMANTIC, str(error), sent=False)
 
-    async def _desk(self, tenant: str, deadline: Deadline) -> _Desk | Failure:
-        asking = self._wire.work.start(self._credentials.credential(tenant))
-        credential = await patiently(asking, deadline.remaining(self._clock.monotonic()))
+    async def _connection(self, tenant: str, deadline: Deadline) -> _Connection | Failure:
+        left = deadline.remaining(self._clock.monotonic())
+        credential = await wait_for(self._wire.tasks.start(self._credentials.credential(tenant)), left)
         if credential is None:
-            return unavailable("the source of credentials did not answer in the time of this pass")
+            return unavailable(f"the credentials could not be read within {left:.0f} s")
         if isinstance(credential, Failure):
             return credential
         origin = self._origin()
-        desk = self._desks.get((credential.key, origin))
-        if desk is None:
-            desk = self._desks[credential.key, origin] = self._opened(credential, origin)
-        return desk
+        connection = self._connections.get((credential.key, origin))
+        if connection is None:
+            connection = self._connections[credential.key, origin] = self._connect(credential, origin)
+        return connection
 
-    def _opened(self, credential: Credential, origin: Origin) -> _Desk:
+    def _connect(self, credential: Credential, origin: Origin) -> _Connection:
         session = Session(credential, origin, self._wire, self._clock, self._chance, self._limits.rate)
-        listings = Listings(Pager(session, self._clock, self._limits.page), self._wire.work, self._clock)
-        items = Items(session, listings, self._wire.work, self._clock)
-        return _Desk(credential, session, listings, items, Proofs(session, listings, items))
-
-
-def _unspeakable(fault: ValueError) -> Failure:
-    """Nothing was sent, and nothing will be before a person has put it right."""
-    return Failure(Cause.SEMANTIC, str(fault), sent=False)
+        listings = Listings(Pager(session, self._clock, self._limits.page), self._wire.tasks, self._clock)
+        items = Items(session, listings, self._wire.tasks, self._clock)
+        return _Connection(credential, session, listings, items, VisibilityCheck(session, listings, items))

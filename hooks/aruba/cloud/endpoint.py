@@ -1,7 +1,4 @@
-"""The token endpoint: one call, and what its answer means (api §2.1).
-
-`token.TokenSource` asks when it needs a token. The secret leaves this module only in the request.
-"""
+"""Requests access tokens from the token endpoint (api §2.1)."""
 
 from __future__ import annotations
 
@@ -22,27 +19,28 @@ from hooks.meta.text import one_line
 MARGIN = 60.0
 """A token is renewed in the background when less than this, or than a tenth of its life, is left."""
 SHORTEST_LIFE = 5.0
-"""No token is replaced sooner because of its lifetime: one that lives shorter must not cost a call per request."""
-UNTOLD_LIFE = 300.0
+"""Smallest assumed lifetime, so that short-lived tokens do not cost one token request per API request."""
+DEFAULT_LIFE = 300.0
+"""Lifetime in seconds if the response names none (cases 76)."""
 CALL_TIME = 10.0
-"""Seconds that one call may take."""
+"""Time limit of one token request in seconds."""
 
 _USABLE = re.compile(r"[\x21-\x7e]+")
 
 
 class Token(NamedTuple):
-    """`renew` and `end` are in the seconds of `Clock.monotonic`."""
+    """An access token; `renew_at` and `end` are in seconds of `Clock.monotonic`."""
 
     value: str
-    renew: float
+    renew_at: float
     end: float
 
     def __repr__(self) -> str:
-        return f"Token(renew={self.renew}, end={self.end})"
+        return f"Token(renew_at={self.renew_at}, end={self.end})"
 
 
 class TokenEndpoint:
-    """Asks for tokens with one credential. Every failure it gives says that nothing was sent to the API."""
+    """The token endpoint, for one credential. Its failures have `sent=False`: the API got no request."""
 
     def __init__(self, url: str, credential: Credential, wire: Wire, clock: Clock) -> None:
         self._url = url
@@ -51,29 +49,28 @@ class TokenEndpoint:
         self._clock = clock
         self._basic = False
 
-    async def ask(self) -> Token | Failure:
-        """A new token. The way of naming the client that worked last is tried first."""
+    async def request_token(self) -> Token | Failure:
+        """Requests a new token, first with the authentication method that worked last."""
         missing = self._missing()
         if missing:
-            text = f"{missing} must not be empty: without it no token can be asked for"
-            return Failure(Cause.CREDENTIALS, text, sent=False)
+            return Failure(Cause.CREDENTIALS, f"{missing} must not be empty", sent=False)
         answer = await self._call(self._basic)
-        if isinstance(answer, Answer) and _client_refused(answer):
+        if isinstance(answer, Answer) and _is_client_rejected(answer):
             other = await self._call(not self._basic)
             if isinstance(other, Answer) and other.good:
                 self._basic, answer = not self._basic, other
         return self._read(answer)
 
-    def silent(self, words: str) -> Failure:
-        """The failure of an endpoint that gives no proper answer."""
-        return Failure(Cause.TECHNICAL, f"token endpoint {self._host}: {words}", sent=False)
+    def unusable(self, text: str) -> Failure:
+        """Returns the failure for an endpoint that sends no usable response."""
+        return Failure(Cause.TECHNICAL, f"no access token: {text}", sent=False)
 
     def _missing(self) -> str:
         parts = {"client-id": self._credential.client_id, "client-secret": self._credential.client_secret}
         return " and ".join(name for name, value in parts.items() if not value.strip())
 
     async def _call(self, basic: bool) -> Answer | Failure:
-        """Body parameters are what Aruba documents, HTTP Basic what its Go SDK tries first."""
+        """Sends the credentials with HTTP Basic, as Aruba's Go SDK does, or as form fields, as Aruba documents."""
         client_id, client_secret = self._credential.client_id, self._credential.client_secret
         form, headers = {"grant_type": "client_credentials"}, {"accept": "application/json"}
         if basic:
@@ -85,42 +82,41 @@ class TokenEndpoint:
 
     def _read(self, answer: Answer | Failure) -> Token | Failure:
         if isinstance(answer, Failure):
-            return self.silent(answer.text)
+            return self.unusable(answer.text)
         if not answer.good:
-            return self._refusal(answer)
+            return self._to_failure(answer)
         body = read_json(answer.body)
         value = body.get("access_token") if isinstance(body, Mapping) else None
         if not isinstance(value, str) or not _USABLE.fullmatch(value):
-            return self.silent(f"answered {answer.status} without a usable access token")
-        return _dated(value, body.get("expires_in"), self._clock.monotonic())
+            return self.unusable(f"the response from {self.host} (HTTP {answer.status}) contains no token")
+        return _with_times(value, body.get("expires_in"), self._clock.monotonic())
 
-    def _refusal(self, answer: Answer) -> Failure:
-        """Refused as a client, or anything else, which says nothing about the credential."""
+    def _to_failure(self, answer: Answer) -> Failure:
+        """Classifies an error response. Only 400, 401 and 403 mean that the credential is wrong."""
         failure = classify(answer.status, answer.headers, answer.body, self._clock.now())
         failure = without(failure, self._credential.forms)
         if answer.status in (400, 401, 403):
-            text = f"{self._host} refuses the API key: check client-id and client-secret ({failure.text})"
+            text = f"{self.host} refuses the API key: check client-id and client-secret ({failure.text})"
             return failure._replace(cause=Cause.CREDENTIALS, text=one_line(text), sent=False)
         cause = Cause.THROTTLED if failure.cause is Cause.THROTTLED else Cause.TECHNICAL
-        return failure._replace(cause=cause, text=self.silent(failure.text).text, sent=False)
+        return failure._replace(cause=cause, text=self.unusable(f"{self.host}: {failure.text}").text, sent=False)
 
     @property
-    def _host(self) -> str:
+    def host(self) -> str:
         return URL(self._url).host
 
 
-def _client_refused(answer: Answer) -> bool:
-    """Whether the other way of naming the client may help."""
+def _is_client_rejected(answer: Answer) -> bool:
+    """Whether the other authentication method may succeed."""
     body = read_json(answer.body)
     error = body.get("error") if isinstance(body, Mapping) else None
     return answer.status == 401 or (answer.status == 400 and error == "invalid_client")
 
 
-def _dated(value: str, expires_in: Any, now: float) -> Token:
-    """A token with its times. A lifetime that is missing or unreadable is taken as a short one (cases 76)."""
+def _with_times(value: str, expires_in: Any, now: float) -> Token:
     try:
-        told = float(expires_in)
+        seconds = float(expires_in)
     except (TypeError, ValueError, OverflowError):
-        told = UNTOLD_LIFE
-    life = min(told, 1e9) if told > SHORTEST_LIFE else SHORTEST_LIFE
+        seconds = DEFAULT_LIFE
+    life = min(seconds, 1e9) if seconds > SHORTEST_LIFE else SHORTEST_LIFE
     return Token(value, now + life - min(MARGIN, life / 10), now + life)

@@ -1,6 +1,6 @@
-"""From an answer, or from none, to a `Failure`: the one classifier of the house (design §7, api §5.5, cases 7).
+"""Classifies error responses and connection errors as a `Failure` (protocol §13, api §5.5, cases 7).
 
-Everything that sends asks it. It only names the class; what a class does is decided by the engine.
+The engine decides what each class of failure means for the object.
 """
 
 from __future__ import annotations
@@ -9,7 +9,7 @@ from collections.abc import Iterable, Mapping
 from datetime import datetime
 from email.utils import parsedate_to_datetime
 
-from hooks.aruba.cloud.problem import Problem, Wrong, read
+from hooks.aruba.cloud.problem import FieldError, Problem, read
 from hooks.aruba.model.failure import Cause, Failure
 from hooks.http import ConnectError, ConnectTimeout, PoolTimeout
 from hooks.meta.text import LIMIT, hide, one_line
@@ -28,59 +28,61 @@ _BY_STATUS = {
     425: Cause.TECHNICAL,
     429: Cause.THROTTLED,
 }
-_BARE = {400: Cause.NOT_READY, 422: Cause.SEMANTIC}
+_WITHOUT_FIELDS = {400: Cause.NOT_READY, 422: Cause.SEMANTIC}
+_REJECTED_EARLY = (401, 429)
+"""Statuses with which a gateway rejects a request before the API sees it."""
 NEVER_SENT = (ConnectError, ConnectTimeout, PoolTimeout)
 
 
 def classify(status: int, headers: Mapping[str, str], body: bytes, now: datetime | None = None) -> Failure:
-    """The failure that an answer other than 2xx is. The HTTP code counts, not the one in the body.
+    """Returns the failure for a response whose status is not 2xx. A different status in the body is ignored.
 
-    `now` is needed for a `Retry-After` given as a date by a server that does not send its own.
+    `now` is used if `Retry-After` is a date and the response has no `Date` header.
     """
-    seen = {name.lower(): value for name, value in headers.items()}
-    problem = read(seen.get("content-type", ""), body)
+    lower = {name.lower(): value for name, value in headers.items()}
+    problem = read(lower.get("content-type", ""), body)
     detail = _detail(problem)
     tail = f" (HTTP {status}, trace {problem.trace})" if problem.trace else f" (HTTP {status})"
-    said = f"{problem.title}: {detail}" if detail else problem.title
+    text = f"{problem.title.rstrip('.')}: {detail}" if detail else problem.title
     return Failure(
         _cause(status, problem),
-        one_line(said, LIMIT - len(tail)) + tail,
+        one_line(text, LIMIT - len(tail)) + tail,
         status=status,
         title=problem.title,
         detail=detail,
         trace=problem.trace,
-        retry_after=_retry_after(seen, now),
-        sent=not 400 <= status < 500 or status == 408,
+        retry_after=_retry_after(lower, now),
+        sent=not 400 <= status < 500 or status == 408 or not (problem.own or status in _REJECTED_EARLY),
     )
 
 
-def unanswered(cause: Exception, host: str) -> Failure:
-    """The failure that a request without an answer is, in the words of its cause."""
-    words = one_line(str(cause)) or type(cause).__name__
-    busy = isinstance(cause, PoolTimeout)
-    text = f"all connections to {host} are in use" if busy else f"{host}: {words}"
-    sent = not isinstance(cause, NEVER_SENT)
+def unanswered(error: Exception, host: str) -> Failure:
+    """Returns the failure for a request that got no response."""
+    reason = one_line(str(error)) or type(error).__name__
+    busy = isinstance(error, PoolTimeout)
+    text = f"all connections to {host} are in use" if busy else f"the request to {host} failed: {reason}"
+    sent = not isinstance(error, NEVER_SENT)
     return Failure(Cause.BUSY if busy else Cause.TECHNICAL, one_line(text), sent=sent)
 
 
 def busy(text: str, retry_after: float | None = None) -> Failure:
-    """Our own limits forbid the request: nothing was sent."""
+    """Returns the failure for a request that was not sent because of the operator's own limits."""
     return Failure(Cause.BUSY, text, retry_after=retry_after, sent=False)
 
 
 def without(failure: Failure, secrets: Iterable[str]) -> Failure:
-    """The failure with these secrets blotted out, should the other side have repeated one."""
-    told = tuple(secrets)
-    text, title, detail = (hide(part, told) for part in (failure.text, failure.title, failure.detail))
+    """Returns the failure with `***` in place of these secrets, in case the response repeats one."""
+    hidden = tuple(secrets)
+    text, title, detail = (hide(part, hidden) for part in (failure.text, failure.title, failure.detail))
     return failure._replace(text=text, title=title, detail=detail)
 
 
 def _detail(problem: Problem) -> str:
-    """The detail with the field errors behind it, as upstream writes them (behaviour §2.1)."""
+    """Returns the detail, followed by the field errors in the format of the Go operator (go §2.1)."""
     if not problem.errors:
         return problem.detail
-    wrong = "Validation: " + "; ".join(str(entry) for entry in problem.errors)
-    return one_line(f"{one_line(problem.detail, 300)} | {wrong}" if problem.detail else wrong)
+    fields = "Validation: " + "; ".join(str(error) for error in problem.errors)
+    return one_line(f"{one_line(problem.detail, 300)} | {fields}" if problem.detail else fields)
 
 
 def _cause(status: int, problem: Problem) -> Cause:
@@ -92,19 +94,19 @@ def _cause(status: int, problem: Problem) -> Cause:
         return _BY_STATUS[status]
     if problem.errors:
         return _by_fields(problem.errors)
-    return _BARE.get(status, Cause.TRANSIENT)
+    return _WITHOUT_FIELDS.get(status, Cause.TRANSIENT)
 
 
-def _by_fields(errors: tuple[Wrong, ...]) -> Cause:
-    """One entry about the request itself decides; a state passes (F6), and so does trouble with the account (F24)."""
-    fields = [entry.field.lower() for entry in errors]
+def _by_fields(errors: tuple[FieldError, ...]) -> Cause:
+    """Classifies a 400 or 422: errors only about a status or the billing service are temporary (api §5.5)."""
+    fields = [error.field.lower() for error in errors]
     if not all(field.startswith("ecommerce.") or field == "status" for field in fields):
         return Cause.SEMANTIC
     return Cause.NOT_READY if all(field == "status" for field in fields) else Cause.ACCOUNT
 
 
 def _retry_after(headers: Mapping[str, str], now: datetime | None) -> float | None:
-    """Seconds, bounded; a date is measured against the server's own clock where it shows it."""
+    """Returns the pause in seconds, up to `LONGEST_PAUSE`. A date is compared with the server's own `Date` header."""
     text = headers.get("retry-after", "").strip()
     if text.isascii() and text.isdigit():
         return min(float(text[:6]), LONGEST_PAUSE)

@@ -1,7 +1,4 @@
-"""One resource by its ID: from a listing where that is cheaper, by its own URL where absence must be proven.
-
-The client asks (design §5.5, §8). What one asks for costs one GET, a collection that many ask for costs one listing.
-"""
+"""Reads single resources by ID, with a GET or from a shared listing, whichever needs fewer requests (protocol §8)."""
 
 from __future__ import annotations
 
@@ -14,111 +11,120 @@ from cachetools import LRUCache
 
 from hooks.aruba.cloud import paths
 from hooks.aruba.cloud.listings import Listings
+from hooks.aruba.cloud.monotonic import monotonic_now
 from hooks.aruba.cloud.problem import read_json
 from hooks.aruba.cloud.session import Session
-from hooks.aruba.cloud.stamps import stamp
-from hooks.aruba.cloud.work import Work, patiently
-from hooks.aruba.model.failure import Cause, Failure
+from hooks.aruba.cloud.tasks import Tasks, wait_for
+from hooks.aruba.model.failure import CONCERNS_ALL, Cause, Failure
 from hooks.aruba.model.live import Live, last_segment
 from hooks.clock import Clock
 from hooks.meta.deadline import Deadline
 
-KEPT = 2_000
+CACHE_SIZE = 2_000
 READ_TIME = 20.0
-"""Seconds that a GET shared by several askers may take."""
+"""Time limit in seconds of a GET that several callers share."""
 
 
-class Sight(NamedTuple):
-    """One resource as a read showed it, None when that did not; `started` is a stamp."""
+class ItemRead(NamedTuple):
+    """The result of reading one resource; `live` is None if it was not found. `started` is in monotonic time."""
 
     live: Live | None
     started: timedelta
     namesakes: tuple[Live, ...] | None = None
-    """Others of its name in the same collection, where a listing showed it."""
+    """Other resources with the same name in the collection; None if the read was not a listing."""
 
 
-class _Look(NamedTuple):
-    """A GET under way, or one that gave a reading."""
+class _Get(NamedTuple):
+    """A GET that is running or was successful."""
 
-    task: asyncio.Task[Sight | Failure]
+    task: asyncio.Task[ItemRead | Failure]
     started: timedelta
 
 
 class Items:
-    """The single resources of one credential."""
+    """Reads single resources with one credential."""
 
-    def __init__(self, session: Session, listings: Listings, work: Work, clock: Clock) -> None:
+    def __init__(self, session: Session, listings: Listings, tasks: Tasks, clock: Clock) -> None:
         self._session = session
         self._listings = listings
-        self._work = work
+        self._tasks = tasks
         self._clock = clock
-        self._looks: MutableMapping[str, _Look] = LRUCache(KEPT)
+        self._gets: MutableMapping[str, _Get] = LRUCache(CACHE_SIZE)
 
-    async def seen(self, path: str, resource_id: str, floor: timedelta, deadline: Deadline) -> Sight | Failure:
-        """Presence, from any reading at or after `floor`; None says only that none showed it."""
+    async def find(self, path: str, resource_id: str, since: timedelta, deadline: Deadline) -> ItemRead | Failure:
+        """Finds a resource in any read that started at or after `since`. One that it does not find may still exist."""
         url = paths.item(path, resource_id)
-        look, listed = self._at_hand(url, floor), self._listings.fresh(path, floor)
-        if look is not None and (listed is None or listed.started <= look.started):
-            return look  # the newer of two readings at hand: the older one may be from before a change of ours
-        if not self._listing_pays(path, resource_id, floor):
-            return await self.look(path, resource_id, floor, deadline)
-        read = await self._listings.get(path, floor, deadline, proof=False)
+        cached, listed = self._cached(url, since), self._listings.cached(path, since)
+        if cached is not None and (listed is None or listed.started <= cached.started):
+            return cached  # the newer of the two: the older one may not show the operator's last change
+        if not self._prefers_listing(path, resource_id, since):
+            return await self.get(path, resource_id, since, deadline)
+        read = await self._listings.get(path, since, deadline, proof=False)
         if isinstance(read, Failure):
-            return read
+            return await self._get_unlisted(read, path, resource_id, since, deadline)
         live = _present(read.find(resource_id))
         if live is None:
-            return Sight(None, read.started)
-        return Sight(live, read.started, tuple(r for r in read.by_name[live.name] if r.id != live.id))
+            return ItemRead(None, read.started)
+        return ItemRead(live, read.started, tuple(r for r in read.by_name[live.name] if r.id != live.id))
 
-    def _at_hand(self, url: str, floor: timedelta) -> Sight | None:
-        look = self._looks.get(url)
-        found = look.task.result() if look is not None and look.started >= floor and look.task.done() else None
-        return found if isinstance(found, Sight) else None
+    async def _get_unlisted(
+        self, failure: Failure, path: str, resource_id: str, since: timedelta, deadline: Deadline
+    ) -> ItemRead | Failure:
+        """Reads the resource itself if its collection cannot be listed, unless the failure concerns every request."""
+        if failure.cause in CONCERNS_ALL:
+            return failure
+        read = await self.get(path, resource_id, since, deadline)
+        return failure if isinstance(read, Failure) else read
 
-    def _listing_pays(self, path: str, resource_id: str, floor: timedelta) -> bool:
-        """A listing serves everybody: it is read once as many IDs were asked for as it has pages."""
-        if self._listings.fresh(path, floor) or self._listings.coming(path, floor):
+    def _cached(self, url: str, since: timedelta) -> ItemRead | None:
+        get = self._gets.get(url)
+        found = get.task.result() if get is not None and get.started >= since and get.task.done() else None
+        return found if isinstance(found, ItemRead) else None
+
+    def _prefers_listing(self, path: str, resource_id: str, since: timedelta) -> bool:
+        """Prefers a listing once as many resources were requested as the listing has pages."""
+        if self._listings.cached(path, since) or self._listings.is_running(path, since):
             return True
-        known = self._listings.known(path)
-        if known is None:
+        last = self._listings.last(path)
+        if last is None:
             return True
-        known.asked.add(resource_id.lower())
-        return known.read.pages <= len(known.asked)
+        last.requested.add(resource_id.lower())
+        return last.read.pages <= len(last.requested)
 
-    async def look(self, path: str, resource_id: str, floor: timedelta, deadline: Deadline) -> Sight | Failure:
-        """GET, shared by all who ask while it is under way or need nothing newer; what it does not find may exist."""
+    async def get(self, path: str, resource_id: str, since: timedelta, deadline: Deadline) -> ItemRead | Failure:
+        """Reads a resource by its own URL. Callers share a GET that is running or recent enough."""
         url = paths.item(path, resource_id)
-        look = self._looks.get(url)
-        if look is None or look.started < floor:
-            look = self._start(url)
-        reading = await patiently(look.task, deadline.remaining(self._clock.monotonic()))
-        text = f"the cloud did not answer GET {url} in the time of this pass"
-        return reading or Failure(Cause.TECHNICAL, text, sent=False)
+        get = self._gets.get(url)
+        if get is None or get.started < since:
+            get = self._start(url)
+        left = deadline.remaining(self._clock.monotonic())
+        text = f"the Aruba API did not answer GET {url} within {left:.0f} s"
+        return await wait_for(get.task, left) or Failure(Cause.TECHNICAL, text, sent=False)
 
-    def _start(self, url: str) -> _Look:
-        look = self._looks[url] = _Look(self._work.start(self._get(url)), stamp(self._clock))
-        look.task.add_done_callback(lambda _: self._landed(url, look))
-        return look
+    def _start(self, url: str) -> _Get:
+        get = self._gets[url] = _Get(self._tasks.start(self._read(url)), monotonic_now(self._clock))
+        get.task.add_done_callback(lambda _: self._forget_failure(url, get))
+        return get
 
-    def _landed(self, url: str, look: _Look) -> None:
-        """Failures are not kept."""
-        failed = look.task.cancelled() or look.task.exception() or isinstance(look.task.result(), Failure)
-        if failed and self._looks.get(url) is look:
-            del self._looks[url]
+    def _forget_failure(self, url: str, get: _Get) -> None:
+        failed = get.task.cancelled() or get.task.exception() or isinstance(get.task.result(), Failure)
+        if failed and self._gets.get(url) is get:
+            del self._gets[url]
 
-    async def _get(self, url: str) -> Sight | Failure:
-        started = stamp(self._clock)
+    async def _read(self, url: str) -> ItemRead | Failure:
+        started = monotonic_now(self._clock)
         answer = await self._session.read(url, Deadline(self._clock.monotonic() + READ_TIME))
         if isinstance(answer, Failure):
-            return Sight(None, started) if answer.cause is Cause.GONE else answer
+            return ItemRead(None, started) if answer.cause is Cause.GONE else answer
         body = read_json(answer.body)
         live = Live(body) if isinstance(body, dict) else None
         if live is None or last_segment(url) not in (live.id.lower(), live.name.lower()):
-            return Failure(Cause.TECHNICAL, f"the answer to GET {url} (HTTP {answer.status}) is not that resource")
-        self._session.saw(url)
-        return Sight(_present(live), started)
+            text = f"the response to GET {url} (HTTP {answer.status}) does not contain this resource"
+            return Failure(Cause.TECHNICAL, text)
+        self._session.record_seen(url)
+        return ItemRead(_present(live), started)
 
 
 def _present(live: Live | None) -> Live | None:
-    """State `Deleted` is one more spelling of gone (F3)."""
+    """Returns None for a resource in state `Deleted`, which means the same as a 404 (api §7.2)."""
     return None if live is None or live.state.lower() == "deleted" else live

@@ -1,6 +1,6 @@
-"""Listings that all passes of one credential share (design §8): ten thousand objects must not cost as many GETs.
+"""Caches the listings of one credential, so that many objects need few requests (protocol §8).
 
-How fresh a listing must be comes from the asker, never from here. `items` and the client ask.
+The caller decides how recent a listing must be.
 """
 
 from __future__ import annotations
@@ -12,93 +12,94 @@ from typing import NamedTuple
 
 from cachetools import TTLCache
 
+from hooks.aruba.cloud.monotonic import monotonic_now
 from hooks.aruba.cloud.paging import Pager, Read
-from hooks.aruba.cloud.stamps import stamp
-from hooks.aruba.cloud.work import Work, patiently
+from hooks.aruba.cloud.tasks import Tasks, wait_for
 from hooks.aruba.model.failure import Cause, Failure
 from hooks.clock import Clock
 from hooks.meta.deadline import Deadline
 
-KEPT_ROWS = 50_000
-"""Rows of all listings of one credential together."""
-KEPT_FOR = 900.0
+CACHED_ROWS = 50_000
+"""Limit for the rows of all listings of one credential together."""
+CACHED_FOR = 900.0
 READ_TIME = 60.0
-"""Seconds that reading a collection may take; whoever asks waits only as long as its own pass lasts."""
+"""Time limit in seconds for reading a collection. Each caller waits only until its own deadline."""
 
 
-class _Flight(NamedTuple):
-    """A reading under way."""
+class _Running(NamedTuple):
+    """A read that has not finished."""
 
     task: asyncio.Task[Read | Failure]
     started: timedelta
     proof: bool
 
 
-class Known(NamedTuple):
-    """The last reading of a collection, and the IDs asked for one by one since then."""
+class Cached(NamedTuple):
+    """The last read of a collection, and the IDs that were requested one by one since then."""
 
     read: Read
-    asked: set[str]
+    requested: set[str]
 
 
 class Listings:
-    """The collections of one credential, each read once for all who ask for it at about the same time."""
+    """The collections of one credential. Callers that ask at about the same time share one read."""
 
-    def __init__(self, pager: Pager, work: Work, clock: Clock) -> None:
+    def __init__(self, pager: Pager, tasks: Tasks, clock: Clock) -> None:
         self._pager = pager
-        self._work = work
+        self._tasks = tasks
         self._clock = clock
-        self._known: MutableMapping[str, Known] = TTLCache(KEPT_ROWS, KEPT_FOR, clock.monotonic, _weight)
-        self._flights: dict[str, _Flight] = {}
+        self._cache: MutableMapping[str, Cached] = TTLCache(CACHED_ROWS, CACHED_FOR, clock.monotonic, _size)
+        self._running: dict[str, _Running] = {}
 
-    def known(self, path: str) -> Known | None:
-        """The last reading, however old."""
-        return self._known.get(path)
+    def last(self, path: str) -> Cached | None:
+        """Returns the last read, however old."""
+        return self._cache.get(path)
 
-    def fresh(self, path: str, floor: timedelta, *, proof: bool = False) -> Read | None:
-        """The last reading, if it was started at or after `floor` and, where proof is wanted, is one."""
-        known = self.known(path)
-        if known is None or known.read.started < floor or (proof and not known.read.conclusive):
+    def cached(self, path: str, since: timedelta, *, proof: bool = False) -> Read | None:
+        """Returns the last read if it started at or after `since` and, with `proof`, proves absence."""
+        last = self.last(path)
+        if last is None or last.read.started < since or (proof and not last.read.conclusive):
             return None
-        return known.read
+        return last.read
 
-    def coming(self, path: str, floor: timedelta, *, proof: bool = False) -> bool:
-        """Whether a reading is under way that would do."""
-        flight = self._flights.get(path)
-        return flight is not None and flight.started >= floor and (flight.proof or not proof)
+    def is_running(self, path: str, since: timedelta, *, proof: bool = False) -> bool:
+        """Whether a suitable read is running."""
+        running = self._running.get(path)
+        return running is not None and running.started >= since and (running.proof or not proof)
 
-    async def get(self, path: str, floor: timedelta, deadline: Deadline, *, proof: bool) -> Read | Failure:
-        """A reading started at or after `floor`: from memory, from one under way, or from a new one."""
-        found = self.fresh(path, floor, proof=proof)
+    async def get(self, path: str, since: timedelta, deadline: Deadline, *, proof: bool) -> Read | Failure:
+        """Returns a read that started at or after `since`, and starts one if none is cached or running."""
+        found = self.cached(path, since, proof=proof)
         if found is not None:
             return found
-        if not self.coming(path, floor, proof=proof):
+        if not self.is_running(path, since, proof=proof):
             self._start(path, proof)
-        read = await patiently(self._flights[path].task, deadline.remaining(self._clock.monotonic()))
-        return read or Failure(Cause.TECHNICAL, f"the cloud did not list {path} in the time of this pass", sent=False)
+        left = deadline.remaining(self._clock.monotonic())
+        text = f"the Aruba API did not list {path} within {left:.0f} s"
+        return await wait_for(self._running[path].task, left) or Failure(Cause.TECHNICAL, text, sent=False)
 
     def _start(self, path: str, proof: bool) -> None:
-        flight = _Flight(self._work.start(self._read(path, proof)), stamp(self._clock), proof)
-        self._flights[path] = flight
-        flight.task.add_done_callback(lambda _: self._landed(path, flight))
+        running = _Running(self._tasks.start(self._read(path, proof)), monotonic_now(self._clock), proof)
+        self._running[path] = running
+        running.task.add_done_callback(lambda _: self._remove(path, running))
 
     async def _read(self, path: str, proof: bool) -> Read | Failure:
         deadline = Deadline(self._clock.monotonic() + READ_TIME)
         read = await self._pager.read(path, deadline, proof=proof)
         if isinstance(read, Read):
-            self._keep(path, read)
+            self._store(path, read)
         return read
 
-    def _keep(self, path: str, read: Read) -> None:
-        """Newer readings replace older ones; one that is larger than the bound serves its askers only."""
-        known = self.known(path)
-        if _weight(Known(read, set())) <= KEPT_ROWS and (known is None or known.read.started <= read.started):
-            self._known[path] = Known(read, set())
+    def _store(self, path: str, read: Read) -> None:
+        """Replaces an older read. A read that is larger than the cache is not stored."""
+        last = self.last(path)
+        if _size(Cached(read, set())) <= CACHED_ROWS and (last is None or last.read.started <= read.started):
+            self._cache[path] = Cached(read, set())
 
-    def _landed(self, path: str, flight: _Flight) -> None:
-        if self._flights.get(path) is flight:
-            del self._flights[path]
+    def _remove(self, path: str, running: _Running) -> None:
+        if self._running.get(path) is running:
+            del self._running[path]
 
 
-def _weight(known: Known) -> int:
-    return len(known.read.by_id) + 1
+def _size(cached: Cached) -> int:
+    return len(cached.read.by_id) + 1

@@ -1,6 +1,6 @@
-"""A whole collection, page by page, and how far it can be believed (api §5.1, cases 39).
+"""Reads a whole collection page by page, and determines whether the result is complete (api §5.1, cases 39).
 
-`listings` reads with it. Pages are asked for by offset: links in answers are never followed, wherever they lead.
+It requests pages by offset and never follows links in responses: a link to another host would receive the token.
 """
 
 from __future__ import annotations
@@ -11,10 +11,10 @@ from datetime import timedelta
 from functools import cached_property
 from typing import Any, NamedTuple
 
+from hooks.aruba.cloud.monotonic import monotonic_now
 from hooks.aruba.cloud.paths import project
 from hooks.aruba.cloud.problem import read_json
 from hooks.aruba.cloud.session import Session
-from hooks.aruba.cloud.stamps import stamp
 from hooks.aruba.cloud.wire import Answer
 from hooks.aruba.model.failure import Cause, Failure
 from hooks.aruba.model.live import Live
@@ -24,21 +24,22 @@ from hooks.meta.deadline import Deadline
 PAGE = 100
 MOST_PAGES = 500
 PAGE_PATIENCE = 10.0
-"""Seconds that a page waits at most for its place in the rate: all pages before it would be lost."""
+"""Longest wait in seconds of a page for its rate slot. It is long because giving up wastes the earlier pages."""
 ROUNDS = 3
-"""How often a collection of several pages is read at most until two readings are alike."""
+"""How often a collection of several pages is read, at most, until two reads return the same IDs."""
 
 
 @dataclass(frozen=True)
 class Read:
-    """A collection as it was read, in how many pages; `started` is a stamp.
+    """One read of a collection; `started` is in monotonic time.
 
-    `counted`: as many came as `total` said, which stayed the same, or up to an empty page where none was said.
-    `missing`: the answer was a 404, as some collections give when they are empty.
+    `counted`: the number of resources equals `total`, which was the same on all pages. Without a `total`, the read
+    ended with an empty page. `confirmed`: two reads returned the same IDs. `missing`: the API returned 404, as it does
+    for some empty collections.
     """
 
     by_id: Mapping[str, Live]
-    """By ID in lower case: IDs do not differ in case (cases 40)."""
+    """The resources by ID in lower case, because the API varies the case (cases 40)."""
     pages: int
     counted: bool
     started: timedelta
@@ -51,7 +52,6 @@ class Read:
 
     @cached_property
     def by_name(self) -> Mapping[str, tuple[Live, ...]]:
-        """Looked up by every object of the collection, so made once."""
         named: dict[str, list[Live]] = {}
         for row in self.rows:
             named.setdefault(row.name, []).append(row)
@@ -59,7 +59,7 @@ class Read:
 
     @property
     def conclusive(self) -> bool:
-        """Whether absence counts: things may slip between pages, so several must have been read twice alike."""
+        """Whether this read proves absence. Resources can move between pages, so several pages need a second read."""
         return self.counted and (self.pages <= 1 or self.confirmed)
 
     def find(self, resource_id: str) -> Live | None:
@@ -67,7 +67,7 @@ class Read:
 
 
 class Page(NamedTuple):
-    """One answer; `length` counts what can be no resource too, and `total` is None when it does not say."""
+    """One page; `length` includes entries that are not resources, and `total` is None if the API does not return it."""
 
     rows: tuple[Live, ...]
     length: int
@@ -85,7 +85,7 @@ class Pager:
         self._size = size
 
     async def read(self, path: str, deadline: Deadline, *, proof: bool) -> Read | Failure:
-        """The collection once; with `proof`, again until two readings are alike, where one does not suffice."""
+        """Reads the collection once; with `proof`, up to `ROUNDS` times until the result proves absence."""
         first = await self._once(path, deadline)
         for _ in range(ROUNDS - 1):
             if isinstance(first, Failure) or not proof or first.conclusive:
@@ -99,7 +99,7 @@ class Pager:
         return first
 
     async def _once(self, path: str, deadline: Deadline) -> Read | Failure:
-        started = stamp(self._clock)
+        started = monotonic_now(self._clock)
         rows: dict[str, Live] = {}
         totals: set[int | None] = set()
         last: tuple[Live, ...] = ()
@@ -112,10 +112,10 @@ class Pager:
             before = len(rows)
             rows |= {row.id.lower() or f"?{offset + at}": row for at, row in enumerate(page.rows)}
             offset += page.length
-            if page.length and (len(rows) == before or page.rows == last):  # the same page whatever is asked
+            if page.length and (len(rows) == before or page.rows == last):  # the server ignores the offset
                 return Read(rows, number, False, started)
             last = page.rows
-            if not _goes_on(page, offset):
+            if not _has_next(page, offset):
                 counted = totals == {len(rows)} or (totals == {None} and offset == len(rows) and not page.more)
                 closing = number > 1 and not page.length and offset < self._size
                 return Read(rows, number - closing, counted, started, missing=page.missing)
@@ -128,39 +128,39 @@ class Pager:
             return Page((), 0, offset, missing=True) if answer.cause is Cause.GONE else answer
         page = _read(answer)
         rows = page.rows if isinstance(page, Page) else ()
-        for row in rows[:1] if project(path) else rows:  # that something is inside a project is seen by one of it
-            self._session.saw(f"{path}/{row.id}")
+        for row in rows[:1] if project(path) else rows:  # one row is enough to show that a project is not empty
+            self._session.record_seen(f"{path}/{row.id}")
         return page
 
 
 def _read(answer: Answer) -> Page | Failure:
-    """A page; nothing at all means an empty collection only where the status says so (204)."""
+    """Parses a page. An empty body means an empty collection only with status 204."""
     body = read_json(answer.body)
     if answer.status == 204:
         return Page((), 0, 0)
-    if not isinstance(body, Mapping) or not _lists(body):
-        return Failure(Cause.TECHNICAL, f"the answer to a list (HTTP {answer.status}) is not a list")
+    if not isinstance(body, Mapping) or not _is_page(body):
+        return Failure(Cause.TECHNICAL, f"the response to a list request (HTTP {answer.status}) is not a list")
     values = body.get("values")
     values = values if isinstance(values, list) else []
     rows = tuple(Live(row) for row in values if isinstance(row, dict))
     return Page(rows, len(values), _total(body), bool(body.get("next")))
 
 
-def _lists(body: Mapping[str, Any]) -> bool:
-    """Whether this is a page: rows, or null as some write none, or at least their number."""
+def _is_page(body: Mapping[str, Any]) -> bool:
+    """Whether the body has rows, or null in their place, or at least a total."""
     values = body.get("values")
     return isinstance(values, list) or (values is None and ("values" in body or _total(body) is not None))
 
 
 def _total(body: Mapping[str, Any]) -> int | None:
-    """Both spellings of it (api §5.1)."""
+    """Returns the total, which has two names (api §5.1)."""
     totals = (body.get("total"), body.get("totalCount"))
     return next((total for total in totals if isinstance(total, int) and not isinstance(total, bool)), None)
 
 
-def _goes_on(page: Page, offset: int) -> bool:
-    """Whether there is another page: a server may cut pages shorter than asked, so a short one ends nothing.
+def _has_next(page: Page, offset: int) -> bool:
+    """Whether to request another page. A short page is not the last one, because the API may limit the page size.
 
-    Without a total only an empty page is the end: a server that gives the same page whatever is asked shows by it.
+    Without a total, the collection ends with an empty page.
     """
     return page.length > 0 and (page.total is None or offset < page.total)

@@ -1,7 +1,4 @@
-"""What an error answer says, whatever its shape (api §5.3). Total: any bytes give a `Problem` (cases 35).
-
-`errors` classifies by it; the token endpoint's refusals are read with it too.
-"""
+"""Parses the body of an error response (api §5.3). Any bytes give a `Problem`, never an exception (cases 35)."""
 
 from __future__ import annotations
 
@@ -18,13 +15,13 @@ UNKNOWN = "Unknown API error"
 _FIELD = ("field", "fieldname", "propertyname", "name")
 _MESSAGE = ("message", "errormessage", "error", "description")
 _WRAPPERS = ("error", "problem", "data", "response")
-_SAYS = ("title", "detail", "errors", "status")
-_MOST = 20
-_DEEPEST = 5
+_MEMBERS = ("title", "detail", "errors", "status")
+_MOST_ENTRIES = 20
+_MOST_LEVELS = 5
 
 
-class Wrong(NamedTuple):
-    """One entry of `errors`; either part may be empty."""
+class FieldError(NamedTuple):
+    """One entry of `errors`; field or message may be empty."""
 
     field: str
     message: str
@@ -36,17 +33,17 @@ class Wrong(NamedTuple):
 
 
 class Problem(NamedTuple):
-    """`own` tells that the API itself spoke, not something in front of it (cases 14)."""
+    """The parts of an error response. `own` is False if it comes from a gateway in front of the API (cases 14)."""
 
     title: str
     detail: str
     trace: str
-    errors: tuple[Wrong, ...]
+    errors: tuple[FieldError, ...]
     own: bool
 
 
 def read_json(body: bytes) -> Any:
-    """The JSON in a body, None for what is none. Content types lie (F7), so they are not asked."""
+    """Returns the parsed JSON, or None. The content type is ignored because it is often wrong (api §5.3)."""
     try:
         return json.loads(body.decode("utf-8-sig", "replace"))
     except (ValueError, RecursionError):
@@ -54,7 +51,6 @@ def read_json(body: bytes) -> Any:
 
 
 def read(content_type: str, body: bytes) -> Problem:
-    """Read an error answer."""
     html = "html" in content_type.lower()
     whole = read_json(body)
     if isinstance(whole, Mapping):
@@ -71,21 +67,21 @@ def _from_object(body: Mapping[str, Any], declared: bool) -> Problem:
         one_line(title, 200) or UNKNOWN,
         one_line(detail),
         one_line(_text(body, "traceid", "trace_id"), 128),
-        tuple(wrongs(body.get("errors"))),
+        tuple(field_errors(body.get("errors"))),
         own=declared or "title" in body or "status" in body,
     )
 
 
-def wrongs(errors: Any) -> list[Wrong]:
-    """`errors` in any of the four shapes, or a mixture; what is not empty gives at least one entry."""
-    found = list(islice(_entries(errors, "", 0), _MOST))
-    return found or ([Wrong("", "invalid")] if errors else [])
+def field_errors(errors: Any) -> list[FieldError]:
+    """Reads `errors` in any of its four shapes, or a mixture. A value that is not empty gives at least one entry."""
+    found = list(islice(_entries(errors, "", 0), _MOST_ENTRIES))
+    return found or ([FieldError("", "invalid")] if errors else [])
 
 
-def _entries(value: Any, field: str, depth: int) -> Iterator[Wrong]:
-    if depth > _DEEPEST or not isinstance(value, Mapping | list):
+def _entries(value: Any, field: str, depth: int) -> Iterator[FieldError]:
+    if depth > _MOST_LEVELS or not isinstance(value, Mapping | list):
         if value is not None:
-            yield Wrong(field, one_line(str(value), 300))
+            yield FieldError(field, one_line(str(value), 300))
     elif isinstance(value, list):
         for entry in value:
             yield from _entry(entry, field, depth + 1)
@@ -96,13 +92,13 @@ def _entries(value: Any, field: str, depth: int) -> Iterator[Wrong]:
             yield from _entries(inner, _joined(field, str(name)), depth + 1)
 
 
-def _entry(value: Any, field: str, depth: int) -> Iterator[Wrong]:
-    """One item of a list: an entry with a field and a message, under whatever keys."""
+def _entry(value: Any, field: str, depth: int) -> Iterator[FieldError]:
+    """Reads one item of a list: an object with field and message, under any of the known keys."""
     if isinstance(value, Mapping):
         folded = _folded(value)
         name, message = _text(folded, *_FIELD), _text(folded, *_MESSAGE)
         if name or message:
-            yield Wrong(one_line(_joined(field, name), 200), one_line(message, 300))
+            yield FieldError(one_line(_joined(field, name), 200), one_line(message, 300))
             return
     yield from _entries(value, field, depth)
 
@@ -116,13 +112,13 @@ def _folded(body: Mapping[str, Any]) -> dict[str, Any]:
 
 
 def _unwrapped(body: Mapping[str, Any]) -> Mapping[str, Any]:
-    if any(name in body for name in _SAYS):
+    if any(name in body for name in _MEMBERS):
         return body
     inner = next((body[name] for name in _WRAPPERS if isinstance(body.get(name), Mapping)), None)
     return body if inner is None else _folded(inner)
 
 
 def _text(body: Mapping[str, Any], *names: str) -> str:
-    """The first of these members that holds text or a number."""
+    """Returns the first of these members that holds text or a number."""
     found = (body[name] for name in names if isinstance(body.get(name), str | int | float))
     return next((str(value) for value in found if str(value).strip()), "")

@@ -1,7 +1,4 @@
-"""How fast one credential may call: our own limit, and the pause that the cloud asked for (cases 89).
-
-A session owns one `Rate`. Whoever comes learns at once how long the wait is, so that nobody queues in vain.
-"""
+"""The rate limit of one credential: the operator's own, and the pause that the API requests with a 429 (cases 89)."""
 
 from __future__ import annotations
 
@@ -9,12 +6,12 @@ from collections import deque
 
 from hooks.clock import Clock
 
-KEPT = 15.0
-"""Seconds for which a reserved place is kept: a fenced PATCH comes between `reserve` and its use (design §5.3)."""
+RESERVED_FOR = 15.0
+"""Seconds for which a slot stays reserved. The fenced PATCH takes place before the POST uses it (protocol §5)."""
 
 
 class Rate:
-    """So many requests a second, a fifth of a second's worth at once."""
+    """Allows `per_second` requests on average, and a fifth of that number in a burst."""
 
     def __init__(self, clock: Clock, per_second: float) -> None:
         self._clock = clock
@@ -25,7 +22,7 @@ class Rate:
         self._reserved: deque[float] = deque()
 
     def take(self, longest: float) -> float | None:
-        """Take the next place: seconds to wait for it, or None (and nothing taken) if that is more than `longest`."""
+        """Takes the next slot and returns the wait in seconds, or None, without a slot, if it exceeds `longest`."""
         wait = self.wait()
         if wait > longest:
             return None
@@ -33,15 +30,15 @@ class Rate:
         return wait
 
     def wait(self) -> float:
-        """Seconds until the next free place."""
+        """Returns the seconds until the next free slot."""
         return max(0.0, self._next - self._burst - self._clock.monotonic())
 
-    def keep(self) -> None:
-        """Set aside a place that was taken and waited for."""
-        self._reserved.append(self._clock.monotonic() + KEPT)
+    def reserve(self) -> None:
+        """Stores a slot that was taken and is due, for a later request."""
+        self._reserved.append(self._clock.monotonic() + RESERVED_FOR)
 
-    def use_kept(self) -> bool:
-        """Use a place set aside, if there is one."""
+    def use_reserved(self) -> bool:
+        """Uses a reserved slot. Returns False if there is none."""
         now = self._clock.monotonic()
         while self._reserved:
             if self._reserved.popleft() > now:
@@ -49,10 +46,10 @@ class Rate:
         return False
 
     def pause(self, seconds: float) -> None:
-        """Hold everything back for so long, as the cloud asked."""
+        """Starts or extends the pause that the API requested."""
         self._paused_until = max(self._paused_until, self._clock.monotonic() + seconds)
 
     @property
     def paused(self) -> float:
-        """Seconds that the pause still lasts."""
+        """The seconds that are left of the pause."""
         return max(0.0, self._paused_until - self._clock.monotonic())

@@ -1,4 +1,4 @@
-"""What is peculiar to the cloud's texts: pages of HTML."""
+"""Extracts the readable text of HTML pages, which gateways send as errors."""
 
 from __future__ import annotations
 
@@ -13,5 +13,4 @@ _READ = 16 * LIMIT
 
 
 def readable(page: str) -> str:
-    """What a person would read of a page of HTML."""
     return unescape(_TAG.sub(" ", _HIDDEN.sub(" ", page[:_READ])))

@@ -1,92 +1,90 @@
-"""The access token of one credential: asked for once for all who wait, renewed early, given up when refused (api §2.2).
-
-A session owns one `TokenSource`.
-"""
+"""Caches the access token of one credential and renews it before it expires (api §2.2)."""
 
 from __future__ import annotations
 
 import asyncio
 
 from hooks.aruba.cloud.endpoint import Token, TokenEndpoint
-from hooks.aruba.cloud.work import Work, patiently
+from hooks.aruba.cloud.tasks import Tasks, wait_for
 from hooks.aruba.model.failure import Cause, Failure
 from hooks.clock import Clock
 from hooks.meta.deadline import Deadline
 
-REFUSED_FOR = 10.0
-"""Seconds for which a refusal of the credential is not asked again."""
-SILENT_FOR = 2.0
-"""The same for an endpoint that does not answer properly."""
-STUBBORN_FOR = 30.0
-"""Seconds for which a new token that was refused too is not replaced once more (cases 77)."""
+REJECTED_PAUSE = 10.0
+"""Seconds before the next token request after the credential was rejected."""
+FAILED_PAUSE = 2.0
+"""Seconds before the next token request after any other failure."""
+KEEP_TOKEN = 30.0
+"""Seconds without a new token after the API rejected two in a row: a third would not help (cases 77)."""
 
 
 class TokenSource:
-    """Keeps the token, and the last failure for a few seconds, so that a storm of passes meets neither API."""
+    """Caches the token, and the last failure for a few seconds, so that many passes cause one token request."""
 
-    def __init__(self, endpoint: TokenEndpoint, work: Work, clock: Clock) -> None:
+    def __init__(self, endpoint: TokenEndpoint, tasks: Tasks, clock: Clock) -> None:
         self._endpoint = endpoint
-        self._work = work
+        self._tasks = tasks
         self._clock = clock
         self._token: Token | None = None
         self._fetching: asyncio.Task[Token | Failure] | None = None
         self._failure: Failure | None = None
-        self._silent_until = clock.monotonic()
-        self._stubborn_until = self._silent_until
+        self._retry_at = clock.monotonic()
+        self._replace_at = self._retry_at
 
     @property
     def current(self) -> Token | None:
-        """The token at hand, if it has not ended."""
+        """The cached token, unless it has expired."""
         token = self._token
         return token if token is not None and token.end > self._clock.monotonic() else None
 
     async def get(self, deadline: Deadline) -> str | Failure:
-        """A token to use now. Waits only when none is at hand."""
+        """Returns a valid token. Waits only if none is cached."""
         token = self.current
         if token is None:
-            return await self._fetched(deadline)
-        if token.renew <= self._clock.monotonic() and not self._remembered():
+            return await self._wait_for_token(deadline)
+        if token.renew_at <= self._clock.monotonic() and not self._recent_failure():
             self._fetch()
         return token.value
 
     async def replace(self, refused: str, deadline: Deadline) -> str | Failure | None:
-        """Another token for one that the API refused, None when there is no point in one.
+        """Returns a new token after the API rejected one, or None if new tokens are rejected too.
 
-        However many calls the same token was refused to, it is replaced once.
+        If parallel requests report the same token, it is replaced once.
         """
         token = self._token
         if token is not None and token.value == refused:
-            if self._clock.monotonic() < self._stubborn_until:
+            if self._clock.monotonic() < self._replace_at:
                 return None
             self._token = None
         return await self.get(deadline)
 
     def refused_again(self) -> None:
-        """A token that came in place of a refused one is refused too: the reason is not its age."""
-        self._stubborn_until = self._clock.monotonic() + STUBBORN_FOR
+        """Reports that the API rejected the new token too, so the token's age is not the reason."""
+        self._replace_at = self._clock.monotonic() + KEEP_TOKEN
 
-    async def _fetched(self, deadline: Deadline) -> str | Failure:
-        failure = self._remembered()
+    async def _wait_for_token(self, deadline: Deadline) -> str | Failure:
+        failure = self._recent_failure()
         if failure is not None:
             return failure
-        token = await patiently(self._fetch(), deadline.remaining(self._clock.monotonic()))
+        left = deadline.remaining(self._clock.monotonic())
+        token = await wait_for(self._fetch(), left)
         if token is None:
-            return self._endpoint.silent("did not answer in the time of this pass")
+            return self._endpoint.unusable(f"{self._endpoint.host} did not answer within {left:.0f} s")
         return token if isinstance(token, Failure) else token.value
 
-    def _remembered(self) -> Failure | None:
-        return self._failure if self._clock.monotonic() < self._silent_until else None
+    def _recent_failure(self) -> Failure | None:
+        return self._failure if self._clock.monotonic() < self._retry_at else None
 
     def _fetch(self) -> asyncio.Task[Token | Failure]:
         if self._fetching is None or self._fetching.done():
-            self._fetching = self._work.start(self._ask())
+            self._fetching = self._tasks.start(self._request())
         return self._fetching
 
-    async def _ask(self) -> Token | Failure:
-        found = await self._endpoint.ask()
-        if isinstance(found, Failure):
-            pause = REFUSED_FOR if found.cause is Cause.CREDENTIALS else max(SILENT_FOR, found.retry_after or 0.0)
-            self._failure, self._silent_until = found, self._clock.monotonic() + pause
+    async def _request(self) -> Token | Failure:
+        token = await self._endpoint.request_token()
+        if isinstance(token, Failure):
+            pause = REJECTED_PAUSE if token.cause is Cause.CREDENTIALS else max(FAILED_PAUSE, token.retry_after or 0.0)
+            self._failure, self._retry_at = token, self._clock.monotonic() + pause
         else:
-            self._failure, self._token = None, found
-        return found
+            self._failure, self._token = None, token
+        return token

@@ -1,6 +1,6 @@
-"""One HTTP exchange under a deadline: the only place of this room that touches the HTTP client.
+"""Sends one HTTP request within a deadline. Only this module uses the HTTP client.
 
-Sessions and the token endpoint send through the same `Wire`, so that pool, bounds and figures are shared.
+Sessions and the token endpoint share one `Wire`, and with it the connection pool, the limits and the metrics.
 """
 
 from __future__ import annotations
@@ -10,34 +10,31 @@ from collections.abc import Callable, Mapping
 from typing import NamedTuple
 
 from hooks.aruba.cloud.errors import busy, unanswered
-from hooks.aruba.cloud.work import Work, patiently
+from hooks.aruba.cloud.tasks import Tasks, wait_for
 from hooks.aruba.model.failure import Cause, Failure
 from hooks.clock import Clock
 from hooks.http import URL, AsyncClient, HTTPError, InvalidURL, Request, Response, StreamError, Timeout
 from hooks.meta.deadline import Deadline
 
 SHORTEST = 0.3
-"""Seconds that must be left for a request to be started."""
+"""No request starts with less than this time left, in seconds."""
 CONNECT = 5.0
 PATIENCE = 2.0
-"""Seconds that a request waits at most for its turn."""
+"""Longest time in seconds that a request waits for a free slot."""
 OVERTIME = 10.0
-"""Seconds after which an exchange that nobody waits for any more is ended by force."""
+"""Seconds after the deadline when a request that still runs is cancelled."""
 LARGEST = 32 * 1024 * 1024
 
 Observer = Callable[[str, str, int, float], None]
-"""Told of every exchange: method, collection, status (0 without an answer), seconds."""
+"""Receives method, collection, status (0 without a response) and duration of every request."""
 
 
 def ignore(method: str, collection: str, status: int, seconds: float) -> None:
-    """The observer when nobody counts."""
+    """Default observer: does nothing."""
 
 
 class Message(NamedTuple):
-    """A request as it leaves; `label` names it in figures.
-
-    After `leave_by`, in seconds of `Clock.monotonic`, it does not leave any more.
-    """
+    """A request to send; `label` names it in metrics. It is not sent after `leave_by`, in monotonic seconds."""
 
     method: str
     url: str
@@ -53,7 +50,7 @@ class Message(NamedTuple):
 
 
 class Answer(NamedTuple):
-    """What came back; `whole` is False when the body broke off."""
+    """A response; `whole` is False if the connection broke before the end of the body."""
 
     status: int
     headers: Mapping[str, str]
@@ -66,7 +63,7 @@ class Answer(NamedTuple):
 
 
 class Wire:
-    """The shared HTTP client with its bounds. Reads and writes have one each: polls never hold up a create."""
+    """The shared HTTP client and its limits. Writes have a limit of their own, so that reads cannot delay a create."""
 
     def __init__(
         self, http: AsyncClient, clock: Clock, agent: str, in_flight: int = 50, observe: Observer = ignore
@@ -77,32 +74,32 @@ class Wire:
         self._observe = observe
         self._reads = asyncio.Semaphore(in_flight)
         self._writes = asyncio.Semaphore(in_flight)
-        self.work = Work()
+        self.tasks = Tasks()
 
     async def exchange(self, message: Message, deadline: Deadline) -> Answer | Failure:
-        """Send once. The exchange goes on by itself when the deadline passes or the caller is cancelled."""
-        turn = self._reads if message.method == "GET" else self._writes
-        if not await self._turn(turn, deadline):
-            return busy("too many requests to the cloud are under way")
+        """Sends the request once. It continues if the deadline passes or the caller is cancelled."""
+        slots = self._reads if message.method == "GET" else self._writes
+        if not await self._acquire(slots, deadline):
+            return busy("the operator's limit of parallel requests to the cloud is reached")
         now = self._clock.monotonic()
         left = deadline.remaining(now)
-        refusal = _too_late(message, now, left)
-        if refusal is not None:
-            turn.release()
-            return refusal
-        task = self.work.start(self._send(message, left))
-        task.add_done_callback(lambda _: turn.release())
-        answer = await patiently(task, left)
+        too_late = _too_late(message, now, left)
+        if too_late is not None:
+            slots.release()
+            return too_late
+        task = self.tasks.start(self._send(message, left))
+        task.add_done_callback(lambda _: slots.release())
+        answer = await wait_for(task, left)
         host = URL(message.url).host
-        return answer or Failure(Cause.TECHNICAL, f"{host} did not answer {message.method} in the time of this pass")
+        return answer or Failure(Cause.TECHNICAL, f"{host} did not answer {message.method} within {left:.0f} s")
 
-    async def _turn(self, turn: asyncio.Semaphore, deadline: Deadline) -> bool:
-        if not turn.locked():
-            return await turn.acquire()
+    async def _acquire(self, slots: asyncio.Semaphore, deadline: Deadline) -> bool:
+        if not slots.locked():
+            return await slots.acquire()
         left = deadline.remaining(self._clock.monotonic()) - SHORTEST
         try:
             async with asyncio.timeout(min(PATIENCE, left)):
-                return await turn.acquire()
+                return await slots.acquire()
         except TimeoutError:
             return False
 
@@ -112,14 +109,14 @@ class Wire:
         try:
             async with asyncio.timeout(left + OVERTIME):
                 answer = await self._exchange(self._request(message, left))
-        except (HTTPError, InvalidURL, StreamError, TimeoutError) as cause:
-            answer = unanswered(cause, URL(message.url).host)
+        except (HTTPError, InvalidURL, StreamError, TimeoutError) as error:
+            answer = unanswered(error, URL(message.url).host)
         self._observe(message.method, message.label, answer.status, self._clock.monotonic() - began)
         return answer
 
     def _request(self, message: Message, left: float) -> Request:
-        """Built without the client's defaults: no cookie of one credential may go out with another's call."""
-        start = min(left - 0.1, self._start(message))
+        """Builds the request without the client's defaults, which include cookies set for other credentials."""
+        start = min(left - 0.1, self._start_time(message))
         times = Timeout(left - 0.1, connect=min(CONNECT, start), pool=min(PATIENCE, start))
         return Request(
             message.method,
@@ -131,8 +128,8 @@ class Wire:
             extensions={"timeout": times.as_dict()},
         )
 
-    def _start(self, message: Message) -> float:
-        """Seconds that each wait before a request leaves may take: for the pool, the connection, its encryption."""
+    def _start_time(self, message: Message) -> float:
+        """Returns the time limit for each of the three steps before sending: pool, connection, TLS handshake."""
         if message.leave_by is None:
             return CONNECT
         return max(0.1, (message.leave_by - self._clock.monotonic()) / 3)
@@ -149,9 +146,8 @@ class Wire:
 
 
 def _too_late(message: Message, now: float, left: float) -> Failure | None:
-    """Why a request that has its turn does not leave."""
     if message.leave_by is not None and now > message.leave_by:
-        return busy("the request was held up for too long, so it was not sent", 1.0)
+        return busy("the request was delayed for too long and was not sent", 1.0)
     return busy("no time is left in this pass for another request") if left < SHORTEST else None
 
 
@@ -160,5 +156,5 @@ async def _body(response: Response) -> bytes:
     async for chunk in response.aiter_bytes():
         body += chunk
         if len(body) > LARGEST:
-            raise StreamError(f"an answer of more than {LARGEST} bytes")
+            raise StreamError(f"the response is larger than {LARGEST} bytes")
     return bytes(body)

@@ -1,1 +1,1 @@
-"""Whose credentials: the API key that a tenant's calls are made with. The cloud room asks; the stack picks a source."""
+"""Provides the API key of each tenant, from the settings or from Vault."""

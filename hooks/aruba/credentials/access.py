@@ -1,4 +1,4 @@
-"""What is said about Vault between the rooms that use it: how to get in, what a login gave, and how a call may fail."""
+"""The types that the Vault modules share: access settings, token leases and errors."""
 
 from __future__ import annotations
 
@@ -8,7 +8,7 @@ from typing import NamedTuple
 
 @dataclass(frozen=True)
 class Access:
-    """How to reach Vault and log in there; `auth` is approle, kubernetes or token, `auth_path` where it is mounted."""
+    """Address and login of Vault; `auth` is approle, kubernetes or token, `auth_path` the mount path of the method."""
 
     address: str
     kv_mount: str = "kv"
@@ -24,17 +24,17 @@ class Access:
     ca_file: str = ""
 
     def place(self, tenant: str) -> str:
-        """Where the secret of a tenant is, for people; Vault's own URL has `data/` behind the mount."""
+        """Returns the location of a tenant's secret for messages. Vault's own URL has `data/` after the mount."""
         inside = f" in namespace {self.namespace}" if self.namespace else ""
         return f"{self.kv_mount}/{self.below(tenant)}{inside}"
 
     def below(self, tenant: str) -> str:
-        """The secret's path below its mount."""
+        """Returns the path of a tenant's secret inside the mount."""
         return f"{self.kv_prefix}/{tenant}" if self.kv_prefix else tenant
 
 
 class Lease(NamedTuple):
-    """A token of Vault's; `seconds` is what it still lives, 0 for ever."""
+    """A Vault token that is valid for `seconds`; 0 means that it never expires."""
 
     token: str
     seconds: float
@@ -45,20 +45,20 @@ class Lease(NamedTuple):
 
 
 class Down(Exception):
-    """No usable answer: it may be in order a moment later."""
+    """Vault did not respond, or not in a usable way. A retry may succeed."""
 
 
 class Refused(Exception):
-    """What we log in with is not taken, or cannot be read."""
+    """Vault rejected the login, or its credentials cannot be read from their file."""
 
 
 class Unreadable(Refused):
-    """The file with what we log in with cannot be read: nothing was sent, so nothing is used up by another try."""
+    """The file with the login credentials cannot be read. No login was sent, so a retry uses up no `secret_id`."""
 
 
 class Denied(Exception):
-    """This token may not read this path."""
+    """The token has no permission to read this path."""
 
 
 class Missing(Exception):
-    """There is nothing to read, or not what is needed."""
+    """The secret does not exist, or lacks a key."""

@@ -1,7 +1,4 @@
-"""An API key with its secret, and what any source of them must be able to do.
-
-`hooks.aruba.cloud` asks; the sources beside this module answer.
-"""
+"""`Credential`, an API key with its secret, and `Credentials`, the interface of every source of them."""
 
 from __future__ import annotations
 
@@ -17,38 +14,43 @@ from hooks.aruba.model.failure import Cause, Failure
 
 @dataclass(frozen=True)
 class Credential:
-    """One pair, always replaced as a whole (cases 79). Its secret never shows in a text of it."""
+    """An API key: client ID and secret, always from one read (cases 79). `repr` hides the secret."""
 
     client_id: str
     client_secret: str = field(repr=False)
 
     @cached_property
     def key(self) -> str:
-        """What tokens, limits and listings are kept under: another secret is another key."""
+        """Returns a digest of the pair. Tokens, rate limits and listings are stored under it."""
         return blake2b(self.client_secret.encode(), key=blake2b(self.client_id.encode()).digest()).hexdigest()[:32]
+
+    @cached_property
+    def account(self) -> str:
+        """Returns a digest of the client ID, to be recorded on objects: a new secret of the same API key keeps it."""
+        return blake2b(self.client_id.encode()).hexdigest()[:12]
 
     @property
     def basic(self) -> str:
-        """The pair as HTTP Basic carries it."""
+        """Returns the pair in the encoding of HTTP Basic."""
         pair = f"{quote_plus(self.client_id)}:{quote_plus(self.client_secret)}"
         return b64encode(pair.encode()).decode()
 
     @property
     def forms(self) -> tuple[str, ...]:
-        """Every form in which the secret leaves, to be blotted out of what comes back."""
+        """Returns every encoding in which the secret is sent, so that responses can be cleaned of it."""
         return self.client_secret, quote_plus(self.client_secret), self.basic
 
 
 class Credentials(Protocol):
-    """Where the credential of a tenant comes from. Asked before every call, so a source keeps what is costly."""
+    """A source of credentials. The client calls it before every request, so a source should cache."""
 
     async def credential(self, tenant: str) -> Credential | Failure:
-        """The pair now in force, or why there is none; never raises for what the source does."""
+        """Returns the tenant's current credential, or why there is none. Does not raise if the source fails."""
 
     def refused(self, tenant: str, credential: Credential) -> None:
-        """The token endpoint or the API does not take this pair: look for another before the next answer."""
+        """Reports that the token endpoint or the API rejected this credential; the source should read it again."""
 
 
 def unavailable(text: str) -> Failure:
-    """The failure of a call that was not made, since there is nothing to make it with."""
+    """Returns the failure of a request that was not sent because there are no credentials."""
     return Failure(Cause.CREDENTIALS, text, sent=False)

@@ -1,4 +1,4 @@
-"""Direct mode: one pair from the settings (files or environment) serves every tenant; the tenant is only a label."""
+"""Direct mode: one credential from the settings serves every tenant."""
 
 from __future__ import annotations
 
@@ -9,7 +9,7 @@ from hooks.aruba.model.failure import Failure
 
 
 class Direct:
-    """`current` returns the pair now in force, id before secret, from one reading: a rotated file counts at once."""
+    """`current` reads client ID and secret from the settings at each call, so a rotated file takes effect at once."""
 
     def __init__(self, current: Callable[[], tuple[str, str]]) -> None:
         self._current = current
@@ -19,4 +19,4 @@ class Direct:
         return Credential(client_id.strip(), client_secret.strip())
 
     def refused(self, tenant: str, credential: Credential) -> None:
-        """Nothing is kept here, so there is nothing to forget."""
+        """Does nothing, because nothing is cached here."""

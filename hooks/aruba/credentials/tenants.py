@@ -1,7 +1,7 @@
-"""Vault mode: each tenant's pair is its own look-up, kept for a bounded time and read again when it is refused.
+"""Vault mode: each tenant has its own credential, which is cached and read again when it is old or rejected.
 
-`look` blocks, so it is made aside: a Vault that takes its time never holds up the loop (cases 93), and one tenant's
-trouble never touches another's (cases 75).
+The lookup blocks, so `run` executes it in a worker thread (cases 93). Tenants are independent of each other: a missing
+secret or a slow lookup affects only its own tenant (cases 75).
 """
 
 from __future__ import annotations
@@ -13,22 +13,22 @@ from typing import NamedTuple
 
 from cachetools import LRUCache
 
-from hooks.aruba.credentials.aside import Aside
 from hooks.aruba.credentials.credential import Credential, unavailable
-from hooks.aruba.credentials.vaulted import Found, Look
+from hooks.aruba.credentials.threads import Runner
+from hooks.aruba.credentials.vault_reader import Lookup, Outcome
 from hooks.aruba.model.failure import Failure
 from hooks.aruba.model.tenant import fits
 from hooks.clock import Clock
 
 TENANTS = 4096
-FRUITLESS = (5.0, 60.0)
-"""Seconds between two look-ups of a tenant without a pair, growing: its objects wait for nothing else."""
-DOUBTED = 10.0
-"""Seconds between two look-ups because the pair is refused."""
+FAILED_PAUSE = (5.0, 60.0)
+"""First and longest pause in seconds between two lookups that fail."""
+REJECTED_PAUSE = 10.0
+"""Shortest time in seconds between two lookups that are due to a rejected credential."""
 
 
 class Ages(NamedTuple):
-    """`fresh`: seconds after which a pair is read again; `kept`: seconds for which it serves while that is in vain."""
+    """After `fresh` seconds a credential is read again. If that fails, it stays in use for `kept` seconds in total."""
 
     fresh: float = 300.0
     kept: float = 3600.0
@@ -36,92 +36,97 @@ class Ages(NamedTuple):
 
 @dataclass
 class _Entry:
-    """What is known of one tenant; times are in seconds of `Clock.monotonic`."""
+    """The cache entry of one tenant; times are in seconds of `Clock.monotonic`."""
 
-    pair: Credential | None = None
-    read: float = 0.0
-    again: float = 0.0
-    """Not before this will it be looked up again."""
-    pause: float = FRUITLESS[0]
-    text: str = ""
-    doubted: bool = False
-    asking: asyncio.Task[None] | None = None
+    credential: Credential | None = None
+    read_at: float = 0.0
+    next_lookup: float = 0.0
+    """Earliest time of the next lookup."""
+    pause: float = FAILED_PAUSE[0]
+    error: str = ""
+    rejected: bool = False
+    lookup: asyncio.Task[None] | None = None
 
 
-def untold(outcome: str, text: str) -> None:
-    """Takes the end of each look-up, where nobody counts."""
+def ignore_outcome(outcome: str, text: str) -> None:
+    """Default for `observe`: does nothing."""
 
 
 class Tenants:
-    """`look` reads one tenant's secret, `aside` makes the call; `ages` are as the settings stand now; `told` learns how
-    each look-up ended.
+    """The credentials of all tenants.
+
+    `look_up` reads one tenant's secret and `run` executes it. `ages` returns the current settings. `observe` receives
+    the outcome and the error text of each lookup.
     """
 
     def __init__(
         self,
-        look: Callable[[str], Look],
+        look_up: Callable[[str], Lookup],
         ages: Callable[[], Ages],
         clock: Clock,
-        aside: Aside,
-        told: Callable[[str, str], None] = untold,
+        run: Runner,
+        observe: Callable[[str, str], None] = ignore_outcome,
     ) -> None:
-        self._look = look
-        self._aside = aside
+        self._look_up = look_up
+        self._run = run
         self._ages = ages
         self._clock = clock
-        self._told = told
+        self._observe = observe
         self._entries: MutableMapping[str, _Entry] = LRUCache(TENANTS)
 
     async def credential(self, tenant: str) -> Credential | Failure:
-        if not tenant or not fits(tenant):
-            why = "is no name of a tenant" if tenant else "means no tenant: set spec.tenant, or that of the Project"
-            return unavailable(f"tenant {tenant[:127]!r} {why}")
+        if not tenant:
+            return unavailable("no tenant is set, neither in spec.tenant nor in the Project")
+        if not fits(tenant):
+            return unavailable(f"{tenant[:127]!r} is not a valid tenant name")
         entry = self._entries.get(tenant)
         if entry is None:
             entry = self._entries[tenant] = _Entry()
-        if self._due(entry):
-            self._ask(tenant, entry)
-        if entry.asking is not None and (entry.doubted or not self._serves(entry)):
-            await asyncio.wait({entry.asking})
-        if entry.pair is not None and self._serves(entry):
-            return entry.pair
-        return unavailable(f"tenant {tenant}: {entry.text or 'its secret could not be read'}")
+        if self._is_due(entry):
+            self._start_lookup(tenant, entry)
+        if entry.lookup is not None and (entry.rejected or not self._is_usable(entry)):
+            await asyncio.wait({entry.lookup})
+        if entry.credential is not None and self._is_usable(entry):
+            return entry.credential
+        return unavailable(f"no credentials for tenant {tenant}: {entry.error or 'the secret could not be read'}")
 
     def refused(self, tenant: str, credential: Credential) -> None:
-        """Read Vault once more before the next answer, unless that was done a moment ago (cases 77, 79)."""
+        """Makes the next call of `credential` read Vault again, unless that happened a moment ago (cases 77, 79)."""
         entry = self._entries.get(tenant)
         now = self._clock.monotonic()
-        if entry is not None and entry.pair == credential and now >= max(entry.read + DOUBTED, entry.again):
-            entry.doubted = True
-
-    def _serves(self, entry: _Entry) -> bool:
-        return entry.pair is not None and self._clock.monotonic() - entry.read < self._ages().kept
-
-    def _due(self, entry: _Entry) -> bool:
-        now = self._clock.monotonic()
-        if entry.asking is not None:
-            return False
-        if entry.doubted:
-            return True
-        stale = entry.pair is None or now - entry.read >= self._ages().fresh
-        return stale and now >= entry.again
-
-    def _ask(self, tenant: str, entry: _Entry) -> None:
-        """One look-up at a time for a tenant, shared by all who need it, and not ended with any of them."""
-        entry.asking = asyncio.get_running_loop().create_task(self._asked(tenant, entry))
-
-    async def _asked(self, tenant: str, entry: _Entry) -> None:
-        try:
-            look = await self._aside(self._look, tenant)
-        finally:
-            entry.asking, entry.doubted = None, False
-        self._told(look.found, look.text)
-        now = self._clock.monotonic()
-        if look.credential is not None:
-            entry.pair, entry.read, entry.text = look.credential, now, ""
-            entry.again, entry.pause = now, FRUITLESS[0]
+        if entry is None or entry.credential != credential:
             return
-        if look.found in (Found.MISSING, Found.DENIED):
-            entry.pair = None  # Vault itself says so: what was taken away must not go on
-        entry.text = look.text
-        entry.again, entry.pause = now + entry.pause, min(2 * entry.pause, FRUITLESS[1])
+        if now >= max(entry.read_at + REJECTED_PAUSE, entry.next_lookup):
+            entry.rejected = True
+
+    def _is_usable(self, entry: _Entry) -> bool:
+        return entry.credential is not None and self._clock.monotonic() - entry.read_at < self._ages().kept
+
+    def _is_due(self, entry: _Entry) -> bool:
+        now = self._clock.monotonic()
+        if entry.lookup is not None:
+            return False
+        if entry.rejected:
+            return True
+        stale = entry.credential is None or now - entry.read_at >= self._ages().fresh
+        return stale and now >= entry.next_lookup
+
+    def _start_lookup(self, tenant: str, entry: _Entry) -> None:
+        """Starts a task that all callers for this tenant share; it continues if one of them is cancelled."""
+        entry.lookup = asyncio.get_running_loop().create_task(self._refresh(tenant, entry))
+
+    async def _refresh(self, tenant: str, entry: _Entry) -> None:
+        try:
+            found = await self._run(self._look_up, tenant)
+        finally:
+            entry.lookup, entry.rejected = None, False
+        self._observe(found.outcome, found.text)
+        now = self._clock.monotonic()
+        if found.credential is not None:
+            entry.credential, entry.read_at, entry.error = found.credential, now, ""
+            entry.next_lookup, entry.pause = now, FAILED_PAUSE[0]
+            return
+        if found.outcome in (Outcome.MISSING, Outcome.DENIED):
+            entry.credential = None  # not an outage: Vault says that access was withdrawn
+        entry.error = found.text
+        entry.next_lookup, entry.pause = now + entry.pause, min(2 * entry.pause, FAILED_PAUSE[1])

@@ -1,1 +1,1 @@
-"""One engine over all kinds: a pass reads the story top to bottom in `reconcile`, and every decision is pure."""
+"""Reconciles objects of every kind. `reconcile` shows one pass; each package holds one of its steps."""

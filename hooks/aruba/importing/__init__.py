@@ -1,12 +1,12 @@
-"""From what a live project holds to manifests that adopt it, by the kinds' declarations alone, for `import`.
+"""Builds manifests that adopt the resources of an existing project, for the command `import`.
 
-`survey` walks the collections, `drafts` turns what is found into specs, `sieve` lets through only what the engine would
-leave as it is. Nothing here touches wire, files or clock: how a collection is read is handed in.
+`survey` reads the project, `drafts` builds the specs, and `selection` accepts only manifests that the engine would
+adopt without a change. This package sends no requests and writes no files.
 """
 
 from hooks.aruba.importing.drafts import Place
 from hooks.aruba.importing.found import Found
-from hooks.aruba.importing.sieve import Adopted, Import, Left, sift
+from hooks.aruba.importing.selection import Adopted, Import, LeftOut, select
 from hooks.aruba.importing.survey import Survey, survey
 
-__all__ = ["Adopted", "Found", "Import", "Left", "Place", "Survey", "sift", "survey"]
+__all__ = ["Adopted", "Found", "Import", "LeftOut", "Place", "Survey", "select", "survey"]

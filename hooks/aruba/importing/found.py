@@ -1,20 +1,20 @@
-"""One resource as the survey found it: its kind, where it lies, and what the cloud shows of it. All others read it."""
+"""`Found`, a resource of the project that is imported."""
 
 from __future__ import annotations
 
 from typing import NamedTuple
 
-from hooks.aruba.engine.notes import is_owner_tag
+from hooks.aruba.model.annotations import is_owner_tag
 from hooks.aruba.model.kind import Kind
 from hooks.aruba.model.live import Live
 from hooks.meta.text import one_line
 
 Key = tuple[str, str]
-"""A kind and an ID in lower case: IDs do not differ in case (cases 40)."""
+"""A kind and an ID in lower case, because the API varies the case (cases 40)."""
 
 
 class Found(NamedTuple):
-    """`path` is that of the collection."""
+    """A resource; `path` is that of its collection."""
 
     kind: Kind
     path: str
@@ -26,17 +26,17 @@ class Found(NamedTuple):
 
     @property
     def item(self) -> str:
-        """The resource's own path."""
+        """The path of the resource."""
         return f"{self.path}/{self.live.id}"
 
     @property
     def ids(self) -> dict[str, str]:
-        """The IDs that the path of something inside this resource needs, by placeholder."""
+        """The IDs in the path of a child of this resource, by placeholder."""
         return {**self.kind.collection.ids(self.path), self.kind.names.singular: self.live.id}
 
     @property
     def owner_tags(self) -> tuple[str, ...]:
-        """The tags of objects that made it; none where a person or another program did."""
+        """The owner tags. Empty if no object of this operator created the resource."""
         return tuple(tag for tag in self.live.tags if is_owner_tag(tag))
 
     def __str__(self) -> str:

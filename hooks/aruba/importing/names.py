@@ -1,4 +1,4 @@
-"""Names of Kubernetes objects from those of cloud resources, which hold anything and need not be unique (api §1)."""
+"""Derives names for Kubernetes objects from the names in the cloud, which may be duplicate or invalid here (api §1)."""
 
 from __future__ import annotations
 
@@ -11,7 +11,7 @@ from hooks.aruba.importing.found import Found, Key
 
 LONGEST = 63
 SHORTEST_TAIL = 6
-"""Characters of an ID that tell two namesakes apart: IDs differ at their end first."""
+"""Length of the part of the ID that is appended to duplicate names. It is the end of the ID, which differs most."""
 
 _LABEL = r"[a-z0-9](?:[a-z0-9-]*[a-z0-9])?"
 _NAME = re.compile(rf"{_LABEL}(?:\.{_LABEL})*")
@@ -19,7 +19,7 @@ NAMESPACE = re.compile(rf"(?=.{{1,63}}$){_LABEL}")
 
 
 def name_all(found: Sequence[Found]) -> dict[Key, str]:
-    """A name for each, unique within its kind, and the same at every import: all namesakes get a part of their ID."""
+    """Returns names that are unique within a kind and the same at every import: duplicates get a part of their ID."""
     proposed = {one.key: proposal(one) for one in found}
     names, tail = proposed, SHORTEST_TAIL
     while clashing := _clashing(names):
@@ -32,7 +32,7 @@ def name_all(found: Sequence[Found]) -> dict[Key, str]:
 
 
 def proposal(found: Found) -> str:
-    """The cloud's name if it will do, else what is left of it in small letters, digits and hyphens."""
+    """Returns the name in the cloud if it is valid, otherwise its letters and digits in lower case with hyphens."""
     name = found.live.name
     if _NAME.fullmatch(name) and len(name) <= LONGEST:
         return name

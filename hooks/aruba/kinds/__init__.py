@@ -1,4 +1,4 @@
-"""The kinds, one file each, discovered: a further kind is one new file here and `make generate`."""
+"""The declarations of all kinds, one file each. To add a kind, add a file here and run `make generate`."""
 
 from __future__ import annotations
 
@@ -10,7 +10,7 @@ from hooks.aruba.model.kind import Kind
 
 
 def discover() -> Catalog:
-    """Every `Kind` that a module of this package declares, in the order of their plurals."""
+    """Imports the modules of this package and returns every `Kind` that they declare, sorted by plural."""
     found: dict[str, Kind] = {}
     for module in pkgutil.iter_modules(__path__, f"{__name__}."):
         for value in vars(importlib.import_module(module.name)).values():

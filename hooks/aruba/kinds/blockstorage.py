@@ -1,4 +1,4 @@
-"""BlockStorage: a volume, bootable or for data; it grows and never shrinks (api §8.8)."""
+"""BlockStorage: a volume, for booting or for data. Its size can only grow (api §8.8)."""
 
 from __future__ import annotations
 
@@ -9,12 +9,12 @@ from pydantic import Field
 from hooks.aruba.kinds.elasticip import OLD_PERIODS, holder
 from hooks.aruba.model.kind import Check, Collection, Holder, Kind, Names, Put
 from hooks.aruba.model.live import Live
-from hooks.aruba.model.marks import At, Column, Grows, Seen, Word
+from hooks.aruba.model.marks import At, CaseInsensitive, Column, Grows, Seen, UsedBy
 from hooks.aruba.model.schema import CommonStatus, RegionalSpec
 
 
 def billing_period(live: Live) -> Any:
-    """As for addresses, older words still come back (cases 37)."""
+    """Converts the values of older volumes, such as `hourly` (cases 37)."""
     shown = live.get("billingPeriod")
     return OLD_PERIODS.get(str(shown).lower(), shown)
 
@@ -22,33 +22,33 @@ def billing_period(live: Live) -> Any:
 class BlockStorageSpec(RegionalSpec):
     """A block storage volume."""
 
-    zone: Annotated[str, At("dataCenter"), Word()] = "ITBG-1"
-    """Data centre of the volume, for example ITBG-1."""
+    zone: Annotated[str, At("dataCenter"), CaseInsensitive()] = "ITBG-1"
+    """Data center of the volume, for example ITBG-1."""
     sizeGB: Annotated[int, At("sizeGb"), Grows(), Field(ge=1, le=16384), Column("Size", priority=1, type="integer")] = (
         20
     )
-    """Size in GB; it may be raised later, never lowered."""
+    """Size in GB. It can be increased later, but not decreased."""
     billingPeriod: Annotated[Literal["Hour", "Month"], At("billingPeriod"), Seen(billing_period)] = "Hour"
-    """How the volume is billed."""
+    """Billing period of the volume. The API accepts only Hour."""
     type: Annotated[Literal["Standard", "Performance"] | None, At("type")] = None
-    """Class of the disk; left out, the platform chooses."""
+    """Type of the disk. By default the platform chooses it."""
     bootable: Annotated[bool | None, At("bootable")] = None
-    """Whether a server can start from this volume."""
-    image: Annotated[str | None, At("image"), Word()] = None
-    """Image to put on a bootable volume, for example LU24-001."""
+    """Whether a server can boot from this volume. Requires spec.image."""
+    image: Annotated[str | None, At("image"), CaseInsensitive()] = None
+    """Image of a bootable volume, for example LU24-001."""
 
 
 class BlockStorageStatus(CommonStatus):
-    """What is known of a BlockStorage."""
+    """Observed state of a BlockStorage."""
 
     sizeGB: Annotated[int | None, At("sizeGb")] = None
-    """Size of the volume in the cloud; spec.sizeGB may be lowered down to it, after a growth that was refused."""
-    usedBy: Annotated[str | None, Seen(holder), Column("Used By", priority=1)] = None
-    """What the volume is attached to, as collection and ID."""
+    """Size of the volume in the cloud. If an increase was refused, spec.sizeGB can be set back to this value."""
+    usedBy: Annotated[str | None, UsedBy(holder), Column("Used By", priority=1)] = None
+    """The CloudServer that uses the volume, or else the cloud resource, as collection and ID."""
 
 
 def image_when_bootable(spec: BlockStorageSpec) -> str | None:
-    """A bootable volume without an image starts nothing (behaviour §1.8)."""
+    """A server cannot boot from a volume without an image (go §1.3)."""
     if spec.bootable and not spec.image:
         return "spec.image is needed on a bootable volume, for example LU24-001"
     if spec.image and not spec.bootable:
@@ -57,10 +57,10 @@ def image_when_bootable(spec: BlockStorageSpec) -> str | None:
 
 
 def hourly_only(spec: BlockStorageSpec) -> str | None:
-    """The API's own words: "Only Hour is a valid value" (api §8.8, cases 37)."""
+    """The schema also allows `Month`, like that of the Go operator, but the API does not (api §8.8, cases 37)."""
     if spec.billingPeriod == "Hour":
         return None
-    return f"spec.billingPeriod {spec.billingPeriod} is not possible for a volume: the cloud takes Hour only"
+    return f"spec.billingPeriod {spec.billingPeriod} is not possible for a volume: the cloud accepts only Hour"
 
 
 BLOCK_STORAGE = Kind(
@@ -70,7 +70,7 @@ BLOCK_STORAGE = Kind(
     collection=Collection("/projects/{project}/providers/Aruba.Storage/blockStorages"),
     changes=(Put(("tags", "sizeGB", "billingPeriod"), body=("sizeGb", "billingPeriod", "dataCenter")),),
     checks=(Check(("bootable", "image"), image_when_bootable), Check(("billingPeriod",), hourly_only)),
-    # A snapshot whose volume is gone can never be deleted again (api §8.8, cases 31).
+    # If a volume is deleted before its snapshots, they can never be deleted (api §8.8, cases 31).
     held_by=(Holder("Aruba.Storage/snapshots", "volume"),),
     recreate=False,
     sample={"sizeGB": 20, "projectReference": {"name": "shop-prod", "namespace": "default"}},

@@ -1,4 +1,4 @@
-"""CloudServer: written in one place, read in another, changed by actions (api §8.9)."""
+"""CloudServer: responses have another shape than requests, and changes need actions instead of a PUT (api §8.9)."""
 
 from __future__ import annotations
 
@@ -7,14 +7,14 @@ from typing import Annotated, Any
 
 from pydantic import Field
 
-from hooks.aruba.model.kind import Action, Check, Collection, Demand, Kind, Names
+from hooks.aruba.model.kind import Action, Check, Collection, Kind, Names, ReferenceCheck
 from hooks.aruba.model.live import Ids, Live, last_segment
-from hooks.aruba.model.marks import At, Column, Exclusive, Of, Seen, To, Word
+from hooks.aruba.model.marks import At, CaseInsensitive, Column, Exclusive, Of, Seen, To
 from hooks.aruba.model.schema import CommonStatus, Ref, RegionalSpec
 
 
 def interfaces(live: Live) -> Ids | None:
-    """Subnets are shown as plain URIs inside the network interfaces (api §4.4)."""
+    """Returns the IDs of the subnets, which the API returns inside the network interfaces (api §4.4)."""
     cards = live.get("networkInterfaces")
     if not isinstance(cards, list):
         return None
@@ -22,17 +22,17 @@ def interfaces(live: Live) -> Ids | None:
 
 
 def security_groups(live: Live) -> Ids | None:
-    """Groups are mixed with everything else in linkedResources (api §8.9)."""
+    """Returns the IDs of the security groups, which the API returns in `linkedResources` (api §8.9)."""
     return live.linked("securityGroups")
 
 
 def elastic_ip(live: Live) -> Ids | None:
-    """The address too is only a linked resource."""
+    """Returns the ID of the elastic IP, which the API returns in `linkedResources`, too."""
     return live.linked("elasticIps")
 
 
 def data_volumes(live: Live) -> Ids | None:
-    """Volumes among the linked resources; the boot volume is not data. Some answers call them `volumes` (api §3)."""
+    """Returns the IDs of the linked volumes without the boot volume. The API also calls them `volumes` (api §3.2)."""
     linked = live.linked("blockStorages")
     if linked is None:
         return None
@@ -40,12 +40,11 @@ def data_volumes(live: Live) -> Ids | None:
 
 
 def flavor(live: Live) -> object:
-    """Asked for by name, shown as an object."""
     return live.get("flavor.name")
 
 
 def shown_addresses(live: Live) -> str | None:
-    """The private addresses of all interfaces, as one line for a column."""
+    """Returns the private addresses of all interfaces in one line."""
     found = []
     for card in live.get("networkInterfaces") or ():
         ips = card.get("ips") if isinstance(card, dict) else None
@@ -56,48 +55,48 @@ def shown_addresses(live: Live) -> str | None:
 class CloudServerSpec(RegionalSpec):
     """A virtual server."""
 
-    zone: Annotated[str, At("dataCenter"), Word()] = "ITBG-1"
-    """Data centre of the server, for example ITBG-1."""
-    flavorName: Annotated[str, At("flavorName"), Seen(flavor), Word()]
-    """Size of the server, for example CSO2A4: 2 CPUs, 4 GB."""
+    zone: Annotated[str, At("dataCenter"), CaseInsensitive()] = "ITBG-1"
+    """Data center of the server, for example ITBG-1."""
+    flavorName: Annotated[str, At("flavorName"), Seen(flavor), CaseInsensitive()]
+    """Flavor of the server, for example CSO2A4 with 2 CPUs and 4 GB of memory."""
     vpcReference: Annotated[Ref, To("VPC"), At("vpc")]
     """The VPC of the server's subnets."""
     subnetReferences: Annotated[tuple[Ref, ...], To("Subnet"), At("subnets"), Seen(interfaces), Field(min_length=1)]
-    """Subnets that the server is connected to."""
+    """The subnets that the server is connected to."""
     securityGroupReferences: Annotated[
         tuple[Ref, ...], To("SecurityGroup"), At("securityGroups"), Seen(security_groups), Field(min_length=1)
     ]
-    """Security groups that guard the server."""
+    """The security groups that apply to the server."""
     keyPairReference: Annotated[Ref, To("KeyPair"), At("keyPair")]
-    """The key for logging in."""
+    """The SSH key for logging in to the server."""
     bootVolumeReference: Annotated[Ref, To("BlockStorage"), At("bootVolume"), Exclusive()]
-    """The bootable volume that the server starts from."""
+    """The bootable volume from which the server starts."""
     dataVolumeReferences: Annotated[tuple[Ref, ...] | None, To("BlockStorage"), Seen(data_volumes), Exclusive()] = None
-    """Further volumes, attached once the server is up."""
+    """Additional volumes. They are attached when the server is active."""
     elasticIPReference: Annotated[Ref | None, To("ElasticIP"), At("elasticIp"), Seen(elastic_ip), Exclusive()] = None
     """The public address of the server."""
 
 
 class CloudServerStatus(CommonStatus):
-    """What is known of a CloudServer."""
+    """Observed state of a CloudServer."""
 
     addresses: Annotated[str | None, Seen(shown_addresses), Column("Addresses")] = None
-    """Addresses of the network interfaces."""
+    """Private addresses of the network interfaces."""
     publicIP: Annotated[str | None, Of("elasticIPReference", "address"), Column("Public IP", priority=1)] = None
-    """The address of the ElasticIP that is bound to the server."""
+    """Address of the ElasticIP that is bound to the server."""
     volumeIDs: list[str] | None = None
     """IDs of the boot volume and of all data volumes."""
 
 
 def boot_volume_is_no_data_volume(spec: CloudServerSpec) -> str | None:
-    """One volume cannot be attached twice."""
+    """A volume cannot be attached twice."""
     if spec.bootVolumeReference in (spec.dataVolumeReferences or ()):
-        return f"spec.dataVolumeReferences names the boot volume {spec.bootVolumeReference} again"
+        return f"spec.dataVolumeReferences contains the boot volume {spec.bootVolumeReference}"
     return None
 
 
 def boot_volume_must_be_bootable(volume: Mapping[str, Any]) -> str | None:
-    """The cloud would refuse the server, or stall (behaviour §5 W32)."""
+    """Otherwise the cloud refuses the server, or its creation never ends (W32)."""
     return None if volume.get("bootable") else "is not bootable: it needs spec.bootable: true and spec.image"
 
 
@@ -106,7 +105,9 @@ CLOUD_SERVER = Kind(
     spec=CloudServerSpec,
     status=CloudServerStatus,
     collection=Collection("/projects/{project}/providers/Aruba.Compute/cloudServers", create_version="1.1"),
-    changes=(  # in this order, one call a pass; what none covers is refused, tags included (cases 21)
+    fixed={"vpcPreset": False},
+    delete_query={"deleteBootVolumeOnCascade": "false"},  # the boot volume has an object of its own
+    changes=(  # sent in this order, one per pass; all other changes are refused, also those of tags (cases 21)
         Action("associateDisassociateSubnets", "subnetReferences", "subnetsToAssociate", "subnetsToDisassociate"),
         Action(
             "associateDisassociateSecurityGroups",
@@ -120,7 +121,7 @@ CLOUD_SERVER = Kind(
         Action("attachDetachDataVolumes", "dataVolumeReferences", "volumesToAttach", "volumesToDetach"),
     ),
     checks=(Check(("bootVolumeReference", "dataVolumeReferences"), boot_volume_is_no_data_volume),),
-    demands=(Demand("bootVolumeReference", boot_volume_must_be_bootable),),
+    reference_checks=(ReferenceCheck("bootVolumeReference", boot_volume_must_be_bootable),),
     recreate=False,
     sample={
         "flavorName": "CSO2A4",

@@ -1,4 +1,4 @@
-"""KeyPair: an SSH public key; the cloud never changes one and may show no state for it (api §8.6)."""
+"""KeyPair: an SSH public key. It cannot be changed, and the API may return no state for it (api §8.6)."""
 
 from __future__ import annotations
 
@@ -13,14 +13,14 @@ from hooks.aruba.model.states import States
 
 
 class KeyPairSpec(RegionalSpec):
-    """An SSH public key for logging in on servers."""
+    """An SSH public key for logging in to servers."""
 
     value: Annotated[str, At("value"), Field(min_length=1)]
-    """The public key in OpenSSH form."""
+    """The public key in OpenSSH format."""
 
 
 class KeyPairStatus(CommonStatus):
-    """What is known of a KeyPair."""
+    """Observed state of a KeyPair."""
 
 
 KEY_PAIR = Kind(

@@ -1,4 +1,4 @@
-"""Project: the root of everything; the cloud shows no state for it, it exists or not (api §8.1)."""
+"""Project: contains all other resources. It has no state in the cloud (api §8.1)."""
 
 from __future__ import annotations
 
@@ -8,27 +8,25 @@ from pydantic import Field
 
 from hooks.aruba.model.kind import Collection, Kind, Names, Put
 from hooks.aruba.model.live import Live
-from hooks.aruba.model.marks import Absent, At, Seen
+from hooks.aruba.model.marks import At, Seen
 from hooks.aruba.model.schema import CommonSpec, CommonStatus
 from hooks.aruba.model.states import States
 
 
 def shown_description(live: Live) -> str:
-    """Always shown; null is an empty one, so that one given later is seen to be missing."""
+    """Returns "" for a project without a description: None would mean that the API does not return it."""
     return str(live.get("description") or "")
 
 
 class ProjectSpec(CommonSpec):
-    """A Project of an Aruba Cloud account."""
+    """A project of an Aruba Cloud account."""
 
-    description: Annotated[
-        str | None, At("description"), Seen(shown_description), Absent(""), Field(max_length=1000)
-    ] = None
-    """What the project is for; left out, the project has none."""
+    description: Annotated[str | None, At("description"), Seen(shown_description), Field(max_length=1000)] = None
+    """Description of the project. If it is omitted, the cloud keeps the present one; an empty text removes it."""
 
 
 class ProjectStatus(CommonStatus):
-    """What is known of a Project."""
+    """Observed state of a Project."""
 
 
 PROJECT = Kind(
@@ -39,7 +37,8 @@ PROJECT = Kind(
     states=States.EXISTS,
     located=False,
     fixed={"default": False},
-    changes=(Put(("description", "tags"), body=("description", "default"), metadata=("name", "tags")),),
+    # A PUT without `folderId` moves the project to the default folder (api §8.1).
+    changes=(Put(("description", "tags"), body=("description", "default", "folderId"), metadata=("name", "tags")),),
     inventory="resources",
     recreate=False,
     sample={"tenant": "ARU-000001"},

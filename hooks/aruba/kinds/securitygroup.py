@@ -1,4 +1,4 @@
-"""SecurityGroup: a set of rules that servers are bound to (api §8.4)."""
+"""SecurityGroup: a set of rules for the traffic of servers (api §8.4)."""
 
 from __future__ import annotations
 
@@ -17,7 +17,7 @@ class SecurityGroupSpec(RegionalSpec):
 
 
 class SecurityGroupStatus(CommonStatus):
-    """What is known of a SecurityGroup."""
+    """Observed state of a SecurityGroup."""
 
 
 SECURITY_GROUP = Kind(
@@ -26,7 +26,7 @@ SECURITY_GROUP = Kind(
     status=SecurityGroupStatus,
     collection=Collection("/projects/{project}/providers/Aruba.Network/vpcs/{vpc}/securityGroups"),
     located=False,
-    fixed={"default": False},
+    fixed={"default": False, "preset": False},  # `preset` adds rules that open ports
     changes=(Put(("tags",), body=("default",), metadata=("name", "tags")),),
     sample={
         "vpcReference": {"name": "shop-net", "namespace": "default"},

@@ -1,4 +1,4 @@
-"""SecurityRule: one allowance of a security group; the cloud spells "any" in its own way (api §8.5)."""
+"""SecurityRule: traffic that a security group allows. The API has other values for "any" than the spec (api §8.5)."""
 
 from __future__ import annotations
 
@@ -6,10 +6,11 @@ import re
 from ipaddress import ip_network
 from typing import Annotated, Any, Literal
 
-from hooks.aruba.model.kind import Body, Check, Collection, Kind, Lay, Names, Pointer, Put
+from hooks.aruba.model.kind import Check, Collection, Kind, Names, Pointer, Put, Translation
 from hooks.aruba.model.live import Live, last_segment
 from hooks.aruba.model.marks import At, Column, To
 from hooks.aruba.model.schema import CommonStatus, Ref, RegionalSpec, Schema
+from hooks.meta.objects import Raw
 
 PORTLESS = frozenset({"ANY", "ICMP"})
 PORTS = re.compile(r"(\d{1,5})(?:-(\d{1,5}))?")
@@ -19,39 +20,38 @@ class Target(Schema):
     """The other side of a rule."""
 
     type: Annotated[Literal["Ip", "SecurityGroup"], At("target.kind")]
-    """Ip: an address range. SecurityGroup: the members of a group of the same VPC."""
+    """Ip for an address range, SecurityGroup for the members of a group in the same VPC."""
     value: Annotated[str, At("target.value")]
-    """A CIDR such as 0.0.0.0/0, or the cloud URI of a security group."""
+    """A CIDR such as 0.0.0.0/0, or the API path of a security group."""
 
 
 class SecurityRuleSpec(RegionalSpec):
     """A rule of a security group."""
 
     protocol: Annotated[Literal["TCP", "UDP", "ICMP", "ALL"], At("protocol"), Column("Protocol")]
-    """Protocol; ALL stands for any."""
+    """Protocol of the traffic. ALL means any protocol."""
     port: Annotated[str, At("port")] = ""
-    """A port (80), a range (80-90) or ALL. The cloud takes none for ICMP and ALL, so it is not sent there."""
+    """A port (80), a range (80-90) or ALL. Only for TCP and UDP."""
     direction: Annotated[Literal["Ingress", "Egress"], At("direction"), Column("Direction")]
-    """Ingress for incoming traffic, Egress for outgoing."""
+    """Ingress for incoming traffic, Egress for outgoing traffic."""
     target: Target
     """The other side of the traffic."""
     securityGroupReference: Annotated[Ref, To("SecurityGroup")]
     """The SecurityGroup that this rule belongs to."""
     vpcReference: Annotated[Ref, To("VPC")]
-    """The VPC of that group."""
+    """The VPC of that SecurityGroup."""
 
 
 class SecurityRuleStatus(CommonStatus):
-    """What is known of a SecurityRule."""
+    """Observed state of a SecurityRule."""
 
 
 def port_fits(spec: SecurityRuleSpec) -> str | None:
-    """A TCP or UDP rule needs a port; ICMP and ALL must not carry one (cases 24)."""
+    """A rule for TCP or UDP needs a port. A rule for ICMP or ALL must not have one (cases 24)."""
     anything = spec.port.upper() in ("ALL", "*", "")
     if spec.protocol in ("ICMP", "ALL"):
-        return (
-            None if anything else f"spec.port {spec.port!r} means nothing with {spec.protocol}: leave it out or say ALL"
-        )
+        text = f"spec.port {spec.port!r} is not possible with {spec.protocol}: remove it or set it to ALL"
+        return None if anything else text
     if spec.port.upper() in ("ALL", "*"):
         return None
     found = PORTS.fullmatch(spec.port)
@@ -59,12 +59,12 @@ def port_fits(spec: SecurityRuleSpec) -> str | None:
         return f"spec.port {spec.port!r} is not a port, a range such as 80-90, or ALL"
     first, last = int(found[1]), int(found[2] or found[1])
     if not 1 <= first <= last <= 65535:
-        return f"spec.port {spec.port!r} is not within 1-65535, lower end first"
+        return f"spec.port {spec.port!r} is not a range from a lower to a higher port within 1-65535"
     return None
 
 
 def target_fits(spec: SecurityRuleSpec) -> str | None:
-    """An Ip target is a CIDR, as the cloud would say only at creation."""
+    """The value of an Ip target must be a CIDR. The cloud checks this only during the create."""
     if spec.target.type != "Ip":
         return None
     try:
@@ -75,12 +75,12 @@ def target_fits(spec: SecurityRuleSpec) -> str | None:
 
 
 def target_group(spec: SecurityRuleSpec) -> str | None:
-    """The cloud path of the group that the rule speaks of."""
+    """Returns the API path of the security group in `target`."""
     return spec.target.value if spec.target.type == "SecurityGroup" else None
 
 
-def write(properties: Body) -> Body:
-    """ALL is ANY to the cloud, port ALL is `*`, and ANY and ICMP carry no port (behaviour §5 W13)."""
+def write(properties: Raw) -> Raw:
+    """Converts protocol ALL to `ANY` and port ALL to `*`, and removes the port for `ANY` and ICMP (W13)."""
     sent = dict(properties)
     sent["protocol"] = _protocol(sent.get("protocol"))
     port = _port(sent.pop("port", None), sent["protocol"])
@@ -88,7 +88,7 @@ def write(properties: Body) -> Body:
 
 
 def read(live: Live) -> Live:
-    """The answer in the same words: upper case, and a port that may come as an object (api §8.5)."""
+    """Converts a response to the same values: protocol in upper case, port as a string (api §8.5)."""
     properties = dict(live.body.get("properties") or {})
     port = properties.get("port")
     protocol = _protocol(properties.get("protocol"))
@@ -101,14 +101,14 @@ def read(live: Live) -> Live:
 
 
 def plain(values: dict[str, Any]) -> dict[str, Any]:
-    """A spec's values in the cloud's words, so that ALL equals ANY and no drift is seen."""
+    """Converts the values of a spec to those of the API, so that ALL and `ANY` are not a difference."""
     protocol = _protocol(values.get("protocol"))
     target = _target(values.get("target.type"), values.get("target.value"))
     return {**values, "protocol": protocol, "port": _port(values.get("port"), protocol), "target.value": target}
 
 
 def _target(kind: Any, value: Any) -> Any:
-    """A group by its ID alone, a range without host bits: both may come back spelled otherwise."""
+    """Reduces a group to its ID and removes host bits from a range, because the API changes their spelling."""
     if str(kind).lower() == "securitygroup":
         return last_segment(value)
     try:
@@ -136,13 +136,13 @@ SECURITY_RULE = Kind(
         "/projects/{project}/providers/Aruba.Network/vpcs/{vpc}/securityGroups/{securitygroup}/securityRules"
     ),
     located=False,
-    # No location and no properties in a PUT: either is refused or has no effect (api §8.5).
+    # The API refuses a PUT with a location and ignores the properties (api §8.5).
     changes=(Put(("tags",), metadata=("name", "tags")),),
     checks=(Check(("protocol", "port"), port_fits), Check(("target.type", "target.value"), target_fits)),
     pointers=(
         Pointer(target_group, "/projects/{project}/providers/Aruba.Network/vpcs/{vpc}/securityGroups", "target.value"),
     ),
-    lay=Lay(write, read, plain),
+    translation=Translation(write, read, plain),
     sample={
         "protocol": "TCP",
         "port": "443",

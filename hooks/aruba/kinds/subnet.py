@@ -19,16 +19,16 @@ class Dhcp(Schema):
     """Address assignment in a subnet."""
 
     enabled: Annotated[bool, At("dhcp.enabled")]
-    """Whether addresses are handed out by DHCP."""
+    """Whether servers get their addresses by DHCP."""
 
 
 class SubnetSpec(RegionalSpec):
     """A subnet of a VPC."""
 
     type: Annotated[Literal["Advanced", "Basic"], At("type")]
-    """Basic: the platform settles everything. Advanced: as declared here."""
+    """Basic: the platform chooses the settings. Advanced: the settings in this spec apply."""
     cidr: Annotated[str, At("network.address"), Field(pattern=r"^([0-9]{1,3}\.){3}[0-9]{1,3}\/[0-9]{1,2}$")]
-    """Private IPv4 range, for example 10.20.1.0/24."""
+    """Private IPv4 address range, for example 10.20.1.0/24. If the platform chooses another one for a Basic subnet, the message says so."""  # noqa: E501 - one text, shown whole by kubectl explain
     dhcp: Dhcp
     """DHCP settings."""
     vpcReference: Annotated[Ref, To("VPC")]
@@ -36,14 +36,14 @@ class SubnetSpec(RegionalSpec):
 
 
 class SubnetStatus(CommonStatus):
-    """What is known of a Subnet."""
+    """Observed state of a Subnet."""
 
     gateway: Annotated[str | None, At("network.gateway"), Column("Gateway", priority=1)] = None
-    """Gateway address, as the platform chose it."""
+    """Gateway address, chosen by the platform."""
 
 
-def possible(spec: SubnetSpec) -> str | None:
-    """The schema checks only the shape of an address; the cloud takes RFC 1918 ranges without host bits (api §8.3)."""
+def cidr_must_be_valid(spec: SubnetSpec) -> str | None:
+    """The cloud accepts only RFC 1918 ranges without host bits (api §8.3). The schema checks only the format."""
     try:
         network = ip_network(spec.cidr)
     except ValueError as error:
@@ -54,7 +54,7 @@ def possible(spec: SubnetSpec) -> str | None:
 
 
 def cidr_must_not_overlap(spec: SubnetSpec, other: Live) -> str | None:
-    """Two subnets of a VPC share no address; the cloud would say so only at creation (cases 27)."""
+    """Subnets of a VPC must not overlap. The cloud checks this only during the create (cases 27)."""
     try:
         theirs = ip_network(str(other.get("network.address")))
     except ValueError:
@@ -71,9 +71,9 @@ SUBNET = Kind(
     collection=Collection("/projects/{project}/providers/Aruba.Network/vpcs/{vpc}/subnets"),
     located=False,
     fixed={"default": False},
-    # dhcp is carried whole, so that ranges, routes and name servers set elsewhere stay (behaviour §5 W20).
+    # The PUT contains the complete dhcp, so that ranges, routes and name servers from the console stay (W20).
     changes=(Put(("tags", "dhcp.enabled"), body=("type", "default", "network", "dhcp"), metadata=("name", "tags")),),
-    checks=(Check(("cidr",), possible),),
+    checks=(Check(("cidr",), cidr_must_be_valid),),
     siblings=(Sibling(cidr_must_not_overlap),),
     sample={
         "type": "Advanced",

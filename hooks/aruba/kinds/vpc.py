@@ -1,4 +1,4 @@
-"""VPC: a private network; it has no address range of its own (api §8.2)."""
+"""VPC: a private network. Only its subnets have address ranges (api §8.2)."""
 
 from __future__ import annotations
 
@@ -7,11 +7,11 @@ from hooks.aruba.model.schema import CommonStatus, RegionalSpec
 
 
 class VPCSpec(RegionalSpec):
-    """A virtual private cloud: the network that subnets and security groups live in."""
+    """A virtual private cloud: the network that contains subnets and security groups."""
 
 
 class VPCStatus(CommonStatus):
-    """What is known of a VPC."""
+    """Observed state of a VPC."""
 
 
 VPC = Kind(
@@ -19,9 +19,9 @@ VPC = Kind(
     spec=VPCSpec,
     status=VPCStatus,
     collection=Collection("/projects/{project}/providers/Aruba.Network/vpcs"),
-    # Both flags are sent: the API's own default would make this the account's default VPC (api §8.2).
+    # The API default of `default` is true, and a default VPC is hard to delete (api §8.2).
     fixed={"default": False, "preset": False},
-    changes=(Put(("tags",), body=("default",)),),
+    changes=(Put(("tags",), body=("default", "preset")),),
     sample={"projectReference": {"name": "shop-prod", "namespace": "default"}},
     full_sample={
         "tenant": "ARU-000001",

@@ -1,1 +1,1 @@
-"""The words that declarations are written in. No I/O, no clock; kinds, engine, cloud client and manifests read them."""
+"""The types that the declarations in `hooks.aruba.kinds` use, and other types that the packages share. No I/O."""

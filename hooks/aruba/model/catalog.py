@@ -1,4 +1,4 @@
-"""All kinds together: who owns whom, who uses whom, and in which order things go."""
+"""The set of all kinds, with the relations between them."""
 
 from __future__ import annotations
 
@@ -9,7 +9,7 @@ from hooks.aruba.model.kind import Kind
 
 
 class Catalog:
-    """An immutable set of kinds. Raises ValueError when a reference leads to a kind that is not in it."""
+    """An immutable set of kinds. Raises ValueError if a kind refers to one that is not in the set."""
 
     def __init__(self, kinds: Iterable[Kind]) -> None:
         self._kinds = {kind.names.kind: kind for kind in kinds}
@@ -36,15 +36,15 @@ class Catalog:
         return {name: tuple(k for k in self if _owner(k) != name and refers(k, name)) for name in self._kinds}
 
     def children(self, kind: Kind) -> tuple[Kind, ...]:
-        """Kinds whose objects this kind owns, and which go when it goes."""
+        """Returns the kinds that this kind owns: its deletion deletes their objects."""
         return self._children[kind.names.kind]
 
     def below(self, kind: Kind) -> tuple[Kind, ...]:
-        """Kinds whose objects go when this kind's object goes, at any depth."""
+        """Returns the owned kinds at any depth."""
         return tuple(k for child in self.children(kind) for k in (child, *self.below(child)))
 
     def users(self, kind: Kind) -> tuple[Kind, ...]:
-        """Kinds whose objects refer to this kind without being owned by it."""
+        """Returns the kinds that refer to this kind but are not owned by it."""
         return self._users[kind.names.kind]
 
 
@@ -53,5 +53,5 @@ def _owner(kind: Kind) -> str | None:
 
 
 def refers(kind: Kind, name: str) -> bool:
-    """Whether a kind has any reference to the kind of this name."""
+    """Whether a kind has a reference to the kind with this name."""
     return any(field.to is not None and field.to.kind == name for field in kind.references)

@@ -1,4 +1,4 @@
-"""What can go wrong with a call, named once (design §7). Failures are values that a pass carries to its report."""
+"""`Failure`, the result of a request that did not succeed (protocol §13). It is returned, not raised."""
 
 from __future__ import annotations
 
@@ -7,7 +7,7 @@ from typing import NamedTuple
 
 
 class Cause(Enum):
-    """Classes of failure; `cloud/errors.py` classifies, one table in `engine/trouble.py` says what each does."""
+    """Classes of failures. `cloud/errors.py` assigns them; `engine/decide/failures.py` defines their consequences."""
 
     SEMANTIC = "semantic"
     NOT_READY = "not-ready"
@@ -19,24 +19,28 @@ class Cause(Enum):
     TRANSIENT = "transient"
     TECHNICAL = "technical"
     ACCOUNT = "account"
-    """The ordering or billing layer refused: the request may be in order (F24)."""
+    """The billing service refused the order, although the request may be valid (api §5.5)."""
     HELD = "held"
-    """What the call needs is held by another resource: it was not made."""
+    """Another resource holds something that the request needs, so it was not sent."""
     BLIND = "blind"
-    """The whole tenant answers as if it were empty: nothing is believed."""
+    """The project or the whole tenant looks empty, so a missing resource proves nothing."""
     BUSY = "busy"
-    """Our own limits: the deadline of this pass, or the rate limit."""
+    """The operator's own limits, such as the deadline of the pass or the rate limit. The request was not sent."""
 
+
+CONCERNS_ALL = frozenset({Cause.THROTTLED, Cause.CREDENTIALS, Cause.BUSY})
+"""Failures of a listing after which a GET would fail too."""
 
 CATEGORY = {Cause.SEMANTIC: "semantic", Cause.TECHNICAL: "technical", Cause.BUSY: "technical"}
-"""Upstream's three words for a condition's message (behaviour §2.1); whatever is not here is `transient`."""
+"""The Go operator's categories for the message of a condition (go §2.1). The default is `transient`."""
 
 
 class Failure(NamedTuple):
-    """One failed call.
+    """One failed request.
 
-    `text` is for people, one line; `sent` is False only when the request provably was not accepted, so that nothing
-    can have been made; `retry_after` is in seconds, as the other side asked.
+    `text` is the message for users, in one line. `sent` is False if the request never left, or if the API itself says
+    that it refused it. Even then a create may have had an effect, so a later lookup must agree. `retry_after` is in
+    seconds.
     """
 
     cause: Cause
@@ -48,7 +52,7 @@ class Failure(NamedTuple):
     retry_after: float | None = None
     sent: bool = True
     reason: str = ""
-    """The word for `Ready.reason`, where it is another than that of the class."""
+    """Replaces the default `Ready.reason` of the class."""
 
     @property
     def category(self) -> str:

@@ -1,4 +1,4 @@
-"""The fields of a spec model with their marks, found once when a `Kind` is made."""
+"""Reads the fields of a spec model and their marks."""
 
 from __future__ import annotations
 
@@ -10,11 +10,11 @@ from pydantic import BaseModel
 from pydantic.fields import FieldInfo
 
 from hooks.aruba.model.live import Live, last_segment
-from hooks.aruba.model.marks import Absent, At, AtMeta, Exclusive, Grows, Ignored, Seen, To, Word
+from hooks.aruba.model.marks import At, AtMeta, CaseInsensitive, Exclusive, Grows, Ignored, Seen, To
 
 
 class FieldSpec(NamedTuple):
-    """One leaf of a spec: `name` is its dotted path, such as `dhcp.enabled`."""
+    """One field of a spec; `name` is its dotted path, such as `dhcp.enabled`."""
 
     name: str
     at: At | None
@@ -26,13 +26,14 @@ class FieldSpec(NamedTuple):
     grows: bool
     ignored: Ignored | None
     word: bool
-    """Case says nothing."""
-    absent: Absent | None
+    """Compared without regard to case."""
     exclusive: bool
+    default: Any
+    """The schema's default, which the API server writes into the spec if the manifest omits the field."""
 
     @property
     def late(self) -> bool:
-        """A reference that is attached after the resource is up, and no condition of its creation."""
+        """Whether this is a reference that is attached only after the resource was created."""
         return self.to is not None and self.seen is not None and self.at is None
 
     @property
@@ -41,12 +42,12 @@ class FieldSpec(NamedTuple):
 
     @property
     def id_field(self) -> str:
-        """Where the referenced ID stands in status: `vpcReference` -> `vpcID`, `subnetReferences` -> `subnetIDs`."""
+        """The status field with the referenced IDs: `vpcReference` -> `vpcID`, `subnetReferences` -> `subnetIDs`."""
         stem, plural = self.name.removesuffix("References"), self.name.endswith("References")
         return stem + "IDs" if plural else self.name.removesuffix("Reference") + "ID"
 
     def read(self, live: Live) -> Any:
-        """The cloud's value of this field; None means that the cloud does not return it."""
+        """Returns the value of this field in the cloud, or None if the API does not return it."""
         if self.seen is not None:
             return self.seen.read(live)
         if self.at_meta is not None:
@@ -59,7 +60,7 @@ class FieldSpec(NamedTuple):
 
 
 def _unwrap(annotation: Any) -> tuple[Any, bool]:
-    """The annotation without `None`, and whether it had one."""
+    """Returns the type without `None`, and whether `None` was allowed."""
     if get_origin(annotation) in (Union, types.UnionType):
         rest = [arg for arg in get_args(annotation) if arg is not type(None)]
         if len(rest) == 1:
@@ -72,7 +73,7 @@ def _mark(info: FieldInfo, kind: type) -> Any:
 
 
 def spec_fields(model: type[BaseModel], prefix: str = "") -> Iterator[FieldSpec]:
-    """Every leaf of a spec model, nested models flattened, in the order of declaration."""
+    """Lists the fields of a spec model in the order of declaration, including those of nested models."""
     for name, info in model.model_fields.items():
         inner, optional = _unwrap(info.annotation)
         to = _mark(info, To)
@@ -89,14 +90,14 @@ def spec_fields(model: type[BaseModel], prefix: str = "") -> Iterator[FieldSpec]
             optional=optional or not info.is_required(),
             grows=_mark(info, Grows) is not None,
             ignored=_mark(info, Ignored),
-            word=get_origin(inner) is Literal or _mark(info, Word) is not None,
-            absent=_mark(info, Absent),
+            word=get_origin(inner) is Literal or _mark(info, CaseInsensitive) is not None,
             exclusive=_mark(info, Exclusive) is not None,
+            default=None if info.is_required() else info.default,
         )
 
 
 def value_at(spec: BaseModel, name: str) -> Any:
-    """The value of a dotted field of a spec, None where it is not set."""
+    """Returns the value of a field by its dotted path, or None if it is not set."""
     value: Any = spec
     for step in name.split("."):
         value = getattr(value, step, None)

@@ -1,4 +1,4 @@
-"""`Kind`: everything the engine knows of one kind of resource, as data (declarations.md)."""
+"""`Kind`, the declaration of one kind of resource: all that the engine knows about it, as data."""
 
 from __future__ import annotations
 
@@ -10,15 +10,15 @@ from typing import Any, NamedTuple
 
 from hooks.aruba.model.fields import FieldSpec, spec_fields
 from hooks.aruba.model.live import Live
+from hooks.aruba.model.marks import UsedBy
 from hooks.aruba.model.paths import segment
 from hooks.aruba.model.schema import CommonSpec, CommonStatus
 from hooks.aruba.model.states import States
-
-Body = dict[str, Any]
+from hooks.meta.objects import Raw
 
 
 class Names(NamedTuple):
-    """Kind, plural and short names, as users type them."""
+    """The names of a kind in Kubernetes, for example `CloudServer`, `cloudservers`, `cs` and `arucs`."""
 
     kind: str
     plural: str
@@ -31,7 +31,7 @@ class Names(NamedTuple):
 
 
 class Collection(NamedTuple):
-    """Where the API keeps the resources of a kind. Placeholders are lowercase kinds: `{project}`, `{vpc}`."""
+    """The API path of the resources of a kind. Placeholders are kinds in lower case: `{project}`, `{vpc}`."""
 
     path: str
     create_version: str = "1.0"
@@ -41,25 +41,25 @@ class Collection(NamedTuple):
         return tuple(re.findall(r"\{(\w+)\}", self.path))
 
     def ids(self, path: str) -> dict[str, str]:
-        """The IDs on a filled path, by placeholder; empty when the path is not of this collection."""
+        """Returns the IDs in a path by placeholder, or an empty dict if the path does not match."""
         pattern = re.sub(r"\\{(\w+)\\}", r"(?P<\1>[^/]+)", re.escape(self.path))
         found = re.fullmatch(pattern, path)
         return found.groupdict() if found else {}
 
     @property
     def name(self) -> str:
-        """The last segment, such as `blockStorages`."""
+        """The last segment of the path, such as `blockStorages`."""
         return self.path.rsplit("/", 1)[-1]
 
     def at(self, ids: Mapping[str, str]) -> str:
-        """The path with its placeholders filled from `ids`. KeyError when one is missing, ValueError for a bad one."""
+        """Returns the path with these IDs. Raises KeyError for a missing ID and ValueError for an invalid one."""
         return self.path.format_map({name: segment(ids[name]) for name in self.placeholders})
 
 
 class Put(NamedTuple):
-    """A change settled by PUT: these fields, in a body of the metadata and property members named.
+    """Changes `fields` with a PUT whose body has the members `metadata` and the properties `body`.
 
-    Members are carried as the cloud shows them, with our fields laid over, so that what we do not manage stays.
+    Members keep the values that the cloud returns, except for the fields of the spec.
     """
 
     fields: tuple[str, ...]
@@ -68,7 +68,10 @@ class Put(NamedTuple):
 
 
 class Action(NamedTuple):
-    """A change of one list settled by POST to `<item>/<name>` with what to add and what to remove (api §8.9)."""
+    """Changes the references in `field` with a POST to `<resource>/<name>`, whose body lists additions and removals.
+
+    `add` and `remove` are the names of these lists (api §8.9).
+    """
 
     name: str
     field: str
@@ -84,38 +87,38 @@ Change = Put | Action
 
 
 def rule(test: Callable[..., Any]) -> str:
-    """The name that users see of a rule, from that of its function: `image_when_bootable` -> `ImageWhenBootable`."""
+    """Returns the name of a rule in messages, from its function: `image_when_bootable` -> `ImageWhenBootable`."""
     return "".join(part.capitalize() for part in test.__name__.split("_"))
 
 
 class Check(NamedTuple):
-    """A rule about the values of these fields; `test` takes the spec and returns the fault in a sentence, or None."""
+    """A rule about the values of these fields. `test` receives the spec and returns what is wrong, or None."""
 
     fields: tuple[str, ...]
     test: Callable[[Any], str | None]
 
 
-class Demand(NamedTuple):
-    """A rule about a referenced object: `test` takes its spec, as stored, and returns what it lacks, or None."""
+class ReferenceCheck(NamedTuple):
+    """A rule about a referenced object. `test` receives its stored spec and returns what is wrong with it, or None."""
 
     reference: str
     test: Callable[[Mapping[str, Any]], str | None]
 
 
 class Sibling(NamedTuple):
-    """A rule about the other resources of the collection, looked at before a creation.
+    """A rule about the other resources of the collection, checked before a create.
 
-    `test` takes the spec and one of them, and returns what stands in the way, or None.
+    `test` receives the spec and one of these resources, and returns what prevents the create, or None.
     """
 
     test: Callable[[Any, Live], str | None]
 
 
 class Pointer(NamedTuple):
-    """A resource that the spec names by its cloud path, which must be there before a creation.
+    """A resource that the spec names by its API path, and that must exist before a create.
 
-    `path` takes the spec and returns that path, or None; `within` is the collection that it must lie in, with the
-    placeholders of the kind's own path.
+    `path` receives the spec and returns that path, or None. `within` is the collection that must contain the resource,
+    with the placeholders of the kind's own path. `field` is the field for messages.
     """
 
     path: Callable[[Any], str | None]
@@ -124,30 +127,30 @@ class Pointer(NamedTuple):
 
 
 class Holder(NamedTuple):
-    """A collection of the project, such as `Aruba.Storage/snapshots`, whose resources hold this one from going.
+    """A collection of the project whose resources prevent the deletion of this one, such as `Aruba.Storage/snapshots`.
 
-    `by` is the property in which they name it.
+    `by` is the property that refers to this resource.
     """
 
     collection: str
     by: str
 
 
-class Lay(NamedTuple):
-    """A kind's own reading and writing, laid over the marks, where the wire has another vocabulary.
+class Translation(NamedTuple):
+    """Converts values for a kind whose API uses other values than its spec, such as `ANY` for `ALL`.
 
-    `write` turns the property body built from the marks into the one sent; `read` turns a live resource into one in
-    the spec's words; `plain` brings a spec's values into the same words, so that both sides compare.
+    `write` converts the properties of a request, `read` a resource from the API. `plain` converts the values of a spec
+    to those that `read` returns, so that the two can be compared.
     """
 
-    write: Callable[[Body], Body]
+    write: Callable[[Raw], Raw]
     read: Callable[[Live], Live]
     plain: Callable[[dict[str, Any]], dict[str, Any]]
 
 
 @dataclass(frozen=True)
 class Kind:
-    """One kind. What is not listed here follows from what is: owner, parent IDs, cascade order, CRD, RBAC, docs."""
+    """One kind. Its owner, the order of deletions, the CRD, RBAC rules and reference pages are derived from this."""
 
     names: Names
     spec: type[CommonSpec]
@@ -159,20 +162,22 @@ class Kind:
     changes: tuple[Change, ...] = ()
     checks: tuple[Check, ...] = ()
     fixed: Mapping[str, Any] = field(default_factory=dict)
-    """Properties sent at every creation, such as `default: false`."""
+    """Properties that every create contains, because the API's own default would do harm: `default: false`."""
+    delete_query: Mapping[str, str] = field(default_factory=dict)
+    """Query parameters that every DELETE contains, for the same reason."""
     located: bool = True
-    """Whether `metadata.location` is sent at creation; children of a VPC take the VPC's."""
-    lay: Lay | None = None
-    demands: tuple[Demand, ...] = ()
+    """Whether a create contains `metadata.location`. Children of a VPC have the location of the VPC."""
+    translation: Translation | None = None
+    reference_checks: tuple[ReferenceCheck, ...] = ()
     siblings: tuple[Sibling, ...] = ()
     pointers: tuple[Pointer, ...] = ()
     held_by: tuple[Holder, ...] = ()
     inventory: str = ""
-    """Sub-collection that lists everything inside, of whatever kind: it names what keeps a resource from going."""
+    """Child collection that lists all contents of the resource. Messages about a refused deletion name them."""
     recreate: bool = True
-    """Whether a resource that vanished is made again by default; False where the new one would be another thing."""
+    """Whether a resource that was deleted in the cloud is created again by default. False if data would be missing."""
     cel: tuple[tuple[str, str, str], ...] = ()
-    """Extra CEL rules at `spec`: rule, message, field path."""
+    """Additional CEL rules for `spec`: rule, message, field path."""
 
     def __post_init__(self) -> None:
         kinds = {f.to.kind.lower() for f in self.fields if f.to is not None and not f.many}
@@ -204,18 +209,24 @@ class Kind:
 
     @cached_property
     def mutable(self) -> frozenset[str]:
-        """Fields that some change settles; every other compared field is refused."""
+        """The fields that a request can change. An edit of any other field is refused."""
         return frozenset(name for change in self.changes for name in change.fields)
 
     @cached_property
+    def used_by(self) -> tuple[str, UsedBy] | None:
+        """The status field that names the user, if a resource of this kind serves one user at a time."""
+        marks = [(name, mark) for name, info in self.status.model_fields.items() for mark in info.metadata]
+        return next(((name, mark) for name, mark in marks if isinstance(mark, UsedBy)), None)
+
+    @cached_property
     def owner(self) -> FieldSpec | None:
-        """The reference to the owner: the last placeholder of the path. None for a root such as Project."""
+        """The reference to the owner, from the last placeholder of the path. None for Project."""
         if not self.collection.placeholders:
             return None
         return self.parent_field(self.collection.placeholders[-1])
 
     def parent_field(self, placeholder: str) -> FieldSpec:
-        """The single reference that fills a placeholder."""
+        """Returns the reference that provides the ID for a placeholder."""
         return next(f for f in self.references if not f.many and f.to is not None and f.to.kind.lower() == placeholder)
 
     def __str__(self) -> str:

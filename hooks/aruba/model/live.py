@@ -1,4 +1,4 @@
-"""A cloud resource as the API shows it, read tolerantly: absent, null and unknown members never raise (api §3, §4)."""
+"""`Live`, a resource as the API returns it. Missing, null and unknown members never raise (api §3, §4)."""
 
 from __future__ import annotations
 
@@ -9,12 +9,12 @@ Ids = frozenset[str]
 
 
 def last_segment(uri: object) -> str:
-    """The id at the end of a resource URI; URIs differ in case and spelling, ids do not (api §3)."""
+    """Returns the ID at the end of a URI, in lower case. The rest of a URI has several spellings (api §3.2)."""
     return uri.rstrip("/").rsplit("/", 1)[-1].lower() if isinstance(uri, str) else ""
 
 
 def dig(body: Any, path: str) -> Any:
-    """The value at a dotted path, or None where any step is missing."""
+    """Returns the value at a dotted path, or None if a member is missing."""
     for step in path.split("."):
         if not isinstance(body, Mapping):
             return None
@@ -23,13 +23,13 @@ def dig(body: Any, path: str) -> Any:
 
 
 class Live(NamedTuple):
-    """One resource: the whole answer, or a row of a listing."""
+    """One resource, from a GET or from a listing."""
 
     body: Mapping[str, Any]
 
     @property
     def id(self) -> str:
-        """`metadata.id`; older answers carry it at the top (api §8.6)."""
+        """`metadata.id`, or the `id` at the top level of older responses (api §8.6)."""
         return str(dig(self.body, "metadata.id") or self.body.get("id") or "")
 
     @property
@@ -46,23 +46,23 @@ class Live(NamedTuple):
         return str(dig(self.body, "status.state") or "")
 
     @property
-    def trouble(self) -> str:
-        """Why the platform says it failed or was disabled, in its own words; empty when it does not say."""
-        told = [dig(self.body, "status.failureReason"), dig(self.body, "status.error.message")]
+    def failure_reason(self) -> str:
+        """Why the resource failed or was disabled, in the API's words. Empty if the API gives no reason."""
+        texts = [dig(self.body, "status.failureReason"), dig(self.body, "status.error.message")]
         reasons = dig(self.body, "status.disableStatusInfo.reasons")
-        told += reasons if isinstance(reasons, list) else []
-        return ", ".join(str(text) for text in told if text)
+        texts += reasons if isinstance(reasons, list) else []
+        return ", ".join(str(text) for text in texts if text)
 
     def get(self, path: str) -> Any:
-        """A property by dotted path, None when the cloud does not return it: no opinion, never a difference."""
+        """Returns a property by its dotted path, or None if the API does not return it."""
         return dig(self.body.get("properties"), path)
 
     def meta(self, path: str) -> Any:
-        """A metadata member by dotted path."""
+        """Returns a metadata member by its dotted path."""
         return dig(self.body.get("metadata"), path)
 
     def linked(self, collection: str) -> Ids | None:
-        """Ids of the linked resources of one collection, None when the answer has no links at all."""
+        """Returns the IDs of the linked resources of one collection, or None if the response has no links."""
         links = self.get("linkedResources")
         if not isinstance(links, list):
             return None
@@ -72,12 +72,12 @@ class Live(NamedTuple):
 
 
 def linked(live: Live) -> list[str]:
-    """The URIs of everything that a resource is bound to, from its links (api §4.4), sorted."""
+    """Returns the sorted URIs of the resources that this one is bound to (api §4.4)."""
     links = live.get("linkedResources")
     uris = [link.get("uri") for link in links if isinstance(link, Mapping)] if isinstance(links, list) else []
     return sorted(uri for uri in uris if isinstance(uri, str) and uri.count("/") > 1)
 
 
 def holders(live: Live) -> list[str]:
-    """What a resource is bound to, as `<collection>/<id>`."""
+    """Returns the resources that this one is bound to, as `<collection>/<id>`."""
     return ["/".join(uri.rstrip("/").rsplit("/", 2)[-2:]) for uri in linked(live)]

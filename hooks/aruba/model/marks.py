@@ -1,4 +1,4 @@
-"""Marks on the fields of a kind: where a value goes in the API's body, where it is seen, what it points at."""
+"""Annotations for the fields of a spec or status. They define how a field relates to the API and to other objects."""
 
 from __future__ import annotations
 
@@ -9,34 +9,35 @@ from hooks.aruba.model.live import Live
 
 
 class At(NamedTuple):
-    """Written to, and read from, this dotted path under `properties`."""
+    """The field is written to and read from this dotted path in `properties`."""
 
     path: str
 
 
 class AtMeta(NamedTuple):
-    """Written to, and read from, this dotted path under `metadata`."""
+    """The field is written to and read from this dotted path in `metadata`."""
 
     path: str
 
 
 class Seen(NamedTuple):
-    """Read by a function where the answer's shape differs from the request's (api §8.9); None means not returned.
+    """A function reads the field, because the response has another shape than the request (api §8.9).
 
-    A reference that is Seen without At is never in the POST and no condition of it: it is attached later.
+    It returns None if the API does not return the value. A reference with `Seen` but without `At` is not part of the
+    create: it is attached afterwards.
     """
 
     read: Callable[[Live], Any]
 
 
 class To(NamedTuple):
-    """A reference, or a list of references, to objects of this kind."""
+    """The field is a reference, or a list of references, to objects of this kind."""
 
     kind: str
 
 
 class Column(NamedTuple):
-    """A printer column of this name; priority 1 shows only with `-o wide`."""
+    """`kubectl get` shows the field in a column with this name; with priority 1 only for `-o wide`."""
 
     name: str
     priority: int = 0
@@ -44,31 +45,34 @@ class Column(NamedTuple):
 
 
 class Grows(NamedTuple):
-    """A number that may grow and never shrink."""
+    """The value can be increased, but not decreased."""
 
 
 class Ignored(NamedTuple):
-    """Deliberately not compared with the cloud, and why."""
+    """The field is not compared with the cloud, for this reason."""
 
     why: str
 
 
-class Word(NamedTuple):
-    """A word of the platform's, such as a region: its case says nothing (cases 15). Literals are words anyway."""
-
-
-class Absent(NamedTuple):
-    """What a field that is left out asks for, where the cloud always shows one."""
-
-    means: Any
+class CaseInsensitive(NamedTuple):
+    """The field is compared without regard to case, like a region (cases 15). For a `Literal` this is the default."""
 
 
 class Exclusive(NamedTuple):
-    """The referenced resource serves one holder at a time, shown in its `linkedResources` (cases 45)."""
+    """Only one resource at a time can use the referenced one. Its `linkedResources` name the user (cases 45)."""
+
+
+class UsedBy(NamedTuple):
+    """The status field names the objects that use this one, or else what this function finds in the cloud.
+
+    Only for resources that serve one user at a time: the references to them are `Exclusive`.
+    """
+
+    read: Callable[[Live], str | None]
 
 
 class Of(NamedTuple):
-    """A status field that repeats one of a referenced object's, such as the public address of a server."""
+    """The status field repeats a status field of a referenced object, such as the public address of a server."""
 
     reference: str
     field: str

@@ -1,7 +1,4 @@
-"""Segments of a cloud path: the one guard against an ID that would lead a request elsewhere (cases 9).
-
-Kinds build their collections' paths with it, the cloud client checks every path again before anything is sent.
-"""
+"""Checks the segments of API paths, so that no ID can change which resource a request reaches (cases 9)."""
 
 from __future__ import annotations
 
@@ -11,10 +8,10 @@ _SEGMENT = re.compile(r"[A-Za-z0-9_~-][A-Za-z0-9._~-]*")
 
 
 def segment(text: str) -> str:
-    """The same text, if it may stand as one segment of a path; ValueError otherwise.
+    """Returns the text unchanged if it is a valid path segment, and raises ValueError otherwise.
 
-    Only characters that need no escaping may: no blank, slash, percent, query, fragment or dot segment gets through.
+    It allows only characters that need no escaping, and no leading dot.
     """
     if not _SEGMENT.fullmatch(text):
-        raise ValueError(f"{text!r} cannot stand in the path of a request")
+        raise ValueError(f"{text!r} is not valid in the path of a request")
     return text

@@ -1,4 +1,4 @@
-"""Phases and reasons as promised to users (promise/, behaviour §2.1)."""
+"""Phases and reasons in the status. Users rely on them (docs/reference/promise.md, go §2.1)."""
 
 from __future__ import annotations
 
@@ -10,7 +10,7 @@ API_VERSION = f"{GROUP}/{VERSION}"
 
 
 class Phase(StrEnum):
-    """Where an object stands; also the type of the condition that says so."""
+    """The phase of an object, and the type of the condition for this phase."""
 
     PENDING = "Pending"
     CREATING = "Creating"
@@ -24,11 +24,11 @@ class Phase(StrEnum):
 
 
 TIMED = frozenset({Phase.CREATING, Phase.PROVISIONING, Phase.WAITING, Phase.UPDATING, Phase.DELETING})
-"""Transitory phases: without progress for the time-out, the object is shown Failed."""
+"""Phases with a timeout: without progress, the object shows Failed."""
 
 
 class Reason(StrEnum):
-    """The seven reasons of a phase's condition."""
+    """The reasons of a phase's condition."""
 
     SHALL_SYNCHRONIZE = "ShallSynchronize"
     SYNCHRONIZING = "Synchronizing"

@@ -1,4 +1,4 @@
-"""Base models of spec and status: at once what hooks parse, what CRDs are generated from and what docs show."""
+"""Base models of spec and status, from which CRDs and reference pages are generated."""
 
 from __future__ import annotations
 
@@ -7,45 +7,45 @@ from typing import Annotated
 
 from pydantic import BaseModel, ConfigDict, Field
 
-from hooks.aruba.model.marks import AtMeta, Ignored, To, Word
+from hooks.aruba.model.marks import AtMeta, CaseInsensitive, Ignored, To
 from hooks.aruba.model.tenant import TENANT
 
 
 class Schema(BaseModel):
-    """A frozen part of a spec or status; a field's docstring is its description in the CRD."""
+    """Base of all parts of a spec or status. The docstring of a field is its description in the CRD."""
 
     model_config = ConfigDict(frozen=True, extra="ignore", use_attribute_docstrings=True)
 
 
 class Ref(Schema):
-    """A Kubernetes object by name and namespace."""
+    """A reference to a Kubernetes object."""
 
     name: str
     """Name of the referenced object."""
     namespace: str
-    """Namespace of the referenced object; it may differ from this object's own."""
+    """Namespace of the referenced object, which can differ from that of this object."""
 
     def __str__(self) -> str:
         return f"{self.namespace}/{self.name}"
 
 
 class CommonSpec(Schema):
-    """What every kind's spec has."""
+    """The spec fields of all kinds."""
 
     tenant: Annotated[
         str | None,
-        Ignored("it says whose credentials are used; the cloud does not show it"),
+        Ignored("it selects the credentials, and the API does not return it"),
         Field(json_schema_extra={"pattern": TENANT}),
     ] = None
-    """Account or tenant whose credentials the operator uses for this resource; what names none is of its Project's."""
+    """Tenant whose credentials the operator uses for this resource. The default is the tenant of the Project."""
     tags: Annotated[tuple[str, ...] | None, AtMeta("tags")] = None
-    """Tags of the cloud resource; their order does not matter."""
+    """Tags of the cloud resource, in any order. If they are omitted, the cloud keeps the present ones; an empty list removes them."""  # noqa: E501 - one text, shown whole by kubectl explain
 
 
 class RegionalSpec(CommonSpec):
-    """What the spec of every kind but Project has."""
+    """The spec fields of all kinds except Project."""
 
-    region: Annotated[str, AtMeta("location.value"), Word()] = "ITBG-Bergamo"
+    region: Annotated[str, AtMeta("location.value"), CaseInsensitive()] = "ITBG-Bergamo"
     """Region of the resource, for example ITBG-Bergamo."""
     projectReference: Annotated[Ref, To("Project")]
     """The Project that this resource belongs to."""
@@ -55,47 +55,53 @@ class ConditionSchema(Schema):
     """A standard Kubernetes condition."""
 
     type: Annotated[str, Field(max_length=316)]
-    """A phase that this object went through, or Ready, Stalled, ChangeRefused."""
+    """A phase that the object has been in, or Ready, Stalled, ChangeRefused or Suspended."""
     status: str
     """True, False or Unknown."""
     observedGeneration: int | None = None
-    """The generation of the spec that this condition speaks of."""
+    """Generation of the spec that this condition is about."""
     lastTransitionTime: datetime
-    """When status last changed."""
+    """Time when the status of this condition last changed."""
     reason: Annotated[str, Field(min_length=1, max_length=1024)]
-    """Why, in one word."""
+    """Reason for the status, in one word."""
     message: Annotated[str, Field(max_length=32768)]
-    """Why, in a sentence."""
+    """Explanation of the status."""
 
 
 class CommonStatus(Schema):
-    """What every kind's status has; IDs of referenced resources are added from the kind's references."""
+    """The status fields of all kinds. Fields for the IDs of referenced resources are added to the CRD automatically."""
 
     phase: str | None = None
-    """Where this object stands: Pending, Creating, Provisioning, WaitingCondition, Active, Updating, Deleting, Deleted or Failed."""  # noqa: E501 - one sentence, shown whole by kubectl explain
+    """Phase of the object: Pending, Creating, Provisioning, WaitingCondition, Active, Updating, Deleting, Deleted or Failed."""  # noqa: E501 - one sentence, shown whole by kubectl explain
     message: str | None = None
-    """What it is waiting for, or what went wrong, and what can be done."""
+    """What the object is waiting for, or what went wrong and what to do."""
     resourceID: str | None = None
     """ID of the cloud resource."""
     origin: str | None = None
-    """Created (by this operator), TakenOver (from the Go operator) or Adopted (it was there before)."""
+    """Created (by this operator), TakenOver (from the Go operator) or Adopted (the resource existed before)."""
     cloudState: str | None = None
-    """State of the resource in the cloud's own word, at the last look."""
+    """State of the resource when the operator last read it, as the Aruba API names it."""
     observedGeneration: int | None = None
-    """The generation of the spec that this status speaks of."""
+    """Generation of the spec that this status is about."""
     phaseStartTime: datetime | None = None
-    """Since when the current creation, update or deletion has been going on, or last made progress."""
+    """Time when the current creation, update or deletion started or last made progress."""
     nextAttemptTime: datetime | None = None
-    """After a failed call, and after a change: not before this time will it be sent again."""
+    """Earliest time at which the operator repeats a request that failed or has not taken effect yet."""
     missingSince: datetime | None = None
-    """While deleting: since when the resource and its whole project are not found."""
+    """During a deletion: when the operator first found both the resource and its project missing in the cloud."""
     lastChange: str | None = None
-    """Digest of the change that was sent last, and whether the cloud took it, until it is seen to be applied."""
+    """Digest of the last change that was sent, and whether the API accepted it. Removed when the change is visible."""
     appliedSpec: str | None = None
-    """Digest of what was asked for when the cloud was last seen to have it; what differs from then on is drift."""
+    """Digest of the spec that the cloud resource last matched. If the spec is still the same, a difference is drift."""
+    defaultedFields: list[str] | None = None
+    """Fields of an adopted resource for which the spec only has the schema's default. The operator does not change them."""  # noqa: E501 - one text, shown whole by kubectl explain
+    account: str | None = None
+    """Digest of the API key that last showed the resource. Another account cannot see it."""
+    installation: str | None = None
+    """Installation of the operator that manages the object, like the annotation arubacloud.com/installation."""
     namesakes: list[str] | None = None
-    """Resources of the same name in the same place that other objects made, by ID, each with its object if known."""
+    """Resources with the same name in the same collection that belong to other objects: ID, and the object if known."""
     lastHandledReconcileAt: str | None = None
-    """The value of the annotation arubacloud.com/reconcile-at that was last acted on."""
+    """Last value of the annotation arubacloud.com/reconcile-at that the operator has handled."""
     conditions: list[ConditionSchema] | None = None
-    """One condition per phase visited, plus Ready and Stalled."""
+    """One condition for each phase that the object has been in, and Ready, Stalled, ChangeRefused and Suspended."""

@@ -1,46 +1,46 @@
-"""What `status.state` means (api §6). The table is total: a state nobody has met is a class of its own."""
+"""Classifies the state of a cloud resource, `status.state` (api §6). An unknown state has a class of its own."""
 
 from __future__ import annotations
 
 from enum import Enum
 
 
-class Standing(Enum):
-    """The classes of states that anything is decided by."""
+class StateClass(Enum):
+    """The meaning of a state for the engine."""
 
-    CHANGING = "changing"
+    IN_PROGRESS = "in progress"
     READY = "ready"
     FAILED = "failed"
-    LEAVING = "leaving"
+    DELETING = "deleting"
     GONE = "gone"
     UNKNOWN = "unknown"
 
 
 _CLASSES = {
-    Standing.CHANGING: "InCreation Creating Pending Provisioning Updating Enabling Disabling",
-    Standing.READY: "Active Running Stopped NotUsed Used InUse Reserved Available PoweredOff Shutdown",
-    Standing.FAILED: "Failed Error Errored Faulted Disabled",
-    Standing.LEAVING: "Deleting",
-    Standing.GONE: "Deleted",
+    StateClass.IN_PROGRESS: "InCreation Creating Pending Provisioning Updating Enabling Disabling",
+    StateClass.READY: "Active Running Stopped NotUsed Used InUse Reserved Available PoweredOff Shutdown",
+    StateClass.FAILED: "Failed Error Errored Faulted Disabled",
+    StateClass.DELETING: "Deleting",
+    StateClass.GONE: "Deleted",
 }
-_TABLE = {state.lower(): standing for standing, states in _CLASSES.items() for state in states.split()}
+_TABLE = {state.lower(): state_class for state_class, states in _CLASSES.items() for state in states.split()}
 
 
 class States(Enum):
-    """How a kind shows its state."""
+    """How the API returns the state of a kind."""
 
     SHOWN = "shown"
-    """Always in `status.state`; an empty one means not yet known."""
+    """Always in `status.state`. An empty one means that the state is not known yet."""
     SHOWN_OR_EXISTS = "shown or exists"
-    """In `status.state` on some services; without one, existence is readiness (key pairs, api §8.6)."""
+    """In `status.state` or not at all. Without a state, an existing resource is ready (key pairs, api §8.6)."""
     EXISTS = "exists"
-    """No state at all: existence is readiness (projects, api §8.1)."""
+    """Never. An existing resource is ready (projects, api §8.1)."""
 
 
-def standing(states: States, state: str) -> Standing:
-    """The class of a state, for a kind that shows states in this way."""
+def classify_state(states: States, state: str) -> StateClass:
+    """Returns the class of a state; `states` is that of the kind."""
     if states is States.EXISTS:
-        return Standing.READY
+        return StateClass.READY
     if not state:
-        return Standing.READY if states is States.SHOWN_OR_EXISTS else Standing.CHANGING
-    return _TABLE.get(state.lower(), Standing.UNKNOWN)
+        return StateClass.READY if states is States.SHOWN_OR_EXISTS else StateClass.IN_PROGRESS
+    return _TABLE.get(state.lower(), StateClass.UNKNOWN)

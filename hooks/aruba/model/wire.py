@@ -1,42 +1,63 @@
-"""What crosses the port between engine and cloud: the engine asks with these words, `hooks.aruba.cloud` answers."""
+"""The parameters and results of `CloudPort`, the interface between engine and cloud client."""
 
 from __future__ import annotations
 
+from collections.abc import Mapping
 from datetime import datetime
-from enum import Enum
+from enum import Enum, auto
+from types import MappingProxyType
 from typing import Any, NamedTuple
+from urllib.parse import urlencode
 
 from hooks.aruba.model.live import Live
 
 
 class Call(NamedTuple):
-    """One write: method, path below the gateway, body, and the `api-version` of the operation (api §3.1)."""
+    """One request: method, path, body, the query parameter `api-version` (api §3.1), and further parameters."""
 
     method: str
     path: str
     body: dict[str, Any] | None = None
     version: str = "1.0"
+    query: Mapping[str, str] = MappingProxyType({})
+
+    @property
+    def target(self) -> str:
+        """Method, path and parameters, for messages."""
+        return f"{self.method} {self.path}{'?' if self.query else ''}{urlencode(self.query)}"
 
 
-Around = Enum("Around", "STANDS GONE LAST NOTHING")
-"""What is around something that is not found: its project answers; the project is gone too, others are there; it was a
-project, no other is there, and nothing was seen in it lately; or no project at all is visible to these credentials, as
-behind a proxy that has lost its way (cases 14)."""
+class ProjectVisibility(Enum):
+    """What is visible with the credentials if a resource was not found (protocol §7.3)."""
+
+    PROJECT_ANSWERS = auto()
+    """The project exists, so the 404 is about the resource alone."""
+    PROJECT_GONE = auto()
+    """The project is missing too, but other projects are listed."""
+    LAST_PROJECT_GONE = auto()
+    """The resource was the only project, and it has shown no contents recently."""
+    NOTHING_VISIBLE = auto()
+    """No project is visible, as behind a misconfigured gateway (cases 14)."""
 
 
 class Listing(NamedTuple):
-    """A collection as it was when its read was started. Absence is proven by it only when it is `complete`."""
+    """The resources of a collection at the time `started`. It proves absence only if it is `complete`."""
 
     rows: tuple[Live, ...]
     complete: bool
     started: datetime
+    account: str = ""
+    """The account whose API key was used, as a digest."""
 
 
 class Reading(NamedTuple):
-    """One resource by its ID: `live` is None when the API itself said that it is gone. `namesakes` are others of its
-    name in the same collection, None where the read did not show them.
+    """The result of reading one resource; `live` is None if it was not found.
+
+    `namesakes` are other resources with the same name in the collection, or None if the read did not show them.
     """
 
     live: Live | None
     started: datetime
     namesakes: tuple[Live, ...] | None = None
+    account: str = ""
+    """The account whose API key was used, as a digest."""

@@ -1,7 +1,7 @@
-"""What applying manifests would do, call by call: the real engine plays on a shadow of the cluster and of the cloud.
+"""Simulates what applying manifests would do, for the command `plan`.
 
-`objects` is the shadow of the cluster, `resources` that of the cloud, `play` lets time pass on both; for `plan`. What
-is there is read once, nothing is sent.
+The real engine runs on copies of the cluster (`objects`) and of the cloud (`resources`), and `play` simulates the time.
+The real ones are only read.
 """
 
 from hooks.aruba.planning.objects import Objects

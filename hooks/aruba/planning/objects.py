@@ -1,4 +1,4 @@
-"""A shadow of the cluster: its objects in memory, written to as the API server would be, and to be applied to."""
+"""A copy of the cluster's objects in memory, which behaves like the Kubernetes API."""
 
 from __future__ import annotations
 
@@ -6,26 +6,25 @@ import json
 import re
 from collections.abc import Iterable, Iterator, Mapping
 from copy import deepcopy
-from typing import Any
 
-from hooks.aruba.engine.read.references import related
+from hooks.aruba.engine.customize import related
 from hooks.aruba.model.catalog import Catalog
 from hooks.aruba.model.kind import Kind
 from hooks.aruba.model.phases import API_VERSION
 from hooks.contract.replies import RelatedRule
 from hooks.contract.requests import Parent, Related
 from hooks.meta.deadline import Deadline
-from hooks.meta.outcomes import Patched, Stale, Trouble
+from hooks.meta.objects import Raw
+from hooks.meta.outcomes import KubeFailure, Patched, Stale
 
-Raw = dict[str, Any]
 Key = tuple[str, str, str]
 """Plural, namespace, name."""
 LAST_APPLIED = "kubectl.kubernetes.io/last-applied-configuration"
-ONE, SOME = re.compile(r"([^ =]+)=(.*)"), re.compile(r"([^ ]+) in \((.*)\)")
+EQUALS, IN = re.compile(r"([^ =]+)=(.*)"), re.compile(r"([^ ]+) in \((.*)\)")
 
 
 class Objects:
-    """The engine's Kubernetes port, and what Metacontroller would do with its answers. `told` collects Events."""
+    """The `KubePort` of the simulated engine, with the tasks of Metacontroller. `events` collects the Events."""
 
     def __init__(self, catalog: Catalog, found: Iterable[Raw], spaces: Mapping[str, Raw]) -> None:
         self._catalog = catalog
@@ -33,7 +32,7 @@ class Objects:
         self._items: dict[Key, Raw] = {}
         self._spaces = dict(spaces)
         self._writes = 0
-        self.told: list[tuple[str, str]] = []
+        self.events: list[tuple[str, str]] = []
         for item in found:
             self._items[self.key(item)] = deepcopy(item)
 
@@ -44,26 +43,26 @@ class Objects:
     def get(self, key: Key) -> Raw | None:
         return self._items.get(key)
 
-    def apply(self, manifest: Raw, made: str) -> Key:
-        """As `kubectl apply` would: what the manifest says is laid over what is there. `made` is the present time."""
+    def apply(self, manifest: Raw, now: str) -> Key:
+        """Creates or changes an object like `kubectl apply`; `now` is used as the creationTimestamp."""
         key = self.key(manifest)
         given = deepcopy(manifest["metadata"])
         old = self._items.get(key)
         if old is None:
             meta = given | {"namespace": key[1], "uid": f"planned-{len(self._items)}", "generation": 1}
-            self._items[key] = {**deepcopy(manifest), "metadata": {**meta, "creationTimestamp": made}, "status": None}
+            self._items[key] = {**deepcopy(manifest), "metadata": {**meta, "creationTimestamp": now}, "status": None}
         else:
             meta, before = dict(old["metadata"]), _applied_before(old)
             for part in ("annotations", "labels"):
-                meta[part] = _laid(meta.get(part), given.get(part), (before.get("metadata") or {}).get(part))
-            spec = _laid(old.get("spec"), deepcopy(manifest.get("spec")), before.get("spec"))
+                meta[part] = _merge(meta.get(part), given.get(part), (before.get("metadata") or {}).get(part))
+            spec = _merge(old.get("spec"), deepcopy(manifest.get("spec")), before.get("spec"))
             meta["generation"] = int(meta.get("generation") or 1) + (spec != old.get("spec"))
             self._items[key] = {**old, "metadata": meta, "spec": spec}
         self._touch(key)
         return key
 
     def concerned(self, applied: Iterable[Key]) -> list[Key]:
-        """The objects applied, and all that refer to one of them, directly or not."""
+        """Returns the applied objects and all that refer to one of them, directly or indirectly."""
         found = dict.fromkeys(applied)
         for _ in range(len(self._items)):
             more = [key for key in self._items if key not in found and any(k in found for k in self._refers(key))]
@@ -81,7 +80,7 @@ class Objects:
                     yield self._plurals[field.to.kind], str(one.get("namespace")), str(one.get("name"))
 
     def related(self, kind: Kind, parent: Parent) -> Related:
-        """What Metacontroller would show with the object."""
+        """Returns the related objects that Metacontroller would send with this one."""
         groups: Related = {}
         for rule in related(kind, self._catalog, parent):
             if rule.resource == "namespaces":
@@ -89,12 +88,12 @@ class Objects:
                 continue
             for key, item in self._items.items():
                 group = groups.setdefault(f"{item['kind']}.{API_VERSION}", {}) if key[0] == rule.resource else None
-                if group is not None and _chosen(rule, key, item):
+                if group is not None and _is_selected(rule, key, item):
                     group[f"{key[1]}/{key[2]}"] = item
         return groups
 
-    def answered(self, key: Key, status: Raw) -> bool:
-        """The status is written; whether that changed anything."""
+    def write_status(self, key: Key, status: Raw) -> bool:
+        """Writes the status. Returns whether it has changed."""
         item = self._items[key]
         if item.get("status") == status:
             return False
@@ -107,9 +106,9 @@ class Objects:
         item = self._items[key]
         self._items[key] = {**item, "metadata": {**item["metadata"], "resourceVersion": f"planned-{self._writes}"}}
 
-    # the engine's port
+    # The methods of `KubePort`
 
-    async def annotate(
+    async def patch_metadata(
         self,
         plural: str,
         namespace: str,
@@ -120,7 +119,7 @@ class Objects:
         annotations: Mapping[str, str | None],
         labels: Mapping[str, str | None],
         deadline: Deadline,
-    ) -> Patched | Stale | Trouble:
+    ) -> Patched | Stale | KubeFailure:
         item = self._items.get((plural, namespace, name))
         if item is None or item["metadata"].get("resourceVersion") != resource_version:
             return Stale("the object has changed since")
@@ -132,7 +131,7 @@ class Objects:
         self._touch((plural, namespace, name))
         return Patched(self._items[plural, namespace, name])
 
-    async def unfinalize(
+    async def set_finalizers(
         self,
         plural: str,
         namespace: str,
@@ -142,32 +141,35 @@ class Objects:
         resource_version: str,
         finalizers: list[str],
         deadline: Deadline,
-    ) -> Patched | Stale | Trouble:
+    ) -> Patched | Stale | KubeFailure:
         return Patched(self._items[plural, namespace, name])
 
-    async def read(self, plural: str, namespace: str, name: str, deadline: Deadline) -> Raw | Trouble | None:
+    async def get_object(self, plural: str, namespace: str, name: str, deadline: Deadline) -> Raw | KubeFailure | None:
         return self._items.get((plural, namespace, name))
 
-    async def space(self, name: str, deadline: Deadline) -> Raw | Trouble | None:
+    async def get_namespace(self, name: str, deadline: Deadline) -> Raw | KubeFailure | None:
         return self._spaces.get(name)
 
-    async def leaving(self, plural: str, deadline: Deadline) -> bool | Trouble:
+    async def cluster_id(self, deadline: Deadline) -> str | KubeFailure:
+        return ""
+
+    async def crd_deleting(self, plural: str, deadline: Deadline) -> bool | KubeFailure:
         return False
 
-    async def labelled(self, plural: str, selector: str, deadline: Deadline) -> list[Raw] | Trouble:
+    async def list_objects(self, plural: str, selector: str, deadline: Deadline) -> list[Raw] | KubeFailure:
         return [item for key, item in self._items.items() if key[0] == plural and _matches(selector, item)]
 
     async def delete(
         self, plural: str, namespace: str, name: str, uid: str, deadline: Deadline
-    ) -> Stale | Trouble | None:
-        return Trouble("a plan deletes nothing")
+    ) -> Stale | KubeFailure | None:
+        return KubeFailure("objects cannot be deleted in a plan")
 
-    def tell(self, raw: Raw, kind: str, warning: bool, reason: str, message: str) -> None:
-        self.told.append((reason, message))
+    def record_event(self, raw: Raw, kind: str, warning: bool, reason: str, message: str) -> None:
+        self.events.append((reason, message))
 
 
 def _applied_before(item: Raw) -> Raw:
-    """The manifest that `kubectl apply` wrote down the last time; empty where it did not, or nobody can read it."""
+    """Returns the manifest of the last `kubectl apply`, or an empty one if it is missing or invalid."""
     try:
         found = json.loads((item["metadata"].get("annotations") or {}).get(LAST_APPLIED, ""))
     except ValueError:
@@ -175,23 +177,23 @@ def _applied_before(item: Raw) -> Raw:
     return found if isinstance(found, dict) else {}
 
 
-def _laid(old: Raw | None, new: Raw | None, before: Raw | None) -> Raw:
-    """The new over the old; what was applied before and is applied no more goes."""
+def _merge(old: Raw | None, new: Raw | None, before: Raw | None) -> Raw:
+    """Merges the new values into the old ones. Removes those that only the last applied manifest contains."""
     kept = {name: value for name, value in (old or {}).items() if name not in (before or {}) or name in (new or {})}
     return {**kept, **(new or {})}
 
 
-def _chosen(rule: RelatedRule, key: Key, item: Raw) -> bool:
+def _is_selected(rule: RelatedRule, key: Key, item: Raw) -> bool:
     labels = item["metadata"].get("labels") or {}
-    wanted = (rule.labelSelector or {}).get("matchLabels") or {}
+    expected = (rule.labelSelector or {}).get("matchLabels") or {}
     named = rule.names is None or (key[2] in rule.names and rule.namespace in (None, key[1]))
-    return named and all(labels.get(label) == value for label, value in wanted.items())
+    return named and all(labels.get(label) == value for label, value in expected.items())
 
 
 def _matches(selector: str, item: Raw) -> bool:
     labels = item["metadata"].get("labels") or {}
     if not selector:
         return True
-    if found := SOME.fullmatch(selector):
+    if found := IN.fullmatch(selector):
         return labels.get(found[1]) in found[2].split(",")
-    return (found := ONE.fullmatch(selector)) is not None and labels.get(found[1]) == found[2]
+    return (found := EQUALS.fullmatch(selector)) is not None and labels.get(found[1]) == found[2]

@@ -1,4 +1,4 @@
-"""Passes over shadow objects, by Metacontroller's rules and in shadow time, until nothing more happens."""
+"""Runs passes on the copied objects in simulated time, like Metacontroller, until nothing changes any more."""
 
 from __future__ import annotations
 
@@ -6,25 +6,25 @@ from collections.abc import Iterable
 from datetime import datetime, timedelta
 from typing import NamedTuple
 
-from hooks.aruba.engine.ports import Ports
+from hooks.aruba.engine.read.policies import EngineSettings
 from hooks.aruba.engine.reconcile import reconcile
-from hooks.aruba.engine.story import Policy
 from hooks.aruba.model.catalog import Catalog
+from hooks.aruba.model.ports import Ports
 from hooks.aruba.model.wire import Call
 from hooks.aruba.planning.objects import Key, Objects
 from hooks.aruba.planning.resources import Resources
-from hooks.contract.replies import Busy
+from hooks.contract.replies import RetryLater
 from hooks.contract.requests import Parent, SyncCall
 from hooks.meta.deadline import Deadline
 
 QUIET = timedelta(minutes=5)
-"""Nothing happened for so long: nothing will, unless somebody does something."""
+"""The simulation ends after this time without a change."""
 LONGEST = timedelta(hours=2)
 BUDGET = 22.0
 
 
 class ShadowClock:
-    """Time that passes only here."""
+    """A clock with simulated time."""
 
     def __init__(self, start: datetime) -> None:
         self._start = start
@@ -38,7 +38,7 @@ class ShadowClock:
 
 
 class Planned(NamedTuple):
-    """One thing that would happen to an object: a call, or one that needs none, such as an adoption."""
+    """One action for an object; `call` is None if it needs no request, as for an adoption."""
 
     kind: str
     path: str
@@ -47,7 +47,7 @@ class Planned(NamedTuple):
 
 
 class Outcome(NamedTuple):
-    """How an object would end: its phase, whether it is Ready, and its message."""
+    """The final status of an object."""
 
     kind: str
     path: str
@@ -57,10 +57,10 @@ class Outcome(NamedTuple):
 
 
 class Player:
-    """One play."""
+    """One simulation."""
 
     def __init__(
-        self, catalog: Catalog, objects: Objects, resources: Resources, clock: ShadowClock, policy: Policy
+        self, catalog: Catalog, objects: Objects, resources: Resources, clock: ShadowClock, policy: EngineSettings
     ) -> None:
         self._catalog = catalog
         self._kinds = {kind.names.plural: kind for kind in catalog}
@@ -72,7 +72,7 @@ class Player:
         self.planned: list[Planned] = []
 
     async def run(self, keys: list[Key]) -> None:
-        """Each pass that changes something wakes all: any of them may refer to it."""
+        """Runs the passes when they are due. After a change all objects are due, because any may refer to that one."""
         due = dict.fromkeys(keys, self._clock.at)
         last = start = self._clock.at
         while due and self._clock.at - last < QUIET and self._clock.at - start < LONGEST:
@@ -85,48 +85,53 @@ class Player:
                 due = {one: min(at, self._clock.at + timedelta(seconds=0.01)) for one, at in due.items()}
 
     async def _pass(self, key: Key) -> tuple[bool, float]:
-        """Whether anything changed, and the seconds until the next pass."""
+        """Runs one pass. Returns whether it changed anything, and the seconds until the next one."""
         kind, item = self._kinds[key[0]], self._objects.get(key)
         if item is None or item["metadata"].get("deletionTimestamp"):
             return False, QUIET.total_seconds()
         parent = Parent.model_validate(item)
         call = SyncCall(parent=parent, related=self._objects.related(kind, parent))
-        calls, events = len(self._resources.sent), len(self._objects.told)
+        calls, events = len(self._resources.sent), len(self._objects.events)
         deadline = Deadline(self._clock.monotonic() + BUDGET)
         reply = await reconcile(kind, self._catalog, call, self._ports, self._policy, deadline)
-        self._note(key, self._resources.sent[calls:], self._objects.told[events:])
-        if isinstance(reply, Busy):
+        self._record(key, self._resources.sent[calls:], self._objects.events[events:])
+        if isinstance(reply, RetryLater):
             return self._objects.get(key) != item, float(reply.retry_after)
-        changed = self._objects.answered(key, {**reply.status, "observedGeneration": parent.metadata.generation})
+        changed = self._objects.write_status(key, {**reply.status, "observedGeneration": parent.metadata.generation})
         return changed or self._objects.get(key) != item, reply.resyncAfterSeconds or 30.0
 
-    def _note(self, key: Key, calls: list[Call], told: list[tuple[str, str]]) -> None:
+    def _record(self, key: Key, calls: list[Call], events: list[tuple[str, str]]) -> None:
         kind, path = self._kinds[key[0]].names.kind, f"{key[1]}/{key[2]}"
-        said = dict(told)
+        messages = dict(events)
         for call in calls:
-            self.planned.append(Planned(kind, path, call, _what(call, said)))
-        if not calls and "Adopted" in said:
-            self.planned.append(Planned(kind, path, None, said["Adopted"]))
+            self.planned.append(Planned(kind, path, call, _description(call, messages)))
+        if not calls and "Adopted" in messages:
+            self.planned.append(Planned(kind, path, None, messages["Adopted"]))
 
 
-def _what(call: Call, said: dict[str, str]) -> str:
-    if "DriftCorrected" in said:
-        return said["DriftCorrected"]
-    if "Changing" in said:
-        return said["Changing"].removeprefix("The cloud took the request to ")
+def _description(call: Call, messages: dict[str, str]) -> str:
+    if "DriftCorrected" in messages:
+        return messages["DriftCorrected"]
+    if "Changing" in messages:
+        return messages["Changing"].removeprefix("Sent the request to ")
     if call.method == "POST":
         return f"create {(call.body or {}).get('metadata', {}).get('name', '')!r}"
     return ""
 
 
 async def play(
-    catalog: Catalog, objects: Objects, resources: Resources, clock: ShadowClock, policy: Policy, keys: Iterable[Key]
+    catalog: Catalog,
+    objects: Objects,
+    resources: Resources,
+    clock: ShadowClock,
+    policy: EngineSettings,
+    keys: Iterable[Key],
 ) -> tuple[list[Planned], list[Outcome]]:
-    """What would happen to these objects, in order, and how each would end."""
-    wanted = list(keys)
+    """Returns the actions for these objects in order, and the final status of each."""
+    applied = list(keys)
     player = Player(catalog, objects, resources, clock, policy)
-    await player.run(wanted)
-    return player.planned, [_outcome(player, key, objects) for key in wanted]
+    await player.run(applied)
+    return player.planned, [_outcome(player, key, objects) for key in applied]
 
 
 def _outcome(player: Player, key: Key, objects: Objects) -> Outcome:

@@ -1,6 +1,6 @@
-"""A shadow of the cloud: what is there, read once, with what would have been sent laid over it.
+"""A copy of the cloud's resources in memory, to which writes are applied at once.
 
-The engine takes it for the cloud. Everything that is sent settles at once, as asked for.
+It reads each collection or resource from the real cloud when the engine first needs it.
 """
 
 from __future__ import annotations
@@ -15,17 +15,17 @@ from hooks.aruba.model.failure import Cause, Failure
 from hooks.aruba.model.kind import Action, Kind
 from hooks.aruba.model.live import Live, last_segment
 from hooks.aruba.model.states import States
-from hooks.aruba.model.wire import Around, Call, Listing, Reading
+from hooks.aruba.model.wire import Call, Listing, ProjectVisibility, Reading
 from hooks.meta.deadline import Deadline
+from hooks.meta.objects import Raw
 
-Body = dict[str, Any]
 _Place = tuple[str, str]
-"""A tenant, and a path: two accounts have a list of projects each."""
+"""Tenant and path, because each account has its own list of projects."""
 PROJECTS = "/projects"
 
 
 class Reader(Protocol):
-    """The cloud as it is; each answer is asked for once."""
+    """Reads the real cloud."""
 
     async def listing(self, path: str) -> Listing | Failure: ...
 
@@ -39,7 +39,7 @@ class Clock(Protocol):
 
 
 class Resources:
-    """The engine's cloud port; `reader` gives the cloud as a tenant sees it. `sent` collects the calls, in order."""
+    """The `CloudPort` of the simulated engine; `reader` returns the reader of a tenant. `sent` collects the writes."""
 
     def __init__(self, catalog: Catalog, reader: Callable[[str], Reader], clock: Clock) -> None:
         self._kinds = {kind.collection.name: kind for kind in catalog}
@@ -51,16 +51,19 @@ class Resources:
         self._made = 0
         self.sent: list[Call] = []
 
-    async def ready(self, tenant: str, deadline: Deadline) -> Failure | None:
+    async def reserve(self, tenant: str, deadline: Deadline) -> Failure | None:
         return None
 
-    async def listing(
+    async def account(self, tenant: str, deadline: Deadline) -> str | Failure:
+        return ""
+
+    async def list_resources(
         self, tenant: str, path: str, since: datetime, deadline: Deadline, *, proof: bool
     ) -> Listing | Failure:
         rows = await self._known(tenant, path)
         return rows if isinstance(rows, Failure) else Listing(tuple(rows.values()), True, self._clock.now())
 
-    async def item(
+    async def get_resource(
         self, tenant: str, path: str, resource_id: str, since: datetime, deadline: Deadline, *, proof: bool
     ) -> Reading | Failure:
         rows = await self._known(tenant, path)
@@ -74,21 +77,21 @@ class Resources:
             live = found
         return Reading(live, self._clock.now())
 
-    async def around(
+    async def project_visibility(
         self, tenant: str, path: str, resource_id: str, since: datetime, deadline: Deadline
-    ) -> Around | Failure:
+    ) -> ProjectVisibility | Failure:
         projects = await self._known(tenant, PROJECTS)
         if isinstance(projects, Failure):
             return projects
         inside = path.split("/")[2].lower() if path.startswith(f"{PROJECTS}/") else ""
         if inside in projects:
-            return Around.STANDS
+            return ProjectVisibility.PROJECT_ANSWERS
         others = [one for one in projects if one != resource_id.lower()]
         if not others:
-            return Around.NOTHING
-        return Around.GONE if inside else Around.STANDS
+            return ProjectVisibility.NOTHING_VISIBLE
+        return ProjectVisibility.PROJECT_GONE if inside else ProjectVisibility.PROJECT_ANSWERS
 
-    async def send(self, tenant: str, call: Call, deadline: Deadline, leave_by: float | None = None) -> Live | Failure:
+    async def write(self, tenant: str, call: Call, deadline: Deadline, leave_by: float | None = None) -> Live | Failure:
         self.sent.append(call)
         if call.method == "POST" and call.path.rpartition("/")[2] in self._kinds:
             return await self._make(tenant, call)
@@ -97,7 +100,7 @@ class Resources:
             path, _, name = path.rpartition("/")
         rows = await self._known(tenant, path)
         if isinstance(rows, Failure) or name.lower() not in rows:
-            return Failure(Cause.GONE, f"{call.path} is not there", 404)
+            return Failure(Cause.GONE, f"{call.path} does not exist", 404)
         kind = self._kinds[path.rpartition("/")[2]]
         if call.method == "DELETE":
             return rows.pop(name.lower())
@@ -120,11 +123,11 @@ class Resources:
         return rows[new]
 
     async def _known(self, tenant: str, path: str) -> dict[str, Live] | Failure:
-        """What is in a collection: of what is only planned nothing can be there already."""
+        """Returns the resources of a collection. A collection inside a planned resource is empty at first."""
         place = (tenant, path)
         if place not in self._rows and place not in self._failed:
-            nothing = Listing((), True, self._clock.now())
-            found = nothing if _planned(path) else await self._reader(tenant).listing(path)
+            empty = Listing((), True, self._clock.now())
+            found = empty if _planned(path) else await self._reader(tenant).listing(path)
             if isinstance(found, Failure):
                 self._failed[place] = found
             else:
@@ -143,8 +146,8 @@ def _planned(text: str) -> bool:
     return "/new-" in f"/{text}"
 
 
-def _shown(sent: Body) -> Body:
-    """The properties of a request as an answer shows them: what was referred to is linked (api §4.4, §8.9)."""
+def _shown(sent: Raw) -> Raw:
+    """Converts the properties of a request to those of a response, which has links (api §4.4, §8.9)."""
     links = [link for value in sent.values() for link in (value if isinstance(value, list) else [value]) if _uri(link)]
     cards = [{"subnet": link["uri"]} for link in links if "/subnets/" in link["uri"].lower()]
     more = {"networkInterfaces": cards} if cards else {}
@@ -166,8 +169,8 @@ def _changed(kind: Kind, live: Live, call: Call) -> Live:
     return Live({**live.body, "properties": _moved(live, body.get(action.add, []), body.get(action.remove, []))})
 
 
-def _moved(live: Live, add: list[Body], remove: list[Body]) -> Body:
-    """What an action brings and takes, among the links and, where it is a subnet, the interfaces."""
+def _moved(live: Live, add: list[Raw], remove: list[Raw]) -> Raw:
+    """Applies an action to the linked resources and, for subnets, to the network interfaces."""
     properties = dict(live.body.get("properties") or {})
     gone = {last_segment(link["uri"]) for link in remove}
     links = [link for link in properties.get("linkedResources") or [] if last_segment(link.get("uri")) not in gone]

@@ -1,8 +1,8 @@
-"""What `doctor` looks at, one module a subject; `release` asks some of the same questions before it acts.
+"""The checks of `doctor`, one module for each subject. `release` uses some of them too.
 
-Nothing here writes, and nothing raises for what a cluster holds: each check says what it found and how to mend it.
+Checks only read. They report problems as findings and raise nothing.
 """
 
-from hooks.cli.checks.finding import Finding, fail, ok, unseen, warn
+from hooks.cli.checks.finding import Finding, fail, not_checked, ok, warn
 
-__all__ = ["Finding", "fail", "ok", "unseen", "warn"]
+__all__ = ["Finding", "fail", "not_checked", "ok", "warn"]

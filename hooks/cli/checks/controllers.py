@@ -1,4 +1,4 @@
-"""Does Metacontroller know what to call? The CompositeControllers are held against the generated ones."""
+"""Checks that the CompositeControllers match the generated ones."""
 
 from __future__ import annotations
 
@@ -9,20 +9,20 @@ from typing import Any, NamedTuple
 from hooks.aruba.model.catalog import Catalog
 from hooks.aruba.model.kind import Kind
 from hooks.aruba.model.phases import GROUP
-from hooks.cli.checks.finding import Finding, fail, ok, unseen, warn
+from hooks.aruba.names import operator_names
+from hooks.cli.checks.finding import Finding, fail, not_checked, ok, warn
 from hooks.cli.checks.metacontroller import INSTALL
 from hooks.cli.cluster import CONTROLLERS, DEFINITIONS, Cluster, at, meta
-from hooks.kube.answers import Raw
 from hooks.manifests import HOOK_TIMEOUT, composite_controllers
+from hooks.meta.objects import Raw
 from hooks.meta.times import parse_duration
 
 APPLY = "kubectl apply -k metacontroller (of this version)"
 HOOKS = ("sync", "finalize", "customize")
-CRD = "compositecontrollers.metacontroller.k8s.io"
 
 
 class Controllers(NamedTuple):
-    """The findings, the base URLs that the controllers call, and the resync period of each kind that says one."""
+    """Findings, the base URLs that the controllers call, and the resync period of each kind that sets one."""
 
     findings: list[Finding]
     bases: tuple[str, ...] = ()
@@ -30,56 +30,56 @@ class Controllers(NamedTuple):
 
 
 async def controllers(cluster: Cluster, catalog: Catalog, local: bool) -> Controllers:
-    """One line for all controllers that are as generated, one for each that is not."""
+    """Returns one finding for all controllers that match this version, and one for each that does not."""
     definition = await cluster.get(
         f"{DEFINITIONS}/customresourcedefinitions/compositecontrollers.metacontroller.k8s.io"
     )
     if definition is None and local:
-        return Controllers([warn("CompositeControllers: not checked, local mode has them built in", "nothing to do")])
+        return Controllers([warn("CompositeControllers not checked: local mode has them built in", "nothing to do")])
     if definition is None:
         return Controllers([fail("Metacontroller's CRD compositecontrollers is missing", f"{INSTALL}, then {APPLY}")])
     found = await cluster.items(f"{CONTROLLERS}/compositecontrollers")
     if not isinstance(found, list):
-        return Controllers([unseen("CompositeControllers", found)])
+        return Controllers([not_checked("CompositeControllers", found)])
     bases, faults, fine = [], [], 0
     for kind in catalog:
-        base, finding = _judge(kind, found)
+        base, finding = _check(kind, found)
         bases += [base] if base else []
         faults += [finding] if finding is not None else []
         fine += finding is None
-    good = [ok(f"CompositeControllers: {fine} of {len(list(catalog))} as generated, calling {_told(bases)}")]
-    findings = [*(good if fine else []), *faults, *_strangers(catalog, found)]
+    good = [ok(f"CompositeControllers: {fine} of {len(list(catalog))} match this version and call {_targets(bases)}")]
+    findings = [*(good if fine else []), *faults, *_duplicates(catalog, found)]
     return Controllers(findings, tuple(dict.fromkeys(bases)), _periods(catalog, found))
 
 
 def _periods(catalog: Catalog, found: list[Raw]) -> dict[str, float]:
-    said = {meta(item).get("name"): at(item, "spec", "resyncPeriodSeconds") for item in found}
-    named = {str(kind): said.get(f"{kind.names.plural}.{GROUP}") for kind in catalog}
+    periods = {meta(item).get("name"): at(item, "spec", "resyncPeriodSeconds") for item in found}
+    named = {str(kind): periods.get(f"{kind.names.plural}.{GROUP}") for kind in catalog}
     return {kind: float(period) for kind, period in named.items() if isinstance(period, int) and period > 0}
 
 
-def _told(bases: list[str]) -> str:
-    return " and ".join(dict.fromkeys(bases)) or "nobody"
+def _targets(bases: list[str]) -> str:
+    return " and ".join(dict.fromkeys(bases)) or "no URL"
 
 
-def _judge(kind: Kind, found: list[Raw]) -> tuple[str, Finding | None]:
+def _check(kind: Kind, found: list[Raw]) -> tuple[str, Finding | None]:
     name = f"{kind.names.plural}.{GROUP}"
     live = next((item for item in found if meta(item).get("name") == name), None)
     if live is None:
-        return "", fail(f"CompositeController {name} is missing: nobody acts on {kind} objects", APPLY)
+        return "", fail(f"CompositeController {name} is missing: {kind} objects are not reconciled", APPLY)
     hooks = {hook: at(live, "spec", "hooks", hook) for hook in HOOKS}
     base, ending, _ = url_of(hooks["sync"]).rpartition(f"/v2/{kind.names.plural}/sync")
     if not ending:
-        return "", fail(f"CompositeController {name} does not call this operator: {url_of(hooks['sync'])!r}", APPLY)
-    (wanted,) = composite_controllers([kind], base_url=base)
-    place = _lacking(_plain(wanted["spec"]), _plain(at(live, "spec")), "spec")
+        return "", fail(f"CompositeController {name} calls {url_of(hooks['sync'])!r} instead of this operator", APPLY)
+    (wanted,) = composite_controllers(operator_names([kind], base))
+    place = _first_difference(_comparable(wanted["spec"]), _comparable(at(live, "spec")), "spec")
     if place:
         return base, fail(f"CompositeController {name} differs from the generated one at {place}", APPLY)
-    return base, _too_short(name, hooks)
+    return base, _short_timeout(name, hooks)
 
 
 def url_of(hook: Any) -> str:
-    """Where a hook is called, for both ways to say it (mc §1.3); `?edition=` only makes Metacontroller read anew."""
+    """Returns the URL of a hook, given as `url` or as `service` and `path` (mc §1.3), without `?edition=`."""
     webhook = at(hook, "webhook")
     service = at(webhook, "service")
     if not isinstance(service, dict):
@@ -89,26 +89,26 @@ def url_of(hook: Any) -> str:
     return f"{scheme}://{service.get('name')}.{service.get('namespace')}.svc:{port}/{path.removeprefix('/')}"
 
 
-def _plain(spec: Any) -> Raw:
-    """What must be as generated: the resync period and the time-outs are the owner's, the URL has two forms."""
+def _comparable(spec: Any) -> Raw:
+    """Returns the parts that must match. Users choose the resync period and the timeouts."""
     hooks = {
-        hook: {"version": at(said, "version"), "url": url_of(said)}
-        for hook in HOOKS
-        if (said := at(spec, "hooks", hook)) is not None
+        name: {"version": at(hook, "version"), "url": url_of(hook)}
+        for name in HOOKS
+        if (hook := at(spec, "hooks", name)) is not None
     }
     parent = at(spec, "parentResource")
     return {"generateSelector": at(spec, "generateSelector"), "parentResource": parent, "hooks": hooks}
 
 
-def _lacking(wanted: Any, live: Any, path: str) -> str:
-    """Where `live` first lacks what is wanted; more may stand in it."""
+def _first_difference(wanted: Any, live: Any, path: str) -> str:
+    """Returns the path of the first generated value that `live` lacks. Additional values are allowed."""
     if isinstance(wanted, dict):
-        places = (_lacking(value, at(live, name), f"{path}.{name}") for name, value in wanted.items())
+        places = (_first_difference(value, at(live, name), f"{path}.{name}") for name, value in wanted.items())
         return next((place for place in places if place), "")
     return "" if wanted == live else path
 
 
-def _too_short(name: str, hooks: Raw) -> Finding | None:
+def _short_timeout(name: str, hooks: Raw) -> Finding | None:
     for hook in ("sync", "finalize"):
         text = str(at(hooks[hook], "webhook", "timeout") or "10s")
         try:
@@ -116,20 +116,20 @@ def _too_short(name: str, hooks: Raw) -> Finding | None:
         except ValueError:
             short = True
         if short:
-            why = f"CompositeController {name} gives {hook} only {text}: longer passes are cut off and repeated"
+            why = f"CompositeController {name} has a timeout of {text} for {hook}, which cuts off longer reconciles"
             return warn(why, f"set spec.hooks.{hook}.webhook.timeout to {HOOK_TIMEOUT}s")
     return None
 
 
-def _strangers(catalog: Catalog, found: list[Raw]) -> list[Finding]:
-    """Two controllers on one kind would each bring a finalizer, and each act."""
+def _duplicates(catalog: Catalog, found: list[Raw]) -> list[Finding]:
+    """Reports further controllers for a kind: each would add its finalizer and create resources."""
     plurals = {kind.names.plural for kind in catalog}
-    told = []
+    findings = []
     for item in found:
         parent, name = at(item, "spec", "parentResource"), str(meta(item).get("name", ""))
         group = str(at(parent, "apiVersion") or "").partition("/")[0]
         resource = at(parent, "resource")
         if group == GROUP and resource in plurals and name != f"{resource}.{GROUP}":
-            what = f"CompositeController {name} acts on {resource} too: two of them would both create"
-            told.append(fail(what, f"kubectl delete compositecontroller {name}"))
-    return told
+            what = f"CompositeController {name} also serves {resource}: both controllers would create resources"
+            findings.append(fail(what, f"kubectl delete compositecontroller {name}"))
+    return findings

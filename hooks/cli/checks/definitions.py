@@ -1,58 +1,58 @@
-"""Are the kinds there, and of this version? The CRDs are held against those that this version generates."""
+"""Checks that the CRDs are installed and match this version."""
 
 from __future__ import annotations
 
 import asyncio
 from typing import Any, NamedTuple
 
+from hooks.aruba.manifests import crds
 from hooks.aruba.model.catalog import Catalog
 from hooks.aruba.model.phases import VERSION
-from hooks.cli.checks.finding import Finding, fail, ok, unseen, warn
+from hooks.cli.checks.finding import Finding, fail, not_checked, ok, warn
 from hooks.cli.cluster import DEFINITIONS, Cluster, at, meta
-from hooks.kube.answers import Raw
 from hooks.local.guard import SESSION
-from hooks.manifests import crds
 from hooks.meta.conditions import by_type
-from hooks.meta.outcomes import Trouble
+from hooks.meta.objects import Raw
+from hooks.meta.outcomes import KubeFailure
 
 APPLY = "kubectl apply -k crds (of this version)"
 
 
 class Definitions(NamedTuple):
-    """The findings, and whether local mode made this cluster's kinds: there some parts are built in and not seen."""
+    """Findings, and whether local mode created the CRDs: its built-in parts are not visible in the cluster."""
 
     findings: list[Finding]
     local: bool
 
 
 async def definitions(cluster: Cluster, catalog: Catalog) -> Definitions:
-    """One line for all CRDs that are as they should be, one for each that is not."""
+    """Returns one finding for all CRDs that match this version, and one for each that does not."""
     wanted = crds(catalog)
     paths = [f"{DEFINITIONS}/customresourcedefinitions/{crd['metadata']['name']}" for crd in wanted]
     found = await asyncio.gather(*(cluster.get(path) for path in paths))
-    if all(isinstance(live, Trouble) for live in found):
-        return Definitions([unseen("CRDs", next(live for live in found if isinstance(live, Trouble)))], False)
-    told = [_judge(crd, live) for crd, live in zip(wanted, found, strict=True)]
-    faults = [finding for finding in told if finding is not None]
+    if all(isinstance(live, KubeFailure) for live in found):
+        return Definitions([not_checked("CRDs", next(live for live in found if isinstance(live, KubeFailure)))], False)
+    checked = [_check(crd, live) for crd, live in zip(wanted, found, strict=True)]
+    faults = [finding for finding in checked if finding is not None]
     local = any(isinstance(live, dict) and SESSION in (meta(live).get("annotations") or {}) for live in found)
     fine = len(wanted) - len(faults)
     count = f"{fine} of {len(wanted)}" if faults else f"all {len(wanted)}"
-    good = [ok(f"CRDs: {count} established and of this version")] if fine else []
+    good = [ok(f"CRDs: {count} are established and match this version")] if fine else []
     return Definitions([*good, *faults], local)
 
 
-def _judge(wanted: Raw, live: Raw | Trouble | None) -> Finding | None:
+def _check(wanted: Raw, live: Raw | KubeFailure | None) -> Finding | None:
     name = wanted["metadata"]["name"]
     if live is None:
         return fail(f"CRD {name} is missing", APPLY)
-    if isinstance(live, Trouble):
-        return unseen(f"CRD {name}", live)
+    if isinstance(live, KubeFailure):
+        return not_checked(f"CRD {name}", live)
     if meta(live).get("deletionTimestamp"):
-        return fail(f"CRD {name} is being deleted, and all its objects with it", f"wait until it is gone, then {APPLY}")
+        return fail(f"CRD {name} and all its objects are being deleted", f"wait until it is gone, then {APPLY}")
     conditions = by_type(at(live, "status", "conditions"))
     for condition in ("NamesAccepted", "Established"):
         if at(conditions, condition, "status") != "True":
-            why = at(conditions, condition, "message") or "the API server has not said why"
+            why = at(conditions, condition, "message") or "the API server gives no reason"
             return fail(f"CRD {name} is not {condition}: {why}", f"kubectl describe crd {name}")
     return _compare(name, _version(wanted), _version(live))
 
@@ -63,9 +63,9 @@ def _compare(name: str, wanted: Raw, live: Raw) -> Finding | None:
     for part in ("schema", "subresources"):
         place = difference(wanted.get(part), live.get(part), part)
         if place:
-            return fail(f"CRD {name} differs from this version's at {place}", f"differs: {APPLY}")
+            return fail(f"CRD {name} differs from this version's at {place}", APPLY)
     place = difference(wanted.get("additionalPrinterColumns"), live.get("additionalPrinterColumns"), "columns")
-    return warn(f"CRD {name}: what kubectl get shows differs at {place}", f"differs: {APPLY}") if place else None
+    return warn(f"CRD {name} has other kubectl columns than this version, at {place}", APPLY) if place else None
 
 
 def _version(crd: Raw) -> Raw:
@@ -75,7 +75,7 @@ def _version(crd: Raw) -> Raw:
 
 
 def difference(wanted: Any, live: Any, path: str = "") -> str:
-    """Where two JSON values first differ, empty where they do not. An empty list or text is as good as none."""
+    """Returns the path where two JSON values first differ, or "". Empty lists and strings equal missing values."""
     if isinstance(wanted, dict) and isinstance(live, dict):
         for name in sorted(wanted.keys() | live.keys()):
             place = difference(wanted.get(name), live.get(name), f"{path}.{name}".removeprefix("."))

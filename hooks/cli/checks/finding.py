@@ -1,16 +1,16 @@
-"""What a check found, as one line for a person."""
+"""The result of a check, printed as one line."""
 
 from __future__ import annotations
 
 from enum import StrEnum
 from typing import NamedTuple
 
-from hooks.meta.outcomes import Trouble
+from hooks.meta.outcomes import KubeFailure
 from hooks.meta.text import one_line
 
 
 class Level(StrEnum):
-    """How bad it is; only the last makes the command fail."""
+    """Severity. Only FAIL changes the exit code."""
 
     OK = "ok"
     WARN = "warn"
@@ -18,14 +18,14 @@ class Level(StrEnum):
 
 
 class Finding(NamedTuple):
-    """What was found, and how to mend it."""
+    """A result and, for a problem, its fix."""
 
     level: Level
     what: str
     fix: str = ""
 
     def __str__(self) -> str:
-        """The text comes from all over the cluster, so it is made fit for a terminal."""
+        """Removes control characters: the text may come from any object in the cluster."""
         line = f"{self.level:<4}  {one_line(self.what)}"
         return f"{line}  — {one_line(self.fix)}" if self.fix else line
 
@@ -42,8 +42,8 @@ def fail(what: str, fix: str) -> Finding:
     return Finding(Level.FAIL, what, fix)
 
 
-def unseen(what: str, why: Trouble | None) -> Finding:
-    """It could not be looked at: that proves nothing."""
+def not_checked(what: str, why: KubeFailure | None) -> Finding:
+    """Reports that a check was not possible, which is no proof of a problem."""
     if why is None:
-        return warn(f"{what}: not checked, this cluster does not serve that", "in local mode that is as it should be")
-    return warn(f"{what}: not checked, {why.text}", "look as somebody who may")
+        return warn(f"{what} not checked: the API server does not serve this resource", "expected in local mode")
+    return warn(f"{what} not checked: {why.text}", "check that your account may read it")

@@ -1,4 +1,4 @@
-"""The objects themselves: who needs a person, whose credentials are refused, and whom the Go operator still holds."""
+"""Checks for objects that are stalled, lack credentials, or still carry the Go operator's finalizer."""
 
 from __future__ import annotations
 
@@ -7,17 +7,17 @@ from typing import NamedTuple
 
 from hooks.aruba.model.catalog import Catalog
 from hooks.aruba.model.phases import GROUP
-from hooks.cli.checks.finding import Finding, fail, ok, unseen, warn
+from hooks.cli.checks.finding import Finding, fail, not_checked, ok, warn
 from hooks.cli.checks.workloads import Workload, go_operators
 from hooks.cli.cluster import Cluster, at, meta, path_name
 from hooks.meta.conditions import by_type
-from hooks.meta.outcomes import Trouble
+from hooks.meta.outcomes import KubeFailure
 
 NAMED = 3
 
 
 class Objects(NamedTuple):
-    """The findings, those that carry the Go operator's finalizer, and how many there are of each kind that was seen."""
+    """Findings, objects with the Go operator's finalizer (`held`), and the number of objects of each readable kind."""
 
     findings: list[Finding]
     held: list[str]
@@ -25,12 +25,12 @@ class Objects(NamedTuple):
 
 
 async def objects(cluster: Cluster, catalog: Catalog) -> Objects:
-    """How they are, and whom the Go operator still holds."""
-    told: list[Finding] = []
+    """Lists all objects and reports those that need attention."""
+    findings: list[Finding] = []
     held, stalled, refused, counts = [], [], [], {}
     for kind, items in (await cluster.objects(catalog)).items():
-        if isinstance(items, Trouble):
-            told.append(unseen(f"{kind} objects", items))
+        if isinstance(items, KubeFailure):
+            findings.append(not_checked(f"{kind} objects", items))
         else:
             counts[kind] = len(items or ())
         finalizer = f"{catalog[kind].names.singular}.{GROUP}/finalizer"
@@ -40,38 +40,38 @@ async def objects(cluster: Cluster, catalog: Catalog) -> Objects:
             held += [name] if finalizer in (meta(item).get("finalizers") or ()) else []
             stalled += [name] if at(conditions, "Stalled", "status") == "True" else []
             refused += [name] if at(conditions, "Ready", "reason") == "CredentialsUnavailable" else []
-    told += _told(sum(counts.values()), stalled, refused)
-    return Objects(told, held, counts)
+    findings += _summary(sum(counts.values()), stalled, refused)
+    return Objects(findings, held, counts)
 
 
-def _told(count: int, stalled: list[str], refused: list[str]) -> list[Finding]:
-    told = []
+def _summary(count: int, stalled: list[str], refused: list[str]) -> list[Finding]:
+    findings = []
     if refused:
-        fix = "check client-id, client-secret and realm-api; the objects' status.message has the words of the answer"
-        told.append(fail(f"credentials are refused or missing for {_some(refused)}", fix))
+        fix = "check client-id, client-secret and realm-api; the objects' status.message quotes the response"
+        findings.append(fail(f"credentials are refused or missing for {_some(refused)}", fix))
     if stalled:
-        told.append(warn(f"waiting for a person: {_some(stalled)}", "kubectl describe says what each needs"))
-    return told or [ok(f"objects: {count}, none of them stalled")]
+        findings.append(warn(f"stalled: {_some(stalled)}", "kubectl describe shows what each object needs"))
+    return findings or [ok(f"objects: {count}, none stalled")]
 
 
-def go_operator(found: list[Workload] | Trouble | None, held: list[str], bases: Iterable[str]) -> list[Finding]:
-    """Two operators on one object would both create and delete: only one may run."""
-    told = []
+def go_operator(found: list[Workload] | KubeFailure | None, held: list[str], bases: Iterable[str]) -> list[Finding]:
+    """Reports a running Go operator. With two active operators, both create and delete resources."""
+    findings = []
     running = [w for w in go_operators(found) if w.wanted] if isinstance(found, list) else []
     for workload in running:
         what = f"the Go operator runs ({workload})"
         if any(bases):
-            told.append(fail(f"{what} beside this one: both act on every object", workload.stopped))
+            what = f"{what}, and this operator is active too: both act on every object"
+            findings.append(fail(what, workload.stop_command))
         else:
-            told.append(warn(what, f"before this operator is switched on: {workload.stopped}"))
+            findings.append(warn(what, f"before you activate this operator: {workload.stop_command}"))
     if held and not running:
         what = f"the Go operator's finalizer is on {_some(held)}"
-        told.append(
-            warn(what, "make sure that it is scaled to 0, wherever it runs, before this operator is switched on")
-        )
-    if not told and isinstance(found, list):
+        fix = "make sure that the Go operator is scaled to 0, also outside this cluster, before you activate this one"
+        findings.append(warn(what, fix))
+    if not findings and isinstance(found, list):
         return [ok("no Go operator runs")]
-    return told or [unseen("a running Go operator", found if isinstance(found, Trouble) else None)]
+    return findings or [not_checked("Go operator", found if isinstance(found, KubeFailure) else None)]
 
 
 def _some(names: list[str]) -> str:

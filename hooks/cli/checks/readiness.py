@@ -1,54 +1,54 @@
-"""What the hooks say of themselves at `/readyz`, and of those that they depend on."""
+"""Turns the response of the hooks' `/readyz` into findings."""
 
 from __future__ import annotations
 
 from types import MappingProxyType
 from typing import Any
 
-from hooks.cli.checks.finding import Finding, fail, ok, unseen, warn
+from hooks.cli.checks.finding import Finding, fail, not_checked, ok, warn
 from hooks.http import AsyncClient, HTTPError, InvalidURL, Response
 from hooks.kube.answers import body, trouble
-from hooks.meta.outcomes import Trouble
+from hooks.meta.outcomes import KubeFailure
 
 
-async def reach(direct: AsyncClient, url: str) -> Response | Trouble:
-    """Ask a URL that is no part of the cluster's API."""
+async def fetch(direct: AsyncClient, url: str) -> Response | KubeFailure:
+    """Requests a URL outside the Kubernetes API."""
     try:
         return await direct.get(url)
     except (HTTPError, InvalidURL, OSError, ValueError) as fault:
-        return Trouble(f"no answer from {url} ({type(fault).__name__}{f': {fault}' if str(fault) else ''})")
+        return KubeFailure(f"no answer from {url} ({type(fault).__name__}{f': {fault}' if str(fault) else ''})")
 
 
-def readiness(who: str, answer: Response | Trouble, fix: str) -> tuple[list[Finding], dict[str, str]]:
-    if isinstance(answer, Trouble):
-        return [fail(f"hooks at {who} do not answer: {answer.text}", fix)], {}
-    story = body(answer)
-    if "ready" not in story:
-        return [_proxy_said(who, answer, fix)], {}
-    peers = {name: view for name, view in (story.get("peers") or {}).items() if isinstance(view, dict)}
-    reasons = ", ".join(map(str, story.get("reasons") or ()))
-    ready = ok(f"hooks at {who} are ready") if story["ready"] else fail(f"hooks at {who} are not ready: {reasons}", fix)
-    notes = [warn(f"hooks at {who}: {note}", "mend the settings") for note in story.get("notes") or ()]
-    told = [_peer(name, view) for name, view in peers.items()]
-    return [ready, *notes, *told], {name: str(view.get("state")) for name, view in peers.items()}
+def readiness(address: str, answer: Response | KubeFailure, fix: str) -> tuple[list[Finding], dict[str, str]]:
+    """Returns the findings and the state of each connection of the hooks."""
+    if isinstance(answer, KubeFailure):
+        return [fail(f"hooks at {address} do not answer: {answer.text}", fix)], {}
+    report = body(answer)
+    if "ready" not in report:
+        return [_unexpected_answer(address, answer, fix)], {}
+    peers = {name: view for name, view in (report.get("peers") or {}).items() if isinstance(view, dict)}
+    reasons = ", ".join(map(str, report.get("reasons") or ()))
+    not_ready = fail(f"hooks at {address} are not ready: {reasons}", fix)
+    ready = ok(f"hooks at {address} are ready") if report["ready"] else not_ready
+    notes = [warn(f"hooks at {address}: {note}", "correct the settings") for note in report.get("notes") or ()]
+    connections = [_peer(name, view) for name, view in peers.items()]
+    return [ready, *notes, *connections], {name: str(view.get("state")) for name, view in peers.items()}
 
 
-def _proxy_said(who: str, answer: Response, fix: str) -> Finding:
-    """Not the hooks but somebody before them: the API server's proxy, or another program at that address."""
+def _unexpected_answer(address: str, answer: Response, fix: str) -> Finding:
+    """Reports a response that is not from the hooks but from the API server's proxy or another program."""
     if answer.status_code in (401, 403):
-        return unseen(f"hooks at {who}", trouble(answer))
-    said = (
-        trouble(answer).text if body(answer) else f"{answer.status_code} came from a program that is not this operator"
-    )
-    return fail(f"hooks at {who} do not answer: {said}", fix)
+        return not_checked(f"hooks at {address}", trouble(answer))
+    reason = trouble(answer).text if body(answer) else f"another program answered {answer.status_code}"
+    return fail(f"hooks at {address} do not answer: {reason}", fix)
 
 
-_MEND = MappingProxyType(
+_FIXES = MappingProxyType(
     {
-        "kubernetes": "see the hooks' log; is the ClusterRole of metacontroller/ applied?",
-        "cloud": "check api-gateway and that the pods may reach it (egress, proxy, DNS)",
-        "vault": "check vault-address, the role and its secret, and that the pods may reach it (docs/how-to/vault.md)",
-        "token endpoint": "check keycloak-url, realm-api, client-id and client-secret, and that the pods may reach it",
+        "kubernetes": "see the hooks' log, and check that the ClusterRole in metacontroller/ is applied",
+        "cloud": "check api-gateway, and that the pods can reach it (egress, proxy, DNS)",
+        "vault": "check vault-address, the role and its secret, and that the pods can reach it (docs/how-to/vault.md)",
+        "token endpoint": "check keycloak-url, realm-api, client-id and client-secret, and that the pods can reach it",
     }
 )
 
@@ -56,7 +56,8 @@ _MEND = MappingProxyType(
 def _peer(name: str, view: dict[str, Any]) -> Finding:
     state, detail = str(view.get("state")), str(view.get("detail") or "")
     if state == "ok":
-        return ok(f"the hooks reach: {name}, last seen {view.get('age')} s ago")
+        return ok(f"connection of the hooks to {name}: last response {view.get('age')} s ago")
     if state == "unknown":
-        return warn(f"the hooks have not called yet: {name}", "the first object makes them")
-    return fail(f"the hooks do not reach: {name}: {detail}, for {view.get('for')} s", _MEND.get(name, "see their log"))
+        return warn(f"connection of the hooks to {name}: not used yet", "nothing to do: the first object will use it")
+    what = f"connection of the hooks to {name}: {detail}, failing for {view.get('for')} s"
+    return fail(what, _FIXES.get(name, "see the hooks' log"))

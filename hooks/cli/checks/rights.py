@@ -1,4 +1,4 @@
-"""May the service accounts do what the generated roles give them? The API server is asked, right by right."""
+"""Checks that the service accounts have the rights of the generated roles, by SubjectAccessReviews."""
 
 from __future__ import annotations
 
@@ -7,16 +7,16 @@ from collections.abc import Iterable, Sequence
 from itertools import product
 from typing import Any, NamedTuple
 
-from hooks.cli.checks.finding import Finding, fail, ok, unseen
+from hooks.cli.checks.finding import Finding, fail, not_checked, ok
 from hooks.cli.cluster import Cluster, at
-from hooks.meta.outcomes import Trouble
+from hooks.meta.outcomes import KubeFailure
 
 REVIEWS = "/apis/authorization.k8s.io/v1/subjectaccessreviews"
 NAMED = 5
 
 
 class Right(NamedTuple):
-    """One verb on one resource in all namespaces, or on the one object of a name."""
+    """A verb on a resource in all namespaces, or on one named object."""
 
     group: str
     resource: str
@@ -29,7 +29,7 @@ class Right(NamedTuple):
 
 
 def needed(objects: Iterable[dict[str, Any]]) -> list[Right]:
-    """Every right that generated roles give."""
+    """Returns all rights that the generated roles grant."""
     return [
         Right(group, resource, verb, name)
         for item in objects
@@ -43,20 +43,20 @@ def needed(objects: Iterable[dict[str, Any]]) -> list[Right]:
 async def rights(
     cluster: Cluster, who: str, account: tuple[str, str], wanted: Sequence[Right], fix: str
 ) -> list[Finding]:
-    """What a service account, given as namespace and name, may not do of what it needs."""
+    """Reports which of the required rights a service account (namespace, name) lacks."""
     named = f"service account {'/'.join(account)} of {who}"
     first = await _review(cluster, account, wanted[0])
-    if not isinstance(first, bool):  # who may not ask once need not ask forty times
-        return [unseen(f"rights of {named}", first)]
+    if not isinstance(first, bool):  # without the right to create reviews, all others would fail too
+        return [not_checked(f"rights of {named}", first)]
     rest = await asyncio.gather(*(_review(cluster, account, right) for right in wanted[1:]))
     lacking = [str(right) for right, may in zip(wanted, [first, *rest], strict=True) if may is False]
     if not lacking:
         return [ok(f"{named} has the {len(wanted)} rights that it needs")]
     more = f" and {len(lacking) - NAMED} more" if len(lacking) > NAMED else ""
-    return [fail(f"{named} may not: {', '.join(lacking[:NAMED])}{more}", fix)]
+    return [fail(f"{named} lacks rights: {', '.join(lacking[:NAMED])}{more}", fix)]
 
 
-async def _review(cluster: Cluster, account: tuple[str, str], right: Right) -> bool | Trouble | None:
+async def _review(cluster: Cluster, account: tuple[str, str], right: Right) -> bool | KubeFailure | None:
     namespace, name = account
     resource, _, subresource = right.resource.partition("/")
     attributes = {"group": right.group, "resource": resource, "subresource": subresource, "verb": right.verb}

@@ -1,6 +1,6 @@
-"""Where the settings come from: what the Deployment mounts and sets, else ConfigMap and Secret of upstream's names.
+"""Reads the settings that the hooks' Deployment mounts and sets, or else the Go operator's ConfigMap and Secret.
 
-Values of a Secret are judged and never shown.
+Values of a Secret are validated and never printed.
 """
 
 from __future__ import annotations
@@ -10,13 +10,13 @@ import binascii
 from collections.abc import Iterable, Iterator, Mapping
 from typing import Any, NamedTuple
 
-from hooks.cli.checks.finding import Finding, fail, unseen, warn
+from hooks.cli.checks.finding import Finding, fail, not_checked, warn
 from hooks.cli.checks.workloads import Workload
 from hooks.cli.cluster import Cluster, at
-from hooks.meta.outcomes import Trouble
+from hooks.meta.outcomes import KubeFailure
 
 UPSTREAM = ("operator-config", "aruba-controller-manager")
-"""Upstream's names for both objects (behaviour §3.1)."""
+"""Names of the Go operator's ConfigMap and Secret (go §3.1)."""
 _PLACES = (
     ("ConfigMap", "configMap", "name"),
     ("Secret", "secret", "secretName"),
@@ -27,57 +27,59 @@ _PLACES = (
 
 
 class Source(NamedTuple):
-    """One ConfigMap or Secret; `items` are the keys that are taken of it, with the names that they get; none: all."""
+    """A ConfigMap or Secret. `items` are pairs of key and file name; without them, all keys are mounted."""
 
     kind: str
     name: str
     items: tuple[tuple[str, str], ...] = ()
 
     def taken(self, values: dict[str, str]) -> dict[str, str]:
-        """The values under the names by which the hooks find them."""
+        """Returns the values by the names of the mounted files."""
         return {path: values[key] for key, path in self.items if key in values} if self.items else values
 
 
-class Given(NamedTuple):
-    """What the settings are made of; `excused` are keys whose values cannot be seen, `where` names the objects."""
+class SettingsSources(NamedTuple):
+    """All values that are readable. `hidden` are the keys of the others; `where` names the objects in messages."""
 
     config: Mapping[str, str]
     secret: Mapping[str, str]
     environ: Mapping[str, str]
-    excused: frozenset[str]
+    hidden: frozenset[str]
     where: str
 
     def value(self, key: str) -> str:
-        """As the hooks would read it, empty where it is not set."""
+        """Returns the value as the hooks read it, or an empty string."""
         variable = f"ARUBA_{key.upper().replace('-', '_')}"
         return (self.config.get(key) or self.secret.get(key) or self.environ.get(variable) or "").strip()
 
 
-async def given(cluster: Cluster, namespace: str, workload: Workload | None) -> tuple[Given | None, list[Finding]]:
-    """All that can be seen of the settings, None where nothing can."""
-    environ, hidden = _environment(workload)
+async def read_sources(
+    cluster: Cluster, namespace: str, workload: Workload | None
+) -> tuple[SettingsSources | None, list[Finding]]:
+    """Returns the settings, or None if nothing is readable, and findings about the objects that hold them."""
+    environ, references = _environment(workload)
     mounted = tuple(dict.fromkeys(_mounted(workload)))
     data: dict[str, dict[str, str]] = {"ConfigMap": {}, "Secret": {}}
     seen, findings, blind = [], [], False
     for source in mounted or tuple(Source(kind, name) for name in UPSTREAM for kind in data):
         raw = await cluster.get(f"/api/v1/namespaces/{namespace}/{source.kind.lower()}s/{source.name}")
-        told = f"{source.kind} {namespace}/{source.name}"
+        name = f"{source.kind} {namespace}/{source.name}"
         if isinstance(raw, dict):
             data[source.kind] |= source.taken(_decoded(raw))
-            seen.append(told)
-        elif isinstance(raw, Trouble):
-            findings.append(unseen(told, raw))
+            seen.append(name)
+        elif isinstance(raw, KubeFailure):
+            findings.append(not_checked(name, raw))
             blind = blind or source.kind == "Secret"
         elif mounted:
-            findings.append(fail(f"{told} is missing, and {workload} uses it", "create it"))
+            findings.append(fail(f"{name} is missing, but {workload} uses it", "create it"))
     if not seen and not environ:
         nothing = warn(
-            f"no ConfigMap or Secret {' or '.join(UPSTREAM)} in {namespace}", "if they are elsewhere, say --namespace"
+            f"no ConfigMap or Secret {' or '.join(UPSTREAM)} in {namespace}", "pass their namespace as --namespace"
         )
         return None, findings or [nothing]
-    excused = {_key(name) for name in hidden} | ({"client-id", "client-secret"} if blind else set())
+    hidden = {_key(name) for name in references} | ({"client-id", "client-secret"} if blind else set())
     where = ", ".join(seen) or str(workload)
-    return Given(data["ConfigMap"], data["Secret"], environ, frozenset(excused), where), findings
+    return SettingsSources(data["ConfigMap"], data["Secret"], environ, frozenset(hidden), where), findings
 
 
 def _key(variable: str) -> str:
@@ -85,7 +87,7 @@ def _key(variable: str) -> str:
 
 
 def _decoded(raw: Mapping[str, Any]) -> dict[str, str]:
-    """A ConfigMap's keys as they are, a Secret's decoded; certificates are no settings."""
+    """Returns the keys and decoded values of a ConfigMap or Secret. Certificates are no settings."""
     data = raw.get("data") or {}
     if raw.get("kind") != "Secret":
         return {str(key): str(value) for key, value in data.items()}
@@ -102,7 +104,7 @@ def _plain(text: str) -> str:
 
 
 def _mounted(workload: Workload | None) -> Iterator[Source]:
-    """What the pods mount, or take their variables from."""
+    """Yields what the pods mount or take variables from."""
     for volume in _list(workload, "volumes"):
         for part in (volume, *(at(volume, "projected", "sources") or ())):
             yield from _named(part)
@@ -119,9 +121,9 @@ def _named(part: Any) -> Iterator[Source]:
 
 
 def _environment(workload: Workload | None) -> tuple[dict[str, str], frozenset[str]]:
-    """Variables with their values, and the names of those whose values come from elsewhere."""
-    said: Iterable[Any] = workload.containers if workload is not None else ()
-    found = [entry for container in said for entry in container.get("env") or () if isinstance(entry, dict)]
+    """Returns the variables with plain values, and the names of those that refer to a Secret or ConfigMap."""
+    containers: Iterable[Any] = workload.containers if workload is not None else ()
+    found = [entry for container in containers for entry in container.get("env") or () if isinstance(entry, dict)]
     named = {str(entry.get("name")): entry for entry in found}
     ours = {name: entry for name, entry in named.items() if name.startswith("ARUBA_")}
     plain = {name: str(entry["value"]) for name, entry in ours.items() if entry.get("value") is not None}

@@ -1,20 +1,20 @@
-"""Deployments and StatefulSets of the whole cluster: who runs, with which image and as whom. Read once."""
+"""Reads all Deployments and StatefulSets of the cluster."""
 
 from __future__ import annotations
 
 from typing import NamedTuple
 
 from hooks.cli.cluster import Cluster, at, path_name
-from hooks.kube.answers import Raw
-from hooks.meta.outcomes import Trouble
+from hooks.meta.objects import Raw
+from hooks.meta.outcomes import KubeFailure
 
 GO_LABEL, GO_IMAGE = ("control-plane", "controller-manager"), "arubacloud-resource-operator"
-"""What upstream's chart gives its Deployment (behaviour §3.5)."""
+"""Pod label and image of the Go operator's Deployment (go §3.5)."""
 GO_CHART = "<its chart> --version <as installed> --reuse-values --set controller.replicas=0"
 
 
 class Workload(NamedTuple):
-    """One Deployment or StatefulSet."""
+    """A Deployment or StatefulSet."""
 
     kind: str
     raw: Raw
@@ -33,7 +33,7 @@ class Workload(NamedTuple):
 
     @property
     def labels(self) -> Raw:
-        """Those of its pods."""
+        """Labels of its pods."""
         found = at(self.raw, "spec", "template", "metadata", "labels")
         return found if isinstance(found, dict) else {}
 
@@ -48,40 +48,40 @@ class Workload(NamedTuple):
 
     @property
     def account(self) -> str:
-        """The service account of its pods."""
+        """Service account of its pods."""
         return str(at(self.raw, "spec", "template", "spec", "serviceAccountName") or "default")
 
     @property
     def wanted(self) -> int:
-        """Replicas asked for; one when nothing is said."""
-        said = at(self.raw, "spec", "replicas")
-        return said if isinstance(said, int) else 1
+        """Desired replicas."""
+        replicas = at(self.raw, "spec", "replicas")
+        return replicas if isinstance(replicas, int) else 1
 
     @property
     def ready(self) -> int:
-        said = at(self.raw, "status", "readyReplicas")
-        return said if isinstance(said, int) else 0
+        replicas = at(self.raw, "status", "readyReplicas")
+        return replicas if isinstance(replicas, int) else 0
 
     @property
-    def scaled(self) -> str:
-        """The command that scales it, short of the number."""
+    def scale_command(self) -> str:
+        """The scale command without the number of replicas."""
         return f"kubectl -n {self.namespace} scale {self.kind.lower()} {self.name} --replicas="
 
     @property
-    def stopped(self) -> str:
-        """What stops the Go operator for good: a Helm release starts it again with its next upgrade."""
+    def stop_command(self) -> str:
+        """Stops the Go operator permanently: the next upgrade of its Helm release would revert `kubectl scale`."""
         release = at(self.raw, "metadata", "annotations", "meta.helm.sh/release-name")
         if not isinstance(release, str):
-            return f"{self.scaled}0"
+            return f"{self.scale_command}0"
         command = f"helm -n {self.namespace} upgrade {release} {GO_CHART}"
-        return f"by its own chart, or the next upgrade starts it again: {command}"
+        return f"{command} (anything else lasts only until the next upgrade of this release)"
 
     def __str__(self) -> str:
         return f"{self.kind} {self.path}"
 
 
-async def workloads(cluster: Cluster) -> list[Workload] | Trouble | None:
-    """All of them; None where there are no such kinds, as in local mode."""
+async def workloads(cluster: Cluster) -> list[Workload] | KubeFailure | None:
+    """Returns all of them, or None if the API server does not serve these kinds, as in local mode."""
     found: list[Workload] = []
     for kind in ("Deployment", "StatefulSet"):
         items = await cluster.items(f"/apis/apps/v1/{kind.lower()}s")
@@ -92,7 +92,7 @@ async def workloads(cluster: Cluster) -> list[Workload] | Trouble | None:
 
 
 def go_operators(found: list[Workload]) -> list[Workload]:
-    """Deployments of the Go operator, running or not."""
+    """Returns the Deployments of the Go operator, including those scaled to 0."""
     label, value = GO_LABEL
     labelled = [w for w in found if value in (w.labels.get(label), at(w.raw, "metadata", "labels", label))]
     return [w for w in labelled if any(GO_IMAGE in image for image in w.images)]

@@ -1,7 +1,7 @@
-"""`demo`: the whole life of a full stack on this machine, through the real kubectl, and one summary at the end.
+"""`demo`: applies an example on this machine, waits until all of it is ready, deletes it, and prints a summary.
 
-It runs `local` as a process of its own and sees it only from outside: objects through kubectl, figures through the
-simulated cloud's own call list and state. Non-interactive; exit 0 only if everything held.
+It runs `local` in a process of its own and reads objects with the real kubectl. It needs no input, and exits with 0
+only if everything went as expected. The demo of an operator is the module with its name.
 """
 
 from __future__ import annotations
@@ -10,27 +10,38 @@ import asyncio
 import sys
 import tempfile
 from argparse import ArgumentParser, Namespace
+from importlib import import_module
 from pathlib import Path
 
-from hooks.cli.demo import story, tenants
+from hooks.cli.demo import tenants
 from hooks.cli.demo.world import DemoFailed
+from hooks.cli.operators import add_operator, missing
 from hooks.clock import SystemClock, unpredictable
 
 
 def add_arguments(parser: ArgumentParser) -> None:
-    parser.add_argument("--timings", default="fast", help="fast, realistic, or a YAML file (default: fast)")
-    parser.add_argument("--tenants", choices=("vault",), help="two tenants whose API keys are in a real OpenBao")
-    parser.add_argument("--seed", type=int, help="order of the manifests, and the cloud's IDs (default: by chance)")
+    add_operator(parser)
+    parser.add_argument(
+        "--timings",
+        default="fast",
+        help="speed of the simulated cloud: fast, realistic, or a YAML file (default: fast)",
+    )
+    parser.add_argument("--tenants", choices=("vault",), help="use two tenants with API keys in a real OpenBao")
+    parser.add_argument("--seed", type=int, help="seed for the order of manifests and the IDs (default: random)")
 
 
 def run(args: Namespace) -> int:
-    """0 if everything became Active, everything went, nothing was made twice and nothing was left."""
+    """Returns 0 if everything went as expected, 1 if not, and 2 if a package is missing."""
+    if lacking := missing(args.operator):
+        sys.stderr.write(f"demo: {lacking}\n")
+        return 2
     seed = unpredictable().randrange(10_000) if args.seed is None else args.seed
-    with tempfile.TemporaryDirectory(prefix="aruba-demo-") as folder:
+    with tempfile.TemporaryDirectory(prefix="hooks-demo-") as folder:
         try:
             if args.tenants:
                 return asyncio.run(tenants.play(Path(folder), args.timings, seed, SystemClock(), unpredictable()))
-            return asyncio.run(story.play(Path(folder), args.timings, seed, SystemClock()))
+            story = import_module(f"{__name__}.{args.operator}")
+            return int(asyncio.run(story.play(Path(folder), args.timings, seed, SystemClock())))
         except DemoFailed as fault:
             sys.stdout.flush()
             sys.stderr.write(f"demo: {fault}\n")

@@ -1,4 +1,4 @@
-# The life of a full stack: project, network, two rules, address, key, boot and data volume, server.
+# A full set of resources: project, network, two rules, address, key, boot and data volume, server.
 apiVersion: arubacloud.com/v1alpha1
 kind: Project
 metadata:

@@ -1,30 +1,63 @@
-"""How the demo looks: a live table on a terminal, one line a change elsewhere."""
+"""Output of the demos: a live table on a terminal, otherwise one line per change."""
 
 from __future__ import annotations
 
-from collections.abc import Iterator
+from collections.abc import Awaitable, Callable, Iterator, Mapping
 from contextlib import contextmanager
+from typing import NamedTuple
 
-from rich.console import Console
+from rich.console import Console, Group
 from rich.live import Live
 from rich.table import Table
 from rich.text import Text
 
-from hooks.cli.demo.world import Figures, Object
+from hooks.cli.demo.world import DemoFailed, Kubectl
 from hooks.clock import Clock
+from hooks.meta.objects import Raw
 
-COLOURS = {"Active": "green", "Failed": "red", "Deleting": "magenta", "Deleted": "magenta", "Pending": "dim"}
+COLOURS = {
+    "Active": "green",
+    "Ready": "green",
+    "Completed": "green",
+    "Failed": "red",
+    "Error": "red",
+    "Deleting": "magenta",
+    "Deleted": "magenta",
+    "Pending": "dim",
+    "waiting": "dim",
+}
 GONE = "gone"
 WIDTH = 36
-"""Columns for the longest name."""
+"""Width of the name column."""
+PATIENCE = 300.0
+"""Seconds to wait for a state. The slowest takes about a minute, with `realistic` timings of the cloud."""
+EVERY = 0.4
+
+
+Condition = Callable[[list[Raw]], Awaitable[bool]]
+
+
+class Row(NamedTuple):
+    """What the view shows of an object."""
+
+    name: str
+    phase: str
+    message: str = ""
 
 
 class View:
-    """Prints the story to stdout as it happens."""
+    """Prints the progress to stdout.
 
-    def __init__(self, clock: Clock, console: Console | None = None) -> None:
+    `rows` says what to show of the objects that kubectl returns, and `headline` what to say above them.
+    """
+
+    def __init__(
+        self, clock: Clock, rows: Callable[[list[Raw]], list[Row]], headline: Callable[[list[Raw]], str] = lambda _: ""
+    ) -> None:
         self._clock = clock
-        self._console = console or Console(highlight=False, soft_wrap=True)
+        self._rows = rows
+        self._headline = headline
+        self._console = Console(highlight=False, soft_wrap=True)
         self._phases: dict[str, str] = {}
         self._live: Live | None = None
 
@@ -32,12 +65,30 @@ class View:
         self._console.print(Text(f"\n{text}", style="bold"))
 
     def quote(self, text: str) -> None:
-        """What a command printed, set in."""
+        """Prints the output of a command, indented."""
         self._console.print(Text("\n".join(f"  {line}" for line in text.strip().splitlines()), style="dim"))
 
+    def values(self, values: Mapping[str, str], width: int = WIDTH) -> None:
+        """Prints one line for each name and its value."""
+        for name, value in values.items():
+            self._console.print(Text(f"  {name:<{width}} {value}".rstrip()))
+
+    async def until(self, kubectl: Kubectl, condition: Condition, began: float, failure: str) -> list[Raw]:
+        """Shows the phases until the condition holds, and returns the objects."""
+        with self._redrawn():
+            while True:
+                objects = await kubectl.objects()
+                elapsed = self._clock.monotonic() - began
+                self._show(self._rows(objects), elapsed, self._headline(objects))
+                if await condition(objects):
+                    return objects
+                if elapsed > PATIENCE:
+                    raise DemoFailed(f"{failure} within {PATIENCE:.0f} s:\n{await kubectl.listing()}")
+                await self._clock.sleep(EVERY)
+
     @contextmanager
-    def live(self) -> Iterator[None]:
-        """On a terminal one table is redrawn while the block runs."""
+    def _redrawn(self) -> Iterator[None]:
+        """On a terminal, redraws one table while the block runs."""
         if not self._console.is_terminal:
             yield
             return
@@ -45,51 +96,28 @@ class View:
             yield
         self._live = None
 
-    def show(self, objects: list[Object], elapsed: float) -> None:
-        """The phases as they are; whatever was there before and is not now is gone."""
-        now = {_name(o): str(o.get("status", {}).get("phase") or "new") for o in objects}
-        now |= {name: GONE for name in self._phases if name not in now}
+    def _show(self, rows: list[Row], elapsed: float, headline: str) -> None:
+        """Shows the phases. Objects that no longer exist are shown as gone, at their former place."""
+        now = {**dict.fromkeys(self._phases, GONE), **{row.name: row.phase for row in rows}}
         if self._live is not None:
-            self._live.update(_table(objects, now, elapsed))
+            line = Text(f"{elapsed:.1f} s  {headline}", no_wrap=True, overflow="ellipsis")
+            self._live.update(Group(line, _table(rows, now)))
         else:
             for name, phase in now.items():
                 if self._phases.get(name) != phase:
                     self._console.print(Text(f"  {elapsed:5.1f} s  {name:<{WIDTH}} {phase}"))
         self._phases = now
 
-    def ids(self, objects: list[Object]) -> None:
-        """Each object's ID in the cloud."""
-        for item in objects:
-            address = item["status"].get("address") or item["status"].get("addresses") or ""
-            self._console.print(Text(f"  {_name(item):<{WIDTH}} {item['status']['resourceID']}  {address}".rstrip()))
 
-    def summary(self, to_active: float, to_gone: float, seen: Figures) -> None:
-        """The figures, from the cloud's own books."""
-        methods = ", ".join(f"{method} {count}" for method, count in sorted(seen.methods.items()))
-        rows = {
-            "all Active after": f"{to_active:.1f} s",
-            "all gone after": f"{to_gone:.1f} s",
-            "cloud calls": f"{sum(seen.methods.values())} ({methods}), refused {seen.refused}",
-            "hook calls": str(seen.hook_calls),
-            "resources made": str(seen.made),
-            "duplicates": str(seen.duplicates),
-            "leftovers": str(seen.leftovers),
-        }
-        self.say("Summary")
-        for name, value in rows.items():
-            self._console.print(Text(f"  {name:<18} {value}"))
-
-
-def _name(item: Object) -> str:
-    space, name = item["metadata"]["namespace"], item["metadata"]["name"]
-    return f"{item['kind']} {name}" if space == "default" else f"{item['kind']} {space}/{name}"
-
-
-def _table(objects: list[Object], phases: dict[str, str], elapsed: float) -> Table:
-    table = Table(title=f"{elapsed:.1f} s", title_justify="left", expand=False)
-    for heading in ("Object", "Phase", "Message"):
-        table.add_column(heading, overflow="ellipsis", no_wrap=True, max_width=70)
-    messages = {_name(o): str(o.get("status", {}).get("message") or "") for o in objects}
+def _table(rows: list[Row], phases: dict[str, str]) -> Table:
+    """Returns the table; it has messages only if there are any."""
+    messages = {row.name: row.message for row in rows if row.message}
+    table = Table()
+    table.add_column("Object", overflow="ellipsis", no_wrap=True)
+    table.add_column("Phase", no_wrap=True, min_width=10)
+    if messages:
+        table.add_column("Message", overflow="ellipsis", no_wrap=True, max_width=70)
     for name, phase in phases.items():
-        table.add_row(name, Text(phase, style=COLOURS.get(phase, "cyan")), Text(messages.get(name, ""), style="dim"))
+        message = [Text(messages.get(name, ""), style="dim")] if messages else []
+        table.add_row(name, Text(phase, style=COLOURS.get(phase, "cyan")), *message)
     return table

@@ -1,10 +1,11 @@
-"""What the demo works with: the local stack as a process, the real kubectl, and the cloud's own figures."""
+"""Parts of the demo: the local stack as a process, the real kubectl, and the figures of the simulated cloud."""
 
 from __future__ import annotations
 
 import asyncio
 import json
 import os
+import re
 import shutil
 import sys
 from collections import Counter
@@ -12,36 +13,36 @@ from collections.abc import AsyncIterator, Iterable, Mapping
 from contextlib import asynccontextmanager
 from itertools import combinations
 from pathlib import Path
-from typing import Any, NamedTuple
+from typing import NamedTuple
 
 from hooks.clock import Clock
 from hooks.http import AsyncClient
+from hooks.meta.objects import Raw
 
-Object = dict[str, Any]
 START_WITHIN = 60.0
 STOP_WITHIN = 10.0
 
 
 class DemoFailed(Exception):
-    """Something did not hold; the text says what, and what to look at."""
+    """An unexpected result, in a sentence."""
 
 
 class Endpoints(NamedTuple):
-    """The part of `local`'s ready file that the demo uses."""
+    """The addresses in `local`'s ready file that the demo uses."""
 
     kubeconfig: str
-    admin: str
     metrics: str
+    admin: str
+    """Empty if there is no simulated cloud."""
 
 
 @asynccontextmanager
 async def local_stack(
-    folder: Path, timings: str, seed: int, clock: Clock, environ: Mapping[str, str] | None = None
+    folder: Path, clock: Clock, *options: str, environ: Mapping[str, str] | None = None
 ) -> AsyncIterator[Endpoints]:
-    """`hooks local` in a process of its own, answering; ended with the block, whatever happened in it."""
+    """Runs `hooks local` with these options while the block runs, and yields its addresses once they answer."""
     ready, log = folder / "ready.json", folder / "local.log"
-    words = ["-m", "hooks", "local", "--state-dir", str(folder / "state"), "--ready-file", str(ready)]
-    words += ["--timings", timings, "--seed", str(seed)]
+    words = ["-m", "hooks", "local", "--state-dir", str(folder / "state"), "--ready-file", str(ready), *options]
     with log.open("wb") as errors:
         process = await asyncio.create_subprocess_exec(
             sys.executable,
@@ -51,31 +52,31 @@ async def local_stack(
             env={**os.environ, **(environ or {})},
         )
     try:
-        yield await _answering(process, ready, clock)
+        yield await _wait_until_ready(process, ready, clock)
     except DemoFailed as fault:
         raise DemoFailed(f"{fault}\nLast lines of the stack's log:\n{_tail(log)}") from None
     finally:
-        await stopped(process)
+        await stop(process)
 
 
-async def _answering(process: asyncio.subprocess.Process, ready: Path, clock: Clock) -> Endpoints:
+async def _wait_until_ready(process: asyncio.subprocess.Process, ready: Path, clock: Clock) -> Endpoints:
     deadline = clock.monotonic() + START_WITHIN
-    while (told := _told(ready)) is None:
+    while (endpoints := _read_endpoints(ready)) is None:
         if process.returncode is not None or clock.monotonic() > deadline:
-            raise DemoFailed("the local stack did not come up")
+            raise DemoFailed("the local stack did not start")
         await clock.sleep(0.1)
-    return told
+    return endpoints
 
 
-def _told(ready: Path) -> Endpoints | None:
+def _read_endpoints(ready: Path) -> Endpoints | None:
     if not ready.exists():
         return None
-    told = json.loads(ready.read_text())
-    return Endpoints(told["kubeconfig"], told["admin"], told["metrics"])
+    addresses = json.loads(ready.read_text())
+    return Endpoints(addresses["kubeconfig"], addresses["metrics"], addresses.get("admin", ""))
 
 
-async def stopped(process: asyncio.subprocess.Process) -> None:
-    """Ended in order, or by force."""
+async def stop(process: asyncio.subprocess.Process) -> None:
+    """Terminates the process, and kills it if it does not exit in time."""
     if process.returncode is None:
         process.terminate()
         try:
@@ -91,18 +92,19 @@ def _tail(log: Path, lines: int = 15) -> str:
 
 
 class Kubectl:
-    """The real kubectl, from this environment or the path, on the given kubeconfig and no other."""
+    """The real kubectl, restricted to the given kubeconfig. `shown` are the resources that the demo shows."""
 
-    def __init__(self, kubeconfig: str) -> None:
+    def __init__(self, kubeconfig: str, shown: str = "aruba") -> None:
         beside = Path(sys.executable).parent / "kubectl"
         found = str(beside) if beside.exists() else shutil.which("kubectl")
         if found is None:
             raise DemoFailed("kubectl is missing: install the `local` group of this package")
         self._path = found
+        self._shown = shown
         self._environ = {**os.environ, "KUBECONFIG": kubeconfig}
 
     async def __call__(self, *words: str) -> str:
-        """Run one command; its output. Raises `DemoFailed` with kubectl's own words when it fails."""
+        """Runs a command and returns its output. Raises `DemoFailed` with kubectl's error if it fails."""
         process = await asyncio.create_subprocess_exec(
             self._path,
             *words,
@@ -115,14 +117,18 @@ class Kubectl:
             raise DemoFailed(f"kubectl {' '.join(words)}: {errors.decode(errors='replace').strip()}")
         return out.decode()
 
-    async def objects(self) -> list[Object]:
-        """Every object of ours, in all namespaces."""
-        items: list[Object] = json.loads(await self("get", "aruba", "--all-namespaces", "-o", "json"))["items"]
+    async def objects(self) -> list[Raw]:
+        """Returns the shown objects of all namespaces."""
+        items: list[Raw] = json.loads(await self("get", self._shown, "--all-namespaces", "-o", "json"))["items"]
         return items
+
+    async def listing(self) -> str:
+        """Returns the shown objects as a table for people."""
+        return await self("get", self._shown, "--all-namespaces")
 
 
 class Figures(NamedTuple):
-    """The life as the cloud saw it."""
+    """Figures of the whole run, as the simulated cloud recorded them."""
 
     methods: Counter[str]
     refused: int
@@ -133,11 +139,10 @@ class Figures(NamedTuple):
 
 
 async def figures(endpoints: Endpoints) -> Figures:
-    """Count in the cloud's own call list and state, dead resources included."""
+    """Counts the calls and resources that the cloud recorded, deleted ones included."""
     async with AsyncClient(timeout=30) as http:
         calls = (await http.get(f"{endpoints.admin}/calls")).json()
         state = (await http.get(f"{endpoints.admin}/state", params={"all": "1"})).json()["resources"]
-        metrics = (await http.get(endpoints.metrics)).text
     api = [call for call in calls if "/openid-connect/" not in call["path"]]
     writes = [call for call in api if call["method"] != "GET"]
     return Figures(
@@ -146,13 +151,13 @@ async def figures(endpoints: Endpoints) -> Figures:
         duplicates(state),
         sum(1 for resource in state if resource["deletedAt"] is None),
         len(state),
-        _hook_calls(metrics),
+        await requests(endpoints, "aruba_hook_duration_seconds_count"),
     )
 
 
-def duplicates(resources: Iterable[Object]) -> int:
-    """Pairs of resources that lived at the same time with one owner tag."""
-    by_tag: dict[str, list[Object]] = {}
+def duplicates(resources: Iterable[Raw]) -> int:
+    """Counts pairs of resources with the same owner tag that existed at the same time."""
+    by_tag: dict[str, list[Raw]] = {}
     for resource in resources:
         for tag in resource["tags"] or ():
             if tag.startswith("k8s-"):
@@ -160,11 +165,14 @@ def duplicates(resources: Iterable[Object]) -> int:
     return sum(1 for group in by_tag.values() for one, other in combinations(group, 2) if _overlap(one, other))
 
 
-def _overlap(one: Object, other: Object) -> bool:
+def _overlap(one: Raw, other: Raw) -> bool:
     first, second = sorted((one, other), key=lambda resource: str(resource["createdAt"]))
     return first["deletedAt"] is None or bool(first["deletedAt"] > second["createdAt"])
 
 
-def _hook_calls(metrics: str) -> int:
-    lines = [line for line in metrics.splitlines() if line.startswith("aruba_hook_duration_seconds_count")]
+async def requests(endpoints: Endpoints, pattern: str) -> int:
+    """Adds up the hooks' metrics whose names and labels match the pattern."""
+    async with AsyncClient(timeout=30) as http:
+        metrics = (await http.get(endpoints.metrics)).text
+    lines = [line for line in metrics.splitlines() if re.match(pattern, line)]
     return int(sum(float(line.rsplit(" ", 1)[1]) for line in lines))

@@ -1,1 +1,1 @@
-"""What the command `import` is made of: a patient reader of the cloud, and the text that is written."""
+"""Parts of the command `import`: the cloud client with retries, and the output."""

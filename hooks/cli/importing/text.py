@@ -1,4 +1,4 @@
-"""An import as YAML: one stream in the order of the objects' needs, or a file for each object."""
+"""Writes an import as YAML: as one stream, or as one file per object."""
 
 from __future__ import annotations
 
@@ -13,28 +13,29 @@ LEFT_OUT = "left-out.txt"
 
 
 class CannotWrite(Exception):
-    """The directory cannot be written to, or holds what must not be written over."""
+    """The directory is not writable, or holds files that would be overwritten."""
 
 
 def stream(made: Import, found: Survey, project: str) -> str:
-    """All of it as one text; what is left out is named first, where it is seen."""
+    """Returns all manifests as one text that begins with the resources that are left out."""
     head = "".join(f"# {line}\n" for line in (*_head(made, project), *_left(made, found)))
     return head + "".join(f"---\n{_document(one)}" for one in made.adopted)
 
 
 def write(made: Import, found: Survey, project: str, folder: Path, *, force: bool) -> int:
-    """A file for each object, and one that names what is left out; the number of objects. Raises CannotWrite, before
-    anything is written where that can be known.
+    """Writes a file for each object, and one that lists what is left out. Returns the number of objects.
+
+    Raises CannotWrite, before the first write if a file already exists.
     """
     texts = {f"{_file(one)}.yaml": _document(one) for one in made.adopted}
     left = [*_left(made, found)]
     if left:
         texts[LEFT_OUT] = "".join(f"{line}\n" for line in [*_head(made, project), *left])
     try:
-        there = sorted(name for name in texts if (folder / name).exists())
-        if there and not force:
-            more = f" and {len(there) - 1} more are" if there[1:] else " is"
-            raise CannotWrite(f"{folder / there[0]}{more} there already: nothing is written. Say --force to replace")
+        existing = sorted(name for name in texts if (folder / name).exists())
+        if existing and not force:
+            more = f" and {len(existing) - 1} more files exist" if existing[1:] else " exists"
+            raise CannotWrite(f"{folder / existing[0]}{more}: nothing was written. Pass --force to overwrite")
         folder.mkdir(parents=True, exist_ok=True)
         for name, text in texts.items():
             (folder / name).write_text(text, encoding="utf-8")
@@ -54,7 +55,7 @@ def _document(one: Adopted) -> str:
 
 
 def _head(made: Import, project: str) -> Iterator[str]:
-    yield f"What Aruba Cloud project {one_line(project, 100)} holds: {len(made.adopted)} objects adopt it as it is."
+    yield f"Aruba Cloud project {one_line(project, 100)}: {len(made.adopted)} objects adopt its resources unchanged."
     yield "Applying them changes nothing in the cloud, and neither does deleting them again."
 
 

@@ -1,6 +1,6 @@
-"""A small Kubernetes API that the real kubectl talks to, for trying and testing without a cluster.
+"""A small Kubernetes API in memory, for trying and testing the operator without a cluster. kubectl works with it.
 
-In memory, loopback only, everybody may do everything. What is not modelled answers a Status error that says so.
+It has no access control, so serve it on loopback only. Requests for unsupported features return a Status error.
 """
 
 from hooks.local.kubernetes.api import KubernetesApi

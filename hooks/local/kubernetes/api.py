@@ -1,39 +1,40 @@
-"""The whole Kubernetes API put together: the store, what is served, the controllers, the HTTP face.
-
-`hooks.local` and the tests make one.
-"""
+"""Assembles the local Kubernetes API: store, served resources, controllers and HTTP app."""
 
 from __future__ import annotations
 
 from hooks.clock import Clock, Random
-from hooks.local.kubernetes.app import App
-from hooks.local.kubernetes.builtin import builtin
-from hooks.local.kubernetes.calls import Rooms
-from hooks.local.kubernetes.definitions import Definitions
-from hooks.local.kubernetes.lifecycle import Lifecycle, Options
-from hooks.local.kubernetes.namespaces import INITIAL, Namespaces
-from hooks.local.kubernetes.owners import Owners
-from hooks.local.kubernetes.resources import Served
-from hooks.local.kubernetes.store import HISTORY, Store
+from hooks.local.kubernetes.controllers.definitions import Definitions
+from hooks.local.kubernetes.controllers.namespaces import Namespaces
+from hooks.local.kubernetes.controllers.owners import Owners
+from hooks.local.kubernetes.controllers.workloads import Workloads
+from hooks.local.kubernetes.http.app import App
+from hooks.local.kubernetes.http.calls import Context
+from hooks.local.kubernetes.kinds.builtin import INITIAL, builtin
+from hooks.local.kubernetes.kinds.resources import Served
+from hooks.local.kubernetes.registry.lifecycle import Lifecycle, Options
+from hooks.local.kubernetes.registry.store import HISTORY, Store
 
 
 class KubernetesApi:
-    """A small Kubernetes API in memory. `app` is an ASGI application, to be used from one event loop.
+    """A small Kubernetes API in memory. Use the ASGI app `app` from one event loop only.
 
-    `history` is how many changes of each resource can still be watched from the past.
+    `history` is the number of changes per resource that a watch can start from. `no_orphans` says why custom resources
+    cannot be deleted with the propagation policy Orphan; by default, they can.
     """
 
-    def __init__(self, clock: Clock, dice: Random, history: int = HISTORY) -> None:
+    def __init__(self, clock: Clock, dice: Random, history: int = HISTORY, no_orphans: str = "") -> None:
         self._store = Store(history)
         served = Served(builtin())
         life = Lifecycle(self._store, clock, dice)
-        controllers = (Definitions(served, life), Namespaces(served, life), Owners(served, life))
+        self._workloads = Workloads(served, life, clock)
+        controllers = (Definitions(served, life), Namespaces(served, life), Owners(served, life), self._workloads)
         self._store.observers = [controller.observe for controller in controllers]
         for name in INITIAL:
             body = {"apiVersion": "v1", "kind": "Namespace", "metadata": {"name": name}}
             life.create(served.required("", "v1", "namespaces"), "", body, Options(manager="kube-apiserver"))
-        self.app = App(Rooms(served, life, clock, dice))
+        self.app = App(Context(served, life, clock, dice, no_orphans))
 
     async def aclose(self) -> None:
-        """End all watches, so that a server over `app` can stop."""
+        """Ends all watches and pending changes, so that a server that runs `app` can stop."""
         self._store.close()
+        await self._workloads.aclose()

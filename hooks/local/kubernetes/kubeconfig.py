@@ -1,4 +1,4 @@
-"""The kubeconfig that leads kubectl to this API. Written for users by `local`, and for tests."""
+"""Writes the kubeconfig for this API."""
 
 from __future__ import annotations
 
@@ -10,7 +10,7 @@ NAME = "aruba-local"
 
 
 def kubeconfig(url: str, ca: bytes | None = None) -> str:
-    """YAML for one cluster, one user without credentials, one context; `ca` is a PEM certificate for https."""
+    """Returns a kubeconfig without credentials. `ca` is a PEM certificate for https."""
     cluster = {"server": url}
     if ca is not None:
         cluster["certificate-authority-data"] = base64.b64encode(ca).decode()

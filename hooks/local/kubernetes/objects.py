@@ -1,4 +1,4 @@
-"""The one shape every room handles: a Kubernetes object as plain JSON data, never changed once it is stored."""
+"""Helpers for Kubernetes objects as JSON data. Stored objects are never modified, only replaced."""
 
 from __future__ import annotations
 
@@ -7,11 +7,11 @@ from typing import Any
 
 Object = dict[str, Any]
 Key = tuple[str, str]
-"""Namespace (empty for a cluster-scoped object) and name."""
+"""Namespace (empty for cluster-scoped objects) and name."""
 
 
 def metadata(obj: Object) -> Object:
-    """The object's metadata, empty when there is none, or when a client sent something else in its place."""
+    """Returns the metadata; an empty dict if it is missing or invalid."""
     meta = obj.get("metadata")
     return meta if isinstance(meta, dict) else {}
 
@@ -22,7 +22,7 @@ def key_of(obj: Object) -> Key:
 
 
 def with_metadata(obj: Object, **fields: Any) -> Object:
-    """A copy with some metadata set; a value of None takes the field away."""
+    """Returns a copy with changed metadata. None removes a field."""
     meta = {**metadata(obj), **fields}
     return {**obj, "metadata": {name: value for name, value in meta.items() if value is not None}}
 
@@ -36,5 +36,5 @@ def finalizers(obj: Object) -> list[str]:
 
 
 def timestamp(moment: datetime) -> str:
-    """Kubernetes' `metav1.Time`: RFC 3339 in UTC, whole seconds."""
+    """Formats a time like `metav1.Time`: RFC 3339 in UTC, whole seconds."""
     return moment.astimezone(UTC).strftime("%Y-%m-%dT%H:%M:%SZ")

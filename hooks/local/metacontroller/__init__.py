@@ -1,7 +1,7 @@
-"""A small engine of Metacontroller's contract, to try and test the hooks without a cluster (design §9).
+"""A small Metacontroller, for trying and testing the webhooks without a cluster (protocol §15.3).
 
-It decodes raw JSON by the written contract and shares no code with the hooks, so that a mistake of theirs shows.
-`hooks local` and the tests' backends run it; it is for trying, never for production.
+It follows the documented contract (docs/background/metacontroller.md) and shares no code with the webhooks, so that
+their mistakes become visible. Do not use it in production.
 """
 
 from hooks.local.metacontroller.api import Resource

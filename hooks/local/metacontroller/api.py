@@ -1,4 +1,4 @@
-"""The Kubernetes API as this engine speaks it: raw JSON over HTTP. All that goes there goes by here."""
+"""The client for the Kubernetes API: JSON over HTTP."""
 
 from __future__ import annotations
 
@@ -15,20 +15,20 @@ __all__ = ["Api", "Object", "Resource", "key_of"]
 
 Object: TypeAlias = dict[str, Any]
 
-# client-go's DefaultBackoff: four tries, these pauses between them (mc §3.4)
+# client-go's DefaultBackoff: four attempts with these pauses (mc §3.4)
 CONFLICT_PAUSES = (0.01, 0.05, 0.25)
 WATCH_SECONDS = 300
 
 
 def key_of(item: Object) -> str:
-    """`namespace/name`, or `name` for what belongs to the cluster."""
+    """Returns `namespace/name`, or `name` for a cluster-scoped object."""
     meta = item["metadata"]
     return f"{meta['namespace']}/{meta['name']}" if meta.get("namespace") else str(meta["name"])
 
 
 @dataclass(frozen=True)
 class Resource:
-    """One served kind: where it lives and what it is called."""
+    """A resource as the API server describes it."""
 
     api_version: str
     plural: str
@@ -37,11 +37,11 @@ class Resource:
 
     @property
     def group_key(self) -> str:
-        """Its key in `related`: the kind, a dot, the apiVersion (mc §2.2)."""
+        """Returns the outer key in `related`: `<kind>.<apiVersion>` (mc §2.2)."""
         return f"{self.kind}.{self.api_version}"
 
     def path(self, item: Object | None = None) -> str:
-        """The collection over all namespaces, or one object."""
+        """Returns the path of one object, or of the collection in all Namespaces."""
         base = _root(self.api_version)
         if item is None:
             return f"{base}/{self.plural}"
@@ -55,14 +55,14 @@ def _root(api_version: str) -> str:
 
 
 class Api:
-    """Calls against one API server. Whatever goes wrong raises `ApiError`; a watch shows the HTTP library's own."""
+    """Calls one API server. Failures raise `ApiError`, except in `watch`, which raises the HTTP library's errors."""
 
     def __init__(self, client: AsyncClient, clock: Clock) -> None:
         self._client = client
         self._clock = clock
 
     async def discover(self, api_version: str, plural: str) -> Resource:
-        """What the server says about a resource named in a rule or a controller."""
+        """Returns the resource with this plural. Raises `ApiError` 404 if it is not served."""
         served = await self._call("GET", _root(api_version))
         for entry in served.get("resources", ()):
             if entry["name"] == plural:
@@ -76,7 +76,7 @@ class Api:
         return await self._call("GET", resource.path())
 
     def watch(self, resource: Resource, version: str) -> AbstractAsyncContextManager[Response]:
-        """An open watch; the caller reads its lines, which may be minutes apart."""
+        """Opens a watch. The read timeout is off, because events can be minutes apart."""
         query = {
             "watch": "true",
             "resourceVersion": version,
@@ -94,24 +94,24 @@ class Api:
     async def update(
         self, resource: Resource, item: Object, change: Callable[[Object], bool], *, status: bool = False
     ) -> Object:
-        """GET the live object, let `change` work on it, PUT it if `change` said so; again on a conflict (mc §3.4).
+        """Reads the live object and writes it if `change` returns True. Retries after a conflict (mc §3.4).
 
-        The live object must have the UID of `item`; versions are not compared: an old view may overwrite a new one.
+        The live object must have the UID of `item`. Versions may differ, so a stale view can overwrite newer data.
         """
         path = resource.path(item)
         for pause in (*CONFLICT_PAUSES, None):
             live = await self._call("GET", path)
             if live["metadata"]["uid"] != item["metadata"]["uid"]:
-                raise ApiError(404, f"{resource.plural} {key_of(item)} was replaced by another object of its name")
+                raise ApiError(404, f"{resource.plural} {key_of(item)} was replaced by an object of the same name")
             if not change(live):
                 return live
             try:
                 return await self._call("PUT", f"{path}/status" if status else path, live)
-            except ApiError as refused:
-                if refused.code != 409 or pause is None:
+            except ApiError as error:
+                if error.code != 409 or pause is None:
                     raise
             await self._clock.sleep(pause)
-        raise AssertionError("the last try returns or raises")
+        raise AssertionError("the last attempt returns or raises")
 
     async def _call(
         self, method: str, path: str, body: Object | None = None, media: str = "application/json"
@@ -122,6 +122,6 @@ class Api:
             if answer.is_success:
                 decoded: Object = answer.json()
                 return decoded
-        except (HTTPError, ValueError) as lost:  # ValueError: what was sent or came back is not JSON
-            raise ApiError(503, f"{method} {path}: {lost!r}") from lost
+        except (HTTPError, ValueError) as error:  # ValueError: the request or the response is not valid JSON
+            raise ApiError(503, f"{method} {path}: {error!r}") from error
         raise ApiError(answer.status_code, f"{method} {path}: {answer.status_code} {answer.text[:500]}")

@@ -1,6 +1,6 @@
-"""Cached, watched collections, one per kind, shared by all controllers: Metacontroller's informers (mc §3.1, §4.4).
+"""Caches of watched resources, like Metacontroller's informers. All controllers share them (mc §3.1, §4.4).
 
-A cache lags behind the server by nature: `Delivery` is the seam where a test makes it lag more.
+A cache is always slightly stale. Tests use `Delivery` to delay it further.
 """
 
 from __future__ import annotations
@@ -25,26 +25,26 @@ FIRST_PAUSE = 0.8
 LONGEST_PAUSE = 30.0
 SHORTEST_WATCH = 1.0
 LONG_ENOUGH = 120.0
-"""Seconds after which a lost watch counts as the first one again, as in client-go."""
+"""If a watch lasted this many seconds, the pause before the next one starts again at `FIRST_PAUSE`, as in client-go."""
 
 Handler: TypeAlias = Callable[[Object | None, Object | None], Awaitable[None]]
-"""Told of a change: the object before (None: it is new) and after (None: it is gone; before is its last state)."""
+"""Receives the old and the new object. The old one is None after a create; the new one is None after a deletion."""
 
 
 class Delivery(Protocol):
     async def deliver(self, resource: Resource, event: Object) -> None:
-        """Return when a watch event may reach the cache; the events behind it wait too."""
+        """Returns when the event may enter the cache. Later events wait too."""
 
 
 class AtOnce:
-    """The default `Delivery`."""
+    """Delivers events without a delay."""
 
     async def deliver(self, resource: Resource, event: Object) -> None:
-        """Nothing to wait for."""
+        """Returns immediately."""
 
 
 class Informer:
-    """One kind's cache. `synced` is set once the first list is in it."""
+    """The cache of one resource. `synced` is set after the first list."""
 
     def __init__(self, resource: Resource, api: Api, delivery: Delivery, clock: Clock) -> None:
         self.resource = resource
@@ -62,30 +62,28 @@ class Informer:
         return self._spaces.get(namespace, {}).get(name)
 
     def objects(self, namespace: str = "") -> list[Object]:
-        """All of them, or one namespace's."""
+        """Returns all objects, or those of one Namespace."""
         if namespace and self.resource.namespaced:
             return list(self._spaces.get(namespace, {}).values())
         return [item for space in self._spaces.values() for item in space.values()]
 
     def subscribe(self, handler: Handler) -> None:
-        """Tell `handler` of every change from now on, one after the other."""
+        """Calls `handler` for every later change, one at a time."""
         self._handlers.append(handler)
 
     async def run(self) -> None:
         async with asyncio.TaskGroup() as group:
-            group.create_task(self._tell())
-            group.create_task(self._follow())
+            group.create_task(self._notify())
+            group.create_task(self._list_and_watch())
 
-    async def _tell(self) -> None:
+    async def _notify(self) -> None:
         while True:
             old, new = await self._changes.get()
             for handler in self._handlers:
                 await handler(old, new)
 
-    async def _follow(self) -> None:
-        """Pauses before it goes on after a failure, and before it lists anew too: a server by which every version is
-        too old is asked no more often than one that is away.
-        """
+    async def _list_and_watch(self) -> None:
+        """Lists and watches in a loop. Waits after a failure or an expired version, to protect the server."""
         pause = FIRST_PAUSE
         while True:
             began = self._clock.monotonic()
@@ -94,7 +92,7 @@ class Informer:
                     self._replace(await self._api.list(self.resource))
                 await self._watch()
             except (ApiError, HTTPError, json.JSONDecodeError) as failure:
-                log.warning("watch of %s lost: %s", self.resource.plural, failure)
+                log.warning("watch of %s failed, trying again: %s", self.resource.plural, failure)
             else:
                 if self._version:
                     pause = FIRST_PAUSE
@@ -107,21 +105,21 @@ class Informer:
     def _replace(self, listing: Object) -> None:
         kind = {"apiVersion": self.resource.api_version, "kind": self.resource.kind}
         listed = {key_of(item): kind | item for item in listing["items"]}
-        for gone in [item for item in self.objects() if key_of(item) not in listed]:
-            self._apply("DELETED", gone)
+        for deleted in [item for item in self.objects() if key_of(item) not in listed]:
+            self._apply("DELETED", deleted)
         for item in listed.values():
             self._apply("MODIFIED", item)
         self._version = listing["metadata"]["resourceVersion"]
         self.synced.set()
 
     async def _watch(self) -> None:
-        """Follow one watch to its end. Afterwards `_version` says where to go on; empty means: list again."""
+        """Watches until the stream ends, and updates `_version`. Empties it if a new list is needed."""
         started = self._clock.monotonic()
         seen = 0
         async with self._api.watch(self.resource, self._version) as answer:
             if not answer.is_success:
                 await answer.aread()
-                self._refused(answer.status_code, answer.text)
+                self._watch_failed(answer.status_code, answer.text)
                 return
             async with aclosing(_lines(answer)) as lines:
                 async for line in lines:
@@ -130,20 +128,20 @@ class Informer:
                         return
                     seen += 1
         if not seen and self._clock.monotonic() - started < SHORTEST_WATCH:
-            raise ApiError(503, "the watch ended at once")
+            raise ApiError(503, "the watch ended immediately")
 
     async def _receive(self, event: Object) -> None:
         item = event["object"]
         if event["type"] == "ERROR":
-            self._refused(item.get("code", 500), item.get("message", ""))
+            self._watch_failed(item.get("code", 500), item.get("message", ""))
             return
         if event["type"] != "BOOKMARK":
             await self._delivery.deliver(self.resource, event)
             self._apply(event["type"], item)
         self._version = item["metadata"]["resourceVersion"]
 
-    def _refused(self, code: int, message: str) -> None:
-        """410: the version is too old to go on from, so list again. Anything else is an outage."""
+    def _watch_failed(self, code: int, message: str) -> None:
+        """Handles an error of the watch. 410 means that the version has expired, so a new list is needed."""
         if code == 410:
             self._version = ""
             return
@@ -162,7 +160,7 @@ class Informer:
 
 
 async def _lines(answer: Response) -> AsyncGenerator[bytes, None]:
-    """One event a line. Not `aiter_lines`, which also splits at U+2028 and the like inside of an object's text."""
+    """Yields one event per line. `aiter_lines` would also split at characters such as U+2028 inside an object."""
     rest = b""
     async for chunk in answer.aiter_bytes():
         *lines, rest = (rest + chunk).split(b"\n")
@@ -171,7 +169,7 @@ async def _lines(answer: Response) -> AsyncGenerator[bytes, None]:
 
 
 class Informers:
-    """The caches by kind, each started when first asked for and kept for as long as the engine runs."""
+    """Starts one cache per resource on first use, and keeps it running."""
 
     def __init__(self, api: Api, delivery: Delivery, clock: Clock, group: asyncio.TaskGroup) -> None:
         self._api = api
@@ -181,11 +179,11 @@ class Informers:
         self._running: dict[tuple[str, str], Informer] = {}
 
     async def get(self, api_version: str, plural: str) -> Informer:
-        """The cache of a resource; raises `ApiError` for one that the server does not know."""
+        """Returns the cache of a resource. Raises `ApiError` if the server does not serve it."""
         key = (api_version, plural)
         if key not in self._running:
             resource = await self._api.discover(api_version, plural)
-            if key not in self._running:  # while we asked, another pass may have started it
+            if key not in self._running:  # another pass may have started it in the meantime
                 self._start(key, resource)
         return self._running[key]
 

@@ -1,7 +1,4 @@
-"""One running CompositeController: its queue, its workers, its timers, and what puts parents into the queue (mc §3.1).
-
-`run.py` makes one per declaration.
-"""
+"""Runs one CompositeController: its queue, workers and timers (mc §3.1)."""
 
 from __future__ import annotations
 
@@ -15,7 +12,7 @@ from hooks.http import AsyncClient
 from hooks.local.metacontroller.api import Api, Object, key_of
 from hooks.local.metacontroller.cache import Informer, Informers
 from hooks.local.metacontroller.declaration import Composite
-from hooks.local.metacontroller.errors import ApiError, Busy, EngineError, NotSynced, UnmodelledError
+from hooks.local.metacontroller.errors import ApiError, EngineError, NotSynced, RetryLater, UnmodelledError
 from hooks.local.metacontroller.events import Recorder
 from hooks.local.metacontroller.pass_ import Pass
 from hooks.local.metacontroller.queue import WorkQueue
@@ -26,11 +23,11 @@ __all__ = ["Controller"]
 
 log = logging.getLogger(__name__)
 
-LOOK_AGAIN = 1.0
+DEFINITION_PAUSE = 1.0
 
 
 class Controller:
-    """`ready` is set once the parents are listed and the workers run."""
+    """`ready` is set when the parents are listed and the workers run."""
 
     def __init__(
         self,
@@ -56,7 +53,7 @@ class Controller:
         }
 
     async def run(self, workers: int, flush: float) -> None:
-        """Runs until cancelled. `flush` is the period, in seconds, at which every cache is gone through again."""
+        """Runs until cancelled. Every `flush` seconds it queues all parents."""
         parents = await self._follow_parents()
         related = Related(
             self._composite, self._hooks.get("customize"), self._informers, parents, self._enqueue, self._clock
@@ -73,9 +70,9 @@ class Controller:
             await self._queue.close()
 
     async def _follow_parents(self) -> Informer:
-        """The synced cache of our parents, all of them enqueued. Waits for their CRD, as Metacontroller does."""
+        """Returns the cache of the parents and queues all of them. Waits until their CRD exists."""
         while (parents := await self._find_parents()) is None:
-            await self._clock.sleep(LOOK_AGAIN)
+            await self._clock.sleep(DEFINITION_PAUSE)
         parents.subscribe(self._parent_changed)
         await parents.synced.wait()
         self._enqueue_all(parents)
@@ -86,11 +83,13 @@ class Controller:
             await self._check_definition()
             return await self._informers.get(self._composite.api_version, self._composite.plural)
         except ApiError as failure:
-            log.warning("%s waits for its parents' definition: %s", self._composite.name, failure)
+            log.warning(
+                "%s cannot start yet, trying again in %g s: %s", self._composite.name, DEFINITION_PAUSE, failure
+            )
             return None
 
     async def _check_definition(self) -> None:
-        """Parents must be custom resources with a status subresource (mc §1.1)."""
+        """Raises an error if the parents have no status subresource (mc §1.1)."""
         definition = await self._api.definition(self._composite.definition)
         _, _, version = self._composite.api_version.partition("/")
         for served in definition["spec"]["versions"]:
@@ -103,7 +102,7 @@ class Controller:
             key = await self._queue.get()
             try:
                 await work.run(key)
-            except Busy as busy:
+            except RetryLater as busy:
                 self._queue.add_after(key, busy.after)
             except (NotSynced, EngineError) as failure:
                 log.info("%s %s: %s", self._composite.plural, key, failure)
@@ -114,10 +113,11 @@ class Controller:
                 self._queue.done(key)
 
     async def _parent_changed(self, old: Object | None, new: Object | None) -> None:
-        """Any change counts, our own status write too: a hook sees by it that its status is stored (mc §3.1)."""
+        """Queues the parent after any change, by default also after the operator's own status write (mc §3.1)."""
         changed = new or old
-        if changed is not None:
-            self._enqueue(changed)
+        if changed is None or (self._composite.ignores_status and old and new and _same_wish(old, new)):
+            return
+        self._enqueue(changed)
 
     def _enqueue(self, parent: Object) -> None:
         if self._composite.concerns(parent):
@@ -128,12 +128,19 @@ class Controller:
             self._enqueue(parent)
 
     def _periods(self, flush: float) -> list[float]:
-        """A resync slower than the flush has no timer of its own (mc §1.1)."""
+        """Returns the periods of the timers. A resync that is slower than the flush has none (mc §1.1)."""
         own = self._composite.resync
         return [flush] if own is None or own >= flush else [own, flush]
 
     async def _resync(self, parents: Informer, period: float) -> None:
-        """All parents at once, without jitter (mc §3.1)."""
+        """Queues all parents at once, without jitter (mc §3.1)."""
         while True:
             await self._clock.sleep(period)
             self._enqueue_all(parents)
+
+
+def _same_wish(old: Object, new: Object) -> bool:
+    """Whether an update changed neither generation, labels nor annotations. Deletions always count (mc §1.1)."""
+    before, after = old["metadata"], new["metadata"]
+    fields = ("generation", "labels", "annotations")
+    return not after.get("deletionTimestamp") and all(before.get(name) == after.get(name) for name in fields)

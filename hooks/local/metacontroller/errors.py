@@ -1,20 +1,20 @@
-"""What can go wrong in a pass, told apart by what the queue then does (mc §2.6). Raised by every module here."""
+"""The errors of a pass. Their type determines how the queue retries (mc §2.6)."""
 
 from __future__ import annotations
 
-__all__ = ["ApiError", "Busy", "EngineError", "HookError", "NotSynced", "UnmodelledError"]
+__all__ = ["ApiError", "EngineError", "HookError", "NotSynced", "RetryLater", "UnmodelledError"]
 
 
 class EngineError(Exception):
-    """A pass that failed: a Warning Event on the parent, nothing written, back-off."""
+    """The pass failed: emit a Warning Event on the parent, write nothing, retry with backoff."""
 
 
 class HookError(EngineError):
-    """The webhook gave no usable answer."""
+    """The webhook returned no valid response."""
 
 
 class ApiError(EngineError):
-    """The Kubernetes API refused; `code` is its HTTP status."""
+    """The Kubernetes API returned an error; `code` is the HTTP status."""
 
     def __init__(self, code: int, message: str) -> None:
         super().__init__(message)
@@ -22,19 +22,19 @@ class ApiError(EngineError):
 
 
 class UnmodelledError(EngineError):
-    """Asked for something that Metacontroller can do and this engine cannot."""
+    """A feature of Metacontroller that this one does not support."""
 
 
-class Busy(Exception):
-    """The webhook answered 429: look again `after` so many seconds, without Event and without back-off."""
+class RetryLater(Exception):
+    """The webhook returned 429: retry after `after` seconds, without an Event and without backoff."""
 
     def __init__(self, after: int) -> None:
-        super().__init__(f"too many requests, again after {after} s")
+        super().__init__(f"too many requests, retry after {after} s")
         self.after = after
 
 
 class NotSynced(Exception):
-    """A related kind is not listed yet: back-off without Event."""
+    """A related resource is not cached yet: retry with backoff, without an Event."""
 
     def __init__(self) -> None:
-        super().__init__("related objects are not listed yet")
+        super().__init__("related objects are not cached yet")

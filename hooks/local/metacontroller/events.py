@@ -1,7 +1,4 @@
-"""Warning Events on parents, as client-go's recorder writes them (mc §5): in the background, counted, never too many.
-
-The one Event an engine gives about a parent is `SyncError`; `run.py` keeps the recorder's task alive.
-"""
+"""Emits Warning Events on parents, like client-go: in the background, counted and rate-limited (mc §5.2)."""
 
 from __future__ import annotations
 
@@ -42,7 +39,7 @@ class Recorder:
         self._written: LRUCache[tuple[str, str, str], _Written] = LRUCache(REMEMBERED)
 
     def warn(self, about: Object, reason: str, message: str) -> None:
-        """Note a warning about an object; dropped without a word when there were too many about it."""
+        """Queues a Warning Event. Drops it if the object has had too many."""
         bucket = self._buckets.setdefault(about["metadata"]["uid"], TokenBucket(INTERVAL, BURST))
         if bucket.allow(self._clock.monotonic()):
             self._waiting.put_nowait((about, reason, message[:LONGEST_MESSAGE]))
@@ -53,7 +50,7 @@ class Recorder:
             try:
                 await self._write(about, reason, message)
             except ApiError as failure:
-                log.warning("event lost: %s (%s)", message, failure)
+                log.warning("event not written: %s (%s)", message, failure)
 
     async def _write(self, about: Object, reason: str, message: str) -> None:
         key = (about["metadata"]["uid"], reason, message)

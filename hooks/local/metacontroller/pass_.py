@@ -1,7 +1,6 @@
-"""One pass over one parent, in Metacontroller's order (mc §3.3): finalizer, related objects, hook, finalizer, status.
+"""One pass for one parent (mc §3.3): finalizer, related objects, hook call, finalizer, status.
 
-`run.py`'s workers call it with a key from the queue. The parent comes from the cache, stale as it may be; only the
-answer to the finalizer's own PUT is fresher.
+The parent comes from the cache and can be stale. Only a change of the finalizer returns a newer object.
 """
 
 from __future__ import annotations
@@ -42,7 +41,7 @@ class Pass:
         self._events = events
 
     async def run(self, key: str) -> None:
-        """Raises `EngineError` for a pass that failed, after an Event; `Busy` and `NotSynced` go by without one."""
+        """Raises an `EngineError` if the pass failed. Emits an Event first, except for `RetryLater` and `NotSynced`."""
         parent = self._parents.get(key)
         if parent is None:
             return
@@ -55,19 +54,19 @@ class Pass:
     async def _sync(self, key: str, parent: Object) -> None:
         if not self._composite.concerns(parent):
             return
-        parent = await self._keep_finalizer(parent)
+        parent = await self._sync_finalizer(parent)
         if not self._composite.concerns(parent):
             return
         related = await self._related.objects(parent)
-        reply = await self._ask(parent, related)
+        reply = await self._call_hook(parent, related)
         if reply.resync_after > 0:
             self._queue.add_after(key, reply.resync_after)
         if reply.finalized:
             parent = await self._update("can't remove finalizer for", parent, self._remove)
         await self._write_status(parent, reply.status)
 
-    async def _keep_finalizer(self, parent: Object) -> Object:
-        """Ours before the first hook call, so that no side effect is left behind; never on an object being deleted."""
+    async def _sync_finalizer(self, parent: Object) -> Object:
+        """Adds the finalizer before the first hook call, but never to an object that is being deleted."""
         wanted = "finalize" in self._hooks
         if (self._composite.finalizer in _finalizers(parent)) == wanted:
             return parent
@@ -89,9 +88,9 @@ class Pass:
         live["metadata"]["finalizers"] = [name for name in _finalizers(live) if name != self._composite.finalizer]
         return True
 
-    async def _ask(self, parent: Object, related: dict[str, dict[str, Object]]) -> Reply:
-        leaving = bool(parent["metadata"].get("deletionTimestamp")) or not self._composite.selects(parent)
-        hook = "finalize" if leaving and "finalize" in self._hooks else "sync"
+    async def _call_hook(self, parent: Object, related: dict[str, dict[str, Object]]) -> Reply:
+        finalizing = bool(parent["metadata"].get("deletionTimestamp")) or not self._composite.selects(parent)
+        hook = "finalize" if finalizing and "finalize" in self._hooks else "sync"
         body = {
             "controller": self._composite.raw,
             "parent": parent,
@@ -102,11 +101,11 @@ class Pass:
         try:
             return composite_reply(await self._hooks[hook].call(body))
         except HookError as failure:
-            told = f"sync hook failed for {self._called(parent)}: {hook} hook failed (version=v2): {failure}"
-            raise HookError(told) from failure
+            message = f"sync hook failed for {self._name_of(parent)}: {hook} hook failed (version=v2): {failure}"
+            raise HookError(message) from failure
 
     async def _write_status(self, parent: Object, status: Object) -> None:
-        """Replace the live status where it differs. Whoever won the race or deleted the object keeps its say."""
+        """Replaces the live status if it differs. Ignores conflicts and deleted objects."""
         wanted = status | {"observedGeneration": parent["metadata"].get("generation", 0)}
 
         def replace(live: Object) -> bool:
@@ -117,8 +116,8 @@ class Pass:
 
         try:
             await self._update("can't update status for", parent, replace, status=True)
-        except ApiError as refused:
-            if refused.code not in (404, 409):
+        except ApiError as error:
+            if error.code not in (404, 409):
                 raise
 
     async def _update(
@@ -126,10 +125,10 @@ class Pass:
     ) -> Object:
         try:
             return await self._api.update(self._parents.resource, parent, change, status=status)
-        except ApiError as refused:
-            raise ApiError(refused.code, f"{failing} {self._called(parent)}: {refused}") from refused
+        except ApiError as error:
+            raise ApiError(error.code, f"{failing} {self._name_of(parent)}: {error}") from error
 
-    def _called(self, parent: Object) -> str:
+    def _name_of(self, parent: Object) -> str:
         return f"{self._parents.resource.kind} {key_of(parent)}"
 
 
@@ -138,5 +137,5 @@ def _finalizers(item: Object) -> list[str]:
 
 
 def _same(one: object, other: object) -> bool:
-    """Equal as Go sees it: 1, 1.0 and true are three values."""
+    """Compares values as Go does: 1, 1.0 and true are different."""
     return json.dumps(one, sort_keys=True) == json.dumps(other, sort_keys=True)

@@ -1,7 +1,7 @@
-"""The work queue of one controller, with client-go's rules (mc §3.2, §3.6, §2.6). `run.py` makes one per controller.
+"""The work queue of a controller, with the rules of client-go (mc §3.2, §3.6, §2.6).
 
-A key is never handed to two workers at once, adds before processing collapse into one, and an add during processing
-makes the key come back as soon as it is done.
+Only one worker processes a key at a time. A key that is added several times is processed once; if it is added while it
+is processed, it returns to the queue afterwards.
 """
 
 from __future__ import annotations
@@ -27,7 +27,7 @@ class _Timer(NamedTuple):
 
 
 class WorkQueue:
-    """Keys ready to be processed, keys waiting for their time, and how often each has failed in a row."""
+    """Holds the keys to process, the timers, and the number of failures in a row per key."""
 
     def __init__(self, clock: Clock) -> None:
         self._clock = clock
@@ -46,7 +46,7 @@ class WorkQueue:
             self._ready.put_nowait(key)
 
     async def get(self) -> str:
-        """The next key; the caller owes a `done` for it."""
+        """Returns the next key. The caller must call `done` for it."""
         key = await self._ready.get()
         self._dirty.discard(key)
         self._processing.add(key)
@@ -58,7 +58,7 @@ class WorkQueue:
             self._ready.put_nowait(key)
 
     def add_after(self, key: str, seconds: float) -> None:
-        """Add `key` in so many seconds. The earliest wish wins: a pending one only ever moves forward (mc §3.6)."""
+        """Adds the key after a delay. Each key has one timer, which can only be moved to an earlier time (mc §3.6)."""
         if seconds <= 0:
             self.add(key)
             return
@@ -76,17 +76,17 @@ class WorkQueue:
         self.add(key)
 
     def retry(self, key: str) -> None:
-        """Add `key` after its back-off: 5 ms, doubled by each failure in a row, and the controller's shared bucket."""
+        """Adds the key after its backoff: 5 ms, doubled after each failure. All retries share a rate limit."""
         own = min(FIRST_RETRY * 2.0 ** min(self._failures[key], 64), LONGEST_RETRY)
         self._failures[key] += 1
         self.add_after(key, max(own, self._retries.reserve(self._clock.monotonic())))
 
     def forget(self, key: str) -> None:
-        """A success: the next failure starts at 5 ms again."""
+        """Resets the backoff after a success."""
         self._failures.pop(key, None)
 
     async def close(self) -> None:
-        """Drop every timer, so that no task outlives the controller."""
+        """Cancels all timers."""
         tasks = [timer.task for timer in self._timers.values()]
         self._timers.clear()
         for task in tasks:

@@ -1,4 +1,4 @@
-"""How often something may happen: the shared bucket of a controller's retries and the Event spam filter use it."""
+"""Limits the rate of retries and Events."""
 
 from __future__ import annotations
 
@@ -6,7 +6,7 @@ __all__ = ["TokenBucket"]
 
 
 class TokenBucket:
-    """`burst` tokens at first, then one every `interval` seconds."""
+    """Starts with `burst` tokens and gains one every `interval` seconds."""
 
     def __init__(self, interval: float, burst: int) -> None:
         self._interval = interval
@@ -14,13 +14,13 @@ class TokenBucket:
         self._next = float("-inf")
 
     def reserve(self, now: float) -> float:
-        """Take a token, in advance if need be; the seconds to wait for it."""
+        """Takes a token and returns the seconds until it is valid."""
         due = max(self._next, now)
         self._next = due + self._interval
         return max(0.0, due - self._slack - now)
 
     def allow(self, now: float) -> bool:
-        """Take a token if there is one."""
+        """Takes a token if one is available, and returns whether it did."""
         if max(self._next, now) - self._slack > now:
             return False
         self.reserve(now)

@@ -1,7 +1,4 @@
-"""Related objects: what customize asks for, what the caches hold of it, and whom their changes wake (mc §4).
-
-One per controller; `pass_.py` asks for the objects of a parent, the caches tell of changes.
-"""
+"""Finds the related objects of each parent, and queues the parent when one of them changes (mc §4)."""
 
 from __future__ import annotations
 
@@ -15,7 +12,7 @@ from hooks.clock import Clock
 from hooks.local.metacontroller.api import Object, Resource, key_of
 from hooks.local.metacontroller.cache import Informer, Informers
 from hooks.local.metacontroller.declaration import Composite
-from hooks.local.metacontroller.errors import Busy, EngineError, NotSynced
+from hooks.local.metacontroller.errors import EngineError, NotSynced, RetryLater
 from hooks.local.metacontroller.reply import Rule, customize_reply
 from hooks.local.metacontroller.wire import Hook
 
@@ -25,7 +22,7 @@ REMEMBERED_SECONDS = 20 * 60
 
 
 class Related:
-    """The rules of each (UID, generation), asked of customize once in 20 minutes; errors are not remembered."""
+    """Caches the rules per UID and generation for 20 minutes. Errors are not cached."""
 
     def __init__(
         self,
@@ -33,24 +30,24 @@ class Related:
         hook: Hook | None,
         informers: Informers,
         parents: Informer,
-        wake: Callable[[Object], None],
+        enqueue: Callable[[Object], None],
         clock: Clock,
     ) -> None:
         self._composite = composite
         self._hook = hook
         self._informers = informers
         self._parents = parents
-        self._wake = wake
+        self._enqueue = enqueue
         self._followed: dict[tuple[str, str], Informer] = {}
         self._rules: TTLCache[tuple[str, int], tuple[Rule, ...]] = TTLCache(
             math.inf, REMEMBERED_SECONDS, timer=clock.monotonic
         )
 
     async def objects(self, parent: Object) -> dict[str, dict[str, Object]]:
-        """The `related` of a request: a group for each rule, also an empty one (mc §2.2)."""
+        """Returns `related` for a request: a group per rule, even if it is empty (mc §2.2)."""
         groups: dict[str, dict[str, Object]] = {}
         for rule in await self.rules(parent):
-            informer = await self._follow(rule)
+            informer = await self._informer(rule)
             if not informer.synced.is_set():
                 raise NotSynced
             rule.check()
@@ -62,39 +59,36 @@ class Related:
         if self._hook is None:
             return ()
         key = (parent["metadata"]["uid"], parent["metadata"].get("generation", 0))
-        known = self._rules.get(key)
-        if known is None:
-            known = customize_reply(await self._hook.call({"controller": self._composite.raw, "parent": parent}))
-            self._rules[key] = known
-        return known
+        rules = self._rules.get(key)
+        if rules is None:
+            rules = customize_reply(await self._hook.call({"controller": self._composite.raw, "parent": parent}))
+            self._rules[key] = rules
+        return rules
 
-    async def _follow(self, rule: Rule) -> Informer:
+    async def _informer(self, rule: Rule) -> Informer:
         key = (rule.api_version, rule.resource)
         if key not in self._followed:
             informer = await self._informers.get(*key)
-            if key not in self._followed:  # while we asked, another pass may have subscribed
+            if key not in self._followed:  # another pass may have subscribed in the meantime
                 self._followed[key] = informer
                 informer.subscribe(partial(self._changed, informer.resource))
         return self._followed[key]
 
     async def _changed(self, resource: Resource, old: Object | None, new: Object | None) -> None:
-        """Wake every parent whose rules select the object as it was or as it is, asking customize where need be.
-
-        A parent whose rules cannot be had is not woken (mc §4.4).
-        """
+        """Queues each parent whose rules select the old or new object; skips it if `customize` fails (mc §4.4)."""
         if old and new and old["metadata"]["resourceVersion"] == new["metadata"]["resourceVersion"]:
             return
-        sides = [item for item in (old, new) if item is not None]
+        states = [item for item in (old, new) if item is not None]
         for parent in self._parents.objects():
             try:
                 rules = await self.rules(parent)
-            except (EngineError, Busy):
+            except (EngineError, RetryLater):
                 continue
-            if any(_selects(rule, resource, sides) for rule in rules):
-                self._wake(parent)
+            if any(_selects(rule, resource, states) for rule in rules):
+                self._enqueue(parent)
 
 
-def _selects(rule: Rule, resource: Resource, sides: list[Object]) -> bool:
+def _selects(rule: Rule, resource: Resource, states: list[Object]) -> bool:
     if (rule.api_version, rule.resource) != (resource.api_version, resource.plural):
         return False
-    return any(rule.matches(item) for item in sides)
+    return any(rule.matches(item) for item in states)

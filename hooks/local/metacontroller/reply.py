@@ -1,7 +1,4 @@
-"""What a webhook may answer, decoded as strictly as Metacontroller does for v2 hooks (mc §2.4, §2.5).
-
-`pass_.py` reads sync and finalize replies, `related.py` those of customize.
-"""
+"""Decodes the responses of webhooks as strictly as Metacontroller does for version v2 (mc §2.4, §2.5)."""
 
 from __future__ import annotations
 
@@ -28,7 +25,7 @@ RULE: Types = {
 
 @dataclass(frozen=True)
 class Reply:
-    """Of sync or finalize. An absent `status` is empty, which wipes the object's (mc §2.4)."""
+    """The response of `sync` or `finalize`. Without `status`, that of the parent is erased (mc §2.4)."""
 
     status: dict[str, Any]
     resync_after: float
@@ -37,7 +34,7 @@ class Reply:
 
 @dataclass(frozen=True)
 class Rule:
-    """One selection of related objects (mc §4.2)."""
+    """A rule that selects related objects (mc §4.2)."""
 
     api_version: str
     resource: str
@@ -46,12 +43,12 @@ class Rule:
     selector: Selector | None
 
     def check(self) -> None:
-        """Refused when the rule is used, not when it is read: an event meets it without a word."""
+        """Rejects a rule with both names and a selector. Events skip this check, as in Metacontroller."""
         if self.names and self.selector is not None:
             raise HookError(f"related rule cannot have both names and labelSelector specified: {self}")
 
     def matches(self, item: dict[str, Any]) -> bool:
-        """Whether an object of this rule's kind is selected; nothing given selects everything."""
+        """Whether the rule selects this object. A rule without conditions selects every object of its kind."""
         meta = item["metadata"]
         if self.namespace and meta.get("namespace") and meta["namespace"] != self.namespace:
             return False
@@ -64,9 +61,9 @@ def composite_reply(raw: bytes) -> Reply:
     found = fields(parse(raw), COMPOSITE, "")
     children = found.get("children", [])
     if None in children:
-        raise HookError(f"children[{children.index(None)}] is null: Metacontroller itself dies of it (mc §2.5)")
+        raise HookError(f"children[{children.index(None)}] is null, which crashes the real Metacontroller")
     if children:
-        raise UnmodelledError("the reply holds children: this engine works for controllers without childResources only")
+        raise UnmodelledError("children must be empty: the local Metacontroller does not support child resources")
     return Reply(
         status=found.get("status", {}),
         resync_after=float(found.get("resyncAfterSeconds", 0)),
@@ -81,10 +78,10 @@ def customize_reply(raw: bytes) -> tuple[Rule, ...]:
 
 def _rule(item: Any, where: str) -> Rule:
     if item is None:
-        raise HookError(f"{where} is null: Metacontroller itself dies of it (mc §2.5)")
+        raise HookError(f"{where} is null, which crashes the real Metacontroller")
     found = fields(item, RULE, where)
     if "namespaceSelector" in found:
-        raise UnmodelledError(f"{where}.namespaceSelector: this engine knows namespace, names and labelSelector")
+        raise UnmodelledError(f"{where}.namespaceSelector is not supported; use namespace, names or labelSelector")
     return Rule(
         api_version=found.get("apiVersion", ""),
         resource=found.get("resource", ""),

@@ -1,4 +1,4 @@
-"""The engine as a whole: its controllers, their workers and timers. `hooks local` and the tests run it."""
+"""Runs several CompositeControllers with shared caches."""
 
 from __future__ import annotations
 
@@ -18,9 +18,9 @@ __all__ = ["Metacontroller"]
 
 
 class Metacontroller:
-    """Runs CompositeControllers without children against one Kubernetes API. One object, one run.
+    """Runs CompositeControllers without child resources against one Kubernetes API. Call `run` once.
 
-    `calls` counts hook calls by (plural, hook). Raises `UnmodelledError` for a controller that it could not honour.
+    `calls` counts hook calls by (plural, hook). Raises `UnmodelledError` for a controller with unsupported features.
     """
 
     def __init__(
@@ -45,11 +45,11 @@ class Metacontroller:
         self._started = asyncio.Event()
 
     async def started(self) -> None:
-        """Returns once every controller has its parents listed and its workers running, or once the run has failed."""
+        """Waits until all controllers have listed their parents, or until the run has failed."""
         await self._started.wait()
 
     async def run(self) -> None:
-        """Runs until cancelled, and leaves nothing running then."""
+        """Runs until cancelled."""
         try:
             async with asyncio.TaskGroup() as group:
                 await self._start(group)

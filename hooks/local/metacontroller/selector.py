@@ -1,4 +1,4 @@
-"""Label selectors as objects carry them: in a controller's parentResource and in customize's rules."""
+"""Label selectors, in CompositeControllers and in the rules of `customize`."""
 
 from __future__ import annotations
 
@@ -31,16 +31,16 @@ class _Requirement:
 
 @dataclass(frozen=True)
 class Selector:
-    """Every requirement must hold; with none it selects everything."""
+    """All requirements must match. Without any, the selector matches every object."""
 
     requirements: tuple[_Requirement, ...]
 
     @classmethod
     def read(cls, raw: Any, where: str) -> Selector:
         found = fields(raw, SELECTOR, where)
-        wanted = found.get("matchLabels", {})
-        strings(list(wanted.values()), f"{where}.matchLabels")
-        equal = [_Requirement(key, "In", frozenset({value or ""})) for key, value in wanted.items()]
+        match_labels = found.get("matchLabels", {})
+        strings(list(match_labels.values()), f"{where}.matchLabels")
+        equal = [_Requirement(key, "In", frozenset({value or ""})) for key, value in match_labels.items()]
         more = [
             _expression(item, f"{where}.matchExpressions[{n}]")
             for n, item in enumerate(found.get("matchExpressions", []))

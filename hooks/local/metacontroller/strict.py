@@ -1,7 +1,7 @@
-"""JSON as Metacontroller's strict decoder takes it (mc §2.5): for hook replies and for the controllers' own selectors.
+"""Parses JSON like Metacontroller's strict decoder (mc §2.5).
 
-A null counts as absent, as in Go. An unknown or doubled field, a wrong type and NaN fail. Doubled fields fail at every
-depth, also where the original would look away (inside children, which this engine refuses anyway).
+Null counts as a missing field, as in Go. Unknown fields, duplicate keys, wrong types and NaN are errors. Unlike
+Metacontroller, this parser also rejects duplicate keys inside children.
 """
 
 from __future__ import annotations
@@ -18,7 +18,7 @@ Types: TypeAlias = dict[str, type | tuple[type, ...]]
 
 
 def parse(raw: bytes) -> Any:
-    """The document, or `HookError`."""
+    """Parses a response. Raises `HookError` if it is invalid."""
     try:
         return json.loads(
             raw.decode(), object_pairs_hook=_once, parse_constant=_no_number, parse_float=_finite, parse_int=_integer
@@ -28,7 +28,7 @@ def parse(raw: bytes) -> Any:
 
 
 def fields(value: Any, types: Types, where: str) -> dict[str, Any]:
-    """The fields of an object that are not null, each known and rightly typed."""
+    """Returns the non-null fields of an object. Raises `HookError` for an unknown field or a wrong type."""
     if value is None:
         return {}
     if not isinstance(value, dict):
@@ -43,17 +43,17 @@ def fields(value: Any, types: Types, where: str) -> dict[str, Any]:
 
 
 def strings(values: list[Any], where: str) -> list[str]:
-    """A list of strings; a null in it is the empty string, as in Go."""
+    """Returns the list of strings. Null becomes an empty string, as in Go."""
     for item in values:
         if item is not None and not isinstance(item, str):
             raise HookError(f"can't unmarshal webhookResponse: {where} takes strings, not {type(item).__name__}")
     return [item or "" for item in values]
 
 
-def _is(item: Any, wanted: type | tuple[type, ...]) -> bool:
+def _is(item: Any, expected: type | tuple[type, ...]) -> bool:
     if isinstance(item, bool):
-        return wanted is bool
-    return isinstance(item, wanted)
+        return expected is bool
+    return isinstance(item, expected)
 
 
 def _once(pairs: list[tuple[str, Any]]) -> dict[str, Any]:

@@ -1,4 +1,4 @@
-"""One webhook on the wire: the POST, its total time-out, and what counts as an answer (mc §2.1, §2.6)."""
+"""Calls webhooks over HTTP (mc §2.1, §2.6)."""
 
 from __future__ import annotations
 
@@ -12,7 +12,7 @@ from hooks.clock import Clock
 from hooks.http import AsyncClient, HTTPError, InvalidURL, Response
 from hooks.local.metacontroller.api import Object
 from hooks.local.metacontroller.declaration import Webhook
-from hooks.local.metacontroller.errors import Busy, HookError
+from hooks.local.metacontroller.errors import HookError, RetryLater
 
 __all__ = ["Hook"]
 
@@ -21,7 +21,7 @@ HTTP_DATE = "%a, %d %b %Y %H:%M:%S GMT"
 
 
 class Hook:
-    """A webhook of one controller. `count` is told of every call that leaves."""
+    """A webhook of one controller. `count` runs before each call."""
 
     def __init__(self, webhook: Webhook, client: AsyncClient, clock: Clock, count: Callable[[], None]) -> None:
         self._webhook = webhook
@@ -30,9 +30,9 @@ class Hook:
         self._count = count
 
     async def call(self, body: Object) -> bytes:
-        """The body of a 200; `Busy` for a 429, `HookError` for everything else.
+        """Returns the body of a 200 response. Raises `RetryLater` for status 429 and `HookError` for other failures.
 
-        A time-out only hangs up: the webhook may go on working, and the retry can run beside it.
+        After a timeout the webhook may still be running, so the retry can run beside it.
         """
         self._count()
         try:
@@ -40,16 +40,16 @@ class Hook:
                 answer = await self._client.post(self._webhook.url, json=body, timeout=None, follow_redirects=True)
         except TimeoutError:
             raise HookError(f"http error: no answer from {self._webhook.url} in {self._webhook.timeout:g} s") from None
-        except (HTTPError, InvalidURL, ValueError) as lost:  # ValueError: no JSON can be made of it
-            raise HookError(f"http error: {lost}") from lost
+        except (HTTPError, InvalidURL, ValueError) as error:  # ValueError: the body is no valid JSON
+            raise HookError(f"http error: {error}") from error
         if answer.status_code == 429:
-            raise Busy(self._wait(answer))
+            raise RetryLater(self._retry_after(answer))
         if answer.status_code != 200:
             raise HookError(f"unsupported status code: {answer.status_code} body: {answer.text}")
         return answer.content
 
-    def _wait(self, answer: Response) -> int:
-        """Whole seconds of Retry-After: a date, rounded up, or an integer; whatever else counts as 0."""
+    def _retry_after(self, answer: Response) -> int:
+        """Returns the seconds of Retry-After: an integer, or a date rounded up. Other values count as 0."""
         text = answer.headers.get("Retry-After", "").strip()
         if INTEGER.fullmatch(text):
             return int(text)

@@ -1,7 +1,7 @@
-"""How a server changes: power, and what is attached to it, by calls of its own (api §8.9).
+"""The actions of a server: power, and attaching or detaching other resources (api §8.9).
 
-Each action puts the server into `Updating`; volumes and addresses that come or go are `Updating` as well, and both
-sides show the new link when that is over. Used by the family's routes.
+During an action the server is `Updating`, and so are the volumes and elastic IPs that it attaches or detaches. Both
+sides show the new link when the action is complete.
 """
 
 from __future__ import annotations
@@ -10,8 +10,8 @@ from collections.abc import Callable
 from datetime import datetime
 
 from hooks.simulator import lifecycle
-from hooks.simulator.compute import holdings
-from hooks.simulator.compute.server import bind, plug
+from hooks.simulator.compute import references
+from hooks.simulator.compute.server import assign_addresses, bind
 from hooks.simulator.errors import dependency, not_settled, wrong_state
 from hooks.simulator.network.elasticip import ELASTIC_IP
 from hooks.simulator.network.security import SECURITY_GROUP
@@ -25,7 +25,7 @@ Action = Callable[[World, Resource, Reader], None]
 
 
 def power(end: str, needed: str) -> Action:
-    """`poweron` ends in Active and needs Stopped; `poweroff` the other way round."""
+    """Returns `poweron` (from Stopped to Active) or `poweroff` (from Active to Stopped)."""
 
     def act(world: World, server: Resource, sent: Reader) -> None:
         if server.state != needed:
@@ -40,54 +40,54 @@ def power(end: str, needed: str) -> Action:
 
 
 def volumes(world: World, server: Resource, sent: Reader) -> None:
-    coming = [_wanted(world, server, VOLUME, uri) for uri in sent.uris("volumesToAttach")]
-    going = [_held(server, VOLUME, uri) for uri in sent.uris("volumesToDetach")]
-    for volume in coming:
-        holdings.check_zone(sent, volume, server.properties["dataCenter"], "volumesToAttach")
+    to_add = [_free_resource(world, server, VOLUME, uri) for uri in sent.uris("volumesToAttach")]
+    to_remove = [_bound_resource(server, VOLUME, uri) for uri in sent.uris("volumesToDetach")]
+    for volume in to_add:
+        references.check_zone(sent, volume, server.properties["dataCenter"], "volumesToAttach")
     sent.check()
-    if server.hidden["boot"] in going:
+    if server.hidden["boot"] in to_remove:
         raise dependency("boot volume can't be detached")
-    _move(world, server, coming, going, "attach")
+    _change_both(world, server, to_add, to_remove, "attach")
 
 
 def elastic_ips(world: World, server: Resource, sent: Reader) -> None:
-    coming = [_wanted(world, server, ELASTIC_IP, uri) for uri in sent.uris("elasticIPsToAssociate")]
-    going = [_held(server, ELASTIC_IP, uri) for uri in sent.uris("elasticIPsToDisassociate")]
+    to_add = [_free_resource(world, server, ELASTIC_IP, uri) for uri in sent.uris("elasticIPsToAssociate")]
+    to_remove = [_bound_resource(server, ELASTIC_IP, uri) for uri in sent.uris("elasticIPsToDisassociate")]
     sent.check()
-    _move(world, server, coming, going, "action")
+    _change_both(world, server, to_add, to_remove, "action")
 
 
 def groups(world: World, server: Resource, sent: Reader) -> None:
-    coming = holdings.inside(world, server.hidden["vpc"], SECURITY_GROUP, sent, "securityGroupsToAssociate")
-    going = [_held(server, SECURITY_GROUP, uri) for uri in sent.uris("securityGroupsToDisassociate")]
+    to_add = references.in_vpc(world, server.hidden["vpc"], SECURITY_GROUP, sent, "securityGroupsToAssociate")
+    to_remove = [_bound_resource(server, SECURITY_GROUP, uri) for uri in sent.uris("securityGroupsToDisassociate")]
     sent.check()
-    _keep_one(server, SECURITY_GROUP, coming, going)
-    lifecycle.begin(world, server, "Updating", "action", _swap(server, coming, going))
+    _check_one_remains(server, SECURITY_GROUP, to_add, to_remove)
+    lifecycle.begin(world, server, "Updating", "action", _relink(server, to_add, to_remove))
 
 
 def subnets(world: World, server: Resource, sent: Reader) -> None:
-    coming = holdings.inside(world, server.hidden["vpc"], SUBNET, sent, "subnetsToAssociate")
-    going = [_held(server, SUBNET, uri) for uri in sent.uris("subnetsToDisassociate")]
+    to_add = references.in_vpc(world, server.hidden["vpc"], SUBNET, sent, "subnetsToAssociate")
+    to_remove = [_bound_resource(server, SUBNET, uri) for uri in sent.uris("subnetsToDisassociate")]
     sent.check()
-    _keep_one(server, SUBNET, coming, going)
-    swap = _swap(server, coming, going)
+    _check_one_remains(server, SUBNET, to_add, to_remove)
+    relink = _relink(server, to_add, to_remove)
 
     def done(when: datetime) -> None:
-        swap(when)
-        interfaces = [one for one in server.hidden["interfaces"] if one["subnet"] not in going]
-        here = [one["subnet"] for one in interfaces]
-        added: list[Json] = [{"subnet": one, "mac": None, "ip": None} for one in coming if one not in here]
+        relink(when)
+        interfaces = [one for one in server.hidden["interfaces"] if one["subnet"] not in to_remove]
+        connected = [one["subnet"] for one in interfaces]
+        added: list[Json] = [{"subnet": one, "mac": None, "ip": None} for one in to_add if one not in connected]
         server.hidden["interfaces"] = interfaces + added
-        plug(world, server)
+        assign_addresses(world, server)
 
     lifecycle.begin(world, server, "Updating", "action", done)
 
 
 def restore(world: World, server: Resource, sent: Reader) -> None:
-    """The content of another volume takes the place of the boot disk's; the volumes stay what they are."""
+    """Restores the boot volume from another volume. The attached volumes do not change."""
     uri = sent.uri("volumeToRestore", required=True)
     sent.check()
-    _wanted(world, server, VOLUME, uri or "")
+    _free_resource(world, server, VOLUME, uri or "")
     lifecycle.begin(world, server, "Updating", "action")
 
 
@@ -98,39 +98,41 @@ def refuse_while_changing(server: Resource) -> None:
         raise not_settled("cloudServer")
 
 
-def _wanted(world: World, server: Resource, kind: Kind, uri: str) -> Resource:
-    found = holdings.must(world, server.project, kind, uri, kind.typology)
-    holdings.check_free(found, kind.typology)
+def _free_resource(world: World, server: Resource, kind: Kind, uri: str) -> Resource:
+    found = references.required_resource(world, server.project, kind, uri, kind.typology)
+    references.check_free(found, kind.typology)
     return found
 
 
-def _held(server: Resource, kind: Kind, uri: str) -> Resource:
+def _bound_resource(server: Resource, kind: Kind, uri: str) -> Resource:
     for one in server.bound(kind.name):
         if one.id == last_segment(uri):
             return one
     raise dependency(f"{kind.typology} is not associated")
 
 
-def _keep_one(server: Resource, kind: Kind, coming: list[Resource], going: list[Resource]) -> None:
-    """A server needs at least one subnet and one group."""
-    if not {*server.bound(kind.name), *coming} - set(going):
+def _check_one_remains(server: Resource, kind: Kind, to_add: list[Resource], to_remove: list[Resource]) -> None:
+    """Raises an error if the server would lose its last subnet or security group."""
+    if not {*server.bound(kind.name), *to_add} - set(to_remove):
         raise dependency(f"at least one {kind.typology} must remain")
 
 
-def _move(world: World, server: Resource, coming: list[Resource], going: list[Resource], operation: str) -> None:
-    """The server and what moves change side by side, for the same time."""
-    lifecycle.begin(world, server, "Updating", operation, _swap(server, coming, going))
+def _change_both(
+    world: World, server: Resource, to_add: list[Resource], to_remove: list[Resource], operation: str
+) -> None:
+    """Changes the server and the other resources at the same time; both are `Updating` equally long."""
+    lifecycle.begin(world, server, "Updating", operation, _relink(server, to_add, to_remove))
     pace = world.timings.pace(server.kind.name, operation)
-    for one in (*coming, *going):
-        lifecycle.begin_at(world, one, "Updating", pace)
+    for one in (*to_add, *to_remove):
+        lifecycle.begin_with_pace(world, one, "Updating", pace)
 
 
-def _swap(server: Resource, coming: list[Resource], going: list[Resource]) -> Callable[[datetime], None]:
+def _relink(server: Resource, to_add: list[Resource], to_remove: list[Resource]) -> Callable[[datetime], None]:
     def done(when: datetime) -> None:
-        for one in going:
+        for one in to_remove:
             unlink(server, one)
-            lifecycle.calm(one, when)
-        for one in coming:
+            lifecycle.refresh_state(one, when)
+        for one in to_add:
             if one.alive:
                 bind(server, one, when)
 

@@ -1,16 +1,16 @@
-"""The compute service's own refusals."""
+"""Errors of the compute service."""
 
 from __future__ import annotations
 
-from hooks.simulator.errors import Refusal, dependency, invalid
+from hooks.simulator.errors import ApiError, dependency, invalid
 
 
-def boot_volume_in_use() -> Refusal:
-    """What any PUT on a server gets (F9), and a create with a boot disk that has a server already."""
+def boot_volume_in_use() -> ApiError:
+    """Returned for every PUT on a server (api §8.9), and for a create whose boot volume already has a server."""
     return dependency("BootVolume in use")
 
 
-def version_required() -> Refusal:
+def version_required() -> ApiError:
     return invalid(("api-version", "api-version 1.1 is required"))
 
 

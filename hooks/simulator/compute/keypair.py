@@ -1,4 +1,4 @@
-"""Key pairs (api §8.6): imported public keys; nothing about them can change."""
+"""Key pairs (api §8.6). They cannot be changed."""
 
 from __future__ import annotations
 

@@ -1,4 +1,4 @@
-"""How the compute service shows its resources: a server does not echo its request (cases F14)."""
+"""Response bodies of the compute service. Unlike other kinds, a server does not repeat its request (api §8.9)."""
 
 from __future__ import annotations
 
@@ -13,7 +13,7 @@ def key_pair(world: World, resource: Resource) -> Json:
 
 
 def cloud_server(world: World, resource: Resource) -> Json:
-    """Groups, addresses and volumes are mixed in `linkedResources`; subnets are URIs of the interfaces."""
+    """`linkedResources` lists security groups, elastic IPs and volumes; subnets are in `networkInterfaces`."""
     hidden, stored = resource.hidden, dict(resource.properties)
     name = stored.pop("flavorName", None)
     mixed = [one for kind in ("SecurityGroup", "ElasticIP", "BlockStorage") for one in resource.bound(kind)]
@@ -30,7 +30,7 @@ def cloud_server(world: World, resource: Resource) -> Json:
 
 
 def _interfaces(world: World, server: Resource) -> list[Json]:
-    """The elastic addresses belong to the first interface."""
+    """The first interface also has the elastic IPs."""
     public = [ip.properties["address"] for ip in server.bound("ElasticIP")]
     return [
         {

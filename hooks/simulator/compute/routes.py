@@ -1,4 +1,4 @@
-"""The compute family's paths: key pairs, servers, and the servers' actions (api §8.6, §8.9)."""
+"""Routes of the compute service: key pairs, servers, and server actions (api §8.6, §8.9)."""
 
 from __future__ import annotations
 
@@ -8,7 +8,7 @@ from types import MappingProxyType
 from starlette.responses import JSONResponse, Response
 from starlette.routing import Route
 
-from hooks.simulator.api import Asked, Handler, endpoint
+from hooks.simulator.api import ApiRequest, Handler, endpoint
 from hooks.simulator.collection import Collection
 from hooks.simulator.compute import actions
 from hooks.simulator.compute.keypair import KeyPairRules
@@ -34,7 +34,7 @@ def collections(world: World) -> list[Collection]:
 
 
 class Servers(Collection):
-    """Cloud servers and what can be done to one."""
+    """The collection of servers, with their actions."""
 
     def routes(self) -> list[Route]:
         handlers = {name: self._action(action) for name, action in ACTIONS.items()} | {"password": self.password}
@@ -42,17 +42,17 @@ class Servers(Collection):
         named = [endpoint(self.world, f"{item}/{name.lower()}", {"POST": does}) for name, does in handlers.items()]
         return [*super().routes(), *named]
 
-    def password(self, asked: Asked) -> Response:
-        """Nothing of it is kept."""
-        actions.refuse_while_changing(self.living(asked))
-        sent = Reader(asked.body)
+    def password(self, request: ApiRequest) -> Response:
+        """Checks the request only; the simulator does not store passwords."""
+        actions.refuse_while_changing(self.find(request))
+        sent = Reader(request.body)
         sent.text("password", required=True)
         sent.check()
         return Response(status_code=204)
 
     def _action(self, action: actions.Action) -> Handler:
-        def act(asked: Asked) -> Response:
-            server, sent = self.living(asked), Reader(asked.body)
+        def act(request: ApiRequest) -> Response:
+            server, sent = self.find(request), Reader(request.body)
             sent.check()
             actions.refuse_while_changing(server)
             action(self.world, server, sent)

@@ -1,4 +1,4 @@
-"""Cloud servers (api §8.9): they bind what they are made from until they are really gone."""
+"""Cloud servers (api §8.9). A server uses its resources until its deletion is complete."""
 
 from __future__ import annotations
 
@@ -6,17 +6,18 @@ from collections.abc import Mapping
 from datetime import datetime
 
 from hooks.simulator import lifecycle
-from hooks.simulator.compute import holdings, responses
+from hooks.simulator.compute import references, responses
 from hooks.simulator.compute.errors import NO_FLAVOR, WINDOWS_TOO_SMALL, boot_volume_in_use, version_required
-from hooks.simulator.compute.flavors import FLAVORS, carries
+from hooks.simulator.compute.flavors import FLAVORS, supports_image
 from hooks.simulator.network.addresses import lease
 from hooks.simulator.project.rules import PROJECT
-from hooks.simulator.resource import Json, Kind, Resource, link
+from hooks.simulator.resource import Done, Json, Kind, Resource, link
 from hooks.simulator.rules import Draft, Rules
 from hooks.simulator.validation import ZONES, Reader
 from hooks.simulator.world import World
 
 CLOUD_SERVER = Kind("CloudServer", "cloudServers", "cloudServer", PROJECT, "Aruba.Compute")
+CASCADE = "deleteBootVolumeOnCascade"
 
 
 class CloudServerRules(Rules):
@@ -24,6 +25,8 @@ class CloudServerRules(Rules):
     regional = True
     owned = False
     delete_body = True
+    flags = ("vpcPreset",)
+    delete_flags = (CASCADE,)
 
     def draft(self, world: World, draft: Draft) -> Json:
         if draft.query.get("api-version") != "1.1":
@@ -37,39 +40,37 @@ class CloudServerRules(Rules):
         for name in ("subnets", "securityGroups"):
             sent.uris(name, required=not sent.flag("vpcPreset"))
         draft.check()
-        held = holdings.read(world, draft)
-        if flavor and not carries(flavor, held.boot_volume.properties["image"]):
+        used = references.read(world, draft)
+        if flavor and not supports_image(flavor, used.boot_volume.properties["image"]):
             sent.note("flavorName", WINDOWS_TOO_SMALL)
         return {"dataCenter": zone, "flavorName": flavor}
 
     def created(self, world: World, resource: Resource, draft: Draft) -> None:
-        """Everything is bound from the first moment; addresses come with the end of the creation."""
-        held = holdings.read(world, draft)
-        resource.hidden |= {"vpc": held.vpc, "boot": held.boot_volume, "key": held.key_pair}
-        resource.hidden["interfaces"] = [{"subnet": subnet, "mac": None, "ip": None} for subnet in held.subnets]
-        for one in held:
+        """Binds all referenced resources at once. Addresses are assigned when the creation is complete."""
+        used = references.read(world, draft)
+        resource.hidden |= {"vpc": used.vpc, "boot": used.boot_volume, "key": used.key_pair}
+        resource.hidden["interfaces"] = [{"subnet": subnet, "mac": None, "ip": None} for subnet in used.subnets]
+        for one in used:
             bind(resource, one, world.now())
 
     def completed(self, world: World, resource: Resource, when: datetime) -> None:
-        plug(world, resource)
+        assign_addresses(world, resource)
 
     def replace(self, world: World, resource: Resource, metadata: Reader, properties: Reader) -> None:
         raise boot_volume_in_use()
 
-    def remove(self, world: World, resource: Resource, query: Mapping[str, str]) -> None:
-        """What it held is free only once it is gone; the boot disk may be asked to go after it."""
+    def remove(self, world: World, resource: Resource, query: Mapping[str, str]) -> Done | None:
+        """Deletes the boot volume after the server, if the query asks for it."""
         boot: Resource = resource.hidden["boot"]
-        if query.get("deleteBootVolumeOnCascade", "").lower() != "true":
-            return
 
-        def follow(when: datetime) -> None:
+        def delete_boot_volume(when: datetime) -> None:
             if boot.alive:
                 lifecycle.begin_delete(world, boot)
 
-        lifecycle.begin_delete(world, resource, follow)
+        return delete_boot_volume if query.get(CASCADE, "").lower() == "true" else None
 
     def removable(self, world: World, resource: Resource, query: Mapping[str, str]) -> None:
-        """Nothing else needs a server."""
+        """A server can always be deleted, because no other resource depends on it."""
 
     def properties(self, world: World, resource: Resource) -> Json:
         return responses.cloud_server(world, resource)
@@ -77,11 +78,11 @@ class CloudServerRules(Rules):
 
 def bind(server: Resource, other: Resource, when: datetime) -> None:
     link(server, other)
-    lifecycle.calm(other, when)
+    lifecycle.refresh_state(other, when)
 
 
-def plug(world: World, server: Resource) -> None:
-    """Give every interface that has none a MAC and an address."""
+def assign_addresses(world: World, server: Resource) -> None:
+    """Assigns a MAC and an IP address to each interface that has none."""
     for interface in server.hidden["interfaces"]:
         if interface["mac"] is None:
             interface |= {"mac": world.ids.mac(), "ip": lease(interface["subnet"])}

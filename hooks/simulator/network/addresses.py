@@ -1,4 +1,4 @@
-"""Reading and choosing a subnet's addresses: its CIDR, its DHCP settings, the addresses it hands out."""
+"""Reads and assigns the addresses of subnets: networks, DHCP settings, leases."""
 
 from __future__ import annotations
 
@@ -13,11 +13,11 @@ from hooks.simulator.validation import Reader
 _PRIVATE = tuple(IPv4Network(net) for net in ("10.0.0.0/8", "172.16.0.0/12", "192.168.0.0/16"))
 _POOL = IPv4Network("192.168.0.0/16")
 _LONGEST_PREFIX = 29
-_RESERVED = 10  # lowest addresses that a default DHCP range leaves alone
+_RESERVED = 10  # a default DHCP range starts after these addresses
 
 
 def network_of(text: str | None) -> IPv4Network | None:
-    """An IPv4 network in CIDR form, without host bits."""
+    """Parses an IPv4 CIDR; returns None if it is invalid or has host bits."""
     try:
         return IPv4Network(text) if text and "/" in text else None
     except (AddressValueError, NetmaskValueError, ValueError):
@@ -32,12 +32,12 @@ def address_of(text: str | None) -> IPv4Address | None:
 
 
 def taken(siblings: Iterable[Resource]) -> list[IPv4Network]:
-    """The networks of other subnets."""
+    """Returns the networks of the subnets."""
     return [IPv4Network(one.properties["network"]["address"]) for one in siblings]
 
 
 def read_network(properties: Reader, others: list[IPv4Network], *, required: bool) -> IPv4Network | None:
-    """The asked-for network: private, and free in this VPC."""
+    """Reads the requested network. It must be private and must not overlap with another subnet of the VPC."""
     text = properties.inner("network").text("address", required=required)
     if not text:
         return None
@@ -51,7 +51,7 @@ def read_network(properties: Reader, others: list[IPv4Network], *, required: boo
 
 
 def free_network(others: list[IPv4Network]) -> IPv4Network:
-    """The first /24 of 192.168/16 that nobody uses: what a Basic subnet without a network gets."""
+    """Returns the first free /24 in 192.168.0.0/16, for Basic subnets without a network."""
     for network in _POOL.subnets(new_prefix=24):
         if not any(network.overlaps(other) for other in others):
             return network
@@ -59,7 +59,7 @@ def free_network(others: list[IPv4Network]) -> IPv4Network:
 
 
 def default_range(network: IPv4Network) -> Json:
-    """Nearly all of the network, as the platform chooses when a DHCP server is asked for without a range."""
+    """Returns the DHCP range for requests without one: nearly the whole network."""
     spare = _RESERVED if network.num_addresses > 2 * _RESERVED else 2
     return _range(network[spare], network.num_addresses - spare - 1)
 
@@ -69,7 +69,7 @@ def _range(start: IPv4Address, count: int) -> Json:
 
 
 def read_dhcp(properties: Reader, network: IPv4Network | None) -> Json | None:
-    """The DHCP settings that were sent, or None; what does not fit the network is noted."""
+    """Reads the DHCP settings; returns None if the request has none. Values outside the network are findings."""
     if "dhcp" not in properties or network is None:
         return None
     dhcp = properties.inner("dhcp")
@@ -100,7 +100,7 @@ def _read_route(given: Reader, network: IPv4Network) -> Json:
 
 
 def lease(subnet: Resource) -> str:
-    """The next address of a subnet: from its DHCP range if it has one; after the last comes the first again."""
+    """Returns the next address of the DHCP range, and starts again after the last one."""
     network = IPv4Network(subnet.properties["network"]["address"])
     pool = (subnet.properties.get("dhcp") or {}).get("range") or default_range(network)
     given = int(subnet.hidden.get("leases", 0))

@@ -1,4 +1,4 @@
-"""One default among siblings: VPCs of a region, subnets and groups of a VPC (cases F8). Shared by their rules."""
+"""Keeps one default VPC per region, and one default subnet and security group per VPC (api §9.3)."""
 
 from __future__ import annotations
 
@@ -12,22 +12,22 @@ from hooks.simulator.world import World
 
 
 def siblings(world: World, resource: Resource) -> list[Resource]:
-    """The living others of its kind, parent and region."""
+    """Returns the other resources with the same kind, parent and region."""
     if resource.parent is None:
         return []
     family = world.store.children(resource.parent, resource.kind.name)
     return [one for one in family if one is not resource and one.region == resource.region]
 
 
-def claim(world: World, resource: Resource) -> None:
-    """If it says it is the default one, the others no longer are."""
+def clear_other_defaults(world: World, resource: Resource) -> None:
+    """If this resource is the default, no other one is."""
     if resource.properties.get("default"):
         for other in siblings(world, resource):
             other.properties["default"] = False
 
 
 def successor(world: World, resource: Resource, given: str | None) -> Resource | None:
-    """The sibling that the query names as the next default."""
+    """Returns the new default that the query names; None if it names none."""
     if not given:
         return None
     for other in siblings(world, resource):
@@ -36,17 +36,17 @@ def successor(world: World, resource: Resource, given: str | None) -> Resource |
     raise dependency(f"new default {resource.kind.typology} not found")
 
 
-def guard(world: World, resource: Resource, query: Mapping[str, str], flag: str, *, last_may_go: bool) -> None:
-    """Refuse the DELETE of a default that has no successor."""
+def check_delete(world: World, resource: Resource, query: Mapping[str, str], flag: str, *, last_may_go: bool) -> None:
+    """Rejects the deletion of a default if the query names no new one."""
     if not resource.properties.get("default") or successor(world, resource, query.get(flag)) is not None:
         return
     if not (last_may_go and not siblings(world, resource)):
         raise default_kept(resource.kind.name if resource.kind.name == "VPC" else resource.kind.typology)
 
 
-def hand_over(world: World, resource: Resource, given: str | None) -> None:
-    """The DELETE is accepted: the successor is the default from now on."""
-    heir = successor(world, resource, given)
-    if heir is not None:
-        heir.properties["default"] = True
+def move_default(world: World, resource: Resource, given: str | None) -> None:
+    """Makes the named resource the new default, after the deletion was accepted."""
+    new_default = successor(world, resource, given)
+    if new_default is not None:
+        new_default.properties["default"] = True
         resource.properties["default"] = False

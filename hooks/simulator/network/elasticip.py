@@ -1,4 +1,4 @@
-"""Elastic IPs (api §8.7): an address that others bind; it is known once the IP is NotUsed."""
+"""Elastic IPs (api §8.7). The address is assigned when the creation is complete."""
 
 from __future__ import annotations
 

@@ -1,20 +1,20 @@
-"""The network service's own refusals, in its words (api §5.5)."""
+"""Errors of the network service, in its own words (api §5.5)."""
 
 from __future__ import annotations
 
-from hooks.simulator.errors import Refusal, dependency, invalid
+from hooks.simulator.errors import ApiError, dependency, invalid
 
 
-def default_kept(what: str) -> Refusal:
-    """The default VPC, subnet or group goes only when another takes its place."""
+def default_kept(what: str) -> ApiError:
+    """The deletion of a default VPC, subnet or security group must name a new default."""
     return dependency(f"cannot delete default {what}")
 
 
-def location_invalid() -> Refusal:
+def location_invalid() -> ApiError:
     return invalid(("Location", "Location Invalid"))
 
 
-def unremovable() -> Refusal:
+def unremovable() -> ApiError:
     return dependency("security rule is unremovable")
 
 

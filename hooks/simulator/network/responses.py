@@ -1,4 +1,4 @@
-"""How the network service shows its resources: what is stored, and what it is bound to."""
+"""Response bodies of the network service: the stored properties plus linked resources."""
 
 from __future__ import annotations
 
@@ -8,7 +8,7 @@ from hooks.simulator.world import World
 
 
 def vpc(world: World, resource: Resource) -> Json:
-    """Bound to its subnets, its groups and the servers inside."""
+    """Links to the subnets, the security groups, and the servers in the VPC."""
     children = [*world.store.children(resource, "Subnet"), *world.store.children(resource, "SecurityGroup")]
     return _shown(world, resource, [*children, *resource.links.values()])
 
@@ -18,7 +18,7 @@ def subnet(world: World, resource: Resource) -> Json:
 
 
 def security_group(world: World, resource: Resource) -> Json:
-    """Bound to its rules and the servers that it protects."""
+    """Links to the rules, and to the servers that use the group."""
     rules = world.store.children(resource, "SecurityRule")
     return _shown(world, resource, [*rules, *resource.links.values()]) | _parent(world, resource)
 
@@ -32,7 +32,7 @@ def elastic_ip(world: World, resource: Resource) -> Json:
 
 
 def _shown(world: World, resource: Resource, links: list[Resource]) -> Json:
-    """A member that was changed by hand (admin API) is shown as it was put there."""
+    """Stored properties replace computed ones, so that tests can set them through the admin API."""
     return {"linkedResources": wire.linked(world, links)} | resource.properties
 
 

@@ -1,4 +1,4 @@
-"""The network family's collections (api §8.2 to §8.5, §8.7)."""
+"""Collections of the network service (api §8.2 to §8.5, §8.7)."""
 
 from __future__ import annotations
 

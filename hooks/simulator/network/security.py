@@ -30,6 +30,7 @@ class SecurityGroupRules(Rules):
     filters = False
     deleted_flag = "ignoreDeletedStatus"
     parts = ("SecurityRule",)
+    flags = ("default", "preset")
 
     def __init__(self, rules: Collection) -> None:
         self._rules = rules
@@ -39,7 +40,7 @@ class SecurityGroupRules(Rules):
         return {"default": draft.properties.flag("default") or False}
 
     def created(self, world: World, resource: Resource, draft: Draft) -> None:
-        defaults.claim(world, resource)
+        defaults.clear_other_defaults(world, resource)
         if not draft.properties.flag("preset"):
             return
         for number, properties in enumerate(_PRESET):
@@ -52,19 +53,19 @@ class SecurityGroupRules(Rules):
         properties.check()
         if default is not None:
             resource.properties["default"] = default
-            defaults.claim(world, resource)
+            defaults.clear_other_defaults(world, resource)
 
     def removable(self, world: World, resource: Resource, query: Mapping[str, str]) -> None:
-        """Like the last subnet, the last group may go though it is the default one."""
-        defaults.guard(world, resource, query, "newDefaultSecurityGroup", last_may_go=True)
+        """The last group of a VPC can be deleted although it is the default."""
+        defaults.check_delete(world, resource, query, "newDefaultSecurityGroup", last_may_go=True)
         super().removable(world, resource, query)
 
     def blocks(self, part: Resource) -> bool:
-        """A rule that nobody can remove goes with its group."""
+        """Unremovable rules are deleted with their group."""
         return not part.hidden.get("unremovable")
 
     def remove(self, world: World, resource: Resource, query: Mapping[str, str]) -> None:
-        defaults.hand_over(world, resource, query.get("newDefaultSecurityGroup"))
+        defaults.move_default(world, resource, query.get("newDefaultSecurityGroup"))
 
     def properties(self, world: World, resource: Resource) -> Json:
         return responses.security_group(world, resource)
@@ -86,7 +87,7 @@ class SecurityRuleRules(Rules):
         }
 
     def replace(self, world: World, resource: Resource, metadata: Reader, properties: Reader) -> None:
-        """Name and tags only; a location, even an empty one, is refused (F10)."""
+        """Only name and tags can change. A location in the request is an error, even an empty one (api §8.5)."""
         if "location" in metadata:
             raise location_invalid()
 
@@ -100,15 +101,15 @@ class SecurityRuleRules(Rules):
     def extras(self, resource: Resource) -> Json:
         return {"data": {"private": {"unremovable": bool(resource.hidden.get("unremovable"))}}}
 
-    def changed_answer(self, body: Json) -> Json:
-        """A PUT answers with the port as an object (api §8.5)."""
+    def put_response(self, body: Json) -> Json:
+        """The response to a PUT has the port as an object (api §8.5)."""
         port = body["properties"]["port"]
         body["properties"]["port"] = port and {"value": port}
         return body
 
 
 def _read_port(properties: Reader, protocol: str | None) -> str | None:
-    """TCP and UDP need one: a number, a range, or `*`; ANY and ICMP must not have one (F12)."""
+    """TCP and UDP require a port, a range or `*`; ANY and ICMP allow none (api §8.5)."""
     port = properties.text("port")
     if protocol in ("ANY", "ICMP") and "port" in properties:
         properties.note("port", f"port must be empty for protocol {protocol}")
@@ -126,7 +127,7 @@ def _valid(port: str) -> bool:
 
 
 def _read_target(world: World, draft: Draft) -> Json:
-    """`Ip` comes back as `IP` (F15)."""
+    """Responses contain `IP` for the target kind `Ip` (api §3.2)."""
     target = draft.properties.inner("target")
     kind, value = target.choice("kind", ("Ip", "SecurityGroup")), target.text("value", required=True)
     if kind == "Ip" and value and addresses.network_of(value) is None:

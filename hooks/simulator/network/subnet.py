@@ -1,4 +1,4 @@
-"""Subnets (api §8.3): Advanced ones bring their network, Basic ones may leave it to the platform."""
+"""Subnets (api §8.3). An Advanced subnet needs a network; a Basic one can leave the choice to the platform."""
 
 from __future__ import annotations
 
@@ -19,6 +19,7 @@ class SubnetRules(Rules):
     kind = SUBNET
     filters = False
     deleted_flag = "ignoreDeletedStatus"
+    flags = ("default",)
 
     def draft(self, world: World, draft: Draft) -> Json:
         properties = draft.properties
@@ -37,33 +38,33 @@ class SubnetRules(Rules):
         }
 
     def created(self, world: World, resource: Resource, draft: Draft) -> None:
-        defaults.claim(world, resource)
+        defaults.clear_other_defaults(world, resource)
 
     def replace(self, world: World, resource: Resource, metadata: Reader, properties: Reader) -> None:
-        """`default` by the specification, `dhcp` as a whole as the official clients do; the rest is ignored (F11)."""
+        """Changes `default`, as documented, and `dhcp`, as the official clients do (api §8.3)."""
         default = properties.flag("default")
         dhcp = addresses.read_dhcp(properties, IPv4Network(resource.properties["network"]["address"]))
         properties.check()
         if default is not None:
             resource.properties["default"] = default
-            defaults.claim(world, resource)
+            defaults.clear_other_defaults(world, resource)
         if dhcp is not None:
             resource.properties["dhcp"] = dhcp
 
     def removable(self, world: World, resource: Resource, query: Mapping[str, str]) -> None:
-        """The last subnet of a VPC may go though it is the default one: else no VPC could ever be emptied."""
-        defaults.guard(world, resource, query, "newDefaultSubnet", last_may_go=True)
+        """The last subnet of a VPC can be deleted although it is the default. Otherwise no VPC could be emptied."""
+        defaults.check_delete(world, resource, query, "newDefaultSubnet", last_may_go=True)
         super().removable(world, resource, query)
 
     def remove(self, world: World, resource: Resource, query: Mapping[str, str]) -> None:
-        defaults.hand_over(world, resource, query.get("newDefaultSubnet"))
+        defaults.move_default(world, resource, query.get("newDefaultSubnet"))
 
     def properties(self, world: World, resource: Resource) -> Json:
         return responses.subnet(world, resource)
 
 
 def _completed(dhcp: Json | None, network: IPv4Network, kind: str | None) -> Json:
-    """What the platform adds: Basic means that it configures everything."""
+    """Adds the settings that the platform chooses; for Basic subnets these are all."""
     settings = dhcp or {"enabled": kind == "Basic", "routes": [], "dns": []}
     if settings["enabled"] and "range" not in settings:
         settings["range"] = addresses.default_range(network)

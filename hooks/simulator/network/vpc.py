@@ -1,4 +1,4 @@
-"""VPCs (api §8.2): a box in a region, without addresses of its own; with `preset` it comes furnished."""
+"""VPCs (api §8.2). With `preset`, a new VPC contains a subnet and a security group."""
 
 from __future__ import annotations
 
@@ -13,7 +13,7 @@ from hooks.simulator.validation import Reader
 from hooks.simulator.world import World
 
 VPC = Kind("VPC", "vpcs", "vpc", PROJECT, "Aruba.Network")
-_FURNITURE: Json = {"metadata": {"name": "default"}}
+_PRESET: Json = {"metadata": {"name": "default"}}
 
 
 class VpcRules(Rules):
@@ -22,41 +22,42 @@ class VpcRules(Rules):
     filters = False
     deleted_flag = "ignoreDeletedStatus"
     parts = ("Subnet", "SecurityGroup")
+    flags = ("default", "preset")
 
     def __init__(self, subnets: Collection, groups: Collection) -> None:
         self._subnets = subnets
         self._groups = groups
 
     def draft(self, world: World, draft: Draft) -> Json:
-        """`default` is taken flat only; one nested a level deeper is an unknown member (api §8.2)."""
+        """Reads `default` from `properties` only. Clients that nest it deeper send an unknown member (api §8.2)."""
         draft.properties.flag("preset")
         default = draft.properties.flag("default") or False
         first = not any(one.region == draft.region for one in world.store.children(draft.project, "VPC"))
         return {"default": default or (world.quirks.first_vpc_default and first)}
 
     def created(self, world: World, resource: Resource, draft: Draft) -> None:
-        defaults.claim(world, resource)
+        defaults.clear_other_defaults(world, resource)
         if draft.properties.flag("preset"):
-            self.furnish(resource)
+            self.create_preset(resource)
 
-    def furnish(self, vpc: Resource) -> None:
-        """One subnet and one security group with default settings."""
-        self._subnets.make(vpc, _FURNITURE | {"properties": {"type": "Basic", "default": True}}, {}, vpc.owner)
-        self._groups.make(vpc, _FURNITURE | {"properties": {"default": True, "preset": True}}, {}, vpc.owner)
+    def create_preset(self, vpc: Resource) -> None:
+        """Creates a subnet and a security group with default settings."""
+        self._subnets.make(vpc, _PRESET | {"properties": {"type": "Basic", "default": True}}, {}, vpc.owner)
+        self._groups.make(vpc, _PRESET | {"properties": {"default": True, "preset": True}}, {}, vpc.owner)
 
     def replace(self, world: World, resource: Resource, metadata: Reader, properties: Reader) -> None:
         default = properties.flag("default")
         properties.check()
         if default is not None:
             resource.properties["default"] = default
-            defaults.claim(world, resource)
+            defaults.clear_other_defaults(world, resource)
 
     def removable(self, world: World, resource: Resource, query: Mapping[str, str]) -> None:
-        defaults.guard(world, resource, query, "newDefaultVpc", last_may_go=False)
+        defaults.check_delete(world, resource, query, "newDefaultVpc", last_may_go=False)
         super().removable(world, resource, query)
 
     def remove(self, world: World, resource: Resource, query: Mapping[str, str]) -> None:
-        defaults.hand_over(world, resource, query.get("newDefaultVpc"))
+        defaults.move_default(world, resource, query.get("newDefaultVpc"))
 
     def properties(self, world: World, resource: Resource) -> Json:
         return responses.vpc(world, resource)

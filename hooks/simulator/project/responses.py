@@ -1,4 +1,4 @@
-"""How a project is shown (short metadata, no status), and how anything is shown in a project's `resources`."""
+"""Response bodies for projects, which have short metadata and no status, and for the lists of their resources."""
 
 from __future__ import annotations
 
@@ -25,7 +25,7 @@ def properties(world: World, resource: Resource) -> Json:
 
 
 def content(world: World, resource: Resource) -> Json:
-    """One row of `resources`: every kind alike."""
+    """Returns one item of `resources`; the format is the same for all kinds."""
     period = resource.properties.get("billingPeriod")
     plan = resource.properties.get("billingPlan") or ({"billingPeriod": period} if period else None)
     shown: Json = {"linkedResources": wire.linked(world, list(resource.links.values()))}

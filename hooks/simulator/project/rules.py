@@ -1,4 +1,4 @@
-"""Projects: the tenant's own boxes; synchronous, without a state, undeletable while anything is in them (api §8.1)."""
+"""Projects (api §8.1). They are ready at once, have no state, and can be deleted only when they are empty."""
 
 from __future__ import annotations
 
@@ -18,6 +18,7 @@ DEFAULT_FOLDER = "5f0000000000000000000001"
 class ProjectRules(Rules):
     kind = PROJECT
     deletes = 204
+    flags = ("default",)
 
     def draft(self, world: World, draft: Draft) -> Json:
         return _read(draft.properties)
@@ -48,7 +49,7 @@ def _read(properties: Reader) -> Json:
 
 
 def _only_default(world: World, resource: Resource) -> None:
-    """Of one client's projects at most one is the default."""
+    """A client has at most one default project."""
     if not resource.properties["default"]:
         return
     for other in world.store.projects():

@@ -1,16 +1,16 @@
-"""The storage service's own refusals."""
+"""Errors of the storage service."""
 
 from __future__ import annotations
 
-from hooks.simulator.errors import Refusal, dependency
+from hooks.simulator.errors import ApiError, dependency
 
 
-def has_snapshots() -> Refusal:
+def has_snapshots() -> ApiError:
     return dependency("volume can't be deleted due to the presence of snapshots")
 
 
-def orphan_snapshot() -> Refusal:
-    """A platform bug that was seen: such a snapshot stays for ever (api §8.8)."""
+def orphan_snapshot() -> ApiError:
+    """A platform bug: a snapshot can never be deleted after its volume was deleted (api §8.8)."""
     return dependency("source volume not found")
 
 

@@ -1,4 +1,4 @@
-"""How the storage service shows its resources."""
+"""Response bodies of the storage service."""
 
 from __future__ import annotations
 
@@ -8,7 +8,7 @@ from hooks.simulator.world import World
 
 
 def volume(world: World, resource: Resource) -> Json:
-    """Bound to the server that it is attached to, if any."""
+    """Links to the server that uses the volume."""
     return {"linkedResources": wire.linked(world, list(resource.links.values()))} | resource.properties
 
 

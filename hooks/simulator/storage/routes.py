@@ -1,4 +1,4 @@
-"""The storage family's collections (api §8.8, §11)."""
+"""Collections of the storage service (api §8.8, §11)."""
 
 from __future__ import annotations
 

@@ -1,4 +1,4 @@
-"""Snapshots, as far as volumes depend on them: a volume with one cannot be deleted (api §8.8, §13.3 point 20)."""
+"""Snapshots. A volume that has snapshots cannot be deleted (api §8.8)."""
 
 from __future__ import annotations
 

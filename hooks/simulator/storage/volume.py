@@ -1,4 +1,4 @@
-"""Block storage (api §8.8): volumes, plain or bootable, free or bound to one server."""
+"""Volumes (api §8.8)."""
 
 from __future__ import annotations
 
@@ -59,7 +59,7 @@ class VolumeRules(Rules):
         return "createBootable" if resource.properties["bootable"] else "create"
 
     def replace(self, world: World, resource: Resource, metadata: Reader, properties: Reader) -> None:
-        """Size may grow, the period may change; type and zone may only be repeated; the rest is ignored."""
+        """The size can grow and the billing period can change. A different type or data center is an error."""
         now = resource.properties
         size = properties.number("sizeGb")
         period = properties.choice("billingPeriod", PERIODS, now["billingPeriod"])
@@ -92,7 +92,7 @@ def _read_size(properties: Reader) -> int | None:
 
 
 def _read_image(properties: Reader) -> Json:
-    """An image makes sense on a bootable volume only."""
+    """An image requires a bootable volume."""
     bootable, image = properties.flag("bootable") or False, properties.text("image") or None
     if image and image not in IMAGES:
         properties.note("image", f"image '{image}' not found")

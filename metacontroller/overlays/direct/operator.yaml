@@ -1,4 +1,4 @@
-# Written by `python -m tests.helm.overlays --write` from the chart: do not edit.
+# Written by `python -m tests.manifests.chart.overlays --write` from the chart: do not edit.
 apiVersion: v1
 kind: ServiceAccount
 metadata:
@@ -161,7 +161,7 @@ rules:
     - create
     - patch
 ---
-# A controller that names a Secret makes Metacontroller watch all of them.
+# If a CompositeController refers to a Secret, Metacontroller watches all Secrets.
 apiVersion: rbac.authorization.k8s.io/v1
 kind: ClusterRole
 metadata:
@@ -278,7 +278,7 @@ rules:
     - list
     - watch
 ---
-# Read again by the running hooks: a change here needs no restart.
+# The running operator reads changes of this ConfigMap. It needs no restart.
 apiVersion: v1
 kind: ConfigMap
 metadata:
@@ -323,13 +323,13 @@ spec:
           - subnets
           - vpcs
   matchConditions:
-    # Asked once: what is being deleted already is for the hooks to hold.
+    # Checks only the first deletion request. After that, the operator protects the cloud resource.
     - name: not-under-way
       expression: "!has(oldObject.metadata.deletionTimestamp)"
   variables:
     - name: key
       expression: "'arubacloud.com/deletion-protection'"
-    # The nearest word counts, as for the hooks: the object's own before its Namespace's.
+    # The object's annotation takes precedence over the Namespace's, as in the operator.
     - name: own
       expression: "has(oldObject.metadata.annotations) && variables.key in oldObject.metadata.annotations"
     - name: shared
@@ -339,7 +339,7 @@ spec:
         variables.own ? oldObject.metadata.annotations[variables.key]
         : variables.shared ? namespaceObject.metadata.annotations[variables.key] : 'false'
   validations:
-    # A word that nobody can read counts as the cautious one.
+    # An invalid value counts as the safest one, 'true'.
     - expression: "variables.word == 'false'"
       reason: Forbidden
       messageExpression: >-
@@ -358,6 +358,135 @@ metadata:
     app.kubernetes.io/part-of: aruba-cloud-operator
 spec:
   policyName: deletion-protection.arubacloud.com
+  validationActions: [Deny]
+---
+apiVersion: admissionregistration.k8s.io/v1
+kind: ValidatingAdmissionPolicy
+metadata:
+  name: in-use.arubacloud.com
+  labels:
+    app.kubernetes.io/name: aruba-cloud-operator
+    app.kubernetes.io/instance: aruba
+    app.kubernetes.io/component: hooks
+    app.kubernetes.io/version: "0.1.0"
+    app.kubernetes.io/part-of: aruba-cloud-operator
+spec:
+  failurePolicy: Fail
+  matchConstraints:
+    resourceRules:
+      - apiGroups: [arubacloud.com]
+        apiVersions: ["*"]
+        operations: [DELETE]
+        resources:
+          - blockstorages
+          - cloudservers
+          - elasticips
+          - keypairs
+          - projects
+          - securitygroups
+          - securityrules
+          - subnets
+          - vpcs
+  matchConditions:
+    # The operator writes this annotation, and removes it when the last user is gone or is being deleted.
+    - name: in-use
+      expression: >-
+        !has(oldObject.metadata.deletionTimestamp) && has(oldObject.metadata.annotations) &&
+        'arubacloud.com/used-by' in oldObject.metadata.annotations
+    # These delete whole hierarchies, in which the users go too. The operator then keeps the order.
+    - name: single-deletion
+      expression: >-
+        !(request.userInfo.username in ['system:kube-controller-manager',
+        'system:serviceaccount:kube-system:namespace-controller',
+        'system:serviceaccount:kube-system:generic-garbage-collector']) &&
+        !request.userInfo.username.endsWith(':aruba-cloud-operator-hooks')
+  variables:
+    - name: key
+      expression: "'arubacloud.com/delete-policy'"
+    - name: own
+      expression: >-
+        variables.key in oldObject.metadata.annotations ? oldObject.metadata.annotations[variables.key] : ''
+    - name: shared
+      expression: >-
+        has(namespaceObject.metadata.annotations) && variables.key in namespaceObject.metadata.annotations
+        ? namespaceObject.metadata.annotations[variables.key] : ''
+    - name: adopted
+      expression: "has(oldObject.status) && has(oldObject.status.origin) && oldObject.status.origin == 'Adopted'"
+  validations:
+    # Allows deletions that keep the cloud resource. An invalid value counts as the safest one, 'orphan'.
+    - expression: >-
+        variables.adopted ? variables.own != 'delete'
+        : !((variables.own != '' ? variables.own : variables.shared) in ['', 'delete'])
+      reason: Forbidden
+      messageExpression: >-
+        oldObject.metadata.name + ' is in use by ' + oldObject.metadata.annotations['arubacloud.com/used-by'] +
+        ': first delete the user, or remove the reference from its spec. To delete only the object and keep the cloud ' +
+        'resource, set ' + variables.key + '=orphan on it'
+---
+apiVersion: admissionregistration.k8s.io/v1
+kind: ValidatingAdmissionPolicyBinding
+metadata:
+  name: in-use.arubacloud.com
+  labels:
+    app.kubernetes.io/name: aruba-cloud-operator
+    app.kubernetes.io/instance: aruba
+    app.kubernetes.io/component: hooks
+    app.kubernetes.io/version: "0.1.0"
+    app.kubernetes.io/part-of: aruba-cloud-operator
+spec:
+  policyName: in-use.arubacloud.com
+  validationActions: [Deny]
+---
+apiVersion: admissionregistration.k8s.io/v1
+kind: ValidatingAdmissionPolicy
+metadata:
+  name: cascade-orphan.arubacloud.com
+  labels:
+    app.kubernetes.io/name: aruba-cloud-operator
+    app.kubernetes.io/instance: aruba
+    app.kubernetes.io/component: hooks
+    app.kubernetes.io/version: "0.1.0"
+    app.kubernetes.io/part-of: aruba-cloud-operator
+spec:
+  failurePolicy: Fail
+  matchConstraints:
+    resourceRules:
+      - apiGroups: [arubacloud.com]
+        apiVersions: ["*"]
+        operations: [DELETE]
+        resources:
+          - blockstorages
+          - cloudservers
+          - elasticips
+          - keypairs
+          - projects
+          - securitygroups
+          - securityrules
+          - subnets
+          - vpcs
+  validations:
+    # Kubernetes would keep the dependents only if they had its own owner references, which cannot cross Namespaces.
+    - expression: >-
+        !(has(request.options.propagationPolicy) && request.options.propagationPolicy == 'Orphan') &&
+        !(has(request.options.orphanDependents) && request.options.orphanDependents)
+      reason: Forbidden
+      messageExpression: >-
+        '--cascade=orphan would not keep what belongs to ' + oldObject.metadata.name +
+        ': to keep all cloud resources, set arubacloud.com/delete-policy=orphan on it, and delete it without ' +
+        '--cascade=orphan'
+---
+apiVersion: admissionregistration.k8s.io/v1
+kind: ValidatingAdmissionPolicyBinding
+metadata:
+  name: cascade-orphan.arubacloud.com
+  labels:
+    app.kubernetes.io/name: aruba-cloud-operator
+    app.kubernetes.io/instance: aruba
+    app.kubernetes.io/component: hooks
+    app.kubernetes.io/version: "0.1.0"
+    app.kubernetes.io/part-of: aruba-cloud-operator
+spec:
+  policyName: cascade-orphan.arubacloud.com
   validationActions: [Deny]
 ---
 apiVersion: v1
@@ -380,7 +509,7 @@ spec:
   ports:
     - {name: hooks, port: 8080, targetPort: hooks, protocol: TCP}
 ---
-# Beside the hooks: it tells no secrets and asks for no token.
+# A separate Service, because metrics need no authentication. They contain no secrets.
 apiVersion: v1
 kind: Service
 metadata:
@@ -461,7 +590,7 @@ spec:
         app.kubernetes.io/version: 0.1.0
     spec:
       serviceAccountName: aruba-cloud-operator-hooks
-      # Of what its Services' names would put into the environment nothing is read.
+      # The operator does not use the environment variables that Kubernetes adds for each Service.
       enableServiceLinks: false
       securityContext:
         fsGroup: 65532
@@ -479,7 +608,7 @@ spec:
               app.kubernetes.io/name: aruba-cloud-operator
               app.kubernetes.io/instance: aruba
               app.kubernetes.io/component: hooks
-      # Five seconds in which Services take the Pod off their lists, five in which the hooks stop, and as much again.
+      # 5 s until no Service sends requests to the Pod (preStop), 5 s until the webhooks have stopped, and 10 s reserve.
       terminationGracePeriodSeconds: 20
       containers:
         - name: hooks
@@ -492,7 +621,7 @@ spec:
             - --metrics-port=8081
             - --config-dir=/etc/aruba/config
             - --secret-dir=/etc/aruba/secret
-          # What is read once stands here: a change makes new Pods. All else is in files, which are read again.
+          # Only settings that are read at startup, because a change replaces the Pods. The others are in mounted files.
           env:
             - name: ARUBA_REPLICAS
               value: "2"
@@ -526,7 +655,7 @@ spec:
               - ALL
             readOnlyRootFilesystem: true
             runAsNonRoot: true
-          # Whole directories: a file mounted by subPath would never change.
+          # Whole directories, because Kubernetes never updates a file that is mounted with subPath.
           volumeMounts:
             - {name: config, mountPath: /etc/aruba/config, readOnly: true}
             - {name: secret, mountPath: /etc/aruba/secret, readOnly: true}
@@ -552,9 +681,9 @@ metadata:
     app.kubernetes.io/version: "0.1.0"
     app.kubernetes.io/part-of: aruba-cloud-operator
 spec:
-  # Not minAvailable: with one replica that would hold up every drain of its node.
+  # Not minAvailable: with one replica, it would block every drain of the node.
   maxUnavailable: 1
-  # A Pod that is not ready serves nobody: it may always go.
+  # A Pod that is not ready serves no requests, so it can always be evicted.
   unhealthyPodEvictionPolicy: AlwaysAllow
   selector:
     matchLabels:
@@ -562,8 +691,8 @@ spec:
       app.kubernetes.io/instance: aruba
       app.kubernetes.io/component: hooks
 ---
-# For kube-state-metrics' --custom-resource-state-config-file. Its service account needs to list and watch the kinds:
-# bind it to ClusterRole aruba-cloud-operator-view.
+# For the option --custom-resource-state-config-file of kube-state-metrics. Bind its ServiceAccount to the ClusterRole
+# aruba-cloud-operator-view, so that it can list and watch the objects.
 apiVersion: v1
 kind: ConfigMap
 metadata:
@@ -596,7 +725,7 @@ data:
               - name
           metrics:
             - name: object_phase
-              help: The phase that an object is in
+              help: Phase of the object
               each:
                 type: StateSet
                 stateSet:
@@ -629,7 +758,7 @@ data:
               - name
           metrics:
             - name: object_phase
-              help: The phase that an object is in
+              help: Phase of the object
               each:
                 type: StateSet
                 stateSet:
@@ -662,7 +791,7 @@ data:
               - name
           metrics:
             - name: object_phase
-              help: The phase that an object is in
+              help: Phase of the object
               each:
                 type: StateSet
                 stateSet:
@@ -695,7 +824,7 @@ data:
               - name
           metrics:
             - name: object_phase
-              help: The phase that an object is in
+              help: Phase of the object
               each:
                 type: StateSet
                 stateSet:
@@ -728,7 +857,7 @@ data:
               - name
           metrics:
             - name: object_phase
-              help: The phase that an object is in
+              help: Phase of the object
               each:
                 type: StateSet
                 stateSet:
@@ -761,7 +890,7 @@ data:
               - name
           metrics:
             - name: object_phase
-              help: The phase that an object is in
+              help: Phase of the object
               each:
                 type: StateSet
                 stateSet:
@@ -794,7 +923,7 @@ data:
               - name
           metrics:
             - name: object_phase
-              help: The phase that an object is in
+              help: Phase of the object
               each:
                 type: StateSet
                 stateSet:
@@ -827,7 +956,7 @@ data:
               - name
           metrics:
             - name: object_phase
-              help: The phase that an object is in
+              help: Phase of the object
               each:
                 type: StateSet
                 stateSet:
@@ -860,7 +989,7 @@ data:
               - name
           metrics:
             - name: object_phase
-              help: The phase that an object is in
+              help: Phase of the object
               each:
                 type: StateSet
                 stateSet:

@@ -1,1 +1,1 @@
-"""A real control plane from source: `build` makes the binaries, `cluster` runs them."""
+"""Builds a real control plane from source (`build`) and runs it (`cluster`)."""

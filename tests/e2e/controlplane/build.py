@@ -1,7 +1,7 @@
-"""Builds etcd, API server, controller manager and Helm from pinned sources, once, into a cache outside the tree.
+"""Builds a control plane, Helm and the oracles from pinned sources into a cache outside the repository.
 
-`make e2e` calls it first, so that its progress is seen; the tests find the binaries in the cache. A folder there
-is named by what its binaries are made of: other pins or another Go, another folder.
+`make e2e` runs this first, so that its progress is visible. The name of each cache folder depends on the pins, our own
+Go files and the Go version, so a change leads to another folder.
 """
 
 from __future__ import annotations
@@ -25,46 +25,48 @@ class Part(NamedTuple):
 
     @property
     def cache(self) -> Path:
-        """Where what these pins and this Go make is kept."""
-        made_of = [(self.module / "go.mod").read_bytes(), (self.module / "go.sum").read_bytes(), _go_version()]
+        """The cache folder for these sources and this Go version."""
+        files = [self.module / "go.mod", self.module / "go.sum", *sorted(self.module.glob("*.go"))]
+        made_of = [*(file.read_bytes() for file in files), _go_version()]
         name = hashlib.sha256(b"\0".join(made_of)).hexdigest()[:16]
         return _home() / self.module.name / name
 
 
 HERE = Path(__file__).parent
 HELM = HERE.parent / "helm"
+ORACLES = HERE.parent / "oracles"
 VERSION = "v1.36.3"
 PARTS = {
     "etcd": Part(HERE, "go.etcd.io/etcd/server/v3"),
     "kube-controller-manager": Part(HERE, "k8s.io/kubernetes/cmd/kube-controller-manager"),
     "kube-apiserver": Part(HERE, "k8s.io/kubernetes/cmd/kube-apiserver"),
     "helm": Part(HELM, "helm.sh/helm/v4/cmd/helm"),
+    "kstatus": Part(ORACLES / "kstatus", "."),
 }
 STAMPS = {"gitVersion": VERSION, "gitMajor": "1", "gitMinor": "36", "gitTreeState": "clean", "gitCommit": "unknown"}
-"""What the binaries say of themselves: clients refuse a version that they cannot read."""
+"""The version that the binaries report. Clients reject a version that they cannot parse."""
 NO_GO = "make e2e builds a real Kubernetes control plane, and needs Go 1.26 or newer on the path"
 
 
 class CannotBuild(Exception):
-    """The text says why, in one line."""
+    """The message says in one line why the build failed."""
 
 
-def binaries() -> dict[str, Path]:
-    """The binaries by name. Raises CannotBuild where one is missing."""
-    found = {name: part.cache / name for name, part in PARTS.items()}
-    missing = [str(path) for path in found.values() if not path.is_file()]
-    if missing:
-        raise CannotBuild(f"{', '.join(missing)} missing: run make e2e")
+def binary(name: str) -> Path:
+    """Returns the path of a binary. Raises CannotBuild if it is missing."""
+    found = PARTS[name].cache / name
+    if not found.is_file():
+        raise CannotBuild(f"{found} missing: run make e2e")
     return found
 
 
 def build() -> None:
-    """Make what is missing, saying what it does. Raises CannotBuild."""
+    """Builds the missing binaries and prints its progress. Raises CannotBuild."""
     missing = {name: part for name, part in PARTS.items() if not (part.cache / name).is_file()}
     if not missing:
         return
-    print(f"Building a Kubernetes {VERSION} control plane and Helm into {_home()}")
-    print("Once, until the pins change: five to ten minutes on two cores")
+    print(f"Building {', '.join(missing)} into {_home()}")
+    print("Once, until the pins change: all together take five to ten minutes on two cores")
     for name, part in missing.items():
         began = time.monotonic()
         print(f"  {name} ...", end=" ", flush=True)
@@ -73,7 +75,7 @@ def build() -> None:
 
 
 def _make(name: str, part: Part) -> None:
-    """Whole or not at all: a build that is cut off leaves nothing that would be taken for one."""
+    """Builds a binary under a temporary name, so that an interrupted build leaves no incomplete file."""
     part.cache.mkdir(parents=True, exist_ok=True)
     draft = part.cache / f".{name}.{os.getpid()}"
     command = ["go", "build", "-trimpath", "-ldflags", " ".join(_flags()), "-o", str(draft), part.package]
@@ -100,7 +102,7 @@ def _go_version() -> bytes:
     if shutil.which("go") is None:
         raise CannotBuild(NO_GO)
     asked = subprocess.run(["go", "env", "GOVERSION"], capture_output=True, check=False, cwd=HERE)
-    if asked.returncode != 0:  # too old for these modules, and not able to fetch another
+    if asked.returncode != 0:  # too old for these modules, and unable to download a newer version
         raise CannotBuild(f"{NO_GO}: {asked.stderr.decode().strip().splitlines()[-1]}")
     return asked.stdout
 

@@ -1,6 +1,6 @@
-"""A real control plane on loopback: etcd, API server with RBAC, and the controllers that an operator's users rely on.
+"""A real control plane on loopback: etcd, API server with RBAC, and the controllers that users of an operator need.
 
-One `Cluster` is one empty Kubernetes; it ends with its `stop`, and leaves nothing.
+Each `Cluster` starts empty. `stop` ends all its processes.
 """
 
 from __future__ import annotations
@@ -19,7 +19,7 @@ import yaml
 
 from hooks.http import AsyncClient
 from hooks.kube import connect
-from tests.e2e.controlplane.build import binaries
+from tests.e2e.controlplane.build import binary
 from tests.e2e.controlplane.children import die_with_us
 
 Object = dict[str, Any]
@@ -46,11 +46,11 @@ egressSelections:
   - name: cluster
     connection: {proxyProtocol: HTTPConnect, transport: {uds: {udsName: SOCKET}}}
 """
-"""What the API server sends to Pods, as `kubectl get --raw .../services/.../proxy`, goes to a socket of the tests'."""
+"""Redirects requests of the API server to Pods, such as `kubectl get --raw`, to a socket of the tests."""
 
 
 class Cluster:
-    """`folder` takes its data, certificates and logs; `admin` is the kubeconfig of somebody who may do everything."""
+    """`folder` has its data, certificates and logs. `admin` is the administrator's kubeconfig."""
 
     def __init__(self, folder: Path) -> None:
         self.folder = folder
@@ -62,7 +62,7 @@ class Cluster:
         self.egress = folder / "egress.sock"
 
     def start(self) -> None:
-        """Returns once the API server is ready; fails with the logs."""
+        """Returns when the API server is ready. Fails with the logs."""
         etcd, api = free_ports(2), free_ports(1)[0]
         self._write("egress.yaml", EGRESS.replace("SOCKET", str(self.egress)).encode())
         self.url = f"https://{HOST}:{api}"
@@ -75,7 +75,7 @@ class Cluster:
         self._run("kube-controller-manager", self._controller_manager())
 
     def stop(self) -> None:
-        """The other way round, so that nobody waits for what is gone already."""
+        """Stops the parts in reverse order, so that none waits for one that has already ended."""
         for part in reversed(self._parts):
             part.terminate()
             try:
@@ -85,11 +85,11 @@ class Cluster:
                 part.wait()
 
     def client(self, kubeconfig: Path | None = None) -> AsyncClient:
-        """A client as this kubeconfig's user; the administrator's by default."""
-        return connect(kubeconfig or self.admin)
+        """Returns a client for this kubeconfig, by default the administrator's."""
+        return connect(kubeconfig or self.admin, "e2e")
 
     async def account(self, namespace: str, name: str) -> Path:
-        """A kubeconfig with a token of this service account, as a pod would get one."""
+        """Returns a kubeconfig with a token of this service account, as a pod has it."""
         path = f"/api/v1/namespaces/{namespace}/serviceaccounts/{name}/token"
         body = {
             "apiVersion": "authentication.k8s.io/v1",
@@ -112,7 +112,7 @@ class Cluster:
             f"--listen-peer-urls={peer}",
             f"--initial-advertise-peer-urls={peer}",
             f"--initial-cluster=default={peer}",
-            "--unsafe-no-fsync",  # nothing of it outlives the tests
+            "--unsafe-no-fsync",  # no data must survive the tests
             "--log-level=warn",
         ]
 
@@ -150,7 +150,7 @@ class Cluster:
 
     def _run(self, name: str, words: Iterable[str]) -> None:
         with (self.folder / f"{name}.log").open("wb") as log:
-            command = [str(binaries()[name]), *words]
+            command = [str(binary(name)), *words]
             part = subprocess.Popen(
                 command,
                 stdout=log,
@@ -178,7 +178,7 @@ class Cluster:
 
         try:
             return asyncio.run(ask())
-        except Exception:  # noqa: BLE001 - not yet, whatever it is
+        except Exception:  # noqa: BLE001 - any error means "not ready yet"
             return False
 
     def _identity(self, name: str, group: str) -> Object:
@@ -213,7 +213,7 @@ class Cluster:
 
 
 def free_ports(count: int) -> list[int]:
-    """Ports that nobody has now; all different."""
+    """Returns different ports that are free now."""
     sockets = [socket.create_server((HOST, 0)) for _ in range(count)]
     ports = [one.getsockname()[1] for one in sockets]
     for one in sockets:
@@ -222,13 +222,13 @@ def free_ports(count: int) -> list[int]:
 
 
 def documents(text: str) -> list[Object]:
-    """The objects of a stream of YAML or of a List in JSON."""
+    """Returns the objects of a YAML stream or of a List in JSON."""
     found = [item for item in yaml.safe_load_all(text) if item]
     return [inner for item in found for inner in (item["items"] if item.get("kind") == "List" else [item])]
 
 
 async def apply(kube: AsyncClient, path: str, item: Object, manager: str = "tests", *, dry: bool = False) -> Object:
-    """Server-side apply of one object below a collection's path, or all of that but the storing."""
+    """Applies one object on the server side below a collection's path. With `dry`, nothing is stored."""
     answer = await kube.patch(
         f"{path}/{item['metadata']['name']}",
         params={

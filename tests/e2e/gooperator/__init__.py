@@ -1,4 +1,4 @@
-"""The Go operator as a cluster has it: its two kinds of install, its looser kinds, objects and cloud as it leaves them.
+"""An installation of the Go operator: its chart and kustomization, its less strict CRDs, and the objects it leaves.
 
-The operator itself is played by an idle process: what matters is what stays when it has gone.
+An idle process replaces the operator itself, since only what remains after it matters.
 """

@@ -1,21 +1,21 @@
-"""What must be the same before and after: kinds, objects and IDs, as kubectl shows them to the tests."""
+"""The state that a migration must not change: CRDs, objects and IDs."""
 
 from __future__ import annotations
 
 import json
 from typing import Any
 
-from tests.cases.estate import Key, key
 from tests.e2e.gooperator.left import One, estate, leave, tree
 from tests.e2e.site import Site
-from tests.world.house import GROUP, PLURALS
+from tests.support.adoption import Key, key
+from tests.support.house import GROUP, PLURALS
 
 Object = dict[str, Any]
 KINDS = [f"{plural}.{GROUP}" for plural in PLURALS.values()]
 
 
 class Before:
-    """A cluster that the Go operator has run, and what must be the same ever after."""
+    """A cluster with objects of the Go operator, and the state that must stay the same."""
 
     def __init__(self, here: Site, ones: list[One], ids: dict[Key, str]) -> None:
         self.here = here
@@ -29,7 +29,7 @@ class Before:
         self.kinds = await kinds(self.here)
 
     async def unchanged(self, *, gone: bool = False) -> None:
-        """Kinds, objects and IDs are those of the beginning; `gone`: what was being deleted is not there any more."""
+        """Checks that CRDs, objects and IDs are unchanged. With `gone`, objects in deletion must have disappeared."""
         assert await kinds(self.here) == self.kinds
         now = {key(item): item for item in await objects(self.here)}
         left = [one for one in self.ones if not (gone and one.going)]
@@ -46,7 +46,7 @@ async def objects(here: Site) -> list[Object]:
 
 
 async def kinds(here: Site) -> str:
-    """Their UIDs; a kind that is being deleted, or gone, is missed."""
+    """Returns the UIDs of the CRDs. Fails if one is missing or being deleted."""
     found = await here.sh(f"kubectl get crd {' '.join(KINDS)} -o json")
     items = json.loads(found)["items"]
     assert not [item for item in items if item["metadata"].get("deletionTimestamp")], found
@@ -54,7 +54,7 @@ async def kinds(here: Site) -> str:
 
 
 async def left_by_go(here: Site) -> Before:
-    """Its objects, in all phases, and their resources; the operator is there already."""
+    """Creates objects in all phases and their resources. The operator must be installed."""
     ones = tree()
     before = Before(here, ones, await estate(here, ones))
     await leave(here, ones, before.ids)
@@ -67,7 +67,7 @@ def conditions(item: Object) -> dict[str, Object]:
 
 
 async def told(here: Site) -> dict[Key, tuple[str, str, str]]:
-    """Phase, reason of Ready and message of each object; empty where nobody has said so yet."""
+    """Returns phase, reason of Ready and message of each object, empty if they are not set yet."""
     now = {}
     for item in await objects(here):
         status, ready = item["status"], conditions(item).get("Ready", {})

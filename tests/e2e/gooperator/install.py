@@ -1,4 +1,4 @@
-"""Puts the stand-ins of the Go operator's chart and kustomization into a folder, each with its kinds."""
+"""Writes copies of the Go operator's chart and kustomization, with its CRDs, into a folder."""
 
 from __future__ import annotations
 
@@ -10,19 +10,19 @@ from typing import Any
 import yaml
 
 from hooks.aruba.kinds import discover
-from hooks.manifests import crds
+from hooks.aruba.manifests import crds
 from tests.e2e.looser import loosen
 
 Object = dict[str, Any]
 HERE = Path(__file__).parent
 CHART = "arubacloud/arubacloud-resource-operator"
-"""As its users call it; a folder of that name, which Helm takes before it asks a repository."""
+"""The name that its users type. Helm prefers a folder of this name to a repository."""
 KINDS = "arubacloud-resource-operator-crd"
 ITS_STATUS = {"phase", "message", "resourceID", "observedGeneration", "phaseStartTime", "conditions"}
 
 
 def chart(folder: Path) -> None:
-    """Its chart, whose kinds are another chart's templates, kept by nothing."""
+    """Writes its chart. The CRDs are templates of a subchart without a resource policy."""
     shutil.copytree(HERE / "chart", folder / CHART)
     inner = folder / CHART / "charts" / KINDS
     _kinds_chart(inner)
@@ -30,7 +30,7 @@ def chart(folder: Path) -> None:
 
 
 def kustomization(folder: Path) -> None:
-    """Folder `gooperator`, to apply as a whole. `config.env` and `secrets.env` in it are the caller's."""
+    """Writes the folder `gooperator` with its kustomization. The caller adds `config.env` and `secrets.env`."""
     shutil.copytree(HERE / "kustomize", folder / "gooperator")
     (folder / "gooperator" / "crds.yaml").write_text(yaml.safe_dump_all(kinds()))
 
@@ -44,7 +44,7 @@ def _kinds_chart(folder: Path) -> None:
 
 
 def kinds() -> list[Object]:
-    """Ours, as loose as its own: no rules, none of the fields and columns that only we have, no category."""
+    """Returns this operator's CRDs, reduced to what the Go operator's have: no rules, and fewer fields and columns."""
     return [_loosened(deepcopy(crd)) for crd in crds(discover())]
 
 

@@ -1,4 +1,4 @@
-"""A cloud with resources, and the objects that the Go operator made them for, as it leaves them in each phase."""
+"""Cloud resources and objects as the Go operator leaves them in each phase."""
 
 from __future__ import annotations
 
@@ -7,21 +7,21 @@ from copy import deepcopy
 from typing import Any, NamedTuple
 
 from hooks.simulator import ADMIN
-from tests.cases import nine
-from tests.cases.estate import Key, key
-from tests.cases.test_takeover import ACTIVE, MADE, Left, status_of, theirs
+from tests.behaviour.go_operator.test_takeover import ACTIVE, MADE, Left, status_of, theirs
 from tests.e2e.site import Site
-from tests.world.house import API, PLURALS
-from tests.world.manifests import fixture_set
+from tests.support import kinds
+from tests.support.adoption import Key, key
+from tests.support.house import API, PLURALS
+from tests.support.manifests import fixture_set
 
 Object = dict[str, Any]
 OWNERS = {"Subnet": "vpcReference", "SecurityGroup": "vpcReference", "SecurityRule": "securityGroupReference"}
-"""What names the owner; of all other kinds but Project it is `projectReference`."""
+"""The reference to the owner. For all other kinds except for Project it is `projectReference`."""
 TARGETS = {"vpcReference": "VPC", "securityGroupReference": "SecurityGroup", "projectReference": "Project"}
 
 
 class One(NamedTuple):
-    """An object, how it was left, and whether its deletion has begun."""
+    """An object, the state it was left in, and whether it is being deleted."""
 
     item: Object
     left: Left
@@ -29,7 +29,7 @@ class One(NamedTuple):
 
 
 def tree() -> list[One]:
-    """A whole Project at rest, and beside it in the same one: what was on its way, what failed, what was going."""
+    """Returns a complete idle Project, with other objects in it that are incomplete, failed or being deleted."""
     pending = (("Pending", "Synchronized"),)
     creating = (*pending, ("Creating", "Synchronizing"))
     return [
@@ -47,14 +47,14 @@ def tree() -> list[One]:
 
 
 def named(kind: str, name: str) -> Object:
-    """Another object of a kind, in the same place as the set's own."""
-    item = deepcopy(nine.subject(kind))
+    """Returns another object of a kind, with the same parents as the set's own."""
+    item = deepcopy(kinds.subject(kind))
     item["metadata"]["name"] = name
     return item
 
 
 async def estate(here: Site, ones: list[One]) -> dict[Key, str]:
-    """The IDs of the resources, made in the cloud as if long ago; where there is none, none."""
+    """Creates the resources in the cloud and returns their IDs. Some objects have no resource."""
     uris: dict[Key, str] = {}
     ids: dict[Key, str] = {}
     for one in ones:
@@ -83,7 +83,7 @@ def owner_of(item: Object) -> Key | None:
 
 
 def _properties(item: Object, uris: dict[Key, str]) -> Object:
-    """The body's properties, as the Go operator sent them (behaviour §1)."""
+    """Returns the properties of the request body as the Go operator sent them (go §1.4)."""
     spec, kind = item["spec"], item["kind"]
     if kind == "CloudServer":
         return _server(spec, uris)
@@ -107,7 +107,7 @@ def _properties(item: Object, uris: dict[Key, str]) -> Object:
 
 
 def _server(spec: Object, uris: dict[Key, str]) -> Object:
-    """Without its data volumes, which the Go operator never attached (W12)."""
+    """Returns the properties without data volumes, which the Go operator never attached (W12)."""
 
     def at(kind: str, ref: Object) -> Object:
         return {"uri": uris[kind, ref["name"]]}
@@ -125,7 +125,7 @@ def _server(spec: Object, uris: dict[Key, str]) -> Object:
 
 
 async def leave(here: Site, ones: list[One], ids: dict[Key, str]) -> None:
-    """The objects, with its finalizer, its ownership metadata and its status; those that are going are asked to go."""
+    """Creates the objects with finalizer, owner metadata and status, and deletes those that should be in deletion."""
     uids: dict[Key, str] = {}
     for one in ones:
         item = deepcopy(one.item)
@@ -142,14 +142,14 @@ async def leave(here: Site, ones: list[One], ids: dict[Key, str]) -> None:
 
 
 async def _made(here: Site, url: str, item: Object) -> Object | None:
-    """A kind that is new, or was just deleted and is back, is not served at once."""
+    """Creates the object. A new CRD answers 404 for a short time, and a changed one 429."""
     answer = await here.kube.post(url, json=item)
-    assert answer.status_code in (201, 404), answer.text
+    assert answer.status_code in (201, 404, 429), answer.text
     return dict(answer.json()) if answer.status_code == 201 else None
 
 
 def _own(item: Object, uids: dict[Key, str]) -> None:
-    """Behaviour §2.9."""
+    """Adds the Go operator's owner annotation and label (go §2.5)."""
     owner = owner_of(item)
     if owner is None:
         return

@@ -1,6 +1,6 @@
-"""A Pod's volumes as folders, kept as a kubelet keeps them: written aside, put in place at once, looked at again.
+"""The volumes of a Pod as folders, which change atomically while the Pod runs, as with a kubelet.
 
-ConfigMap, Secret and what is projected of them change while the Pod runs; a missing one holds the Pod up.
+A missing ConfigMap or Secret delays the start of the Pod.
 """
 
 from __future__ import annotations
@@ -17,11 +17,11 @@ PATHS = {"configMap": "configmaps", "secret": "secrets"}
 
 
 class Missing(Exception):
-    """The text names what the volume is made of and is not there."""
+    """The message names the missing ConfigMap, Secret or key."""
 
 
 async def contents(kube: AsyncClient, namespace: str, volume: Object) -> dict[str, bytes] | None:
-    """File name to bytes; None for a volume that is merely an empty folder. Raises Missing."""
+    """Returns the bytes of each file, or None for an empty folder. Raises Missing."""
     if "projected" in volume:
         made: dict[str, bytes] = {}
         for source in volume["projected"]["sources"]:
@@ -54,7 +54,7 @@ async def _of(kube: AsyncClient, namespace: str, kind: str, name: str, said: Obj
 
 
 def place(folder: Path, files: dict[str, bytes]) -> None:
-    """Put these files there all at once, by links into a folder that one rename exchanges; nothing where all is so."""
+    """Replaces all files at once by renaming a link to their folder. Does nothing if they are unchanged."""
     data = folder / "..data"
     kept = {file.name: file.read_bytes() for file in data.iterdir()} if data.exists() else None
     if kept == files:

@@ -1,4 +1,4 @@
-"""Which process stands for a container's image. An image that is not known stays in ImagePullBackOff, as it would."""
+"""Maps a container's image to a process. An unknown image leads to ImagePullBackOff, as on a real node."""
 
 from __future__ import annotations
 
@@ -10,11 +10,11 @@ from types import MappingProxyType
 from typing import NamedTuple
 
 REAL = os.environ.get("METACONTROLLER", "")
-"""The binary of a real Metacontroller; without it the small one plays."""
+"""The binary of a real Metacontroller. Without it, the simulated one runs."""
 
 
 class Container(NamedTuple):
-    """What a container is given: its words, with mounts already those of this machine, and where and who it is."""
+    """What a container gets: its arguments with local paths, its address, its kubeconfig and the proxy."""
 
     args: list[str]
     address: str
@@ -28,8 +28,10 @@ class Process(NamedTuple):
 
 
 def hooks(given: Container) -> Process:
-    """Every Pod has all ports for itself, so it listens at the address that is its own here. Where a service account is
-    mounted in a container, nothing may be written here: it is told where else its token is.
+    """Returns the process of the webhooks.
+
+    Each Pod listens on its own address, since all share one machine. The path of the token comes from a setting, since
+    nothing can be written to the path where a container has it.
     """
     args = [f"--host={given.address}" if word.startswith("--host=") else word for word in given.args]
     account = {"ARUBA_VAULT_JWT_FILE": str(token_of(given.kubeconfig))}
@@ -37,12 +39,12 @@ def hooks(given: Container) -> Process:
 
 
 def token_of(kubeconfig: Path) -> Path:
-    """The file beside a kubeconfig that holds its token alone."""
+    """Returns the file beside a kubeconfig that has only its token."""
     return kubeconfig.with_suffix(".token")
 
 
 def metacontroller(given: Container) -> Process:
-    """It calls Services by name, through the proxy."""
+    """Returns the process of Metacontroller, which reaches Services by name through the proxy."""
     through = {"HTTP_PROXY": given.proxy, "HTTPS_PROXY": given.proxy, "NO_PROXY": "127.0.0.1"}
     health = f"--health-probe-bind-address={given.address}:8081"
     if REAL:
@@ -53,7 +55,7 @@ def metacontroller(given: Container) -> Process:
 
 
 def idle(_given: Container) -> Process:
-    """Somebody else's operator, which does nothing but run."""
+    """Returns a process that does nothing, in place of another operator."""
     return Process([sys.executable, "-c", "import signal; signal.pause()"])
 
 
@@ -68,6 +70,6 @@ IMAGES: Mapping[str, Callable[[Container], Process]] = MappingProxyType(
 
 
 def process(image: str, given: Container) -> Process | None:
-    """What to run for this image, None where nobody has it."""
+    """Returns the process for this image, or None if it is unknown."""
     made = IMAGES.get(image.partition("@")[0].rpartition("/")[2].partition(":")[0])
     return made(given) if made else None

@@ -1,6 +1,6 @@
-"""Our small Metacontroller as the process of a Pod: it takes the CompositeControllers that the API server has.
+"""Runs the simulated Metacontroller as the process of a Pod, with the CompositeControllers from the API server.
 
-It knows the hooks as they say: by token, authority and certificate from Secrets. A change begins it anew.
+It uses the token, CA and client certificate that they name, and restarts when they change.
 """
 
 from __future__ import annotations
@@ -34,7 +34,7 @@ async def main(words: list[str]) -> None:
     parser.add_argument("--health-probe-bind-address", required=True)
     args = parser.parse_args(words)
     host, _, port = args.health_probe_bind_address.rpartition(":")
-    async with connect(args.kubeconfig) as kube:
+    async with connect(args.kubeconfig, "metacontroller") as kube:
         server = Server(waiting_app(Health(own=tuple)), host, int(port))
         await server.start()
         before: object = None
@@ -56,7 +56,7 @@ async def declared(kube: AsyncClient) -> list[Object]:
 
 
 async def run(kube: AsyncClient, controllers: list[Object]) -> None:
-    """Until cancelled, by the trust of the first controller: the chart gives all the same."""
+    """Runs until it is cancelled. All controllers use the same credentials, so it takes those of the first."""
     webhook = controllers[0]["spec"]["hooks"]["sync"]["webhook"]
     async with await caller(kube, webhook) as hooks:
         await Metacontroller([bare(item) for item in controllers], kube=kube, hooks=hooks, clock=SystemClock()).run()
@@ -83,7 +83,7 @@ async def secret(kube: AsyncClient, ref: Object) -> dict[str, bytes]:
 
 
 def bare(item: Object) -> Object:
-    """Without the trust, which the client carries."""
+    """Returns the controller without credentials, which the client already has."""
     made = copy.deepcopy(item)
     for hook in made["spec"]["hooks"].values():
         for name in TRUST:

@@ -1,6 +1,7 @@
-"""How Pods are reached: Services by name, Pods by address, both through proxies, since nothing here owns an interface.
+"""Makes Services reachable by name and Pods by address, both through proxies, since the tests have no network
+interface.
 
-Connections are balanced, not requests, as kube-proxy does it, and the list of endpoints is a little old, as its own is.
+Connections are balanced, not requests, as with kube-proxy, and the list of endpoints is slightly outdated.
 """
 
 from __future__ import annotations
@@ -17,7 +18,7 @@ from hooks.http import AsyncClient
 Object = dict[str, Any]
 HOST = "127.0.0.1"
 LAG = 1.0
-"""Seconds for which a list of endpoints is believed."""
+"""Seconds for which a list of endpoints is cached."""
 _HEAD = re.compile(rb"^(\S+) (?:https?://)?([^/: ]+)(?::(\d+))?")
 _SERVICE = re.compile(r"([-a-z0-9]+)\.([-a-z0-9]+)\.svc(?:\.cluster\.local)?\.?")
 SLICES = "/apis/discovery.k8s.io/v1/namespaces/{}/endpointslices"
@@ -25,14 +26,14 @@ Streams = tuple[asyncio.StreamReader, asyncio.StreamWriter]
 
 
 class Target(NamedTuple):
-    """An address that can be dialled."""
+    """An address that can be connected to."""
 
     host: str
     port: int
 
 
 class Network:
-    """`pods` maps the addresses that Pods have in the cluster to those that they have here."""
+    """`pods` maps the addresses of Pods in the cluster to their addresses on this machine."""
 
     def __init__(self, kube: AsyncClient, pods: Mapping[str, str]) -> None:
         self._kube = kube
@@ -42,7 +43,7 @@ class Network:
         self._servers: list[asyncio.Server] = []
         self._open: set[asyncio.Task[None]] = set()
         self.proxy = ""
-        """For HTTP_PROXY and HTTPS_PROXY of a process that calls Services."""
+        """The value of HTTP_PROXY and HTTPS_PROXY for a process that calls Services."""
 
     async def start(self, egress: str) -> None:
         served = await asyncio.start_server(self._serve, HOST, 0)
@@ -62,7 +63,7 @@ class Network:
         task.add_done_callback(self._open.discard)
 
     async def _join(self, caller: Streams) -> None:
-        """Read where the caller wants to go, go there, and hand on all that follows, both ways."""
+        """Reads the destination, connects to it, and copies all data in both directions."""
         try:
             head = await caller[0].readuntil(b"\r\n\r\n")
             method, host, port = _HEAD.match(head).groups()  # type: ignore[union-attr]
@@ -91,7 +92,7 @@ class Network:
         return await self._endpoint(named[2], named[1], port) if named else None
 
     async def _endpoint(self, namespace: str, name: str, port: int) -> Target | None:
-        """A ready endpoint; where there is none, one that still serves (KEP-1669)."""
+        """Returns a ready endpoint, or one that is still serving if none is ready (KEP-1669)."""
         slices, service = await self._look(namespace, name)
         called = next((p.get("name") for p in service.get("spec", {}).get("ports", ()) if p["port"] == port), None)
         found = [
@@ -117,7 +118,7 @@ class Network:
 
 
 async def _copy(source: asyncio.StreamReader, sink: asyncio.StreamWriter) -> None:
-    """Until the source ends; the sink is then told so. A connection that breaks ends it too."""
+    """Copies until the source ends or the connection breaks, and then closes the sink."""
     with suppress(OSError):
         while data := await source.read(65536):
             sink.write(data)

@@ -1,4 +1,4 @@
-"""The one Node of a test's cluster: takes every Pod that nobody has, and runs it."""
+"""The only Node of a test cluster. It takes every unscheduled Pod and runs it."""
 
 from __future__ import annotations
 
@@ -21,7 +21,7 @@ Object = dict[str, Any]
 
 
 class Node:
-    """`pods` are those that run here, by UID."""
+    """`pods` are the running ones, by UID."""
 
     name = "machine"
 
@@ -30,7 +30,7 @@ class Node:
         self.folder = folder
         self.pods: dict[str, Pod] = {}
         self.faults: list[BaseException] = []
-        """Of this machine itself: a test that meets one has failed."""
+        """Errors of this machine itself. They fail the test."""
         self.addresses: dict[str, str] = {}
         self.network = Network(kube, self.addresses)
         self._cluster = cluster
@@ -42,13 +42,13 @@ class Node:
         return self.network.proxy
 
     async def kubeconfig(self, item: Object) -> Path:
-        """Access to the API server as this Pod's service account; its token is in a file of its own besides."""
+        """Returns a kubeconfig for the Pod's service account, and writes its token to a separate file."""
         file = await self._cluster.account(item["metadata"]["namespace"], item["spec"]["serviceAccountName"])
         token_of(file).write_text(yaml.safe_load(file.read_text())["users"][0]["user"]["token"])
         return file
 
     async def run(self) -> None:
-        """Until cancelled."""
+        """Runs until it is cancelled."""
         await self._register()
         while True:
             with suppress(HTTPError):
@@ -56,14 +56,14 @@ class Node:
             await asyncio.sleep(STEP)
 
     async def end(self) -> None:
-        """Every process ends, whatever the API server says."""
+        """Ends all processes, even if the API server does not answer."""
         for task in self._tasks.values():
             task.cancel()
         await asyncio.gather(*self._tasks.values(), return_exceptions=True)
         await asyncio.gather(*(pod.kill(5) for pod in self.pods.values()))
 
     def logs(self, name: str) -> str:
-        """What all Pods of this name's beginning have printed, one after the other."""
+        """Returns the output of all Pods whose name starts like this."""
         return "".join(file.read_text() for file in sorted(self.folder.glob(f"*/{name}*/log")))
 
     async def _register(self) -> None:
@@ -98,7 +98,7 @@ class Node:
         self.addresses.pop(self.pods.pop(uid).address.ip)
 
     def _address(self) -> Address:
-        """A loopback address that only this process of tests uses."""
+        """Returns a loopback address that only this test process uses."""
         self._taken += 1
         at, mine = divmod(self._taken, 200), os.getpid()
         address = Address(
@@ -110,7 +110,7 @@ class Node:
 
 @asynccontextmanager
 async def running(cluster: Cluster, folder: Path) -> AsyncIterator[Node]:
-    """A Node and its network; all that it ran has ended afterwards."""
+    """Runs a Node and its network, and ends all its processes afterwards."""
     async with cluster.client() as kube:
         node = Node(cluster, kube, folder)
         await node.network.start(str(cluster.egress))

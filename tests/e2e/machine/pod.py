@@ -1,6 +1,6 @@
-"""One Pod, from being given to this machine to its end: volumes, process, readiness, and an end in a kubelet's order.
+"""Runs one Pod: volumes, process, readiness, and its end in the order of a kubelet.
 
-Only what the operator relies on is played: one container, HTTP readiness, `preStop.sleep`, SIGTERM and its grace.
+It supports only what the operator needs: one container, HTTP readiness, `preStop.sleep`, SIGTERM and the grace period.
 """
 
 from __future__ import annotations
@@ -19,12 +19,12 @@ from tests.e2e.machine.images import Container, Process, process
 
 Object = dict[str, Any]
 STEP = 0.3
-"""Seconds between two looks at a Pod."""
+"""Seconds between two checks of a Pod."""
 TOP = Path(__file__).parents[3]
 
 
 class Machine(Protocol):
-    """What a Pod needs of the machine that runs it."""
+    """What a Pod needs from its machine."""
 
     kube: AsyncClient
     folder: Path
@@ -32,18 +32,18 @@ class Machine(Protocol):
     proxy: str
 
     async def kubeconfig(self, item: Object) -> Path:
-        """Access to the API server as this Pod's service account."""
+        """Returns a kubeconfig for the Pod's service account."""
 
 
 class Address(NamedTuple):
-    """In the cluster, and on this machine."""
+    """The address in the cluster and the one on this machine."""
 
     ip: str
     here: str
 
 
 class Pod:
-    """`item` is renewed by the machine; the end begins once it carries a deletionTimestamp."""
+    """The machine updates `item`. The Pod ends when it has a deletionTimestamp."""
 
     def __init__(self, machine: Machine, item: Object, address: Address) -> None:
         self.item = item
@@ -62,7 +62,7 @@ class Pod:
         return self._folder / "log"
 
     async def run(self) -> None:
-        """Returns once the Pod is gone from the API server."""
+        """Returns when the Pod is gone from the API server."""
         self._folder.mkdir(parents=True, exist_ok=True)
         if not self.item["spec"].get("nodeName"):
             await self._bind()
@@ -73,7 +73,7 @@ class Pod:
             except files.Missing as why:
                 await self._tell(ready=False, waiting=("ContainerCreating", str(why)))
             except HTTPError:
-                pass  # the API server is away: what runs goes on, as under a kubelet
+                pass  # the API server is down; the process keeps running, as with a kubelet
             await asyncio.sleep(STEP)
         await self._end()
 
@@ -90,7 +90,7 @@ class Pod:
     async def _mount(self) -> None:
         for volume in self.item["spec"].get("volumes") or ():
             if volume["name"].startswith("kube-api-access-"):
-                continue  # a kubeconfig takes its place
+                continue  # a kubeconfig replaces it
             found = await files.contents(self._machine.kube, self.item["metadata"]["namespace"], volume)
             place = self._folder / "volumes" / volume["name"]
             place.mkdir(parents=True, exist_ok=True)
@@ -98,7 +98,7 @@ class Pod:
                 files.place(place, found)
 
     async def _live(self) -> None:
-        """Started where it does not run, and asked whether it is ready where it does."""
+        """Starts the process if it does not run. Otherwise checks its readiness."""
         if self._running is None or self._running.returncode is not None:
             started = await self._start()
             if not started:
@@ -125,7 +125,7 @@ class Pod:
         )
 
     def _here(self, word: str) -> str:
-        """A path below a mount, as it is on this machine."""
+        """Replaces the path of a mount with its path on this machine."""
         for mount in self._container.get("volumeMounts") or ():
             if mount["mountPath"] in word:
                 return word.replace(mount["mountPath"], str(self._folder / "volumes" / mount["name"]))
@@ -145,20 +145,20 @@ class Pod:
             )
 
     async def _ready(self) -> bool:
-        """Every probe is asked at each look: a true period would only make tests wait."""
+        """Probes at every check. The real period would only slow the tests down."""
         probe = (self._container.get("readinessProbe") or {}).get("httpGet")
         if probe is None:
             return True
         ports = {port.get("name"): port["containerPort"] for port in self._container.get("ports") or ()}
         port = ports.get(probe["port"], probe["port"])
         try:
-            async with AsyncClient(timeout=3) as client:
+            async with AsyncClient(timeout=30) as client:
                 return (await client.get(f"http://{self.address.here}:{port}{probe['path']}")).status_code == 200
         except HTTPError:
             return False
 
     async def _tell(self, *, ready: bool, waiting: tuple[str, str] | None = None) -> None:
-        """The status, where it is another than the last one told."""
+        """Writes the status if it has changed."""
         state: Object = {"running": {"startedAt": self.item["metadata"]["creationTimestamp"]}}
         if waiting is not None:
             state = {"waiting": {"reason": waiting[0], "message": waiting[1]}}
@@ -187,7 +187,7 @@ class Pod:
                 self._told = status
 
     async def _end(self) -> None:
-        """`preStop`, SIGTERM, what is left of the grace, SIGKILL; then the Pod goes from the API server."""
+        """Waits for `preStop`, sends SIGTERM, kills the process after the grace period, and removes the Pod."""
         grace = float(self.item["metadata"].get("deletionGracePeriodSeconds") or 0)
         pause = ((self._container.get("lifecycle") or {}).get("preStop") or {}).get("sleep") or {}
         began = asyncio.get_running_loop().time()
@@ -200,7 +200,7 @@ class Pod:
             await self._machine.kube.request("DELETE", self._path, json=options)
 
     async def kill(self, grace: float) -> None:
-        """End the process: told first, then made to."""
+        """Sends SIGTERM, and SIGKILL after the grace period."""
         if self._running is None or self._running.returncode is not None:
             return
         self._running.send_signal(signal.SIGTERM)

@@ -1,4 +1,4 @@
-"""A cluster with everything installed, as answers to the requests of `doctor`; a test breaks one of them."""
+"""The responses of a cluster with a complete installation, for the tests of `doctor`. Each test changes one of them."""
 
 from __future__ import annotations
 
@@ -8,12 +8,14 @@ from collections.abc import Callable
 from typing import Any
 
 from hooks.aruba.kinds import discover
+from hooks.aruba.manifests import crds
+from hooks.aruba.names import operator_names
 from hooks.cli.checks.finding import Finding
 from hooks.cli.cluster import Cluster
 from hooks.cli.doctor import examine
 from hooks.http import AsyncBaseTransport, AsyncClient, ConnectError, Request, Response
-from hooks.manifests import composite_controllers, crds
-from tests.world.time import LoopClock
+from hooks.manifests import composite_controllers
+from tests.support.time import LoopClock
 
 Object = dict[str, Any]
 NAMESPACE, NAME = "aruba-system", "aruba-cloud-operator-hooks"
@@ -32,12 +34,12 @@ GATEWAY = "https://api.test"
 
 
 def status(code: int, message: str = "") -> tuple[int, Object]:
-    """An answer of the API server that is no object."""
+    """Returns an error response of the API server."""
     return code, {"kind": "Status", "code": code, "message": message, "details": {}}
 
 
 class Installed(AsyncBaseTransport):
-    """`paths` are the cluster's answers, `urls` everybody else's; `may` answers the questions about rights."""
+    """`paths` are the cluster's responses, `urls` those of other servers. `may` answers access reviews."""
 
     def __init__(self) -> None:
         self.paths = _paths()
@@ -62,7 +64,7 @@ class Installed(AsyncBaseTransport):
             raise ConnectError(f"nobody listens at {request.url.host}", request=request)
         return Response(found[0], json=found[1], request=request)
 
-    async def examined(self, namespace: str = "") -> list[Finding]:
+    async def run_doctor(self, namespace: str = "") -> list[Finding]:
         async with AsyncClient(transport=self, base_url="http://kube.test") as client:
             async with AsyncClient(transport=self) as direct:
                 cluster = Cluster(client, LoopClock())
@@ -75,7 +77,7 @@ def _paths() -> dict[str, Any]:
         "/version": {"gitVersion": "v1.36.3"},
         **{f"{DEFINITIONS}/{crd['metadata']['name']}": established(crd) for crd in crds(kinds)},
         f"{DEFINITIONS}/compositecontrollers.metacontroller.k8s.io": {"kind": "CustomResourceDefinition"},
-        COMPOSITES: {"items": composite_controllers(kinds)},
+        COMPOSITES: {"items": composite_controllers(operator_names(kinds))},
         DEPLOYMENTS: {"items": [hooks_deployment()]},
         STATEFULSETS: {"items": [engine()]},
         SERVICE: {"spec": {"selector": {"app": "hooks"}, "ports": [{"port": 8080}]}},

@@ -1,4 +1,4 @@
-"""The picture: every object, every reference, what is missing, and names that must not break its syntax."""
+"""The graph has every object, every reference and missing objects, and names cannot break its syntax."""
 
 from __future__ import annotations
 
@@ -12,13 +12,13 @@ from hooks.cli.cluster import Cluster
 from hooks.cli.drawing import MISSING, UNREAD, Edge, Key, Picture, dot_text, mermaid_text, style, write
 from hooks.cli.graph import gather
 from hooks.http import AsyncClient
-from tests.cases import nine
+from tests.support import kinds
+from tests.support.manifests import TARGETS, project, references, vpc
+from tests.support.time import LoopClock
 from tests.unit.cli.installed import KINDS, Installed, status
-from tests.world.manifests import TARGETS, project, references, vpc
-from tests.world.time import LoopClock
 
 Object = dict[str, Any]
-SUBJECTS = {kind: nine.subject(kind) for kind in nine.ALL}
+SUBJECTS = {kind: kinds.subject(kind) for kind in kinds.ALL}
 
 
 def world_of(*items: Object) -> Installed:
@@ -30,7 +30,7 @@ def world_of(*items: Object) -> Installed:
     return world
 
 
-async def drawn(world: Installed, namespace: str = "") -> Picture:
+async def draw(world: Installed, namespace: str = "") -> Picture:
     async with AsyncClient(transport=world, base_url="http://kube.test") as client:
         return await gather(Cluster(client, LoopClock()), discover(), namespace)
 
@@ -40,7 +40,7 @@ def shown(item: Object, phase: str) -> Object:
 
 
 async def test_all_nine_kinds_with_every_reference() -> None:
-    picture = await drawn(world_of(*SUBJECTS.values()))
+    picture = await draw(world_of(*SUBJECTS.values()))
     named = {Key(kind, item["metadata"]["namespace"], item["metadata"]["name"]) for kind, item in SUBJECTS.items()}
     data_volumes = {edge.end for edge in picture.edges if edge.label == "dataVolume"}
     assert set(picture.nodes) == named | data_volumes
@@ -48,17 +48,17 @@ async def test_all_nine_kinds_with_every_reference() -> None:
     assert len(picture.edges) == wanted
     assert {edge.start.kind for edge in picture.edges if not edge.label} == {"Project", "VPC", "SecurityGroup"}
     owned = [edge.end.kind for edge in picture.edges if not edge.label]
-    assert sorted(owned) == sorted(nine.CHILDREN)
+    assert sorted(owned) == sorted(kinds.CHILDREN)
     used = {(edge.start.kind, edge.end.kind) for edge in picture.edges if edge.label}
     assert ("CloudServer", "ElasticIP") in used
     assert all(edge.end.kind in TARGETS.values() for edge in picture.edges if edge.label)
 
 
-async def test_what_does_not_exist_is_missing_and_what_cannot_be_read_is_not() -> None:
+async def test_missing_objects_differ_from_those_that_cannot_be_read() -> None:
     world = world_of(shown(vpc(), "Pending"))
-    assert (await drawn(world)).nodes[Key("Project", "default", "prj-a")] == MISSING
+    assert (await draw(world)).nodes[Key("Project", "default", "prj-a")] == MISSING
     world.paths[f"{KINDS}/projects"] = status(403, "not you")
-    picture = await drawn(world)
+    picture = await draw(world)
     assert picture.nodes[Key("Project", "default", "prj-a")] == UNREAD
     assert picture.unread == ["Project: the Kubernetes API answered 403: not you"]
 
@@ -66,12 +66,12 @@ async def test_what_does_not_exist_is_missing_and_what_cannot_be_read_is_not() -
 async def test_a_kind_that_is_not_served_has_no_objects() -> None:
     world = world_of(vpc())
     del world.paths[f"{KINDS}/projects"]
-    picture = await drawn(world)
+    picture = await draw(world)
     assert picture.unread == []
     assert picture.nodes[Key("Project", "default", "prj-a")] == MISSING
 
 
-async def test_of_one_namespace_with_what_it_uses_elsewhere() -> None:
+async def test_one_namespace_with_the_objects_that_it_uses_from_others() -> None:
     inside = vpc(namespace="shop", projectReference={"name": "prj-a", "namespace": "base"})
     lost = vpc("net-b", "shop", projectReference={"name": "prj-b", "namespace": "base"})
     odd = vpc("net-c", "shop", projectReference={"name": "../x", "namespace": "base"})
@@ -80,7 +80,7 @@ async def test_of_one_namespace_with_what_it_uses_elsewhere() -> None:
         listed = [inside, lost, odd] if kind.names.kind == "VPC" else []
         world.paths[f"{KINDS}/namespaces/shop/{kind.names.plural}"] = {"items": listed}
     world.paths[f"{KINDS}/namespaces/base/projects/prj-a"] = shown(project("prj-a", "base"), "Active")
-    nodes = (await drawn(world, "shop")).nodes
+    nodes = (await draw(world, "shop")).nodes
     assert {key.name: phase for key, phase in nodes.items() if key.kind == "Project"} == {
         "prj-a": "Active", "prj-b": MISSING, "../x": MISSING,
     }  # fmt: skip
@@ -93,7 +93,7 @@ async def test_of_one_namespace_with_what_it_uses_elsewhere() -> None:
         ("Creating", "waiting"), ("anything", "waiting"), (MISSING, "missing"), (UNREAD, "unread"),
     ],
 )  # fmt: skip
-def test_phases_are_marked(phase: str, name: str) -> None:
+def test_phases_have_a_style(phase: str, name: str) -> None:
     assert style(phase) == name
 
 
@@ -129,18 +129,18 @@ def test_dot() -> None:
 
 
 @pytest.mark.parametrize("text", ['a"b', "a\\b", "<b>", "a#b;", "a\nb", "`a`", "x|y", "\x1b[31mred"])
-def test_no_text_ends_its_label(text: str) -> None:
+def test_no_text_can_end_its_label(text: str) -> None:
     assert not set(mermaid_text(text)) & set('"<>`|\n\x1b\\')
     plain = dot_text(text).replace("\\\\", "").replace('\\"', "")
     assert not set(plain) & set('"\\\n\x1b')
 
 
-def test_entities_stay_as_they_are_written() -> None:
+def test_entities_in_a_text_are_escaped() -> None:
     assert (dot_text("a&lt;b"), mermaid_text("a&lt;b")) == ("a&amp;lt;b", "a#38;lt#59;b")
 
 
 @pytest.mark.parametrize("words", [["--namespace", "A_B"], ["--kubeconfig", "/nonexistent"]])
-def test_a_bad_call_says_so_in_one_line(words: list[str], capsys: pytest.CaptureFixture[str]) -> None:
+def test_invalid_arguments_end_with_2_and_one_line(words: list[str], capsys: pytest.CaptureFixture[str]) -> None:
     assert main(["graph", *words]) == 2
     said = capsys.readouterr()
     assert (said.out, said.err.count("\n")) == ("", 1)

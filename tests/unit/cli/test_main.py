@@ -10,14 +10,14 @@ from hooks.__main__ import COMMANDS, main
 
 
 @pytest.mark.parametrize("name", COMMANDS)
-def test_every_command_has_a_module_that_takes_arguments_and_runs(name):
+def test_every_command_has_a_module_with_arguments_and_a_run_function(name):
     module = import_module(f"hooks.cli.{name.replace('-', '_')}{'_' * iskeyword(name)}")
     module.add_arguments(ArgumentParser())
     assert callable(module.run)
 
 
 @pytest.mark.parametrize("words", [[], ["nonsense"], ["serve", "--port", "99999"], ["serve", "--no-such"]])
-def test_a_wrong_call_exits_with_2(words, capsys):
+def test_invalid_arguments_end_with_2(words, capsys):
     with pytest.raises(SystemExit) as ended:
         main(words)
     assert ended.value.code == 2
@@ -25,14 +25,14 @@ def test_a_wrong_call_exits_with_2(words, capsys):
 
 
 @pytest.mark.parametrize("words", [["--help"], ["serve", "--help"]])
-def test_help_is_no_fault(words, capsys):
+def test_help_ends_with_0(words, capsys):
     with pytest.raises(SystemExit) as ended:
         main(words)
     assert ended.value.code == 0
     assert capsys.readouterr().out.startswith("usage: aruba-hooks")
 
 
-def test_serve_refuses_to_start_with_one_line_per_fault(capsys, monkeypatch):
+def test_serve_reports_each_invalid_setting_and_does_not_start(capsys, monkeypatch):
     monkeypatch.delenv("ARUBA_CLIENT_ID", raising=False)
     monkeypatch.setenv("ARUBA_CLIENT_SECRET", "s")
     monkeypatch.setenv("ARUBA_PHASE_TIMEOUT", "banana")

@@ -1,4 +1,4 @@
-"""`doctor` on Metacontroller's flags, held against the number of objects and how often they are gone through."""
+"""`doctor` compares Metacontroller's flags with the number of objects and their resync period."""
 
 from __future__ import annotations
 
@@ -17,8 +17,8 @@ def engine(*args: str) -> Workload:
     return Workload("StatefulSet", installed.engine(args=args))
 
 
-def judged(args: tuple[str, ...], objects: int, period: float | None = 300.0) -> list[Finding]:
-    """So many objects, over three kinds."""
+def check(args: tuple[str, ...], objects: int, period: float | None = 300.0) -> list[Finding]:
+    """Checks the flags for this number of objects of three kinds."""
     return pace(engine(*args), {kind: Load(objects // 3, period) for kind in ("VPC", "Subnet", "KeyPair")})
 
 
@@ -29,28 +29,40 @@ def rate(qps: float, burst: int) -> tuple[str, ...]:
 @pytest.mark.parametrize(
     ("args", "objects", "level", "words"),
     [
-        (WORKERS, 0, Level.WARN, "5 times a second, its default: everything is slower"),
-        (WORKERS, 1500, Level.WARN, "its default, and the resync of 1500 objects alone takes 5.0"),
+        (WORKERS, 0, Level.WARN, "(its default): everything is slower"),
+        (WORKERS, 1500, Level.WARN, "(its default); the resync of 1500 objects needs 5.0"),
+        (WORKERS, 1503, Level.FAIL, "(its default), but the resync of 1503 objects needs 5.0: it never catches up"),
+        (rate(10, 20), 30, Level.WARN, "10 requests per second to the Kubernetes API: everything is slower"),
         (
-            WORKERS,
-            1503,
+            rate(15, 30),
+            4998,
             Level.FAIL,
-            "its default, but the resync of 1503 objects alone takes 5.0: it falls behind for good",
+            "at most 15 requests per second to the Kubernetes API, but the resync of 4998 objects needs 16.7",
         ),
-        (rate(10, 20), 30, Level.WARN, "at most 10 times a second: everything is slower"),
-        (rate(15, 30), 4998, Level.FAIL, "at most 15 times a second, but the resync of 4998 objects alone takes 16.7"),
-        (rate(30, 60), 4998, Level.WARN, "at most 30 times a second, and the resync of 4998 objects alone takes 16.7"),
-        (rate(100, 10), 4998, Level.WARN, "10 requests at once, less than the 100 of each second"),
-        (rate(100, 200), 4998, Level.OK, "100 requests a second, 20 workers a kind, for 4998 objects that need 33.3"),
-        (rate(-1, 1), 30000, Level.WARN, "20 workers have 0.30 s for each pass over the 10000 VPC objects"),
-        (rate(-1, 1), 4998, Level.OK, "any number of requests a second"),
-        (rate(0, 0), 1503, Level.FAIL, "at most 5 times a second"),
-        (rate(100, 200)[:2], 6000, Level.WARN, "5 workers have 0.38 s for each pass over the 2000"),
-        (rate(100, 200)[:2], 300, Level.OK, "5 workers a kind"),
+        (
+            rate(30, 60),
+            4998,
+            Level.WARN,
+            "at most 30 requests per second to the Kubernetes API; the resync of 4998 objects needs 16.7",
+        ),
+        (rate(100, 10), 4998, Level.WARN, "burst of 10 requests is below its 100 requests per second"),
+        (
+            rate(100, 200),
+            4998,
+            Level.OK,
+            "20 workers per kind and 100 requests per second, of which 4998 objects need 33.3",
+        ),
+        (rate(-1, 1), 30000, Level.WARN, "20 workers have 0.30 s for each reconcile of the 10000 VPC objects"),
+        (rate(-1, 1), 4998, Level.OK, "any number of requests per second"),
+        (rate(0, 0), 1503, Level.FAIL, "at most 5 requests per second"),
+        (rate(100, 200)[:2], 6000, Level.WARN, "5 workers have 0.38 s for each reconcile of the 2000"),
+        (rate(100, 200)[:2], 300, Level.OK, "5 workers per kind"),
     ],
 )
-def test_the_flags_against_the_objects(args: tuple[str, ...], objects: int, level: Level, words: str) -> None:
-    (found,) = judged(args, objects)
+def test_flags_are_compared_with_the_number_of_objects(
+    args: tuple[str, ...], objects: int, level: Level, words: str
+) -> None:
+    (found,) = check(args, objects)
     assert found.level is level, found
     assert words in found.what
 
@@ -64,81 +76,81 @@ def test_the_flags_against_the_objects(args: tuple[str, ...], objects: int, leve
         (rate(400, 800), 36000, "--workers=80"),
     ],
 )
-def test_what_it_tells_to_give_is_enough(args: tuple[str, ...], objects: int, flags: str) -> None:
-    found = judged(args, objects)[0]
-    assert found.fix == f"give it {flags}"
-    again = judged((*args, *(word for one in judged(args, objects) for word in one.fix.split()[2:])), objects)
+def test_the_recommended_flags_are_sufficient(args: tuple[str, ...], objects: int, flags: str) -> None:
+    found = check(args, objects)[0]
+    assert found.fix == f"set {flags}"
+    again = check((*args, *(word for one in check(args, objects) for word in one.fix.split()[1:])), objects)
     assert [finding.level for finding in again] == [Level.OK], again
 
 
-def test_kinds_without_a_period_of_their_own_go_by_the_flush() -> None:
-    assert judged(WORKERS, 9030, None)[0].level is Level.FAIL
-    assert judged(WORKERS, 8400, None)[0].level is Level.WARN
-    assert judged(("--cache-flush-interval=1m", *WORKERS), 330)[0].level is Level.FAIL
-    assert judged(("--cache-flush-interval=0", *WORKERS), 90000, None)[0].what.endswith("slower than it need be")
+def test_without_a_resync_period_the_cache_flush_interval_counts() -> None:
+    assert check(WORKERS, 9030, None)[0].level is Level.FAIL
+    assert check(WORKERS, 8400, None)[0].level is Level.WARN
+    assert check(("--cache-flush-interval=1m", *WORKERS), 330)[0].level is Level.FAIL
+    assert check(("--cache-flush-interval=0", *WORKERS), 90000, None)[0].what.endswith("slower than necessary")
 
 
 @pytest.mark.parametrize("flag", ["--client-go-qps=many", "--client-go-burst=1.5", "--workers=", "--client-go-qps=nan"])
-def test_a_flag_that_cannot_be_read_is_named(flag: str) -> None:
-    (found,) = judged((flag,), 9)
+def test_an_invalid_flag_is_named(flag: str) -> None:
+    (found,) = check((flag,), 9)
     assert found.level is Level.FAIL
     assert flag in found.what
 
 
-def test_flags_are_read_in_both_ways_and_of_the_engine_alone() -> None:
+def test_both_forms_of_flags_are_read_and_only_from_metacontroller() -> None:
     raw = installed.engine(args=("-client-go-qps", "70", "--workers", "9", "--workers=8", "--cache-flush-interval=1h"))
     raw["spec"]["template"]["spec"]["containers"].insert(0, {"image": "proxy:1", "args": ["--workers=99"]})
     flags = flags_of(Workload("StatefulSet", raw))
     assert (flags.qps, flags.burst, flags.workers, flags.flush) == (70, 10, 8, 3600)
 
 
-async def test_doctor_counts_objects_and_reads_periods_itself() -> None:
+async def test_doctor_counts_the_objects_and_reads_the_resync_periods() -> None:
     world = Installed()
     many = [installed.custom("VPC", f"v-{n}") for n in range(600)]
     world.paths[f"{installed.KINDS}/vpcs"] = {"items": many}
     world.paths[installed.STATEFULSETS] = {"items": [installed.engine(args=rate(20, 40))]}
-    assert [f for f in await world.examined() if f.level is not Level.OK] == []
+    assert [f for f in await world.run_doctor() if f.level is not Level.OK] == []
     for item in world.paths[installed.COMPOSITES]["items"]:
         item["spec"]["resyncPeriodSeconds"] = 20
-    found = [f for f in await world.examined() if f.level is not Level.OK]
+    found = [f for f in await world.run_doctor() if f.level is not Level.OK]
     assert [f.level for f in found] == [Level.FAIL, Level.WARN]
-    assert "resync of 600 objects alone takes 30.0" in found[0].what
+    assert "resync of 600 objects needs 30.0" in found[0].what
 
 
-async def test_without_a_metacontroller_in_sight_nothing_is_said_of_its_pace() -> None:
+async def test_without_metacontroller_nothing_is_reported_about_its_speed() -> None:
     world = Installed()
     world.paths[installed.STATEFULSETS] = {"items": []}
-    assert not [f for f in await world.examined() if "requests a second" in f.what or "at most" in f.what]
+    assert not [f for f in await world.run_doctor() if "requests per second" in f.what]
 
 
-# readiness: where it is asked
+# the address for the readiness check
 
 METRICS = f"{installed.SERVICE}-metrics"
 METRICS_READYZ = installed.READYZ.replace(f"{installed.NAME}:8080", f"{installed.NAME}-metrics:8081")
 
 
-async def test_readiness_is_asked_for_where_no_caller_is_shut_out() -> None:
-    """The hooks' own port may want a certificate, or let in nobody but Metacontroller."""
+async def test_readiness_is_read_from_the_metrics_port_if_there_is_one() -> None:
+    """The port of the hooks may require a client certificate, or accept only connections from Metacontroller."""
     world = Installed()
     world.paths[installed.READYZ] = installed.status(503, "error trying to reach service: tls: certificate required")
-    assert [f.level for f in await world.examined() if "do not answer" in f.what] == [Level.FAIL]
+    assert [f.level for f in await world.run_doctor() if "do not answer" in f.what] == [Level.FAIL]
     world.paths[METRICS] = {"spec": {"ports": [{"port": 8081}]}}
     world.paths[METRICS_READYZ] = installed.readiness()
-    findings = await world.examined()
+    findings = await world.run_doctor()
     assert [f for f in findings if f.level is not Level.OK] == []
     assert any(f"{installed.NAMESPACE}/{installed.NAME}-metrics are ready" in f.what for f in findings)
     assert not [asked for asked in world.asked[-40:] if asked.endswith(f"{installed.NAME}:8080/proxy/readyz")]
 
 
-async def test_without_that_service_the_hooks_port_is_asked() -> None:
+async def test_without_a_metrics_service_the_port_of_the_hooks_is_used() -> None:
     world = Installed()
-    told = [str(f) for f in await world.examined()]
+    told = [str(f) for f in await world.run_doctor()]
     assert f"ok    hooks at Service {installed.NAMESPACE}/{installed.NAME} are ready" in told
 
 
-async def test_what_is_wrong_is_told_from_there_as_well() -> None:
+async def test_problems_are_also_read_from_the_metrics_port() -> None:
     world = Installed()
     world.paths[METRICS] = {"spec": {"ports": [{"port": 8081}]}}
     world.paths[METRICS_READYZ] = (503, {"ready": False, "reasons": ["draining"], "notes": [], "peers": {}})
-    (found,) = [f for f in await world.examined() if f.level is not Level.OK]
+    (found,) = [f for f in await world.run_doctor() if f.level is not Level.OK]
     assert "draining" in found.what

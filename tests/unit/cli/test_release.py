@@ -1,45 +1,50 @@
-"""Objects are let go of whole or not at all, never from under an operator, and never by way of the cloud."""
+"""`release` removes all traces of the operator from an object, or none, and makes no cloud calls."""
 
 from __future__ import annotations
 
 import asyncio
 from collections.abc import AsyncIterator, Awaitable, Callable
 from contextlib import asynccontextmanager
+from pathlib import Path
 from typing import Any
 
 import pytest
 
 from hooks.__main__ import main
 from hooks.aruba.kinds import discover
-from hooks.cli.checks.holders import Holder, holders
+from hooks.aruba.model.annotations import USED_BY, WRITTEN
+from hooks.cli.checks.operators import Operator, active_operators
 from hooks.cli.cluster import OURS, Cluster
-from hooks.cli.releasing import Release, Report, let_go
+from hooks.cli.releasing import Release, Report, parts, release_object
 from hooks.http import AsyncBaseTransport, AsyncClient, Request, Response
-from tests.cases import nine
+from tests.support import kinds
+from tests.support.house import KUBE, House
+from tests.support.manifests import vpc
 from tests.unit.cli.installed import DEPLOYMENTS, Installed, go_operator, status
-from tests.world.house import KUBE, House
-from tests.world.manifests import vpc
 
 Object = dict[str, Any]
+COMMANDS = Path(__file__).parents[3] / "docs" / "reference" / "commands.md"
 KINDS = discover()
 VPC = KINDS["VPC"]
 PATH = f"{OURS}/namespaces/default/vpcs/net-a"
 METACONTROLLER = "metacontroller.io/compositecontroller-vpcs.arubacloud.com"
 GO = "vpc.arubacloud.com/finalizer"
-CONTROLLER = Holder("CompositeController vpcs.arubacloud.com", "kubectl delete compositecontroller vpcs.arubacloud.com")
+CONTROLLER = Operator(
+    "CompositeController vpcs.arubacloud.com", "kubectl delete compositecontroller vpcs.arubacloud.com"
+)
 
 
 @asynccontextmanager
-async def quiet() -> AsyncIterator[House]:
-    """A house in which nobody acts on the objects."""
+async def house_without_operator() -> AsyncIterator[House]:
+    """A cluster in which no operator runs."""
     house = House()
     await house.prepare()
     yield house
     await house.kubernetes.aclose()
 
 
-def held(*more: str) -> Object:
-    """A VPC as operators leave it behind, with things of the user's and of others besides."""
+def vpc_with_traces(*more: str) -> Object:
+    """Returns a VPC with everything that operators write, and with metadata of the user and of others."""
     item = vpc()
     item["metadata"] |= {
         "finalizers": [METACONTROLLER, GO, *more],
@@ -60,13 +65,13 @@ def cluster(house: House) -> Cluster:
     return Cluster(house.kube, house.clock)
 
 
-async def released(house: House, *operators: Holder, act: bool = True) -> Report:
-    return await let_go(cluster(house), Release(VPC, PATH, operators), act)
+async def released(house: House, *operators: Operator, act: bool = True) -> Report:
+    return await release_object(cluster(house), Release(VPC, PATH, operators), act)
 
 
-async def test_all_of_ours_goes_and_nothing_else() -> None:
-    async with quiet() as house:
-        await house.apply(held("other.io/keep"))
+async def test_all_traces_of_the_operators_are_removed_and_nothing_else() -> None:
+    async with house_without_operator() as house:
+        await house.apply(vpc_with_traces("other.io/keep"))
         report = await released(house)
         assert report.fine
         assert len(report.lines) == 8
@@ -77,9 +82,9 @@ async def test_all_of_ours_goes_and_nothing_else() -> None:
         assert await house.calls() == []
 
 
-async def test_without_yes_it_is_only_shown() -> None:
-    async with quiet() as house:
-        await house.apply(held())
+async def test_without_yes_the_changes_are_only_shown() -> None:
+    async with house_without_operator() as house:
+        await house.apply(vpc_with_traces())
         before = await house.get("VPC", "net-a")
         report = await released(house, act=False)
         assert report.fine
@@ -88,33 +93,33 @@ async def test_without_yes_it_is_only_shown() -> None:
         assert await house.get("VPC", "net-a") == before
 
 
-async def test_what_is_being_deleted_is_gone_even_under_an_operator() -> None:
-    async with quiet() as house:
-        await house.apply(held())
+async def test_an_object_in_deletion_is_released_even_if_an_operator_runs() -> None:
+    async with house_without_operator() as house:
+        await house.apply(vpc_with_traces())
         await house.delete("VPC", "net-a")
         report = await released(house, CONTROLLER)
         assert report.fine
-        assert "gone with that" in report.text
-        assert "already begun" in report.text
+        assert "this completes its deletion" in report.text
+        assert "already started" in report.text
         assert await house.get("VPC", "net-a") is None
 
 
 @pytest.mark.parametrize("deleted", [False, True])
-async def test_nothing_that_stays_is_released_from_under_an_operator(deleted: bool) -> None:
-    """One that others hold stays as well: finalize would be called for it again, without any memory."""
-    async with quiet() as house:
-        await house.apply(held("other.io/keep"))
+async def test_an_object_that_remains_is_not_released_while_an_operator_runs(deleted: bool) -> None:
+    """An object in deletion with other finalizers remains too, and the operator would call finalize again."""
+    async with house_without_operator() as house:
+        await house.apply(vpc_with_traces("other.io/keep"))
         if deleted:
             await house.delete("VPC", "net-a")
         before = await house.get("VPC", "net-a")
         report = await released(house, CONTROLLER)
         assert not report.fine
-        assert "kubectl delete compositecontroller vpcs.arubacloud.com, or say --force" in report.text
+        assert "kubectl delete compositecontroller vpcs.arubacloud.com, or use --force" in report.text
         assert await house.get("VPC", "net-a") == before
 
 
-async def test_nothing_to_remove_is_no_failure_and_no_write() -> None:
-    async with quiet() as house:
+async def test_an_object_without_traces_is_not_changed() -> None:
+    async with house_without_operator() as house:
         await house.apply(vpc())
         before = await house.get("VPC", "net-a")
         report = await released(house, CONTROLLER)
@@ -123,13 +128,13 @@ async def test_nothing_to_remove_is_no_failure_and_no_write() -> None:
         assert await house.get("VPC", "net-a") == before
 
 
-async def test_an_object_that_is_not_there_could_not_be_released() -> None:
-    async with quiet() as house:
-        assert await released(house) == Report(False, "there is no such object")
+async def test_a_missing_object_is_reported() -> None:
+    async with house_without_operator() as house:
+        assert await released(house) == Report(False, "this object does not exist")
 
 
 class Meddler(AsyncBaseTransport):
-    """Does something to the cluster just before each of the first so many patches."""
+    """Changes the cluster before each of the first `times` patches."""
 
     def __init__(self, house: House, times: int, act: Callable[[], Awaitable[Any]]) -> None:
         self._house, self._left, self._act = house, times, act
@@ -143,12 +148,12 @@ class Meddler(AsyncBaseTransport):
 
 async def meddled(house: House, times: int, act: Callable[[], Awaitable[Any]]) -> Report:
     async with AsyncClient(transport=Meddler(house, times, act), base_url=f"http://{KUBE}") as client:
-        return await let_go(Cluster(client, house.clock), Release(VPC, PATH, ()), act=True)
+        return await release_object(Cluster(client, house.clock), Release(VPC, PATH, ()), act=True)
 
 
-async def test_a_conflict_is_thought_over_once_more() -> None:
-    async with quiet() as house:
-        await house.apply(held())
+async def test_after_a_conflict_the_object_is_read_again() -> None:
+    async with house_without_operator() as house:
+        await house.apply(vpc_with_traces())
 
         async def add_a_finalizer() -> None:
             await house.patch("VPC", "net-a", {"metadata": {"finalizers": [METACONTROLLER, GO, "new.io/one"]}})
@@ -157,9 +162,9 @@ async def test_a_conflict_is_thought_over_once_more() -> None:
         assert (await house.get("VPC", "net-a"))["metadata"]["finalizers"] == ["new.io/one"]
 
 
-async def test_a_second_conflict_gives_up() -> None:
-    async with quiet() as house:
-        await house.apply(held())
+async def test_a_second_conflict_ends_the_command() -> None:
+    async with house_without_operator() as house:
+        await house.apply(vpc_with_traces())
         numbers = iter(range(9))
 
         async def touch() -> None:
@@ -167,65 +172,65 @@ async def test_a_second_conflict_gives_up() -> None:
 
         report = await meddled(house, 2, touch)
         assert not report.fine
-        assert "changed by somebody else twice" in report.text
+        assert "changed twice in the meantime" in report.text
         assert METACONTROLLER in (await house.get("VPC", "net-a"))["metadata"]["finalizers"]
 
 
-async def test_an_object_that_goes_meanwhile_is_released() -> None:
-    async with quiet() as house:
-        await house.apply(held())
+async def test_an_object_deleted_in_the_meantime_counts_as_released() -> None:
+    async with house_without_operator() as house:
+        await house.apply(vpc_with_traces())
 
         async def go() -> None:
             await house.patch("VPC", "net-a", {"metadata": {"finalizers": []}})
             await house.delete("VPC", "net-a")
 
-        assert await meddled(house, 1, go) == Report(True, "gone meanwhile")
+        assert await meddled(house, 1, go) == Report(True, "deleted in the meantime")
 
 
-async def test_another_object_of_the_same_name_is_left_alone() -> None:
-    async with quiet() as house:
-        await house.apply(held())
+async def test_a_new_object_with_the_same_name_is_not_changed() -> None:
+    async with house_without_operator() as house:
+        await house.apply(vpc_with_traces())
 
         async def replace() -> None:
             await house.patch("VPC", "net-a", {"metadata": {"finalizers": []}})
             await house.delete("VPC", "net-a")
-            await house.apply(held())
+            await house.apply(vpc_with_traces())
 
         report = await meddled(house, 1, replace)
         assert report.fine
-        assert "another object has its name now" in report.text
+        assert "the new object of the same name is not changed" in report.text
         assert METACONTROLLER in (await house.get("VPC", "net-a"))["metadata"]["finalizers"]
 
 
 @pytest.mark.every_kind
-@pytest.mark.parametrize("kind", nine.ALL)
-async def test_once_the_operator_is_stopped_the_resource_outlives_its_object(kind: str) -> None:
-    """All that the running operator wrote is released; the object can be deleted, and the cloud never hears of it."""
-    async with quiet() as house:
+@pytest.mark.parametrize("kind", kinds.ALL)
+async def test_after_the_release_the_cloud_resource_remains_without_its_object(kind: str) -> None:
+    """Everything that the running operator wrote is removed. The object can be deleted without any cloud call."""
+    async with house_without_operator() as house:
         running = asyncio.ensure_future(house.metacontroller.run())
         await house.metacontroller.started()
-        await nine.active(house, kind)
+        await kinds.active(house, kind)
         running.cancel()
         await asyncio.gather(running, return_exceptions=True)
         before = await house.writes()
-        path = f"{OURS}/namespaces/default/{KINDS[kind].names.plural}/{nine.name(kind)}"
-        assert (await let_go(cluster(house), Release(KINDS[kind], path, ()), act=True)).fine
-        metadata = (await house.get(kind, nine.name(kind)))["metadata"]
+        path = f"{OURS}/namespaces/default/{KINDS[kind].names.plural}/{kinds.name(kind)}"
+        assert (await release_object(cluster(house), Release(KINDS[kind], path, ()), act=True)).fine
+        metadata = (await house.get(kind, kinds.name(kind)))["metadata"]
         assert not metadata.get("finalizers")
         assert not metadata.get("labels")
         assert not [name for name in metadata.get("annotations") or {} if name.startswith("arubacloud.com/")]
-        await house.delete(kind, nine.name(kind))
-        assert await house.get(kind, nine.name(kind)) is None
-        assert [row for row in await house.resources(kind) if row["name"] == nine.name(kind)]
+        await house.delete(kind, kinds.name(kind))
+        assert await house.get(kind, kinds.name(kind)) is None
+        assert [row for row in await house.resources(kind) if row["name"] == kinds.name(kind)]
         assert await house.writes() == before
 
 
 async def found(world: Installed) -> list[str]:
     async with AsyncClient(transport=world, base_url="http://kube.test") as client:
-        return [holder.name for holder in await holders(Cluster(client, House().clock), VPC)]
+        return [holder.name for holder in await active_operators(Cluster(client, House().clock), VPC)]
 
 
-async def test_who_would_undo_it() -> None:
+async def test_active_operators_are_found() -> None:
     world = Installed()
     assert await found(world) == ["CompositeController vpcs.arubacloud.com"]
     world.paths["/apis/metacontroller.k8s.io/v1alpha1/compositecontrollers"] = {"items": []}
@@ -236,13 +241,13 @@ async def test_who_would_undo_it() -> None:
     assert await found(world) == ["the Go operator (Deployment aruba-system/aruba-controller-manager)"]
 
 
-async def test_whom_one_may_not_look_for_may_be_there() -> None:
+async def test_an_operator_counts_as_possible_if_its_lookup_fails() -> None:
     world = Installed()
     world.paths["/apis/metacontroller.k8s.io/v1alpha1/compositecontrollers"] = status(403, "not you")
     world.paths[DEPLOYMENTS] = status(403, "not you")
     first, second = await found(world)
-    assert "CompositeController that cannot be looked for" in first
-    assert "Go operator that cannot be looked for" in second
+    assert "a possible CompositeController (lookup failed: " in first
+    assert "a possible Go operator (lookup failed: " in second
 
 
 @pytest.mark.parametrize(
@@ -254,17 +259,30 @@ async def test_whom_one_may_not_look_for_may_be_there() -> None:
         (["vpc", "a/b/c"], "'a/b/c' is not NS/NAME"),
         (["vpc", "a/B"], "'a/B' is not NS/NAME"),
         (["vpc", "a/b", "--all"], "either"),
-        (["vpc", "a/b", "-n", "c"], "--namespace goes with --all"),
+        (["vpc", "a/b", "-n", "c"], "--namespace needs --all"),
         (["vpx", "a/b"], "did you mean vpc?"),
         (["zzzz", "a/b"], "the kinds are BlockStorage, "),
         (["vpc", "--all", "-n", "A_B"], "name"),
         (["vpc", "a/b", "--kubeconfig", "/nonexistent"], "/nonexistent"),
     ],
 )
-def test_a_bad_call_says_so_in_one_line(words: list[str], told: str, capsys: pytest.CaptureFixture[str]) -> None:
+def test_invalid_arguments_end_with_2_and_one_line(
+    words: list[str], told: str, capsys: pytest.CaptureFixture[str]
+) -> None:
     assert main(["release", *words]) == 2
     said = capsys.readouterr()
     assert said.out == ""
     assert said.err.startswith("release: ")
     assert told in said.err
     assert said.err.count("\n") == 1
+
+
+def test_the_page_of_commands_lists_every_annotation_that_release_removes() -> None:
+    section = COMMANDS.read_text().split("## release\n")[1].split("\n## ")[0]
+    assert [name for name in WRITTEN if f"`{name.partition('/')[2]}`" not in section] == []
+
+
+def test_a_released_volume_names_no_user_any_more() -> None:
+    """Otherwise the admission policy would refuse its deletion for ever."""
+    found = parts(KINDS["BlockStorage"], {"metadata": {"annotations": {USED_BY: "shop/web"}}})
+    assert found.annotations == (USED_BY,)

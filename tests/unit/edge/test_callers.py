@@ -1,4 +1,4 @@
-"""Who is let in by a bearer token, and what a caller learns who is not."""
+"""Authentication with a bearer token, and the response to unauthorised callers."""
 
 from __future__ import annotations
 
@@ -22,8 +22,8 @@ async def ask(world: World, hook: str = "sync", **headers: str):
 
 
 @pytest.mark.parametrize("hook", ["sync", "finalize", "customize"])
-async def test_case_19_nobody_is_let_in_without_the_token(hook):
-    """Case 19: no token, a wrong one, a part of it, another scheme: 401 before the body is read, and no echo of it."""
+async def test_case_19_requests_without_the_right_token_are_rejected(hook):
+    """Case 19: a missing, wrong or partial token and another scheme get a 401, which does not repeat the sent value."""
     here = world(ONE)
     for sent in ("", ONE, f"Bearer {ONE[:-1]}", f"Bearer {ONE}x", "Bearer ", f"Basic {ONE}", "Bearer wróng", "Bearer"):
         answer = await ask(here, hook, **({"authorization": sent.encode()} if sent else {}))
@@ -37,20 +37,20 @@ async def test_case_19_nobody_is_let_in_without_the_token(hook):
     assert (await ask(here, hook, authorization=f"bearer {ONE} ")).status_code == 200
 
 
-async def test_while_one_token_replaces_another_both_are_good():
+async def test_during_a_rotation_both_tokens_are_accepted():
     here = world(ONE, TWO)
     for token, status in ((ONE, 200), (TWO, 200), ("third-token-of-the-test", 401)):
         assert (await ask(here, authorization=f"Bearer {token}")).status_code == status
 
 
 @pytest.mark.parametrize(("trusted", "status"), [(True, 200), (False, 401)])
-async def test_without_any_token_only_the_trusted_are_let_in(trusted, status):
-    """Where a token was demanded once, its loss opens nothing."""
+async def test_without_a_configured_token_only_trusted_connections_are_accepted(trusted, status):
+    """If a configured token disappears, the hooks do not become open."""
     assert (await ask(world(trusted=trusted))).status_code == status
 
 
 async def test_case_19_every_token_is_compared_in_constant_time(monkeypatch):
-    """Case 19: each comparison is hmac's, and none is spared because an earlier one matched."""
+    """Case 19: all tokens are compared with hmac, even after a match."""
     seen = []
     monkeypatch.setattr(module, "compare_digest", lambda a, b: seen.append((a, b)) or hmac.compare_digest(a, b))
     await ask(world(ONE, TWO), authorization=f"Bearer {ONE}")

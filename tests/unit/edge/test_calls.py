@@ -4,12 +4,12 @@ import json
 
 import pytest
 
-from hooks.contract.replies import Busy, CustomizeReply, RelatedRule, SyncReply
+from hooks.contract.replies import CustomizeReply, RelatedRule, RetryLater, SyncReply
 from hooks.edge import Limits
 from tests.unit.edge.world import API, World, call, vpc
 
 
-async def test_a_sync_reply_holds_status_and_children_and_never_finalized():
+async def test_a_sync_reply_has_status_and_children_but_not_finalized():
     world = World()
     world.engine.answer = SyncReply(status={"phase": "Active", "x": 1}, resyncAfterSeconds=12.5)
     answer = await world.post("sync")
@@ -18,7 +18,7 @@ async def test_a_sync_reply_holds_status_and_children_and_never_finalized():
     assert answer.json() == {"status": {"phase": "Active", "x": 1}, "children": [], "resyncAfterSeconds": 12.5}
 
 
-async def test_finalized_is_withheld_from_a_sync_reply_whatever_the_controller_says():
+async def test_finalized_is_removed_from_a_sync_reply():
     world = World()
     world.engine.answer = world.engine.last
     assert "finalized" not in (await world.post("sync")).json()
@@ -31,13 +31,13 @@ async def test_a_finalize_reply_carries_finalized():
     assert world.engine.calls[0][1].finalizing
 
 
-async def test_a_finalize_that_answers_like_sync_is_not_finalized():
+async def test_a_sync_reply_from_finalize_means_not_finalized():
     world = World()
     world.engine.last = SyncReply(status={"phase": "Deleting"}, resyncAfterSeconds=5)
     assert (await world.post("finalize")).json()["finalized"] is False
 
 
-async def test_the_engine_sees_what_metacontroller_sent_and_a_deadline():
+async def test_the_engine_gets_the_object_its_related_ones_and_a_deadline():
     world = World(Limits(budget=8))
     related = {f"Project.{API}": {"team-blue/p": {"metadata": {}}}}
     await world.post("sync", call(vpc(status={"phase": "Creating"}), related=related))
@@ -52,15 +52,15 @@ async def test_the_engine_sees_what_metacontroller_sent_and_a_deadline():
 
 
 @pytest.mark.parametrize(("asked", "header"), [(3, "3"), (0, "1"), (-4, "1"), (1.2, "2")])
-async def test_busy_is_429_with_whole_seconds_above_zero(asked, header):
+async def test_busy_becomes_a_429_with_whole_seconds_above_zero(asked, header):
     world = World()
-    world.engine.answer = Busy(asked, "the mark is young")
+    world.engine.answer = RetryLater(asked, "the mark is young")
     answer = await world.post("sync")
     assert (answer.status_code, answer.headers["retry-after"]) == (429, header)
     assert answer.json()["error"] == "the mark is young"
 
 
-async def test_related_rules_have_no_nulls():
+async def test_related_rules_have_no_null_values():
     world = World()
     rules = [
         RelatedRule(apiVersion="v1", resource="namespaces", names=["team-blue"]),
@@ -122,7 +122,7 @@ BAD = dict(_bad_bodies())
 
 @pytest.mark.parametrize("name", BAD)
 @pytest.mark.parametrize("hook", ["sync", "finalize"])
-async def test_what_is_not_a_hook_call_is_400_and_never_reaches_the_engine(hook, name):
+async def test_an_invalid_hook_call_gets_a_400_and_does_not_reach_the_engine(hook, name):
     world = World()
     answer = await world.post(hook, BAD[name])
     assert answer.status_code == 400
@@ -131,26 +131,26 @@ async def test_what_is_not_a_hook_call_is_400_and_never_reaches_the_engine(hook,
 
 
 @pytest.mark.parametrize("name", ["no metadata.uid", "another kind", "truncated", "too deep"])
-async def test_customize_refuses_them_too(name):
+async def test_customize_also_rejects_invalid_calls(name):
     world = World()
     assert (await world.post("customize", BAD[name])).status_code == 400
     assert not world.engine.calls
 
 
-async def test_a_refusal_names_the_place_and_not_the_value():
+async def test_an_error_names_the_field_but_not_its_value():
     world = World()
     answer = await world.post("sync", call(vpc(spec="s3cr3t-value")))
     assert "parent.spec" in answer.json()["error"]
     assert "s3cr3t" not in answer.text + world.lines.getvalue()
 
 
-async def test_moderate_nesting_passes():
+async def test_moderate_nesting_is_accepted():
     world = World()
     assert (await world.post("sync", _deep(50))).status_code == 200
 
 
 @pytest.mark.parametrize("declared", [True, False])
-async def test_a_body_over_the_limit_is_413(declared):
+async def test_a_body_over_the_limit_gets_a_413(declared):
     world = World(Limits(body=2000))
     body = json.dumps(call(vpc(spec={"x": "y" * 2000}))).encode()
 
@@ -165,25 +165,25 @@ async def test_a_body_over_the_limit_is_413(declared):
     assert (await world.post("sync")).status_code == 200
 
 
-async def test_a_broken_engine_is_500_without_insides_but_with_a_traceback_in_the_log():
+async def test_an_exception_gets_a_500_and_its_traceback_is_only_in_the_log():
     world = World()
     world.engine.answer = ZeroDivisionError("password=hunter2")
     answer = await world.post("sync")
     assert answer.status_code == 500
-    assert answer.json() == {"error": "internal error", "hint": "the log of the hooks has the details"}
+    assert answer.json() == {"error": "internal error", "hint": "see the log of the hooks for details"}
     failed, line = world.log()
     assert "ZeroDivisionError" in failed["exception"]
     assert "hunter2" not in failed["exception"]
     assert (failed["name"], line["outcome"]) == ("net-a", "error")
 
 
-async def test_a_broken_customize_is_500():
+async def test_an_exception_in_customize_gets_a_500():
     world = World()
     world.engine.rules = RuntimeError("x")
     assert (await world.post("customize")).status_code == 500
 
 
-async def test_a_reply_that_cannot_be_written_is_500():
+async def test_a_reply_that_is_not_valid_json_gets_a_500():
     world = World()
     world.engine.answer = SyncReply(status={"phase": object()})
     assert (await world.post("sync")).status_code == 500
@@ -201,13 +201,13 @@ async def test_a_reply_that_cannot_be_written_is_500():
         ("POST", "/healthz", 405),
     ],
 )
-async def test_paths_are_exact_and_errors_have_one_shape(method, path, status):
+async def test_unknown_paths_and_methods_get_an_error_in_the_usual_form(method, path, status):
     answer = await World().client.request(method, path)
     assert answer.status_code == status
     assert set(answer.json()) == {"error", "hint"}
 
 
-async def test_a_caller_without_authority_reaches_nothing():
+async def test_unauthorised_callers_do_not_reach_the_engine():
     world = World(authorise=lambda headers: None if headers.get("authorization") == "Bearer x" else "no valid token")
     for hook in ("sync", "finalize", "customize"):
         denied = await world.post(hook)
@@ -217,7 +217,7 @@ async def test_a_caller_without_authority_reaches_nothing():
     assert (await world.client.get("/healthz")).status_code == 200
 
 
-async def test_one_line_and_one_sample_a_pass():
+async def test_each_pass_writes_one_log_line_and_one_sample():
     world = World()
     creating = [{"type": "Creating", "status": "True", "reason": "Synchronizing"}]
     world.engine.answer = SyncReply(
@@ -241,7 +241,7 @@ async def test_one_line_and_one_sample_a_pass():
     )
 
 
-async def test_an_unchanged_phase_is_no_transition():
+async def test_an_unchanged_phase_is_not_counted_as_a_transition():
     world = World()
     await world.post("sync", call(vpc(status={"phase": "Active"})))
     assert world.counted("aruba_phase_transitions_total", kind="VPC", **{"from": "Active", "to": "Active"}) == 0

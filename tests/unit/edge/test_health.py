@@ -4,12 +4,12 @@ import asyncio
 
 from hooks.edge import Health, Peer, watch_app
 from hooks.http import AsyncClient
+from tests.support.loopback import Loopback
+from tests.support.time import LoopClock
 from tests.unit.edge.world import World
-from tests.world.loopback import Loopback
-from tests.world.time import LoopClock
 
 
-async def test_only_own_reasons_turn_readiness_off_and_peers_are_listed():
+async def test_failing_peers_are_listed_but_do_not_change_readiness():
     clock, faults = LoopClock(), []
     cloud, token = Peer(clock), Peer(clock)
     health = Health(own=lambda: tuple(faults), notes=lambda: ("mode: bad",), peers={"cloud": cloud, "token": token})
@@ -34,7 +34,7 @@ async def test_only_own_reasons_turn_readiness_off_and_peers_are_listed():
     assert (answer.status_code, answer.json()["reasons"]) == (503, ["client-id: missing"])
 
 
-async def test_a_peer_that_answers_again_is_ok_from_then_on():
+async def test_a_peer_that_responds_again_is_ok_from_then_on():
     peer = Peer(LoopClock())
     peer.failed("x")
     await asyncio.sleep(5)
@@ -42,7 +42,7 @@ async def test_a_peer_that_answers_again_is_ok_from_then_on():
     assert peer.view() == {"state": "ok", "age": 0.0, "for": 0.0}
 
 
-async def test_metrics_are_served_beside_the_hooks_and_on_a_port_of_their_own():
+async def test_metrics_are_served_with_the_hooks_and_on_a_separate_port():
     world = World()
     await world.post("sync")
     alone = AsyncClient(transport=Loopback({"m": watch_app(world.telemetry.metrics)}), base_url="http://m")

@@ -10,19 +10,19 @@ from tests.unit.edge.world import World, call, vpc
 
 
 def _hold(world):
-    """Keep every pass until the event is set."""
+    """Blocks every pass until the event is set."""
     go = asyncio.Event()
     world.engine.before = go.wait
     return go
 
 
 async def _started(world, count):
-    """Give the calls the time they need to reach the engine."""
+    """Waits until the calls have reached the engine."""
     await asyncio.sleep(0.1)
     assert len(world.engine.calls) == count
 
 
-async def test_over_the_bound_sync_and_finalize_are_429_and_customize_is_answered():
+async def test_over_the_limit_sync_and_finalize_get_a_429_but_not_customize():
     world = World(Limits(in_flight=2))
     go = _hold(world)
     running = [asyncio.ensure_future(world.post("sync", call(vpc(f"u-{n}")))) for n in range(2)]
@@ -36,7 +36,7 @@ async def test_over_the_bound_sync_and_finalize_are_429_and_customize_is_answere
     assert (await world.post("sync", call(vpc("u-9")))).status_code == 200
 
 
-async def test_the_bound_holds_for_calls_that_arrive_together():
+async def test_the_limit_applies_to_calls_that_arrive_together():
     world = World(Limits(in_flight=3))
     go = _hold(world)
     calls = [asyncio.ensure_future(world.post("sync", call(vpc(f"u-{n}")))) for n in range(10)]
@@ -46,7 +46,7 @@ async def test_the_bound_holds_for_calls_that_arrive_together():
     assert sorted(answer.status_code for answer in await asyncio.gather(*calls)) == [200] * 3 + [429] * 7
 
 
-async def test_a_caller_that_hangs_up_leaves_the_pass_running():
+async def test_a_pass_continues_after_its_caller_timed_out():
     world = World()
     done = []
 
@@ -63,7 +63,7 @@ async def test_a_caller_that_hangs_up_leaves_the_pass_running():
     assert world.log()[-1]["outcome"] == "ok"
 
 
-async def test_a_cancelled_connection_leaves_the_pass_running():
+async def test_a_pass_continues_after_its_connection_was_cut():
     world = World()
     done = []
 
@@ -80,7 +80,7 @@ async def test_a_cancelled_connection_leaves_the_pass_running():
     assert done
 
 
-async def test_one_object_has_one_pass_at_a_time_even_when_its_first_caller_has_gone():
+async def test_an_object_has_one_pass_at_a_time_even_after_a_timeout():
     world = World()
     go = _hold(world)
     with pytest.raises(ReadTimeout):
@@ -92,7 +92,7 @@ async def test_one_object_has_one_pass_at_a_time_even_when_its_first_caller_has_
     assert (await world.post("finalize")).json()["finalized"] is True
 
 
-async def test_a_pass_that_ignores_its_deadline_is_cut_off_and_its_object_freed():
+async def test_a_pass_that_exceeds_its_deadline_is_cancelled():
     world = World(Limits(budget=5))
     go = _hold(world)
     answer = await world.post("sync", timeout=60)
@@ -102,7 +102,7 @@ async def test_a_pass_that_ignores_its_deadline_is_cut_off_and_its_object_freed(
     assert (await world.post("sync")).status_code == 200
 
 
-async def test_a_body_that_does_not_come_is_given_up():
+async def test_a_request_whose_body_never_arrives_is_rejected():
     world = World(Limits(budget=5))
     sent = []
 
@@ -118,7 +118,7 @@ async def test_a_body_that_does_not_come_is_given_up():
     assert world.clock.monotonic() == pytest.approx(5, abs=0.1)
 
 
-async def test_while_draining_passes_are_503_customize_is_answered_and_readiness_is_gone():
+async def test_while_draining_sync_gets_a_503_and_readiness_ends():
     world = World()
     assert (await world.client.get("/readyz")).status_code == 200
     world.gate.leaving = world.gate.draining = True
@@ -131,7 +131,7 @@ async def test_while_draining_passes_are_503_customize_is_answered_and_readiness
     assert (await world.client.get("/healthz")).status_code == 200
 
 
-async def test_draining_waits_for_what_runs():
+async def test_draining_waits_for_running_passes():
     world = World()
     world.engine.before = lambda: asyncio.sleep(2)
     running = asyncio.ensure_future(world.post("sync"))
@@ -141,7 +141,7 @@ async def test_draining_waits_for_what_runs():
     assert (await running).status_code == 200
 
 
-async def test_draining_gives_up_what_takes_too_long():
+async def test_draining_cancels_passes_that_take_too_long():
     world = World()
     _hold(world)
     running = asyncio.ensure_future(world.post("sync"))

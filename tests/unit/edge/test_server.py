@@ -11,7 +11,7 @@ from starlette.responses import JSONResponse
 from starlette.routing import Route
 
 from hooks.clock import SystemClock
-from hooks.edge import CannotListen, Server, serve, told_to_stop
+from hooks.edge import CannotListen, Server, serve, stop_signal
 from hooks.edge.server import listen
 from hooks.http import AsyncClient, ConnectError
 from tests.unit.edge.world import World, call, vpc
@@ -26,7 +26,7 @@ def _app():
     return Starlette(routes=[Route("/hello", hello)])
 
 
-async def test_replies_on_a_kept_connection_do_not_wait_for_nagle():
+async def test_responses_on_a_kept_connection_are_not_delayed_by_nagle():
     server, clock = Server(_app()), SystemClock()
     await server.start()
     async with AsyncClient(base_url=server.url) as client:
@@ -36,10 +36,10 @@ async def test_replies_on_a_kept_connection_do_not_wait_for_nagle():
             await client.get("/hello")
         spent = clock.monotonic() - began
     await server.stop()
-    assert spent < 0.3  # with Nagle on, each takes 44 ms
+    assert spent < 0.3  # with Nagle's algorithm, each takes 44 ms
 
 
-async def test_several_servers_take_free_ports_and_close_them():
+async def test_several_servers_use_free_ports_and_close_them():
     servers = [Server(_app()), Server(_app())]
     for server in servers:
         await server.start()
@@ -54,7 +54,7 @@ async def test_several_servers_take_free_ports_and_close_them():
             await client.get(f"{servers[0].url}/hello")
 
 
-async def test_a_port_in_use_is_said_so_and_a_server_that_never_started_can_be_stopped():
+async def test_a_port_in_use_is_reported_and_an_unstarted_server_can_be_stopped():
     first = Server(_app())
     with pytest.raises(CannotListen, match=f"cannot listen at 127.0.0.1 port {first.port}: .*in use"):
         Server(_app(), port=first.port)
@@ -63,15 +63,15 @@ async def test_a_port_in_use_is_said_so_and_a_server_that_never_started_can_be_s
     await first.stop()
 
 
-async def test_sockets_name_tcp():
+async def test_sockets_have_the_protocol_tcp():
     made = listen("127.0.0.1", 0)
     assert made.proto == socket.IPPROTO_TCP
     assert made.getsockopt(socket.SOL_SOCKET, socket.SO_REUSEADDR)
     made.close()
 
 
-async def test_told_to_stop_the_process_sends_its_callers_elsewhere_and_finishes_what_runs():
-    """Case 112: kept connections are served for a while, and closed with their answers; then nothing new begins."""
+async def test_a_stopping_server_closes_connections_and_ends_its_passes():
+    """Case 112: kept connections are served for a short time and then closed. After that no new call is accepted."""
     world, clock = World(), SystemClock()
     server, closed, go = Server(world.app), [], asyncio.Event()
     world.engine.before = go.wait
@@ -79,7 +79,7 @@ async def test_told_to_stop_the_process_sends_its_callers_elsewhere_and_finishes
     async def close(deadline):
         closed.append(deadline.remaining(clock.monotonic()))
 
-    async with told_to_stop() as stop, AsyncClient(base_url=server.url) as client:
+    async with stop_signal() as stop, AsyncClient(base_url=server.url) as client:
         serving = asyncio.ensure_future(serve([server], world.gate, clock, stop, [close]))
         running = asyncio.ensure_future(client.post("/v2/vpcs/sync", json=call()))
         await asyncio.wait({running}, timeout=0.2)

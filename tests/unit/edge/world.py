@@ -1,4 +1,4 @@
-"""An edge with one controller whose answers a test writes, reached over the loopback network."""
+"""The HTTP server of the hooks on an in-memory network, with a fake engine."""
 
 from __future__ import annotations
 
@@ -12,14 +12,14 @@ from hooks.http import AsyncClient
 from hooks.telemetry import Telemetry
 from hooks.telemetry.log import logger
 from hooks.telemetry.metrics import Metrics
-from tests.world.loopback import Loopback
-from tests.world.time import LoopClock
+from tests.support.loopback import Loopback
+from tests.support.time import LoopClock
 
 API = "arubacloud.com/v1alpha1"
 
 
 def vpc(uid="u-1", **more):
-    """A VPC as Metacontroller shows it."""
+    """Returns a VPC as Metacontroller sends it."""
     metadata = {"name": "net-a", "namespace": "team-blue", "uid": uid, "resourceVersion": "41", "generation": 3}
     return {"apiVersion": API, "kind": "VPC", "metadata": metadata, "spec": {"tenant": "t-100"}, **more}
 
@@ -29,7 +29,7 @@ def call(parent=None, **more):
 
 
 class Engine:
-    """Stands for the engine: keeps what it was called with, answers what it is told to."""
+    """A fake engine that records its calls and returns prepared replies."""
 
     def __init__(self):
         self.calls = []
@@ -63,7 +63,7 @@ class World:
     def __init__(self, limits=None, health=None, authorise=None):
         self.engine, self.clock, self.lines = Engine(), LoopClock(), io.StringIO()
         self.gate = Gate(limits or Limits())
-        self.telemetry = Telemetry(logger(self.lines, "info", self.clock.now), Metrics())
+        self.telemetry = Telemetry(logger(self.lines, "info", self.clock.now), Metrics("aruba"))
         controller = Controller("vpcs", "VPC", API, self.engine.sync, self.engine.finalize, self.engine.customize)
         more = {"authorise": authorise} if authorise else {}
         self.app = build(

@@ -1,4 +1,4 @@
-"""A tiny API server: a few objects, the fences of a real one, and whatever fault a test asks for."""
+"""A small Kubernetes API server with preconditions, and with faults that a test can prepare."""
 
 from __future__ import annotations
 
@@ -13,8 +13,8 @@ from starlette.routing import Route
 from hooks.http import AsyncClient
 from hooks.kube import Kube
 from hooks.meta.deadline import Deadline
-from tests.world.loopback import Loopback
-from tests.world.time import LoopClock
+from tests.support.loopback import Loopback
+from tests.support.time import LoopClock
 
 
 def status(code, reason, message, **details):
@@ -30,7 +30,7 @@ def status(code, reason, message, **details):
 
 
 class FakeApi:
-    """Keeps objects by path; `requests` are (method, path, query, body, content type)."""
+    """Stores objects by path. `requests` are (method, path, query, body, content type)."""
 
     def __init__(self, clock):
         self.objects, self.requests, self.answers = {}, [], []
@@ -109,7 +109,15 @@ class World:
         self.net = Loopback({"kube": self.api.app})
         self.seen = []
         self.client = AsyncClient(transport=self.net, base_url="https://kube:6443")
-        self.kube = Kube(self.client, self.clock, observe=lambda *one: self.seen.append(one), **more)
+        self.kube = Kube(
+            self.client,
+            self.clock,
+            "arubacloud.com",
+            "v1alpha1",
+            "aruba-cloud-operator",
+            observe=lambda *one: self.seen.append(one),
+            **more,
+        )
 
     def soon(self, seconds=10.0):
         return Deadline(self.clock.monotonic() + seconds)

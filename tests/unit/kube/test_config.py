@@ -9,15 +9,11 @@ import subprocess
 
 import pytest
 import yaml
-from starlette.applications import Starlette
-from starlette.responses import JSONResponse
-from starlette.routing import Route
 
-from hooks.http import AsyncClient, ConnectError
+from hooks.http import ConnectError
 from hooks.kube import Unusable, connect
 from hooks.kube.config import _Bearer
 from hooks.kube.kubeconfig import read_kubeconfig
-from tests.world.loopback import Loopback
 
 
 def write(folder, cluster=None, user=None, **whole):
@@ -34,29 +30,24 @@ def write(folder, cluster=None, user=None, **whole):
     return file
 
 
-async def authorization(client):
-    """What a request of this client carries."""
-
-    async def echo(request):
-        return JSONResponse({"authorization": request.headers.get("authorization")})
-
-    net = Loopback({client.base_url.host: Starlette(routes=[Route("/{path:path}", echo)])})
-    async with AsyncClient(transport=net, base_url=client.base_url, auth=client.auth) as there:
-        return (await there.get("/x")).json()["authorization"]
+async def authorization(client, httpx2_mock):
+    """Returns the Authorization header that the client sends."""
+    httpx2_mock.add_response()
+    return (await client.get("/x")).request.headers.get("authorization")
 
 
-async def test_a_kubeconfig_gives_server_and_token(tmp_path):
-    client = connect(write(tmp_path))
+async def test_server_and_token_come_from_the_kubeconfig(tmp_path, httpx2_mock):
+    client = connect(write(tmp_path), "test")
     assert str(client.base_url) == "http://127.0.0.1:6443"
-    assert await authorization(client) == "Bearer t-1"
+    assert await authorization(client, httpx2_mock) == "Bearer t-1"
 
 
-async def test_without_a_user_nothing_is_claimed(tmp_path):
+async def test_without_a_user_there_is_no_authorization_header(tmp_path, httpx2_mock):
     contexts = [{"name": "here", "context": {"cluster": "c"}}]
-    assert await authorization(connect(write(tmp_path, contexts=contexts))) is None
+    assert await authorization(connect(write(tmp_path, contexts=contexts), "test"), httpx2_mock) is None
 
 
-def test_paths_are_relative_to_the_file_and_inline_data_wins(tmp_path):
+def test_paths_are_relative_to_the_file_and_inline_data_has_priority(tmp_path):
     (tmp_path / "ca.pem").write_text("from the file")
     (tmp_path / "me.pem").write_text("cert")
     user = {"client-certificate": "me.pem", "client-key-data": base64.b64encode(b"key").decode(), "tokenFile": "tok"}
@@ -67,7 +58,7 @@ def test_paths_are_relative_to_the_file_and_inline_data_wins(tmp_path):
     assert read_kubeconfig(write(tmp_path, both)).authority == "inline"
 
 
-def test_a_token_file_is_read_again_when_it_changes_and_kept_when_it_is_away(tmp_path):
+def test_a_token_file_is_read_again_after_a_change_and_kept_if_it_vanishes(tmp_path):
     file, bearer = tmp_path / "token", _Bearer(tmp_path / "token")
     file.write_text("one\n")
     assert bearer._current() == "one"
@@ -88,51 +79,51 @@ def test_a_token_file_is_read_again_when_it_changes_and_kept_when_it_is_away(tmp
         ({"cluster": {"server": "ftp://x"}}, "no server URL"),
         ({"cluster": {"certificate-authority": "none.pem"}}, "certificate-authority cannot be read"),
         ({"cluster": {"certificate-authority-data": "%%"}}, "certificate-authority cannot be read"),
-        ({"current-context": ""}, "no context is chosen"),
+        ({"current-context": ""}, "no context is selected"),
         ({"current-context": "gone"}, "contexts has no entry named 'gone'"),
         ({"clusters": []}, "clusters has no entry named 'c'"),
     ],
 )
-def test_what_cannot_be_used_is_refused_by_name(tmp_path, change, said):
+def test_an_unsupported_kubeconfig_is_rejected_with_its_path(tmp_path, change, said):
     file = write(tmp_path, **change)
     with pytest.raises(Unusable, match=said) as refused:
-        connect(file)
+        connect(file, "test")
     assert str(file) in str(refused.value)
 
 
 @pytest.mark.parametrize("text", ["", "[1]", "{a: b: c}", "\x00"])
-def test_a_file_that_is_no_kubeconfig_is_refused(tmp_path, text):
+def test_a_file_that_is_not_a_kubeconfig_is_rejected(tmp_path, text):
     (tmp_path / "config").write_text(text)
     with pytest.raises(Unusable):
-        connect(tmp_path / "config")
+        connect(tmp_path / "config", "test")
 
 
-def test_certificates_that_are_none_are_refused(tmp_path):
+def test_invalid_certificates_are_rejected(tmp_path):
     bad = {"server": "https://127.0.0.1", "certificate-authority-data": base64.b64encode(b"hello").decode()}
     with pytest.raises(Unusable, match="the certificates for https"):
-        connect(write(tmp_path, bad))
+        connect(write(tmp_path, bad), "test")
 
 
-def test_outside_a_cluster_nothing_is_guessed(tmp_path, monkeypatch):
+def test_outside_a_cluster_a_kubeconfig_is_required(tmp_path, monkeypatch):
     monkeypatch.setenv("KUBECONFIG", str(write(tmp_path)))
     with pytest.raises(Unusable, match="pass --kubeconfig"):
-        connect(None, {})
+        connect(None, "test", {})
     with pytest.raises(Unusable, match="no service account at"):
-        connect(None, {"KUBERNETES_SERVICE_HOST": "10.0.0.1"}, tmp_path / "nowhere")
+        connect(None, "test", {"KUBERNETES_SERVICE_HOST": "10.0.0.1"}, tmp_path / "nowhere")
 
 
-async def test_inside_a_cluster_the_service_account_is_used(pki, tmp_path):
+async def test_inside_a_cluster_the_service_account_is_used(pki, tmp_path, httpx2_mock):
     (tmp_path / "token").write_text("sa-token")
     (tmp_path / "ca.crt").write_bytes(pki["server.pem"].read_bytes())
     environ = {"KUBERNETES_SERVICE_HOST": "fd00::1", "KUBERNETES_SERVICE_PORT": "6443"}
-    client = connect(None, environ, tmp_path)
+    client = connect(None, "test", environ, tmp_path)
     assert str(client.base_url) == "https://[fd00::1]:6443"
-    assert await authorization(client) == "Bearer sa-token"
+    assert await authorization(client, httpx2_mock) == "Bearer sa-token"
 
 
 @pytest.fixture(scope="module")
 def pki(tmp_path_factory):
-    """Two self-signed identities, made on the spot."""
+    """Creates two self-signed certificates."""
     if not shutil.which("openssl"):
         pytest.skip("openssl is not installed")
     folder = tmp_path_factory.mktemp("pki")
@@ -156,7 +147,7 @@ def pki(tmp_path_factory):
 
 
 async def _tls_server(pki, seen):
-    """Answers every request, and keeps the name on the caller's certificate."""
+    """Responds to every request, and records the name in the client's certificate."""
     context = ssl.create_default_context(ssl.Purpose.CLIENT_AUTH, cafile=pki["client.pem"])
     context.load_cert_chain(pki["server.pem"], pki["server.key"])
     context.verify_mode = ssl.CERT_REQUIRED
@@ -172,17 +163,17 @@ async def _tls_server(pki, seen):
 
 
 @pytest.mark.real_time
-async def test_both_sides_prove_who_they_are(pki, tmp_path):
+async def test_client_and_server_check_each_others_certificate(pki, tmp_path):
     seen = []
     server = await _tls_server(pki, seen)
     url = f"https://127.0.0.1:{server.sockets[0].getsockname()[1]}"
     user = {"client-certificate": str(pki["client.pem"]), "client-key": str(pki["client.key"])}
     trusting = {"server": url, "certificate-authority": str(pki["server.pem"])}
-    async with connect(write(tmp_path, trusting, user)) as client:
+    async with connect(write(tmp_path, trusting, user), "test") as client:
         assert (await client.get("/")).status_code == 200
-    async with connect(write(tmp_path, {"server": url, "insecure-skip-tls-verify": True}, user)) as client:
+    async with connect(write(tmp_path, {"server": url, "insecure-skip-tls-verify": True}, user), "test") as client:
         assert (await client.get("/")).status_code == 200
-    async with connect(write(tmp_path, {"server": url}, user)) as client:
+    async with connect(write(tmp_path, {"server": url}, user), "test") as client:
         with pytest.raises(ConnectError):
             await client.get("/")
     assert seen == ["client", "client"]

@@ -14,9 +14,9 @@ def _kept(world):
     return [raw for path, raw in world.api.objects.items() if path.startswith(EVENTS)]
 
 
-async def test_an_event_names_the_object_and_who_tells():
+async def test_an_event_names_the_object_and_its_source():
     world = World()
-    world.kube.tell(vpc(), "VPC", True, "ChangeRefused", "spec.cidr\ncannot\x1b change")
+    world.kube.record_event(vpc(), "VPC", True, "ChangeRefused", "spec.cidr\ncannot\x1b change")
     await world.kube.drain(world.soon())
     (event,) = _kept(world)
     assert event["involvedObject"] == {
@@ -34,58 +34,58 @@ async def test_an_event_names_the_object_and_who_tells():
     assert event["metadata"]["name"].startswith("net-a.")
 
 
-async def test_telling_does_not_wait_for_the_server():
+async def test_recording_an_event_does_not_wait_for_the_server():
     world = World()
 
     async def silence():
         await asyncio.sleep(3600)
 
     world.api.answers = [silence]
-    world.kube.tell(vpc(), "VPC", False, "Created", "x")
+    world.kube.record_event(vpc(), "VPC", False, "Created", "x")
     assert world.clock.monotonic() < 0.1
     await world.kube.drain(world.soon(60))
     assert world.clock.monotonic() == pytest.approx(5, abs=0.2)
 
 
-async def test_the_same_words_within_ten_minutes_are_told_once():
+async def test_an_equal_event_within_ten_minutes_is_sent_once():
     world = World()
     for _ in range(3):
-        world.kube.tell(vpc(), "VPC", False, "Created", "x")
+        world.kube.record_event(vpc(), "VPC", False, "Created", "x")
         await asyncio.sleep(100)
-    world.kube.tell(vpc(uid="u-2"), "VPC", False, "Created", "x")
-    world.kube.tell(vpc(), "VPC", False, "Created", "y")
+    world.kube.record_event(vpc(uid="u-2"), "VPC", False, "Created", "x")
+    world.kube.record_event(vpc(), "VPC", False, "Created", "y")
     await world.kube.drain(world.soon())
     assert len(world.api.requests) == len(_kept(world)) == 3
 
 
-async def test_later_or_by_another_replica_they_are_counted_up():
+async def test_later_equal_events_and_those_of_other_replicas_are_counted():
     world = World()
     other = World()
     other.client._transport = world.net
-    world.kube.tell(vpc(), "VPC", False, "Created", "x")
+    world.kube.record_event(vpc(), "VPC", False, "Created", "x")
     await asyncio.sleep(30)
-    other.kube.tell(vpc(resourceVersion="55"), "VPC", False, "Created", "x")
+    other.kube.record_event(vpc(resourceVersion="55"), "VPC", False, "Created", "x")
     await asyncio.sleep(700)
-    world.kube.tell(vpc(), "VPC", False, "Created", "x")
+    world.kube.record_event(vpc(), "VPC", False, "Created", "x")
     await world.kube.drain(world.soon())
     (event,) = _kept(world)
     assert event["count"] == 3
     assert (event["firstTimestamp"], event["lastTimestamp"]) == ("2026-07-01T08:00:00Z", "2026-07-01T08:12:10Z")
 
 
-async def test_words_that_did_not_arrive_may_be_said_again():
+async def test_an_event_that_was_not_accepted_can_be_sent_again():
     world = World()
     world.api.answers = [Response("", 503)]
     for _ in range(2):
-        world.kube.tell(vpc(), "VPC", False, "Created", "x")
+        world.kube.record_event(vpc(), "VPC", False, "Created", "x")
         await asyncio.sleep(1)
     assert len(_kept(world)) == 1
 
 
-async def test_a_full_queue_drops_the_oldest_and_never_raises():
+async def test_a_full_queue_drops_the_oldest_events():
     world = World()
     for n in range(1500):
-        world.kube.tell(vpc(), "VPC", False, "Created", f"message {n}")
+        world.kube.record_event(vpc(), "VPC", False, "Created", f"message {n}")
     await world.kube.drain(world.soon(60))
     kept = {event["message"] for event in _kept(world)}
     assert len(kept) == 1000
@@ -93,18 +93,18 @@ async def test_a_full_queue_drops_the_oldest_and_never_raises():
     assert "message 499" not in kept
 
 
-async def test_what_is_told_while_the_server_is_away_is_dropped_in_silence():
+async def test_events_are_dropped_while_the_server_is_unreachable():
     world = World()
     world.net.cut("kube")
-    world.kube.tell(vpc(), "VPC", False, "Created", "x")
-    world.kube.tell({}, "VPC", False, "Created", "an object without a name")
+    world.kube.record_event(vpc(), "VPC", False, "Created", "x")
+    world.kube.record_event({}, "VPC", False, "Created", "an object without a name")
     await world.kube.drain(world.soon())
     await world.kube.drain(world.soon())
 
 
-async def test_long_messages_and_names_fit():
+async def test_long_messages_and_names_are_shortened():
     world = World()
-    world.kube.tell(vpc(name="n" * 229 + "." + "n" * 23), "VPC", False, "Created", "m" * 5000)
+    world.kube.record_event(vpc(name="n" * 229 + "." + "n" * 23), "VPC", False, "Created", "m" * 5000)
     await world.kube.drain(world.soon())
     (event,) = _kept(world)
     assert len(event["message"]) == 1024
@@ -120,7 +120,7 @@ async def test_draining_ends_at_the_deadline():
 
     world.api.answers = [silence] * 3
     for n in range(3):
-        world.kube.tell(vpc(), "VPC", False, "Created", str(n))
+        world.kube.record_event(vpc(), "VPC", False, "Created", str(n))
     await world.kube.drain(world.soon(2))
     assert world.clock.monotonic() == pytest.approx(2, abs=0.1)
     assert PATH not in world.api.objects

@@ -1,4 +1,4 @@
-"""The client against local mode's Kubernetes API, which knows nothing of it: both read the same documentation."""
+"""The client with the Kubernetes API of local mode. Both were written independently, from the same documentation."""
 
 from __future__ import annotations
 
@@ -12,9 +12,9 @@ from hooks.http import AsyncClient
 from hooks.kube import Kube
 from hooks.local.kubernetes import KubernetesApi
 from hooks.meta.deadline import Deadline
-from hooks.meta.outcomes import Patched, Stale, Trouble
-from tests.world.loopback import Loopback
-from tests.world.time import LoopClock
+from hooks.meta.outcomes import KubeFailure, Patched, Stale
+from tests.support.loopback import Loopback
+from tests.support.time import LoopClock
 
 CRD = Path(__file__).parents[3] / "crds" / "vpcs.yaml"
 VPCS = "/apis/arubacloud.com/v1alpha1/namespaces/team-blue/vpcs"
@@ -34,7 +34,11 @@ async def _world():
     for path, body in (("/api/v1/namespaces", namespace), (crds, yaml.safe_load(CRD.read_text("utf-8")))):
         assert (await client.post(path, json=body)).status_code == 201
     await asyncio.sleep(1)
-    return Kube(client, clock), client, Deadline(clock.monotonic() + 10)
+    return (
+        Kube(client, clock, "arubacloud.com", "v1alpha1", "aruba-cloud-operator"),
+        client,
+        Deadline(clock.monotonic() + 10),
+    )
 
 
 async def _create(client, name, **metadata):
@@ -45,47 +49,47 @@ async def _create(client, name, **metadata):
     return answer.json()
 
 
-async def test_patch_read_list_delete():
+async def test_patch_get_list_and_delete():
     kube, client, soon = await _world()
     made = await _create(client, "net-a", labels={"side": "left"})
     await _create(client, "net-b", labels={"side": "right"})
     meta = made["metadata"]
     fence = {"uid": meta["uid"], "resource_version": meta["resourceVersion"], "labels": {}, "deadline": soon}
-    patched = await kube.annotate("vpcs", "team-blue", "net-a", annotations={"arubacloud.com/x": "1"}, **fence)
+    patched = await kube.patch_metadata("vpcs", "team-blue", "net-a", annotations={"arubacloud.com/x": "1"}, **fence)
     assert isinstance(patched, Patched)
     assert patched.raw["metadata"]["annotations"] == {"arubacloud.com/x": "1"}
-    again = await kube.annotate("vpcs", "team-blue", "net-a", annotations={"arubacloud.com/x": "2"}, **fence)
+    again = await kube.patch_metadata("vpcs", "team-blue", "net-a", annotations={"arubacloud.com/x": "2"}, **fence)
     assert isinstance(again, Stale)
-    assert await kube.read("vpcs", "team-blue", "net-a", soon) == patched.raw
-    assert await kube.read("vpcs", "team-blue", "net-z", soon) is None
-    found = await kube.labelled("vpcs", "side=left", soon)
+    assert await kube.get_object("vpcs", "team-blue", "net-a", soon) == patched.raw
+    assert await kube.get_object("vpcs", "team-blue", "net-z", soon) is None
+    found = await kube.list_objects("vpcs", "side=left", soon)
     assert [item["metadata"]["name"] for item in found] == ["net-a"]
     assert isinstance(await kube.delete("vpcs", "team-blue", "net-a", "another", soon), Stale)
     assert await kube.delete("vpcs", "team-blue", "net-a", meta["uid"], soon) is None
-    assert await kube.read("vpcs", "team-blue", "net-a", soon) is None
+    assert await kube.get_object("vpcs", "team-blue", "net-a", soon) is None
 
 
-async def test_another_objects_uid_is_stale_even_with_the_right_version():
+async def test_a_patch_with_another_uid_is_stale_even_with_the_right_version():
     kube, client, soon = await _world()
     meta = (await _create(client, "net-a"))["metadata"]
-    answer = await kube.annotate(
+    answer = await kube.patch_metadata(
         "vpcs", "team-blue", "net-a", uid="another", resource_version=meta["resourceVersion"],
         annotations={"a": "1"}, labels={}, deadline=soon,
     )  # fmt: skip
     assert isinstance(answer, Stale)
 
 
-async def test_a_kind_that_is_not_served_is_trouble_and_no_proof_of_absence():
+async def test_a_kind_that_is_not_served_is_a_failure_and_proves_no_absence():
     kube, _, soon = await _world()
-    assert isinstance(await kube.read("subnets", "team-blue", "net-a", soon), Trouble)
+    assert isinstance(await kube.get_object("subnets", "team-blue", "net-a", soon), KubeFailure)
 
 
-async def test_events_are_kept_and_counted():
+async def test_equal_events_are_counted():
     kube, client, _ = await _world()
     made = await _create(client, "net-a")
-    kube.tell(made, "VPC", False, "Created", "VPC 123 was created")
+    kube.record_event(made, "VPC", False, "Created", "VPC 123 was created")
     await asyncio.sleep(700)
-    kube.tell(made, "VPC", False, "Created", "VPC 123 was created")
+    kube.record_event(made, "VPC", False, "Created", "VPC 123 was created")
     await kube.drain(Deadline(kube.monotonic() + 10))
     (event,) = (await client.get("/api/v1/namespaces/team-blue/events")).json()["items"]
     assert (event["reason"], event["count"], event["involvedObject"]["uid"]) == ("Created", 2, made["metadata"]["uid"])

@@ -18,7 +18,7 @@ def make(level="info"):
     return log, lambda: [json.loads(line) for line in out.getvalue().splitlines()]
 
 
-def test_a_line_has_upstreams_names_and_utc():
+def test_a_line_has_the_go_operators_field_names_and_utc():
     log, lines = make()
     log.warning("phase transition", fromPhase="Creating", toPhase="Active")
     assert lines() == [
@@ -33,14 +33,14 @@ def test_a_line_has_upstreams_names_and_utc():
 
 
 @pytest.mark.parametrize(("level", "count"), [("trace", 4), ("debug", 4), ("info", 3), ("warn", 2), ("error", 1)])
-def test_levels(level, count):
+def test_lines_below_the_level_are_dropped(level, count):
     log, lines = make(level)
     for say in (log.debug, log.info, log.warning, log.error):
         say("x")
     assert len(lines()) == count
 
 
-def test_hostile_text_stays_in_its_field():
+def test_special_characters_stay_within_their_field():
     log, lines = make()
     log.info("x", text='a\n{"level": "ERROR", "message": "fake"}\x1b[31m %s {}', big="é" * 100_000)
     (line,) = lines()
@@ -53,7 +53,7 @@ def test_hostile_text_stays_in_its_field():
     ["token", "access_token", "Authorization", "client_secret", "client-secret", "secret-id", "role_secret", "password",
      "X-Vault-Token", "Set-Cookie", "private_key"],
 )  # fmt: skip
-def test_what_is_named_like_a_secret_is_hidden_at_any_depth(key):
+def test_a_field_named_like_a_secret_is_hidden_at_any_depth(key):
     log, lines = make()
     log.info("x", **{key: "s3cr3t"}, nested={"a": [{key: "s3cr3t"}]})
     assert lines()[0][key] == HIDDEN
@@ -71,7 +71,7 @@ def test_what_is_named_like_a_secret_is_hidden_at_any_depth(key):
         "('hvs.canary-s3cr3t-s3cr3t-s3cr3t',)",
     ],
 )
-def test_what_looks_like_a_secret_inside_a_text_is_hidden(text):
+def test_a_secret_inside_a_text_is_hidden(text):
     log, lines = make()
     log.info("x", body=text)
     log.error("y", exc_info=ValueError(text))
@@ -80,13 +80,13 @@ def test_what_looks_like_a_secret_inside_a_text_is_hidden(text):
 
 
 @pytest.mark.parametrize("key", ["tokens", "secretName", "collection", "client_id", "tenant"])
-def test_what_is_no_secret_is_shown(key):
+def test_other_fields_are_shown(key):
     log, lines = make()
     log.info("x", **{key: "plain"})
     assert lines()[0][key] == "plain"
 
 
-async def test_a_task_keeps_the_names_of_its_own_pass():
+async def test_each_task_has_its_own_context():
     log, lines = make()
 
     async def one(name):
@@ -102,16 +102,16 @@ async def test_a_task_keeps_the_names_of_its_own_pass():
     assert all("namespace" not in line for line in lines())
 
 
-def test_libraries_write_through_us():
+def test_libraries_write_to_the_same_log():
     log, lines = make()
-    theirs = logging.getLogger("test_libraries_write_through_us")
+    theirs = logging.getLogger("test_libraries_write_to_the_same_log")
     adopt(log, [theirs.name])
     theirs.info("started")
     theirs.error("broke %s", "x")
     assert [(line["message"], line["logger"], line["level"]) for line in lines()] == [("broke x", theirs.name, "ERROR")]
 
 
-def test_an_exception_carries_its_traceback():
+def test_an_exception_has_its_traceback():
     log, lines = make()
     try:
         1 / 0  # noqa: B018
@@ -121,7 +121,7 @@ def test_an_exception_carries_its_traceback():
     assert datetime.fromisoformat(lines()[0]["timestamp"]).tzinfo == UTC
 
 
-def test_a_log_that_nobody_reads_any_more_fails_nothing():
+def test_a_closed_log_causes_no_error():
     gone = io.StringIO()
     log = logger(gone, "info", lambda: datetime(2026, 7, 1, tzinfo=UTC))
     gone.close()

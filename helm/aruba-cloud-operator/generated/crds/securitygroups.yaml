@@ -60,16 +60,17 @@ spec:
             metadata:
               type: object
             spec:
-              description: The resource as it is wanted.
+              description: Desired state of the resource.
               type: object
               properties:
                 tenant:
-                  description: Account or tenant whose credentials the operator uses for this resource; what names none
-                    is of its Project's.
+                  description: Tenant whose credentials the operator uses for this resource. The default is the tenant of
+                    the Project.
                   type: string
                   pattern: ^([A-Za-z0-9_][A-Za-z0-9._-]{0,126})?$
                 tags:
-                  description: Tags of the cloud resource; their order does not matter.
+                  description: Tags of the cloud resource, in any order. If they are omitted, the cloud keeps the present
+                    ones; an empty list removes them.
                   type: array
                   items:
                     type: string
@@ -85,7 +86,7 @@ spec:
                       description: Name of the referenced object.
                       type: string
                     namespace:
-                      description: Namespace of the referenced object; it may differ from this object's own.
+                      description: Namespace of the referenced object, which can differ from that of this object.
                       type: string
                   required:
                     - name
@@ -98,7 +99,7 @@ spec:
                       description: Name of the referenced object.
                       type: string
                     namespace:
-                      description: Namespace of the referenced object; it may differ from this object's own.
+                      description: Namespace of the referenced object, which can differ from that of this object.
                       type: string
                   required:
                     - name
@@ -107,93 +108,109 @@ spec:
                 - projectReference
                 - vpcReference
             status:
-              description: What is known of a SecurityGroup.
+              description: Observed state of a SecurityGroup.
               type: object
               properties:
                 phase:
-                  description: 'Where this object stands: Pending, Creating, Provisioning, WaitingCondition, Active, Updating,
+                  description: 'Phase of the object: Pending, Creating, Provisioning, WaitingCondition, Active, Updating,
                     Deleting, Deleted or Failed.'
                   type: string
                 message:
-                  description: What it is waiting for, or what went wrong, and what can be done.
+                  description: What the object is waiting for, or what went wrong and what to do.
                   type: string
                 resourceID:
                   description: ID of the cloud resource.
                   type: string
                 origin:
-                  description: Created (by this operator), TakenOver (from the Go operator) or Adopted (it was there before).
+                  description: Created (by this operator), TakenOver (from the Go operator) or Adopted (the resource existed
+                    before).
                   type: string
                 cloudState:
-                  description: State of the resource in the cloud's own word, at the last look.
+                  description: State of the resource when the operator last read it, as the Aruba API names it.
                   type: string
                 observedGeneration:
-                  description: The generation of the spec that this status speaks of.
+                  description: Generation of the spec that this status is about.
                   type: integer
                   format: int64
                 phaseStartTime:
-                  description: Since when the current creation, update or deletion has been going on, or last made progress.
+                  description: Time when the current creation, update or deletion started or last made progress.
                   type: string
                   format: date-time
                 nextAttemptTime:
-                  description: 'After a failed call, and after a change: not before this time will it be sent again.'
+                  description: Earliest time at which the operator repeats a request that failed or has not taken effect
+                    yet.
                   type: string
                   format: date-time
                 missingSince:
-                  description: 'While deleting: since when the resource and its whole project are not found.'
+                  description: 'During a deletion: when the operator first found both the resource and its project missing
+                    in the cloud.'
                   type: string
                   format: date-time
                 lastChange:
-                  description: Digest of the change that was sent last, and whether the cloud took it, until it is seen
-                    to be applied.
+                  description: Digest of the last change that was sent, and whether the API accepted it. Removed when the
+                    change is visible.
                   type: string
                 appliedSpec:
-                  description: Digest of what was asked for when the cloud was last seen to have it; what differs from then
-                    on is drift.
+                  description: Digest of the spec that the cloud resource last matched. If the spec is still the same, a
+                    difference is drift.
+                  type: string
+                defaultedFields:
+                  description: Fields of an adopted resource for which the spec only has the schema's default. The operator
+                    does not change them.
+                  type: array
+                  items:
+                    type: string
+                account:
+                  description: Digest of the API key that last showed the resource. Another account cannot see it.
+                  type: string
+                installation:
+                  description: Installation of the operator that manages the object, like the annotation arubacloud.com/installation.
                   type: string
                 namesakes:
-                  description: Resources of the same name in the same place that other objects made, by ID, each with its
-                    object if known.
+                  description: 'Resources with the same name in the same collection that belong to other objects: ID, and
+                    the object if known.'
                   type: array
                   items:
                     type: string
                 lastHandledReconcileAt:
-                  description: The value of the annotation arubacloud.com/reconcile-at that was last acted on.
+                  description: Last value of the annotation arubacloud.com/reconcile-at that the operator has handled.
                   type: string
                 projectID:
-                  description: ID of the cloud resource behind spec.projectReference (Project).
+                  description: ID of the cloud resource that spec.projectReference refers to (Project).
                   type: string
                 vpcID:
-                  description: ID of the cloud resource behind spec.vpcReference (VPC).
+                  description: ID of the cloud resource that spec.vpcReference refers to (VPC).
                   type: string
                 conditions:
-                  description: One condition per phase visited, plus Ready and Stalled.
+                  description: One condition for each phase that the object has been in, and Ready, Stalled, ChangeRefused
+                    and Suspended.
                   type: array
                   items:
                     description: A standard Kubernetes condition.
                     type: object
                     properties:
                       type:
-                        description: A phase that this object went through, or Ready, Stalled, ChangeRefused.
+                        description: A phase that the object has been in, or Ready, Stalled, ChangeRefused or Suspended.
                         type: string
                         maxLength: 316
                       status:
                         description: True, False or Unknown.
                         type: string
                       observedGeneration:
-                        description: The generation of the spec that this condition speaks of.
+                        description: Generation of the spec that this condition is about.
                         type: integer
                         format: int64
                       lastTransitionTime:
-                        description: When status last changed.
+                        description: Time when the status of this condition last changed.
                         type: string
                         format: date-time
                       reason:
-                        description: Why, in one word.
+                        description: Reason for the status, in one word.
                         type: string
                         minLength: 1
                         maxLength: 1024
                       message:
-                        description: Why, in a sentence.
+                        description: Explanation of the status.
                         type: string
                         maxLength: 32768
                     required:

@@ -1,135 +1,106 @@
-"""How an object comes to stand for a resource that it did not make (design §5.7).
+"""Adopts an existing resource, unless another object has it or wants it too (protocol §10).
 
-First it says on itself that it wants the resource, then it lists its kind live. Two that want the same one see each
-other, whichever comes first; the younger takes its word back, and the older records the resource once no other word is
-up. Nothing is sent to the cloud.
+The object first records on itself that it wants the resource, and then lists its kind live. So of two objects that want
+the same resource at least one sees the other. The younger withdraws; the older completes the adoption. Nothing is sent
+to the cloud.
 """
 
 from __future__ import annotations
 
 from collections.abc import Mapping
 
-from hooks.aruba.engine import notes
-from hooks.aruba.engine.ports import KubePort, Ports
-from hooks.aruba.engine.story import Done, Known, Observed, Outcome, Story
-from hooks.aruba.engine.touch import patch
-from hooks.aruba.engine.values import Cloud, Raw
+from hooks.aruba.engine.act.outcome import Done, Outcome, patch
+from hooks.aruba.engine.decide.assessment import Assessment
+from hooks.aruba.engine.observe.resource_owner import list_others, others_tag, owns
+from hooks.aruba.engine.read.others import OtherObject
+from hooks.aruba.model.annotations import (
+    ADOPTING,
+    RESOURCE_NAME,
+    Place,
+    go_finalizer,
+    is_copy,
+    mark_adopted,
+    mark_adopting,
+    proven_tag,
+)
+from hooks.aruba.model.failure import Failure
 from hooks.aruba.model.live import Live
 from hooks.aruba.model.phases import Phase
+from hooks.aruba.model.ports import Ports
 from hooks.meta.deadline import Deadline
-from hooks.meta.outcomes import Patched, Stale, Trouble
+from hooks.meta.outcomes import KubeFailure, Patched, Stale
 from hooks.meta.times import format_time
 
 
-async def adopt(story: Story, ports: Ports, deadline: Deadline) -> Outcome:
-    """Look for others, say so, look again, and record it. Who is refused says nothing, or takes its word back."""
-    live, meta = story.observed.live, story.parent.metadata
-    assert live is not None, "only what was seen is adopted"
-    wanted = notes.wanting(meta, live.id)
-    said = meta.annotations.get(notes.ADOPTING) == wanted[notes.ADOPTING]
-    judged, version = await _look(story, live, ports, deadline), meta.resourceVersion
-    if isinstance(judged, Done) and not said and (not judged.rival or judged.patient):
-        answer = await patch(story, ports, deadline, wanted, {})
-        if not isinstance(answer, Patched):
-            return answer
-        version = str(answer.raw["metadata"].get("resourceVersion", ""))
-        judged = await _look(story, live, ports, deadline)
-    if isinstance(judged, Trouble) or judged.patient:
-        return judged
-    up = said or version != meta.resourceVersion
-    after: Mapping[str, str | None] = {notes.ADOPTING: None} if up else {}
-    if not judged.rival:
-        after = notes.adopted(meta, live.id, story.tenant, story.path or "")
-    return await _written(story, after, version, ports, deadline) or judged
+async def adopt(ctx: Assessment, ports: Ports, deadline: Deadline) -> Outcome:
+    """Looks for rivals, records the wish, looks again, and records the resource."""
+    live, meta = ctx.observation.live, ctx.parent.metadata
+    assert live is not None, "only a resource that was seen can be adopted"
+    wish = mark_adopting(meta, live.id)
+    recorded = meta.annotations.get(ADOPTING) == wish[ADOPTING]
+    result, version = await _find_rival(ctx, live, ports, deadline), meta.resourceVersion
+    if isinstance(result, Done) and not recorded and (not result.rival or result.rival_yields):
+        patched = await patch(ctx, ports, deadline, wish)
+        if not isinstance(patched, Patched):
+            return patched
+        version = str(patched.raw["metadata"].get("resourceVersion", ""))
+        result = await _find_rival(ctx, live, ports, deadline)
+    if isinstance(result, KubeFailure) or result.rival_yields:
+        return result
+    withdraw: Mapping[str, str | None] = {ADOPTING: None} if recorded or version != meta.resourceVersion else {}
+    account = await ports.cloud.account(ctx.tenant, deadline)
+    if isinstance(account, Failure):
+        return account
+    place, tag = Place(ctx.tenant, ctx.path or "", account), proven_tag(meta, live.tags)
+    final = withdraw if result.rival else mark_adopted(meta, live.id, place, tag)
+    return await _record(ctx, final, version, ports, deadline) or result
 
 
-async def _look(story: Story, live: Live, ports: Ports, deadline: Deadline) -> Done | Trouble:
-    others = await ports.kube.labelled(story.kind.names.plural, "", deadline)
-    if isinstance(others, Trouble):
-        return others
-    return _judged(story, live, [raw for raw in others if raw["metadata"].get("uid") != story.parent.metadata.uid])
-
-
-async def _written(
-    story: Story, after: Mapping[str, str | None], version: str, ports: Ports, deadline: Deadline
-) -> Stale | Trouble | None:
-    """Nothing is written where all of it stands already."""
-    if version == story.parent.metadata.resourceVersion and not after:
+async def _record(
+    ctx: Assessment, annotations: Mapping[str, str | None], version: str, ports: Ports, deadline: Deadline
+) -> Stale | KubeFailure | None:
+    if not annotations:
         return None
-    done = await patch(story, ports, deadline, dict(after), {}, version)
-    return None if isinstance(done, Patched) else done
+    patched = await patch(ctx, ports, deadline, annotations, version=version)
+    return None if isinstance(patched, Patched) else patched
 
 
-def _judged(story: Story, live: Live, others: list[Raw]) -> Done:
-    """Whoever has it recorded, or whose tag it carries, keeps it. Of those that say they want it, the oldest."""
-    kind = story.kind.names.kind
-    for raw in others:
-        if _has(raw, live):
-            return Done(live, rival=_path(kind, raw))
-    stranger = [tag for tag in live.tags if notes.is_owner_tag(tag) and tag != story.tag]
-    if stranger and story.policies.adoption != "always":
-        return Done(live, rival=f"an object that is not in this cluster (tag {stranger[0]})", stranger=True)
-    wanting = sorted((raw for raw in others if _wants(raw) == live.id.lower()), key=_age)
-    if not story.named:
-        wanting = [*(raw for raw in others if _awaits(story, raw, live)), *wanting]
-    if not wanting:
+async def _find_rival(ctx: Assessment, live: Live, ports: Ports, deadline: Deadline) -> Done | KubeFailure:
+    """Names another object with a better claim: one that has the resource, else the oldest that wants it."""
+    others = await list_others(ctx, ports.kube, deadline)
+    if isinstance(others, KubeFailure):
+        return others
+    for other in others:
+        if owns(other, live):
+            return Done(live, rival=str(other))
+    foreign = others_tag(ctx, live)
+    if foreign and ctx.policies.adoption != "always":
+        return Done(live, rival=f"an object outside this cluster (tag {foreign})", rival_unknown=True)
+    if is_copy(ctx.parent.metadata) and ctx.policies.adoption not in ("if-unowned", "always"):
+        return Done(live, rival="the object from which this manifest was copied", rival_unknown=True)
+    rivals = sorted((other for other in others if _wants(other, live)), key=_age)
+    if not ctx.named_id:
+        rivals = [*(other for other in others if _awaits(other, live)), *rivals]
+    if not rivals:
         return Done(live)
-    first = wanting[0]
-    return Done(live, rival=_path(kind, first), patient=_age(first) > _age(_as_raw(story)) and _wants(first) != "")
+    meta = ctx.parent.metadata
+    own_age = (format_time(meta.creationTimestamp) if meta.creationTimestamp is not None else "", meta.uid)
+    yields = _wants(rivals[0], live) and _age(rivals[0]) > own_age
+    return Done(live, rival=str(rivals[0]), rival_yields=yields)
 
 
-def _recorded(raw: Raw) -> str:
-    """What an object stands for, by its status, or by its annotations where that was wiped; in lower case."""
-    noted = raw["metadata"].get("annotations") or {}
-    placed = str(noted.get(notes.RESOURCE_PATH, "")).endswith(f" {raw['metadata'].get('uid')}")
-    adopted = str(noted.get(notes.RESOURCE_ID, "")).strip() if placed else ""
-    return str((raw.get("status") or {}).get("resourceID") or adopted).lower()
+def _wants(other: OtherObject, live: Live) -> bool:
+    return (other.recorded(ADOPTING) or "").lower() == live.id.lower()
 
 
-def _wants(raw: Raw) -> str:
-    value, _, uid = str((raw["metadata"].get("annotations") or {}).get(notes.ADOPTING, "")).rpartition(" ")
-    return value.lower() if uid == raw["metadata"].get("uid") else ""
+def _awaits(other: OtherObject, live: Live) -> bool:
+    """Whether the Go operator may have created the resource for this object without recording the ID."""
+    by_go_operator = go_finalizer(other.kind.names.singular) in (other.metadata.get("finalizers") or ())
+    requested = any(c.get("type") == Phase.CREATING for c in other.status.get("conditions") or ())
+    name = other.annotation(RESOURCE_NAME) or other.name
+    return by_go_operator and requested and not other.id and name == live.name
 
 
-def _awaits(story: Story, raw: Raw, live: Live) -> bool:
-    """The Go operator may have made it for this one, which does not know its ID yet."""
-    meta, status = raw["metadata"], raw.get("status") or {}
-    theirs = notes.predecessor(story.kind.names.singular) in (meta.get("finalizers") or ())
-    begun = any(c.get("type") == Phase.CREATING for c in status.get("conditions") or ())
-    name = (meta.get("annotations") or {}).get(notes.RESOURCE_NAME) or meta.get("name")
-    return theirs and begun and not status.get("resourceID") and name == live.name
-
-
-def _as_raw(story: Story) -> Raw:
-    """This object, as the others are listed."""
-    meta = story.parent.metadata
-    made = format_time(meta.creationTimestamp) if meta.creationTimestamp is not None else ""
-    noted = {"annotations": meta.annotations, "uid": meta.uid, "creationTimestamp": made}
-    return {"metadata": noted, "status": story.past.raw}
-
-
-def _age(raw: Raw) -> tuple[str, str]:
-    return str(raw["metadata"].get("creationTimestamp")), str(raw["metadata"].get("uid"))
-
-
-def _path(kind: str, raw: Raw) -> str:
-    return f"{kind} {raw['metadata'].get('namespace')}/{raw['metadata'].get('name')}"
-
-
-async def rivals(known: Known, observed: Observed, kube: KubePort, deadline: Deadline) -> dict[str, str]:
-    """The objects of this cluster that other resources belong to, by ID: of one that stands in the way, and of
-    namesakes that were not there before.
-    """
-    rows = [row for row in observed.namesakes or () if not any(row.id in text for text in known.past.namesakes)]
-    if observed.cloud is Cloud.FOREIGN and observed.live is not None:
-        rows.append(observed.live)
-    others = await kube.labelled(known.kind.names.plural, "", deadline) if rows else []
-    if isinstance(others, Trouble):
-        return {}
-    others = [raw for raw in others if raw["metadata"].get("uid") != known.parent.metadata.uid]
-    return {row.id.lower(): _path(known.kind.names.kind, raw) for row in rows for raw in others if _has(raw, row)}
-
-
-def _has(raw: Raw, row: Live) -> bool:
-    tagged = notes.owner_tag(str(raw["metadata"].get("uid"))) in row.tags
-    return tagged or _recorded(raw) == row.id.lower()
+def _age(other: OtherObject) -> tuple[str, str]:
+    """Sorts older objects first."""
+    return str(other.metadata.get("creationTimestamp")), other.uid

@@ -1,77 +1,111 @@
-"""The fence: how a resource comes to be made at most once (design §5.3)."""
+"""Creates a resource at most once: record the intent, fence, send the POST (protocol §4 to §6)."""
 
 from __future__ import annotations
 
 from datetime import datetime, timedelta
 
-from hooks.aruba.engine import notes
-from hooks.aruba.engine.act import requests as plan
-from hooks.aruba.engine.observe.preflight import taken
-from hooks.aruba.engine.ports import Ports
-from hooks.aruba.engine.story import Done, Outcome, Story
-from hooks.aruba.engine.touch import patch
-from hooks.aruba.engine.values import Mark, Raw
+from hooks.aruba.engine.act import requests
+from hooks.aruba.engine.act.outcome import Done, Outcome, patch
+from hooks.aruba.engine.decide.assessment import Assessment
+from hooks.aruba.engine.observe.preflight import held_by_other
+from hooks.aruba.engine.read.status import Origin
+from hooks.aruba.model.annotations import (
+    CREATED_ID,
+    MAX_SKEW,
+    NOTHING_PENDING,
+    OWNER_TAG,
+    RESOURCE_ID,
+    RESOURCE_PATH,
+    CreateMark,
+    Place,
+    mark_attempt,
+    mark_intent,
+    mark_refused,
+    restore_mark,
+)
 from hooks.aruba.model.failure import Failure
+from hooks.aruba.model.live import Live
+from hooks.aruba.model.ports import Ports
 from hooks.meta.deadline import Deadline
+from hooks.meta.objects import Raw
 from hooks.meta.outcomes import Patched, Stale
 
-SKEW = timedelta(seconds=5)
-"""How far our clock may be off while a fence is set: what the window allows for (design §5.4)."""
+
+async def record_intent(ctx: Assessment, ports: Ports, deadline: Deadline) -> Outcome:
+    """Writes on the object that a resource is about to be created, and removes the records of one that is gone."""
+    intent = mark_intent(ctx.parent.metadata, ctx.tenant, str(ctx.installation))
+    if ctx.previous.resource_id:
+        forgotten = [CREATED_ID, OWNER_TAG, RESOURCE_PATH]
+        if ctx.origin in (Origin.ADOPTED, Origin.GO_OPERATOR):
+            forgotten.append(RESOURCE_ID)
+        return await patch(ctx, ports, deadline, {**intent, **dict.fromkeys(forgotten)})
+    if ctx.mark is not CreateMark.MISSING:
+        return Done()
+    return await patch(ctx, ports, deadline, intent)
 
 
-async def create(story: Story, ports: Ports, deadline: Deadline) -> Outcome:
-    """Token, limiter slot and body first; then the fence; then the POST, at once or not at all (design §5.3)."""
-    ids = story.resolved.parents(story.kind)
-    assert ids is not None, "decide creates only when every reference is Active"
-    path, meta = story.kind.collection.at(ids), story.parent.metadata
-    call = plan.creation(story.kind, story.catalog, meta, story.resolved, path)
-    mine = {t.id.lower() for t in story.resolved.targets if not story.kind.by_name[t.field].late}
-    held = await taken(story, mine, ports, deadline) or await ports.cloud.ready(story.tenant, deadline)
-    if held is not None:
-        return held
+async def restore_lost_mark(ctx: Assessment, ports: Ports, deadline: Deadline) -> Outcome:
+    """Writes a lost mark again with the present time, so that a whole create window passes before the next attempt."""
+    return await patch(ctx, ports, deadline, restore_mark(ctx.parent.metadata, ports.clock.now(), ctx.path))
+
+
+async def create(ctx: Assessment, ports: Ports, deadline: Deadline) -> Outcome:
+    """Prepares everything that may take time, sets the fence, and sends the POST at once or not at all."""
+    ids = ctx.references.parent_ids(ctx.kind)
+    assert ids is not None, "decide creates only if every reference is Active"
+    path, meta = ctx.kind.collection.at(ids), ctx.parent.metadata
+    call = requests.create_request(ctx.kind, meta, ctx.references, path)
+    used = {r.id.lower() for r in ctx.references.objects if not ctx.kind.by_name[r.field].late}
+    failure = await held_by_other(ctx, used, ports, deadline) or await ports.cloud.reserve(ctx.tenant, deadline)
+    account = failure or await ports.cloud.account(ctx.tenant, deadline)
+    if isinstance(account, Failure):
+        return account
     fenced_at, stamped = ports.clock.monotonic(), ports.clock.now()
-    fence = await patch(story, ports, deadline, notes.attempt(meta, stamped, story.tenant, path), {})
+    fence = await patch(ctx, ports, deadline, mark_attempt(meta, stamped, Place(ctx.tenant, path, account)))
     if not isinstance(fence, Patched):
         return fence
-    if _misjudged(stamped, fenced_at, ports):
-        return await _mark_again(story, ports, deadline, fence)
-    leave_by = fenced_at + story.policy.act_within.total_seconds()
-    if not _as_shown(story, fence.raw) or ports.clock.monotonic() > leave_by:
-        await _untry(story, ports, deadline, fence)
+    if _clock_was_wrong(stamped, fenced_at, ports):
+        return await _correct_mark(ctx, ports, deadline, fence)
+    leave_by = fenced_at + ctx.settings.act_within.total_seconds()
+    if not _unchanged(ctx, fence.raw) or ports.clock.monotonic() > leave_by:
+        await _withdraw_attempt(ctx, ports, deadline, fence)
         return Stale("the object changed, or the fence took too long: nothing was sent")
-    answer = await ports.cloud.send(story.tenant, call, deadline, leave_by)
-    if not isinstance(answer, Failure):
-        return Done(answer)
-    if not answer.sent:
-        await _untry(story, ports, deadline, fence)
-    return answer
+    response = await ports.cloud.write(ctx.tenant, call, deadline, leave_by)
+    if isinstance(response, Failure):
+        if not response.sent:
+            await _withdraw_attempt(ctx, ports, deadline, fence)
+        return response
+    if not response.id or ctx.owner_tag not in response.tags:
+        return Done(Live({}))  # the reply names no resource, or another one: later lookups search for the tag
+    return Done(response)
 
 
-def _misjudged(stamped: datetime, fenced_at: float, ports: Ports) -> bool:
-    """The fence's reply taught us that our clock was wrong: the mark's time is too, and so is how old we took the last
-    one to be.
-    """
+def _clock_was_wrong(stamped: datetime, fenced_at: float, ports: Ports) -> bool:
+    """Whether the response to the fence corrected our clock by more than the create window allows for."""
     passed = timedelta(seconds=ports.clock.monotonic() - fenced_at)
-    return abs(ports.clock.now() - stamped - passed) > SKEW
+    return abs(ports.clock.now() - stamped - passed) > MAX_SKEW
 
 
-async def _mark_again(story: Story, ports: Ports, deadline: Deadline, fence: Patched) -> Outcome:
-    """Nothing was sent. An untried object stays so; an earlier attempt is waited for as if it had been made now."""
-    meta = story.parent.metadata
-    again = notes.untried(meta) if story.mark is Mark.INTENT else notes.remark(meta, ports.clock.now(), story.path)
-    version = str(fence.raw.get("metadata", {}).get("resourceVersion", ""))
-    await patch(story, ports, deadline, again, {}, version)
+async def _correct_mark(ctx: Assessment, ports: Ports, deadline: Deadline, fence: Patched) -> Outcome:
+    """Replaces the time of the fence. An earlier attempt gets a whole window again, because its age was wrong too."""
+    meta = ctx.parent.metadata
+    nothing_pending = ctx.mark in NOTHING_PENDING
+    mark = mark_refused(meta, ports.clock.now()) if nothing_pending else restore_mark(meta, ports.clock.now(), ctx.path)
+    await patch(ctx, ports, deadline, mark, version=_version(fence))
     return Stale("the clock was wrong: nothing was sent")
 
 
-def _as_shown(story: Story, live: Raw) -> bool:
-    """The POST must say what the live object says, not what the caller of the hook said."""
+def _unchanged(ctx: Assessment, live: Raw) -> bool:
+    """Whether the live object has the spec from which the POST was built."""
     meta = live.get("metadata", {})
-    same = meta.get("uid") == story.parent.metadata.uid and not meta.get("deletionTimestamp")
-    return bool(same and live.get("spec", {}) == story.parent.spec)
+    same = meta.get("uid") == ctx.parent.metadata.uid and not meta.get("deletionTimestamp")
+    return bool(same and live.get("spec", {}) == ctx.parent.spec)
 
 
-async def _untry(story: Story, ports: Ports, deadline: Deadline, fence: Patched) -> None:
-    """Take the mark back after an attempt that provably made nothing, fenced by the version that the fence returned."""
-    version = str(fence.raw.get("metadata", {}).get("resourceVersion", ""))
-    await patch(story, ports, deadline, notes.untried(story.parent.metadata), {}, version)
+async def _withdraw_attempt(ctx: Assessment, ports: Ports, deadline: Deadline, fence: Patched) -> None:
+    """Records that the attempt was refused or never left. Only a later lookup proves that nothing exists."""
+    await patch(ctx, ports, deadline, mark_refused(ctx.parent.metadata, ports.clock.now()), version=_version(fence))
+
+
+def _version(fence: Patched) -> str:
+    return str(fence.raw.get("metadata", {}).get("resourceVersion", ""))

@@ -1,79 +1,139 @@
-"""The end of a resource: its DELETE, once a live read allows it, and what a refusal or a 404 is worth (design §5.6)."""
+"""Deletes the children, then the resource, then the finalizer (protocol §9)."""
 
 from __future__ import annotations
 
 from collections.abc import AsyncIterator
 
-from hooks.aruba.engine.act import requests as plan
-from hooks.aruba.engine.findings import NAMED
-from hooks.aruba.engine.observe.not_found import doubted
-from hooks.aruba.engine.observe.preflight import keepers
-from hooks.aruba.engine.ports import Ports
-from hooks.aruba.engine.story import Done, Outcome, Story
+from hooks.aruba.engine.act import requests
+from hooks.aruba.engine.act.outcome import Done, Outcome
+from hooks.aruba.engine.decide.assessment import Assessment
+from hooks.aruba.engine.observe.not_found import confirm_not_found
+from hooks.aruba.engine.observe.observation import state_of
+from hooks.aruba.engine.observe.preflight import blocked_by
+from hooks.aruba.engine.observe.resource_owner import claimed_by_other
+from hooks.aruba.engine.read.context import Goal
+from hooks.aruba.model.annotations import DELETE_POLICY, CreateMark, go_finalizer
 from hooks.aruba.model.failure import Cause, Failure
 from hooks.aruba.model.live import Live
-from hooks.aruba.model.states import Standing, States, standing
+from hooks.aruba.model.ports import Ports
+from hooks.aruba.model.states import StateClass, States, classify_state
 from hooks.meta.deadline import Deadline
+from hooks.meta.outcomes import KubeFailure, Patched
+from hooks.meta.text import some_of
 
 REFUSALS = frozenset({Cause.NOT_READY, Cause.SEMANTIC, Cause.CONFLICT})
 
 
-async def delete(story: Story, ports: Ports, deadline: Deadline) -> Outcome:
-    """DELETE: `act` has just read this very object live, as we know it, being deleted (design §5.6)."""
-    kept = await keepers(story, ports, deadline)
-    if kept is not None:
-        return kept
-    answer = await ports.cloud.send(story.tenant, plan.deletion(story.item), deadline)
-    if not isinstance(answer, Failure):
-        return Done(answer)
-    if answer.cause is Cause.GONE:
-        return await _not_there(story, ports, deadline)
-    return await _looked_at(answer, story, ports, deadline) or await _explained(answer, story, ports, deadline)
+async def delete_children(ctx: Assessment, ports: Ports, deadline: Deadline) -> Outcome:
+    """Deletes in Kubernetes the children that no remaining sibling uses."""
+    failure = await _inherit_orphan(ctx, ports, deadline)
+    if failure is not None:
+        return failure
+    for child in ctx.dependents.next_children():
+        outcome = await ports.kube.delete(child.kind.names.plural, child.namespace, child.name, child.uid, deadline)
+        if isinstance(outcome, KubeFailure):
+            return outcome
+    return Done()
 
 
-async def _not_there(story: Story, ports: Ports, deadline: Deadline) -> Done | Failure:
-    """A 404 at a DELETE counts as taken, but the looks that follow must say the same: what is young may not
-    be visible yet.
+async def _inherit_orphan(ctx: Assessment, ports: Ports, deadline: Deadline) -> Outcome | None:
+    """Copies `delete-policy: orphan` to all children before the first one is deleted."""
+    if ctx.goal is not Goal.ORPHAN or ctx.policies.deletion != "orphan":
+        return None
+    for child in ctx.dependents.children:
+        if child.annotation(DELETE_POLICY) == "orphan":
+            continue
+        outcome = await ports.kube.patch_metadata(
+            child.kind.names.plural,
+            child.namespace,
+            child.name,
+            uid=child.uid,
+            resource_version=str(child.metadata["resourceVersion"]),
+            annotations={DELETE_POLICY: "orphan"},
+            labels={},
+            deadline=deadline,
+        )
+        if not isinstance(outcome, Patched):
+            return outcome
+    return None
+
+
+async def delete(ctx: Assessment, ports: Ports, deadline: Deadline) -> Outcome:
+    """Sends the DELETE, unless another object has the resource or another resource still needs it."""
+    assert ctx.observation.live is not None, "decide deletes only a resource that was seen"
+    blocked = await claimed_by_other(ctx, ctx.observation.live, ports.kube, deadline)
+    blocked = blocked or await blocked_by(ctx, ctx.resource_path, ports, deadline)
+    if blocked is not None:
+        return blocked
+    response = await ports.cloud.write(ctx.tenant, requests.delete_request(ctx.kind, ctx.resource_path), deadline)
+    if not isinstance(response, Failure):
+        return Done(response)
+    if response.cause is Cause.GONE and ctx.mark is CreateMark.RECENT:
+        return response._replace(cause=Cause.NOT_READY, sent=False)  # a new resource is not known everywhere yet
+    if response.cause is Cause.GONE:
+        return await _check_404(ctx, ports, deadline)
+    if response.cause not in REFUSALS:
+        return response
+    return await _check_refusal(ctx, ports, deadline) or await _explain_refusal(response, ctx, ports, deadline)
+
+
+async def _check_404(ctx: Assessment, ports: Ports, deadline: Deadline) -> Done | Failure:
+    """Treats a 404 as an accepted DELETE if the project answers. Later lookups must confirm that the resource is gone,
+    because a new resource may not be visible everywhere yet.
     """
-    doubt = await doubted(story, ports.cloud, story.item.rpartition("/")[2], deadline, sent=ports.clock.now())
+    resource_id = ctx.resource_path.rpartition("/")[2]
+    doubt = await confirm_not_found(ctx, ports.cloud, resource_id, deadline, sent=ports.clock.now())
     return Done() if doubt is None else doubt._replace(sent=False)
 
 
-async def _looked_at(refusal: Failure, story: Story, ports: Ports, deadline: Deadline) -> Done | Failure | None:
-    """A refused DELETE is looked at, not believed: a second one may be refused, and so what is gone (cases 6)."""
-    if refusal.cause not in REFUSALS:
-        return None
-    path, _, resource_id = story.item.rpartition("/")
-    seen = await ports.cloud.item(story.tenant, path, resource_id, ports.clock.now(), deadline, proof=True)
+async def _check_refusal(ctx: Assessment, ports: Ports, deadline: Deadline) -> Done | Failure | None:
+    """Checks with a GET whether the resource is gone anyway: the API also refuses a second DELETE (cases 6)."""
+    path, _, resource_id = ctx.resource_path.rpartition("/")
+    seen = await ports.cloud.get_resource(ctx.tenant, path, resource_id, ports.clock.now(), deadline, proof=True)
     if isinstance(seen, Failure):
         return None
     if seen.live is None:
-        doubt = await doubted(story, ports.cloud, resource_id, deadline, sent=ports.clock.now())
+        doubt = await confirm_not_found(ctx, ports.cloud, resource_id, deadline, sent=ports.clock.now())
         return Done(gone=True) if doubt is None else doubt._replace(sent=False)
-    leaving = standing(story.kind.states, seen.live.state) in (Standing.LEAVING, Standing.GONE)
-    return Done() if leaving else None
+    return Done() if state_of(ctx, seen.live) in (StateClass.DELETING, StateClass.GONE) else None
 
 
-async def _explained(refusal: Failure, story: Story, ports: Ports, deadline: Deadline) -> Failure:
-    """A refusal with the names of what is still inside: nobody but a person can remove what has no object."""
-    if refusal.cause not in REFUSALS:
-        return refusal
-    inside = [row async for row in _inside(story, ports, deadline)]
+async def _explain_refusal(refusal: Failure, ctx: Assessment, ports: Ports, deadline: Deadline) -> Failure:
+    """Adds the names of contained resources that no object manages, which only a person can delete."""
+    inside = [row async for row in _contents(ctx, ports, deadline)]
     if not inside:
         return refusal
     named = [f"{row.meta('category.typology.name') or 'resource'} {row.name!r} ({row.id})" for row in inside]
-    more = ", and more" if len(named) > NAMED else ""
-    text = f"{refusal.text}. Still inside, without an object here: {', '.join(named[:NAMED])}{more}"
+    way_out = "Delete these resources in the cloud, because no Kubernetes object manages them"
+    text = f"{refusal.text}. {way_out}: {some_of(named)}"
     return refusal._replace(cause=Cause.SEMANTIC, text=text)
 
 
-async def _inside(story: Story, ports: Ports, deadline: Deadline) -> AsyncIterator[Live]:
-    """What the resource holds: all that its inventory lists, or else what the collections of its child kinds do."""
-    children = [child.collection.name for child in story.catalog.children(story.kind)]
-    for name in [story.kind.inventory] if story.kind.inventory else children:
-        listing = await ports.cloud.listing(
-            story.tenant, f"{story.item}/{name}", ports.clock.now(), deadline, proof=False
-        )
+async def _contents(ctx: Assessment, ports: Ports, deadline: Deadline) -> AsyncIterator[Live]:
+    """Lists what the resource contains: from its inventory if it has one, else from the collections of its children."""
+    children = [child.collection.name for child in ctx.catalog.children(ctx.kind)]
+    for name in [ctx.kind.inventory] if ctx.kind.inventory else children:
+        path, now = f"{ctx.resource_path}/{name}", ports.clock.now()
+        listing = await ports.cloud.list_resources(ctx.tenant, path, now, deadline, proof=False)
         for row in () if isinstance(listing, Failure) else listing.rows:
-            if standing(States.SHOWN, row.state) not in (Standing.LEAVING, Standing.GONE):
+            if classify_state(States.SHOWN, row.state) not in (StateClass.DELETING, StateClass.GONE):
                 yield row
+
+
+def has_go_finalizer(ctx: Assessment) -> bool:
+    """Whether the Go operator's finalizer would keep the object in Kubernetes."""
+    return go_finalizer(ctx.kind.names.singular) in ctx.parent.metadata.finalizers
+
+
+async def release(ctx: Assessment, ports: Ports, deadline: Deadline) -> Outcome:
+    """Removes the Go operator's finalizer. Metacontroller removes its own."""
+    meta, theirs = ctx.parent.metadata, go_finalizer(ctx.kind.names.singular)
+    return await ports.kube.set_finalizers(
+        ctx.kind.names.plural,
+        meta.namespace or "",
+        meta.name,
+        uid=meta.uid,
+        resource_version=meta.resourceVersion,
+        finalizers=[name for name in meta.finalizers if name != theirs],
+        deadline=deadline,
+    )

@@ -1,123 +1,102 @@
-"""The one thing that a pass does: at most one cloud write, never near the deadline, never without its fence."""
+"""Carries out the step on the live object: at most one write to the cloud."""
 
 from __future__ import annotations
 
 from collections.abc import Awaitable, Callable
 from types import MappingProxyType
 
-from hooks.aruba.engine import notes
-from hooks.aruba.engine.act import requests as plan
 from hooks.aruba.engine.act.adopt import adopt
-from hooks.aruba.engine.act.create import create
-from hooks.aruba.engine.act.delete import delete
-from hooks.aruba.engine.observe.preflight import taken
-from hooks.aruba.engine.parting import cascade, leftover, let_go
-from hooks.aruba.engine.ports import Ports
-from hooks.aruba.engine.story import Done, Otherwise, Outcome, Story
-from hooks.aruba.engine.touch import annotate, unless_moved, unless_stale
-from hooks.aruba.engine.values import Mark, Memory, Origin, Step
+from hooks.aruba.engine.act.create import create, record_intent, restore_lost_mark
+from hooks.aruba.engine.act.delete import delete, delete_children, has_go_finalizer, release
+from hooks.aruba.engine.act.outcome import Done, Outcome, patch
+from hooks.aruba.engine.act.update import update
+from hooks.aruba.engine.decide.assessment import Assessment
+from hooks.aruba.engine.decide.step import Step
+from hooks.aruba.engine.read.others import OtherObject
 from hooks.aruba.model.failure import Cause, Failure
-from hooks.aruba.model.kind import Put
 from hooks.aruba.model.phases import Phase
-from hooks.aruba.model.states import Standing, standing
+from hooks.aruba.model.ports import Ports
 from hooks.meta.deadline import Deadline
-from hooks.meta.outcomes import Stale, Trouble
+from hooks.meta.objects import Raw
+from hooks.meta.outcomes import KubeFailure, Stale
+from hooks.runtime.live import SchemaChanged, check_fresh
 
-WRITE_NEEDS = 3.0
-"""Seconds that a pass must have left for a cloud write to be started."""
+TIME_TO_WRITE = 3.0
+"""Seconds that must be left in the pass before a write to the cloud may start."""
+
+Act = Callable[[Assessment, Ports, Deadline], Awaitable[Outcome]]
 
 
-Act = Callable[[Story, Ports, Deadline], Awaitable[Outcome]]
-
-
-async def act(step: Step, story: Story, ports: Ports, deadline: Deadline) -> Outcome | Otherwise:
-    """Carry out a step, of the object as it is now. What is only said must not come from a view of before; what is
-    done must not rest on the word of the hook's caller alone (cases 19).
-    """
-    if at_rest(step, story) or (step is Step.LET_GO and not leftover(story)):
+async def act(step: Step, ctx: Assessment, ports: Ports, deadline: Deadline) -> Outcome | SchemaChanged:
+    """Carries out the step, unless Kubernetes has another version of the object than the hook call (cases 19)."""
+    if nothing_new(step, ctx) or (step is Step.RELEASE and not has_go_finalizer(ctx)):
         return Done()
-    writes = step in _CLOUD_WRITES or step in _OTHERS
-    stale: Stale | Trouble | Otherwise | None = await unless_stale(story, ports, deadline, whole=writes)
-    if stale is None and step in _BY_REFERENCE:
-        stale = await unless_moved(story, ports, deadline)
+    writes = step in _CLOUD_WRITES or step in _KUBERNETES_WRITES
+    stale: Stale | KubeFailure | SchemaChanged | None = await check_fresh(
+        ports.kube, ctx.kind.names.plural, ctx.parent, deadline, whole=writes or step is Step.DONE
+    )
+    if stale is None and step in _USES_REFERENCES:
+        stale = await check_references(ctx, ports, deadline)
     if stale is not None:
         return stale
     if step in _CLOUD_WRITES:
-        return await _write(_CLOUD_WRITES[step], story, ports, deadline)
-    return await _OTHERS[step](story, ports, deadline) if step in _OTHERS else Done()
+        return await _write(_CLOUD_WRITES[step], ctx, ports, deadline)
+    return await _KUBERNETES_WRITES[step](ctx, ports, deadline) if step in _KUBERNETES_WRITES else Done()
 
 
-async def _write(write: Act, story: Story, ports: Ports, deadline: Deadline) -> Outcome:
-    if deadline.remaining(ports.clock.monotonic()) < WRITE_NEEDS:
-        return Failure(Cause.BUSY, "no time left in this pass for a call", sent=False, retry_after=1)
+def nothing_new(step: Step, ctx: Assessment) -> bool:
+    """Whether the reply repeats the status of an object at rest, so that it needs no live read.
+
+    Any other reply must come from the live version. Otherwise it could overwrite our own later reply, wake the next
+    pass, and so on without end (mc §3.5, cases 17).
+    """
+    ready = ctx.previous.condition("Ready")
+    same = ready.get("status") == "True" and ready.get("observedGeneration") == ctx.parent.metadata.generation
+    return step is Step.DONE and ctx.previous.phase == Phase.ACTIVE and same
+
+
+async def check_references(ctx: Assessment, ports: Ports, deadline: Deadline) -> Stale | KubeFailure | None:
+    """Reads the referenced objects live, because a request contains their IDs."""
+    for reference in ctx.references.objects:
+        if reference.raw is None:
+            continue
+        plural = reference.kind.names.plural
+        raw = await ports.kube.get_object(plural, reference.namespace, reference.name, deadline)
+        if isinstance(raw, KubeFailure):
+            return raw
+        if raw is None or _used_values(reference._replace(raw=raw)) != _used_values(reference):
+            return Stale(f"{reference} has changed since")
+    return None
+
+
+def _used_values(reference: OtherObject) -> Raw:
+    """Returns everything that a request takes from a referenced object."""
+    ids = {name: value for name, value in reference.status.items() if name.endswith("ID")}
+    return {**ids, "uid": reference.uid, "tenant": reference.spec.get("tenant"), "deleting": reference.deleting}
+
+
+async def _write(write: Act, ctx: Assessment, ports: Ports, deadline: Deadline) -> Outcome:
+    if deadline.remaining(ports.clock.monotonic()) < TIME_TO_WRITE:
+        return Failure(Cause.BUSY, "no time left in this pass for a request", sent=False, retry_after=1)
     try:
-        return await write(story, ports, deadline)
-    except ValueError as fault:  # an ID that can be no part of a URL: nothing was sent
+        return await write(ctx, ports, deadline)
+    except ValueError as fault:  # an ID that cannot be part of a URL: nothing was sent
         return Failure(Cause.SEMANTIC, str(fault), sent=False)
 
 
-def at_rest(step: Step, story: Story) -> bool:
-    """Settled as before and nothing new in the spec: the answer repeats what is shown, and no read is spent on it.
-
-    Everywhere else a view from before our own last answer would take that answer back; the write would wake the next
-    pass, whose view lags again, and so on for ever (mc §3.5, cases 17).
-    """
-    ready = story.past.condition("Ready")
-    same = ready.get("status") == "True" and ready.get("observedGeneration") == story.parent.metadata.generation
-    return step is Step.SETTLE and story.past.phase == Phase.ACTIVE and same
+async def _claim(ctx: Assessment, ports: Ports, deadline: Deadline) -> Outcome:
+    return await patch(ctx, ports, deadline, ctx.claim.annotations, ctx.claim.labels)
 
 
-async def _claim(story: Story, ports: Ports, deadline: Deadline) -> Outcome:
-    return await annotate(story, ports, deadline, story.claim.annotations, story.claim.labels)
-
-
-async def _remark(story: Story, ports: Ports, deadline: Deadline) -> Outcome:
-    return await annotate(
-        story, ports, deadline, notes.remark(story.parent.metadata, ports.clock.now(), story.path), {}
-    )
-
-
-async def _announce(story: Story, ports: Ports, deadline: Deadline) -> Outcome:
-    """Record the intent, once; a mark of an earlier attempt is never written over."""
-    s, meta = story.situation, story.parent.metadata
-    if story.origin in (Origin.ADOPTED, Origin.TAKEN) and story.past.resource_id:
-        # The lost one is named no more: the next one is ours.
-        anew = {**notes.intent(meta, story.tenant), notes.RESOURCE_ID: None, notes.RESOURCE_PATH: None}
-        return await annotate(story, ports, deadline, anew, {})
-    if s.memory is not Memory.NEW or s.mark is not Mark.MISSING:
-        return Done()
-    return await annotate(story, ports, deadline, notes.intent(meta, story.tenant), {})
-
-
-async def _change(story: Story, ports: Ports, deadline: Deadline) -> Outcome:
-    live = story.observed.live
-    assert live is not None, "decide changes only what is settled"
-    needed = story.comparison.calls[0]
-    if isinstance(needed.change, Put):  # it carries what others set, so it must be built from how things are now
-        path, _, resource_id = story.item.rpartition("/")
-        fresh = await ports.cloud.item(story.tenant, path, resource_id, ports.clock.now(), deadline, proof=True)
-        if isinstance(fresh, Failure):
-            return fresh
-        live = fresh.live or live
-        if standing(story.kind.states, live.state) is not Standing.READY:
-            return Failure(Cause.NOT_READY, f"the cloud reports {live.state or 'no state'}", sent=False)
-    held = await taken(story, needed.add, ports, deadline)
-    if held is not None:
-        return held
-    answer = await ports.cloud.send(story.tenant, plan.change(story, needed, live), deadline)
-    return answer if isinstance(answer, Failure) else Done(answer)
-
-
-_BY_REFERENCE = frozenset({Step.CREATE, Step.CHANGE, Step.ADOPT})
-"""What goes by the IDs of the objects referred to."""
-_CLOUD_WRITES = MappingProxyType({Step.CREATE: create, Step.CHANGE: _change, Step.DELETE: delete})
-_OTHERS = MappingProxyType(
+_USES_REFERENCES = frozenset({Step.CREATE, Step.UPDATE, Step.ADOPT})
+_CLOUD_WRITES = MappingProxyType({Step.CREATE: create, Step.UPDATE: update, Step.DELETE: delete})
+_KUBERNETES_WRITES = MappingProxyType(
     {
         Step.CLAIM: _claim,
-        Step.ANNOUNCE: _announce,
-        Step.REMARK: _remark,
+        Step.RECORD_INTENT: record_intent,
+        Step.RESTORE_MARK: restore_lost_mark,
         Step.ADOPT: adopt,
-        Step.CASCADE: cascade,
-        Step.LET_GO: let_go,
+        Step.DELETE_CHILDREN: delete_children,
+        Step.RELEASE: release,
     }
 )

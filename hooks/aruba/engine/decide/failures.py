@@ -1,69 +1,83 @@
-"""One table: what each class of failure does while creating, changing, looking and deleting (design §7)."""
+"""What each class of failure means: the reason to report, whether a person must act, and the backoff (protocol §13)."""
 
 from __future__ import annotations
 
 from types import MappingProxyType
 from typing import NamedTuple
 
-from hooks.aruba.engine import schedule
 from hooks.aruba.model.failure import Cause, Failure
+from hooks.runtime import requeue
+
+MINUTE, HOUR = 60.0, 3600.0
 
 
-class Effect(NamedTuple):
-    """What a failure means: the word in `Ready.reason`, whether a person must act, and the longest pause."""
+class FailureRule(NamedTuple):
+    """How the operator reacts to a class of failure."""
 
     reason: str
-    stalled: bool
-    cap: float
+    """The reason of the condition Ready."""
+    max_backoff: float
+    """Seconds after which the request is repeated at the latest."""
     advice: str = ""
+    """What a person can do, as a sentence without a full stop."""
+    stalled: bool = False
+    """A person must act."""
+
+    def after(self, text: str) -> str:
+        """Returns the text of a failure, followed by the advice."""
+        return f"{text}. {self.advice}" if self.advice else text
+
+
+def in_words(seconds: float) -> str:
+    """Returns a rounded duration such as `5 minutes`."""
+    for unit, length in (("hour", HOUR), ("minute", MINUTE), ("second", 1.0)):
+        if seconds >= length:
+            count = round(seconds / length)
+            return f"{count} {unit}{'s' if count != 1 else ''}"
+    return "a second"
 
 
 CREATING = {
-    Cause.SEMANTIC: Effect("ValidationFailed", True, 3600.0, "correct the spec; it is tried again then, and hourly"),
-    Cause.NOT_READY: Effect("DependencyNotReady", False, 300.0, "tried again by itself"),
-    Cause.GONE: Effect("DependencyNotReady", False, 300.0, "tried again by itself"),
-    Cause.CONFLICT: Effect("Conflict", False, 300.0, "tried again by itself"),
-    Cause.TRANSIENT: Effect("CloudRefused", False, 300.0, "not the spec's fault as far as can be told; tried again"),
-    Cause.ACCOUNT: Effect("AccountOrBilling", False, 300.0, "look at the account and its billing; tried again"),
-    Cause.HELD: Effect("DependencyInUse", False, 30.0, "goes on by itself once it is released"),
-    Cause.BLIND: Effect(
-        "TenantUnreadable", False, 60.0, "check the credentials and the API; looked at again by itself"
-    ),
-    Cause.THROTTLED: Effect("Throttled", False, 60.0, "tried again when the cloud allows"),
-    Cause.CREDENTIALS: Effect(
-        "CredentialsUnavailable", False, 120.0, "check the credentials of this tenant, and where they come from"
-    ),
-    Cause.FORBIDDEN: Effect("Forbidden", False, 300.0, "give these credentials the permission; tried again"),
-    Cause.TECHNICAL: Effect("ApiUnreachable", False, 25.0, "tried again by itself"),
-    Cause.BUSY: Effect("Throttled", False, 10.0, "tried again by itself"),
+    Cause.SEMANTIC: FailureRule("ValidationFailed", HOUR, "Correct the spec", stalled=True),
+    Cause.NOT_READY: FailureRule("DependencyNotReady", 5 * MINUTE),
+    Cause.GONE: FailureRule("DependencyNotReady", 5 * MINUTE),
+    Cause.CONFLICT: FailureRule("Conflict", 5 * MINUTE),
+    Cause.TRANSIENT: FailureRule("CloudRefused", 5 * MINUTE),
+    Cause.ACCOUNT: FailureRule("AccountOrBilling", 5 * MINUTE, "Check the account and its billing"),
+    Cause.HELD: FailureRule("DependencyInUse", 30.0, "Detach it there, or name another one in the spec"),
+    Cause.BLIND: FailureRule("TenantUnreadable", MINUTE, "Check the credentials and the API's address"),
+    Cause.THROTTLED: FailureRule("Throttled", MINUTE),
+    Cause.CREDENTIALS: FailureRule("CredentialsUnavailable", 2 * MINUTE),
+    Cause.FORBIDDEN: FailureRule("Forbidden", 5 * MINUTE, "Give these credentials the permission"),
+    Cause.TECHNICAL: FailureRule("ApiUnreachable", 25.0),
+    Cause.BUSY: FailureRule("Throttled", 10.0),
 }
 DELETING = {
     **CREATING,
-    Cause.SEMANTIC: Effect("DeleteRefused", True, 300.0, "tried again every few minutes"),
-    Cause.NOT_READY: Effect("DeleteRefused", False, 300.0, "tried again by itself"),
-    Cause.CONFLICT: Effect("DeleteRefused", False, 300.0, "tried again by itself"),
-    Cause.TRANSIENT: Effect("DeleteRefused", False, 300.0, "tried again by itself"),
-    Cause.ACCOUNT: Effect("AccountOrBilling", False, 300.0, "look at the account and its billing; tried again"),
-    Cause.HELD: Effect("InUse", True, 300.0, "delete these first; goes on by itself then"),
+    Cause.SEMANTIC: FailureRule("DeleteRefused", 5 * MINUTE, stalled=True),
+    Cause.NOT_READY: FailureRule("DeleteRefused", 5 * MINUTE),
+    Cause.CONFLICT: FailureRule("DeleteRefused", 5 * MINUTE),
+    Cause.TRANSIENT: FailureRule("DeleteRefused", 5 * MINUTE),
+    Cause.HELD: FailureRule("InUse", 5 * MINUTE, "Delete these first", stalled=True),
 }
 
-
-PAUSES = MappingProxyType({row.reason: row.cap for cause, row in CREATING.items() if cause is not Cause.BLIND})
-"""What `Ready.reason` says after a create or a change that did not work, and the longest pause that it explains."""
-
-
-def effect(failure: Failure, deleting: bool) -> Effect:
-    """The row of the table for a failure."""
-    row = (DELETING if deleting else CREATING)[failure.cause]
-    return row._replace(reason=failure.reason) if failure.reason else row
+LONGEST_BACKOFFS = MappingProxyType(
+    {row.reason: row.max_backoff for cause, row in CREATING.items() if cause is not Cause.BLIND}
+)
+"""The longest backoff that a reason in the status explains, after a failed create or change."""
 
 
-def pause(failure: Failure, of: Effect, elapsed: float, uid: str, flat: bool) -> float:
-    """Seconds until the call is tried again: what the cloud asked for, or a growing pause up to the row's cap.
+def rule_for(failure: Failure, deleting: bool) -> FailureRule:
+    rule = (DELETING if deleting else CREATING)[failure.cause]
+    return rule._replace(reason=failure.reason) if failure.reason else rule
 
-    With `flat`, what the cloud found invalid is not repeated before the cap.
+
+def backoff(failure: Failure, rule: FailureRule, elapsed: float, uid: str, flat: bool) -> float:
+    """Returns the seconds until the request is repeated: growing with the time already spent, and as the cloud asks.
+
+    `flat`: a request that the cloud found invalid waits for the longest backoff at once.
     """
     if flat and failure.cause is Cause.SEMANTIC:
-        return of.cap
-    own = schedule.pause(elapsed, uid, of.cap)
+        return rule.max_backoff
+    own = requeue.backoff(elapsed, uid, rule.max_backoff)
     return max(own, failure.retry_after) if failure.retry_after else own

@@ -1,67 +1,69 @@
-"""Looks at what this object did not make: the resource that it is to adopt, or one of its name. For `observe`.
+"""Finds existing resources that the object may adopt (protocol §10).
 
-Nothing is adopted by accident: an ID is named, or a policy asks for it; what is being deleted is waited for.
+The operator adopts nothing on its own: an annotation names the ID, or a policy allows adoption by name.
 """
 
 from __future__ import annotations
 
-from datetime import timedelta
-
-from hooks.aruba.engine.notes import RESOURCE_ID, is_owner_tag
-from hooks.aruba.engine.observe.not_found import FRESH, doubted
-from hooks.aruba.engine.ports import CloudPort
-from hooks.aruba.engine.story import Known, Observed
-from hooks.aruba.engine.values import Cloud, Violation, Wish
+from hooks.aruba.engine.observe.not_found import confirm_not_found
+from hooks.aruba.engine.observe.observation import MaxAge, Observation, ResourceState, state_of
+from hooks.aruba.engine.observe.resource_owner import others_tag
+from hooks.aruba.engine.read.context import Context, Goal
+from hooks.aruba.engine.read.validation import Violation
+from hooks.aruba.model.annotations import RESOURCE_ID, is_owner_tag
 from hooks.aruba.model.failure import Failure
 from hooks.aruba.model.live import Live
-from hooks.aruba.model.states import Standing, standing
+from hooks.aruba.model.ports import CloudPort
+from hooks.aruba.model.states import StateClass
 from hooks.meta.deadline import Deadline
 
-RECENT = timedelta(seconds=15)
-"""How old a look may be that shows what is to be adopted."""
 
+async def find_named(ctx: Context, path: str, resource_id: str, cloud: CloudPort, deadline: Deadline) -> Observation:
+    """Looks up the resource that the annotation resource-id names.
 
-async def adoptee(known: Known, path: str, resource_id: str, cloud: CloudPort, deadline: Deadline) -> Observed:
-    """The resource that the annotation resource-id names, where the references lead to. That it is not there, or that
-    somebody's tag is on it, is said of a fresh reading.
+    A new reading must confirm that the resource is missing, or that it carries an owner tag.
     """
     try:
-        seen = await cloud.item(known.tenant, path, resource_id, known.now - RECENT, deadline, proof=False)
+        since = ctx.now - MaxAge.TO_ADOPT
+        seen = await cloud.get_resource(ctx.tenant, path, resource_id, since, deadline, proof=False)
         if not isinstance(seen, Failure) and (seen.live is None or any(map(is_owner_tag, seen.live.tags))):
-            seen = await cloud.item(known.tenant, path, resource_id, known.now - FRESH, deadline, proof=True)
-    except ValueError:  # an ID that can be no part of a URL
-        return _nowhere(known, resource_id, path)
+            since = ctx.now - MaxAge.TO_CONFIRM
+            seen = await cloud.get_resource(ctx.tenant, path, resource_id, since, deadline, proof=True)
+    except ValueError:  # an ID that cannot be part of a URL
+        return _no_such_resource(ctx, resource_id, path)
     if isinstance(seen, Failure):
-        return Observed(Cloud.SILENT, None, seen)
-    if seen.live is None or _standing(known, seen.live) is Standing.GONE:
-        doubt = await doubted(known, cloud, resource_id, deadline)
-        return Observed(Cloud.SILENT, None, doubt) if doubt is not None else _nowhere(known, resource_id, path)
-    if _standing(known, seen.live) is Standing.LEAVING:
-        return Observed(Cloud.LEAVING, None)
-    return Observed(Cloud.ADOPTABLE, seen.live)
+        return Observation(ResourceState.UNREACHABLE, failure=seen)
+    if seen.live is None or state_of(ctx, seen.live) is StateClass.GONE:
+        doubt = await confirm_not_found(ctx, cloud, resource_id, deadline)
+        if doubt is not None:
+            return Observation(ResourceState.UNREACHABLE, failure=doubt)
+        return _no_such_resource(ctx, resource_id, path)
+    if state_of(ctx, seen.live) is StateClass.DELETING:
+        return Observation(ResourceState.DELETING)
+    return Observation(ResourceState.ADOPTABLE, seen.live)
 
 
-def _nowhere(known: Known, resource_id: str, path: str) -> Observed:
-    text = f"no {known.kind} with ID {resource_id[:64]!r} is at {path}: correct or remove the annotation {RESOURCE_ID}"
-    return Observed(Cloud.FOREIGN, None, obstacle=Violation("ResourceMustExist", text))
+def _no_such_resource(ctx: Context, resource_id: str, path: str) -> Observation:
+    text = (
+        f"no {ctx.kind} with ID {resource_id[:64]!r} exists at {path}: correct or remove the annotation {RESOURCE_ID}"
+    )
+    return Observation(ResourceState.NOT_OURS, violation=Violation("ResourceMustExist", text))
 
 
-def namesake(known: Known, rows: list[Live], taken_over: bool = False) -> Observed:
-    """Before the first attempt a resource of the same name is somebody else's, unless a policy says otherwise; one that
-    is leaving is waited for. `taken_over`: the Go operator asked for it, and nobody wrote down the answer.
+def judge_namesakes(ctx: Context, rows: list[Live], by_go_operator: bool = False) -> Observation:
+    """Decides what resources of the same name mean for an object that has none yet.
+
+    They belong to somebody else unless a policy allows adoption. `by_go_operator`: the Go operator requested a resource
+    and was stopped before it recorded the ID, so an untagged one is adopted. One that is being deleted is waited for.
     """
-    staying = [row for row in rows if _standing(known, row) is not Standing.LEAVING]
+    staying = [row for row in rows if state_of(ctx, row) is not StateClass.DELETING]
     if not staying:
-        return Observed(Cloud.LEAVING, None)
-    adoption = "if-unowned" if taken_over else known.policies.adoption
-    free = [row for row in staying if adoption == "always" or not any(map(is_owner_tag, row.tags))]
-    if adoption not in ("if-unowned", "always") or not free:
-        return Observed(Cloud.FOREIGN, staying[0])
-    if len(staying) > 1:  # at its end no choice is made either: it is let go of
-        several = Cloud.AMBIGUOUS if known.wish is Wish.KEEP else Cloud.FOREIGN
-        return Observed(several, staying[0], several=tuple(row.id for row in staying))
-    return Observed(Cloud.ADOPTABLE, staying[0])
-
-
-def _standing(known: Known, live: Live) -> Standing:
-    return standing(known.kind.states, live.state)
+        return Observation(ResourceState.DELETING)
+    policy = "if-unowned" if by_go_operator else ctx.policies.adoption
+    free = [row for row in staying if policy == "always" or not others_tag(ctx, row)]
+    if policy not in ("if-unowned", "always") or not free:
+        return Observation(ResourceState.NOT_OURS, staying[0])
+    if len(staying) > 1:  # a deletion cannot ask which one is meant: it leaves them all
+        several = ResourceState.AMBIGUOUS if ctx.goal is Goal.KEEP else ResourceState.NOT_OURS
+        return Observation(several, staying[0], candidates=tuple(row.id for row in staying))
+    return Observation(ResourceState.ADOPTABLE, staying[0])

@@ -1,85 +1,144 @@
-"""At the end: what stands around the object in Kubernetes, and whether its definition goes with it. For `reconcile`."""
+"""Decides whether a deletion may start: who depends on the object, and which policies forbid it (protocol §9)."""
 
 from __future__ import annotations
 
-from dataclasses import replace
+from collections.abc import Iterable, Mapping
 
-from hooks.aruba.engine.findings import Kin
-from hooks.aruba.engine.notes import PROTECTION
-from hooks.aruba.engine.observe import dependents as family
-from hooks.aruba.engine.ports import KubePort
-from hooks.aruba.engine.read.policies import of_namespace, policies, stays
-from hooks.aruba.engine.story import Known, Observed
-from hooks.aruba.engine.subtree import blockers
-from hooks.aruba.engine.values import Cloud, Memory, Wish
-from hooks.contract.requests import SyncCall
+from hooks.aruba.engine.observe.dependents import Dependents, list_dependents, shown_dependents
+from hooks.aruba.engine.observe.observation import Observation, ResourceState
+from hooks.aruba.engine.read.context import Context, Goal
+from hooks.aruba.engine.read.others import OtherObject, other_object
+from hooks.aruba.engine.read.policies import Policies, keeps_resource, namespace_annotations, read_policies
+from hooks.aruba.engine.read.status import History, origin_of, read_status
+from hooks.aruba.model.annotations import DELETE_POLICY, OWNER_LABEL, PROTECTION, create_attempt
+from hooks.aruba.model.phases import API_VERSION
+from hooks.contract.requests import Parent, Related
 from hooks.meta.deadline import Deadline
-from hooks.meta.outcomes import Trouble
+from hooks.meta.outcomes import KubeFailure
+from hooks.meta.text import NAMED
+from hooks.runtime.ports import KubePort
 
-PROTECTED = f"It is protected: remove {PROTECTION} from it, its Namespace or the settings"
-
-
-async def relatives(
-    known: Known, observed: Observed, call: SyncCall, kube: KubePort, deadline: Deadline
-) -> tuple[Known, Kin]:
-    """The family matters at the end only, until our DELETE is under way. What goes with its definition is let go of:
-    a kind that is uninstalled must not take what is in the cloud with it (design §5.6).
-    """
-    if known.barred and known.wish is Wish.DELETE and observed.cloud is not Cloud.ABSENT:
-        return known, Kin(blocked=tuple(violation.text for violation in known.barred))
-    ending = known.wish in (Wish.DELETE, Wish.ORPHAN)
-    if not ending or known.memory is Memory.GONE or known.past.asked_to_delete:
-        return known, Kin()
-    if known.policies.deletion_here != "delete":
-        leaving = await kube.leaving(known.kind.names.plural, deadline)
-        if leaving is True:
-            return replace(known, wish=Wish.RELEASE), Kin()
-        if isinstance(leaving, Trouble) and known.policies.deletion_here != "orphan":
-            return known, Kin(trouble=leaving)
-    if known.policies.deletion_here == "orphan":  # the way out: it rests on as little as it can
-        kin = await _family(known, call, kube, deadline)
-        return known, Kin(children=kin.children, trouble=kin.trouble)
-    return await _ending(known, call, kube, deadline)
+UNPROTECT = f"remove {PROTECTION} from it, its Namespace or the settings"
+OWNERS_PER_LIST = 40
+"""How many owners one label selector names, since it is part of a URL."""
 
 
-async def _ending(known: Known, call: SyncCall, kube: KubePort, deadline: Deadline) -> tuple[Known, Kin]:
-    """The words are read again: what a cache shows of a Namespace may be from before somebody protected it."""
-    meta = known.parent.metadata
-    space = await kube.space(meta.namespace or "", deadline)
-    if space is None or isinstance(space, Trouble):
-        return known, Kin(trouble=space or Trouble(f"the Namespace {meta.namespace} is not found"))
-    words = policies(meta, of_namespace(space), known.policy.defaults)
-    keeps = known.wish is Wish.ORPHAN or stays(words, known.origin)
-    known = replace(known, policies=words, wish=Wish.ORPHAN if keeps else Wish.DELETE)
-    if words.deletion == "orphan":
-        kin = await _family(known, call, kube, deadline)
-        return known, Kin(children=kin.children, trouble=kin.trouble)
-    return known, await _deletion(known, call, kube, deadline)
+async def find_dependents(
+    ctx: Context, observation: Observation, related: Related, kube: KubePort, deadline: Deadline
+) -> Dependents:
+    """Returns what must be deleted first, and what forbids the deletion; nothing once the cloud accepted a DELETE."""
+    deletes = ctx.goal is Goal.DELETE and observation.state is not ResourceState.NOT_OURS
+    if ctx.tenant_violations and ctx.goal is Goal.DELETE and observation.state is not ResourceState.GONE:
+        return Dependents(blockers=tuple(violation.text for violation in ctx.tenant_violations))
+    ending = ctx.goal in (Goal.DELETE, Goal.ORPHAN) and ctx.history is not History.DELETED
+    if not ending or ctx.previous.delete_accepted:
+        return Dependents()
+    if ctx.goal_failure is not None:
+        return Dependents(failure=ctx.goal_failure)
+    found = await _current_dependents(ctx, related, kube, deadline)
+    if found.failure is not None:
+        return found
+    if ctx.policies.deletion == "orphan":  # the way out of every deadlock: neither users nor protections stop it
+        return Dependents(children=found.children)
+    started = _started(ctx)
+    if ctx.policies.protected and (deletes or (found.children and not started)):
+        return Dependents(blockers=(f"this object is protected: {UNPROTECT}",))
+    if started or not found.children:
+        return found
+    blockers = await _subtree_blockers(ctx, found.children, deletes, kube, deadline)
+    return found._replace(failure=blockers) if isinstance(blockers, KubeFailure) else found._replace(blockers=blockers)
 
 
-async def _deletion(known: Known, call: SyncCall, kube: KubePort, deadline: Deadline) -> Kin:
-    """The whole subtree is read before its first member is touched; once that is under way each looks after itself.
-    Below what stays itself, what is to stay is in nobody's way.
-    """
-    goes = known.wish is Wish.DELETE
-    kin = await _family(known, call, kube, deadline)
-    if kin.trouble is None and known.policies.protected and (goes or (kin.children and not _begun(known))):
-        return Kin(blocked=(PROTECTED,))
-    if kin.trouble is not None or _begun(known) or not kin.children:
-        return kin
-    found = await blockers(known.catalog, kin.children, known.policy.defaults, goes, kube, deadline)
-    return kin._replace(trouble=found) if isinstance(found, Trouble) else kin._replace(blocked=found)
+def _started(ctx: Context) -> bool:
+    """Whether the deletion of the children was already requested."""
+    return bool(ctx.previous.condition("Ready").get("reason") == "ChildrenExist")
 
 
-def _begun(known: Known) -> bool:
-    """Children have been asked to go."""
-    return bool(known.past.condition("Ready").get("reason") == "ChildrenExist")
-
-
-async def _family(known: Known, call: SyncCall, kube: KubePort, deadline: Deadline) -> Kin:
-    """Live lists, until what was shown is on its way: a cache may not know yet who is protected, nor who is gone."""
-    shown = family.shown(known.kind, known.catalog, call.parent, call.related)
-    going = shown.children and all(child.deleting for child in shown.children)
-    if _begun(known) and going and not known.overdue:
+async def _current_dependents(ctx: Context, related: Related, kube: KubePort, deadline: Deadline) -> Dependents:
+    """Lists the dependents live, unless all children in the hook call are already being deleted."""
+    shown = shown_dependents(ctx.kind, ctx.catalog, ctx.parent, related)
+    if _started(ctx) and shown.children and all(child.deleting for child in shown.children) and not ctx.overdue:
         return shown
-    return await family.listed(known.kind, known.catalog, call.parent, kube, deadline)
+    return await list_dependents(ctx.kind, ctx.catalog, ctx.parent, kube, deadline)
+
+
+async def _subtree_blockers(
+    ctx: Context, children: Iterable[OtherObject], deletes: bool, kube: KubePort, deadline: Deadline
+) -> tuple[str, ...] | KubeFailure:
+    """Reads the whole subtree before its first object is deleted, and says which of its objects forbid it.
+
+    An object whose resource must stay forbids it only if the parent's resource is deleted too.
+    """
+    found: list[OtherObject] = []
+    level = list(children)
+    while level:
+        found += level
+        below = await _children_of(ctx, level, kube, deadline)
+        if isinstance(below, KubeFailure):
+            return below
+        level = below
+    namespaces = await namespaces_of(found, kube, deadline)
+    if isinstance(namespaces, KubeFailure):
+        return namespaces
+    blockers = [text for other in found if (text := _blocks(ctx, other, namespaces, deletes))]
+    return tuple(blockers[:NAMED])
+
+
+async def _children_of(
+    ctx: Context, level: list[OtherObject], kube: KubePort, deadline: Deadline
+) -> list[OtherObject] | KubeFailure:
+    """Lists the children of these objects: by label, confirmed by the spec."""
+    below: list[OtherObject] = []
+    for kind in {other.kind.names.kind: other.kind for other in level}.values():
+        owners = {other.uid: other for other in level if other.kind is kind}
+        for child in ctx.catalog.children(kind):
+            assert child.owner is not None, "a child kind has an owner"
+            for start in range(0, len(owners), OWNERS_PER_LIST):
+                some = list(owners.values())[start : start + OWNERS_PER_LIST]
+                selector = f"{OWNER_LABEL}{kind.names.singular} in ({','.join(owner.uid for owner in some)})"
+                listed = await kube.list_objects(child.names.plural, selector, deadline)
+                if isinstance(listed, KubeFailure):
+                    return listed
+                found = [other_object(child, raw) for raw in listed]
+                field = child.owner.name
+                below += [o for o in found if any(o.refers_to(field, owner.namespace, owner.name) for owner in some)]
+    return below
+
+
+async def namespaces_of(
+    found: list[OtherObject], kube: KubePort, deadline: Deadline
+) -> dict[str, Mapping[str, str]] | KubeFailure:
+    """Returns the annotations of the Namespaces that these objects are in."""
+    annotations: dict[str, Mapping[str, str]] = {}
+    for name in sorted({other.namespace for other in found}):
+        raw = await kube.get_namespace(name, deadline)
+        if isinstance(raw, KubeFailure):
+            return raw
+        annotations[name] = namespace_annotations(raw)
+    return annotations
+
+
+def policies_of(ctx: Context, other: OtherObject, namespaces: Mapping[str, Mapping[str, str]]) -> Policies:
+    """Returns the policies in force for another object."""
+    meta = _as_parent(other).metadata
+    return read_policies(meta, namespaces.get(other.namespace, {}), ctx.settings.default_policies)
+
+
+def _as_parent(other: OtherObject) -> Parent:
+    named = {"apiVersion": API_VERSION, "kind": other.kind.names.kind}  # objects in a list may lack both
+    return Parent.model_validate((other.raw or {}) | named)
+
+
+def _blocks(ctx: Context, other: OtherObject, namespaces: Mapping[str, Mapping[str, str]], deletes: bool) -> str:
+    """Says why this object forbids the deletion of the subtree; an empty string if it does not."""
+    policies = policies_of(ctx, other, namespaces)
+    if policies.protected:
+        return f"{other} is protected: {UNPROTECT}"
+    parent = _as_parent(other)
+    previous, attempt = read_status(parent), create_attempt(parent.metadata)
+    if not deletes or other.deleting or not (previous.resource_id or attempt.at):
+        return ""
+    if not keeps_resource(policies, origin_of(previous, parent.metadata, attempt, other.kind.names.singular)):
+        return ""
+    why = f"{DELETE_POLICY} is orphan" if policies.deletion == "orphan" else "it was adopted"
+    return f"the resource of {other} must stay, because {why}: set {DELETE_POLICY}: delete on it to delete it too"

@@ -1,71 +1,114 @@
-"""While an object is being deleted: its owned children, and the objects that still use it (design §6, Cascade)."""
+"""Finds the objects that depend on one that is being deleted: its children, and others that use it (protocol §9.1)."""
 
 from __future__ import annotations
 
-from hooks.aruba.engine.findings import Kin, Member
-from hooks.aruba.engine.notes import CREATE_PENDING, OWNER, uses
-from hooks.aruba.engine.ports import KubePort
-from hooks.aruba.engine.values import Raw
-from hooks.aruba.model.catalog import Catalog
+from enum import Enum, auto
+from typing import NamedTuple
+
+from hooks.aruba.engine.read.others import OtherObject, other_object
+from hooks.aruba.engine.read.users import confirmed_users, objects_of
+from hooks.aruba.model.annotations import OWNER_LABEL, user_label
+from hooks.aruba.model.catalog import Catalog, refers
 from hooks.aruba.model.kind import Kind
-from hooks.aruba.model.phases import GROUP, TIMED, VERSION, Phase
 from hooks.contract.requests import Parent, Related
 from hooks.meta.deadline import Deadline
-from hooks.meta.outcomes import Trouble
+from hooks.meta.outcomes import KubeFailure
+from hooks.runtime.ports import KubePort
 
 
-def shown(kind: Kind, catalog: Catalog, parent: Parent, related: Related) -> Kin:
-    """The family among the objects that the hook was shown; those may be a moment old."""
-    children = [m for child in catalog.children(kind) for m in _members(child, related)]
-    users = [m for user in catalog.users(kind) for m in _members(user, related)]
-    return _sorted(kind, catalog, parent, children, users)
+class DependentState(Enum):
+    """What depends on an object that is being deleted."""
+
+    NONE = auto()
+    CHILDREN = auto()
+    """Owned objects that must be deleted first."""
+    IN_USE = auto()
+    """Other objects refer to it."""
+    PROTECTED = auto()
+    """A policy forbids the deletion, of the object or of a dependent."""
+    UNKNOWN = auto()
+    """The dependents could not be listed."""
 
 
-async def listed(kind: Kind, catalog: Catalog, parent: Parent, kube: KubePort, deadline: Deadline) -> Kin:
-    """The family from live lists: what the parent's own DELETE must rest on."""
-    children: list[Member] = []
-    users: list[Member] = []
-    uid = parent.metadata.uid
-    wanted = [(child, f"{OWNER}{kind.names.singular}={uid}", children) for child in catalog.children(kind)]
-    wanted += [(user, f"{uses(uid)}=true", users) for user in catalog.users(kind)]
-    for other, selector, into in wanted:
-        found = await kube.labelled(other.names.plural, selector, deadline)
-        if isinstance(found, Trouble):
-            return Kin(trouble=found)
-        into += [Member(other, raw) for raw in found]
-    return _sorted(kind, catalog, parent, children, users)
+class Dependents(NamedTuple):
+    """The objects that depend on one, or why they are unknown."""
+
+    children: tuple[OtherObject, ...] = ()
+    users: tuple[OtherObject, ...] = ()
+    outside_users: tuple[OtherObject, ...] = ()
+    """Users that are not deleted together with this object."""
+    blockers: tuple[str, ...] = ()
+    """One sentence for each policy that forbids the deletion."""
+    failure: KubeFailure | None = None
+
+    @property
+    def state(self) -> DependentState:
+        if self.failure is not None:
+            return DependentState.UNKNOWN
+        if self.blockers:
+            return DependentState.PROTECTED
+        if self.outside_users:
+            return DependentState.IN_USE
+        if self.children:
+            return DependentState.CHILDREN
+        return DependentState.IN_USE if self.users else DependentState.NONE
+
+    def next_children(self) -> tuple[OtherObject, ...]:
+        """Returns the children to delete now: a child waits while a sibling of another kind may use it."""
+        kinds = {child.kind.names.kind: child.kind for child in self.children}
+
+        def used(child: OtherObject) -> bool:
+            name = child.kind.names.kind
+            return any(refers(other, name) for other in kinds.values() if other.names.kind != name)
+
+        return tuple(c for c in self.children if not c.deleting and not used(c) and _has_finalizer(c))
 
 
-def _members(kind: Kind, related: Related) -> list[Member]:
-    return [Member(kind, raw) for raw in related.get(f"{kind.names.kind}.{GROUP}/{VERSION}", {}).values()]
+def _has_finalizer(child: OtherObject) -> bool:
+    """Whether a deletion of this object is sure to delete its resource too.
 
-
-def _sorted(kind: Kind, catalog: Catalog, parent: Parent, children: list[Member], users: list[Member]) -> Kin:
-    """A labelled object is a child, or a user, only if its spec names this parent, and a user only while it may hold
-    something in the cloud. A user outside of what goes with this object blocks it before anything is touched.
+    `kubectl replace` removes the finalizer until the next pass.
     """
-    own: Raw = {"namespace": parent.metadata.namespace, "name": parent.metadata.name}
-    owned = [m for m in children if m.belongs_to(own)]
-    using = [m for m in users if _uses(kind, m, own) and _holds(m)]
-    using.sort(key=_path)
-    inside = {one.names.kind for one in catalog.below(kind)}
-    outside = tuple(m for m in using if m.kind.names.kind not in inside)
-    return Kin(tuple(sorted(owned, key=_path)), tuple(using), outside)
+    finalizers = child.metadata.get("finalizers") or ()
+    return not child.id or any(str(name).startswith("metacontroller.io/") for name in finalizers)
 
 
-def _path(member: Member) -> str:
-    return member.path
+def shown_dependents(kind: Kind, catalog: Catalog, parent: Parent, related: Related) -> Dependents:
+    """Returns the dependents in the hook call, which may show an older state."""
+    children = [other for child in catalog.children(kind) for other in objects_of(child, related)]
+    users = [other for user in catalog.users(kind) for other in objects_of(user, related)]
+    return _confirmed(kind, catalog, parent, children, users)
 
 
-def _uses(kind: Kind, member: Member, parent: Raw) -> bool:
-    fields = [f for f in member.kind.references if f.to is not None and f.to.kind == kind.names.kind]
-    return any(member.names(field.name, parent) for field in fields)
+async def list_dependents(
+    kind: Kind, catalog: Catalog, parent: Parent, kube: KubePort, deadline: Deadline
+) -> Dependents:
+    """Lists the dependents live, as a DELETE requires."""
+    children: list[OtherObject] = []
+    users: list[OtherObject] = []
+    uid = parent.metadata.uid
+    lists = [(child, f"{OWNER_LABEL}{kind.names.singular}={uid}", children) for child in catalog.children(kind)]
+    lists += [(user, f"{user_label(uid)}=true", users) for user in catalog.users(kind)]
+    for other, selector, into in lists:
+        found = await kube.list_objects(other.names.plural, selector, deadline)
+        if isinstance(found, KubeFailure):
+            return Dependents(failure=found)
+        into += [other_object(other, raw) for raw in found]
+    return _confirmed(kind, catalog, parent, children, users)
 
 
-def _holds(member: Member) -> bool:
-    """It has, or may have, a resource: a user that never got as far as a creation holds nothing."""
-    if member.phase == Phase.DELETED:
-        return False
-    status = member.raw.get("status") or {}
-    mark = (member.raw["metadata"].get("annotations") or {}).get(CREATE_PENDING, "none")
-    return bool(status.get("resourceID")) or member.phase in TIMED or not mark.startswith("none")
+def _confirmed(
+    kind: Kind, catalog: Catalog, parent: Parent, children: list[OtherObject], users: list[OtherObject]
+) -> Dependents:
+    """Keeps the objects whose spec refers to this one, because anybody can set a label."""
+    owned = sorted((child for child in children if is_child(child, parent)), key=str)
+    using = sorted(confirmed_users(kind, parent, users), key=str)
+    below = {one.names.kind for one in catalog.below(kind)}
+    outside = tuple(user for user in using if user.kind.names.kind not in below)
+    return Dependents(tuple(owned), tuple(using), outside)
+
+
+def is_child(child: OtherObject, parent: Parent) -> bool:
+    """Whether the spec of the child names this parent as its owner."""
+    meta, owner = parent.metadata, child.kind.owner
+    return owner is not None and child.refers_to(owner.name, meta.namespace, meta.name)

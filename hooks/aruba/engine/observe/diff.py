@@ -1,111 +1,283 @@
-"""Spec against cloud, field by field: what a call can settle, what nothing can, and what was only added elsewhere.
+"""Compares the spec with the cloud resource: what a request can change, what none can, and what only drifted.
 
-Also what the live resource says of its own parents, against where it was made (post validation, promise EN-23).
+A field that the spec leaves unset is never a difference, and neither is a value that the cloud does not return. Lists
+compare as sets, names from the platform without regard to case, references by ID (protocol §14).
 """
 
 from __future__ import annotations
 
-from collections.abc import Iterator
+import hashlib
+import json
+from collections.abc import Iterator, Mapping
+from enum import Enum, auto
+from typing import Any, NamedTuple
 
-from hooks.aruba.engine.findings import Comparison, Extra, Needed, Refused, Resolved
-from hooks.aruba.engine.read.status import Past
-from hooks.aruba.engine.sides import Values, actual, as_set, differ, digest, wanted
-from hooks.aruba.engine.values import Violation
-from hooks.aruba.model.fields import FieldSpec
+from hooks.aruba.engine.read.context import Context
+from hooks.aruba.engine.read.references import References
+from hooks.aruba.engine.read.status import Origin
+from hooks.aruba.engine.read.validation import Violation
+from hooks.aruba.model.annotations import is_owner_tag
+from hooks.aruba.model.fields import FieldSpec, value_at
 from hooks.aruba.model.kind import Action, Change, Kind
 from hooks.aruba.model.live import Live, last_segment
+from hooks.meta.outcomes import KubeFailure
+
+Values = Mapping[str, Any]
 
 
-def compare(kind: Kind, resolved: Resolved, past: Past, live: Live | None, path: str | None) -> Comparison:
-    """All differences between the spec and a settled resource; none without a resource or a readable spec."""
-    if live is None or resolved.spec is None:
-        return Comparison()
-    asked, has = wanted(kind, resolved), actual(kind, live)
-    differing = [f for f in kind.fields if f.compared and differ(kind, f, asked[f.name], has[f.name])]
-    calls = [call for change in kind.changes for call in _needed(kind, change, differing, (asked, has), past, resolved)]
-    refused = list(_elsewhere(kind, resolved, path))
-    refused += [Refused(f.name, asked[f.name], has[f.name]) for f in differing if not _settled(kind, f, asked, has)]
-    return Comparison(
-        calls=tuple(calls),
-        refused=tuple(refused),
-        extra=tuple(_extra(kind, differing, asked, has, past)),
-        strays=tuple(_strays(kind, live, path)),
-        awaited=tuple(_awaited(kind, differing, has, resolved)),
-        asked=digest(asked) if all(target.id for target in resolved.targets) else "",
+class DiffKind(Enum):
+    """The kinds of difference between spec and cloud resource."""
+
+    NONE = auto()
+    PENDING = auto()
+    """A request can settle it."""
+    IMMUTABLE = auto()
+    """No request can settle it."""
+    BOTH = auto()
+
+
+class ImmutableField(NamedTuple):
+    """A difference that no request can settle."""
+
+    field: str
+    wanted: Any
+    actual: Any
+
+
+class UnmanagedLink(NamedTuple):
+    """IDs that are attached in the cloud and neither in the spec nor attached by the operator."""
+
+    field: str
+    ids: frozenset[str]
+
+
+class PendingChange(NamedTuple):
+    """One request that settles the differences in `fields`; for an action, `add` and `remove` are IDs."""
+
+    change: Change
+    fields: tuple[str, ...]
+    digest: str
+    add: frozenset[str] = frozenset()
+    remove: frozenset[str] = frozenset()
+
+
+class Diff(NamedTuple):
+    """All differences between spec and cloud resource."""
+
+    changes: tuple[PendingChange, ...] = ()
+    """Requests to send, in the order of the kind's declaration. A pass sends only the first."""
+    drift: tuple[PendingChange, ...] = ()
+    """Changes that the drift policy does not allow: they are only reported."""
+    drifted: bool = False
+    """The difference comes from a change in the cloud, not from an edit of the spec."""
+    immutable: tuple[ImmutableField, ...] = ()
+    defaulted: tuple[str, ...] = ()
+    """Fields in which an adopted resource differs only from the schema's default."""
+    unmanaged: tuple[UnmanagedLink, ...] = ()
+    wrong_parents: tuple[Violation, ...] = ()
+    """Parents that the cloud shows and that differ from those the resource was created in."""
+    waits: tuple[str, ...] = ()
+    """Why referenced objects cannot be attached yet, one clause each."""
+    digest: str = ""
+    """Digest of the desired values; empty while the ID of a reference is unknown."""
+    protected: tuple[str, ...] = ()
+    """Why resources stay attached that the spec no longer names, one clause each."""
+    failure: KubeFailure | None = None
+    """Why it is unknown which resources are protected: no change may be sent yet."""
+
+    @property
+    def kind(self) -> DiffKind:
+        if self.changes:
+            return DiffKind.BOTH if self.immutable else DiffKind.PENDING
+        return DiffKind.IMMUTABLE if self.immutable else DiffKind.NONE
+
+
+def compare(ctx: Context, live: Live | None) -> Diff:
+    """Compares the spec with a resource that is ready. Without a resource or a valid spec there is no difference."""
+    kind, references = ctx.kind, ctx.references
+    if live is None or references.spec is None:
+        return Diff()
+    desired, actual = desired_values(kind, references), actual_values(kind, live)
+    differing = [f for f in kind.fields if f.compared and differs(kind, f, desired[f.name], actual[f.name])]
+    unwritten = ctx.defaulted_fields
+    defaulted = tuple(f.name for f in differing if f.name in unwritten)
+    differing = [f for f in differing if f.name not in defaulted]
+    changes = tuple(
+        pending for change in kind.changes for pending in _pending(ctx, change, differing, (desired, actual))
+    )
+    known = all(reference.id for reference in references.objects)
+    asked = digest(desired) if known else ""
+    drifted = _has_drifted(ctx, changes, asked)
+    reported = drifted and not ctx.corrects_drift
+    return Diff(
+        changes=() if reported else changes,
+        drift=changes if reported else (),
+        drifted=drifted,
+        immutable=(*_moved_references(ctx), *_immutable(kind, differing, desired, actual)),
+        defaulted=defaulted,
+        unmanaged=tuple(_unmanaged(ctx, differing, desired, actual)),
+        wrong_parents=tuple(_wrong_parents(ctx, live)),
+        waits=tuple(_waits(ctx, differing, actual)),
+        digest=asked,
     )
 
 
-def _elsewhere(kind: Kind, resolved: Resolved, path: str | None) -> Iterator[Refused]:
-    """References on the path that lead elsewhere than where the resource is: it cannot be moved."""
-    for name, has in kind.collection.ids(path or "").items():
-        field = kind.parent_field(name)
-        asked = resolved.ids(field)
-        if isinstance(asked, str) and asked != has.lower():
-            yield Refused(field.name, asked, has)
+def _has_drifted(ctx: Context, changes: tuple[PendingChange, ...], asked: str) -> bool:
+    """Tells drift from an edit: the spec is still the one that the cloud was last seen to match.
 
-
-def _strays(kind: Kind, live: Live, path: str | None) -> Iterator[Violation]:
-    """Parents that the live resource names, where they are others than those it was made in. Lenient: a parent that
-    is not named is no conflict (behaviour §5 W16).
+    While the ID of a reference is unknown, a difference counts as drift. So does what the Go operator left different,
+    until the spec is edited.
     """
-    for name, made_in in kind.collection.ids(path or "").items():
-        said = live.meta("project.id") if name == "project" else last_segment(live.get(f"{name}.uri"))
-        if isinstance(said, str) and said and said.lower() != made_in.lower():
-            field = kind.parent_field(name)
+    applied = ctx.previous.applied_spec
+    if not changes:
+        return False
+    return asked in ("", applied) if applied else ctx.origin is Origin.GO_OPERATOR
+
+
+def _immutable(kind: Kind, differing: list[FieldSpec], desired: Values, actual: Values) -> Iterator[ImmutableField]:
+    for field in differing:
+        if not _changeable(kind, field, desired, actual):
+            yield ImmutableField(field.name, desired[field.name], actual[field.name])
+
+
+def _moved_references(ctx: Context) -> Iterator[ImmutableField]:
+    """References to another parent than the one that the resource was created in: it cannot be moved."""
+    for name, created_in in ctx.kind.collection.ids(ctx.path or "").items():
+        field = ctx.kind.parent_field(name)
+        desired = ctx.references.ids(field)
+        if isinstance(desired, str) and desired != created_in.lower():
+            yield ImmutableField(field.name, desired, created_in)
+
+
+def _wrong_parents(ctx: Context, live: Live) -> Iterator[Violation]:
+    """Compares the parents that the cloud shows with those the resource was created in (EN-26).
+
+    A parent that the cloud does not show is no contradiction (W16).
+    """
+    for name, created_in in ctx.kind.collection.ids(ctx.path or "").items():
+        shown = live.meta("project.id") if name == "project" else last_segment(live.get(f"{name}.uri"))
+        if isinstance(shown, str) and shown and shown.lower() != created_in.lower():
+            field = ctx.kind.parent_field(name)
             parent = field.to.kind if field.to is not None else name
-            text = f"the cloud says that it belongs to {parent} {said}, but spec.{field.name} leads to {made_in}"
+            text = f"the cloud shows it in {parent} {shown}, but spec.{field.name} refers to {created_in}"
             yield Violation(f"{parent}MustMatchCloud", text)
 
 
-def _settled(kind: Kind, field: FieldSpec, asked: Values, has: Values) -> bool:
-    """Whether some change covers this difference."""
+def _changeable(kind: Kind, field: FieldSpec, desired: Values, actual: Values) -> bool:
+    """Whether a request can settle the difference in this field."""
     if field.name not in kind.mutable:
         return False
-    return not (field.grows and asked[field.name] < has[field.name])
+    return not (field.grows and desired[field.name] < actual[field.name])
 
 
-def _needed(
-    kind: Kind,
-    change: Change,
-    differing: list[FieldSpec],
-    sides: tuple[Values, Values],
-    past: Past,
-    resolved: Resolved,
-) -> list[Needed]:
-    """The change, when it has something to do. Only what we attached is ever taken away, and only while every
-    reference of the list is known: an object that is missing for a moment must not detach anything.
+def _pending(
+    ctx: Context, change: Change, differing: list[FieldSpec], values: tuple[Values, Values]
+) -> Iterator[PendingChange]:
+    """The request for this change, if one is needed.
+
+    An action removes only what the operator attached, and only while the ID of every reference in the list is known:
+    an object that is missing for a moment must not detach anything.
     """
-    asked, has = sides
-    fields = [f for f in differing if f.name in change.fields and _settled(kind, f, asked, has)]
+    desired, actual = values
+    fields = [f for f in differing if f.name in change.fields and _changeable(ctx.kind, f, desired, actual)]
     if not fields:
-        return []
+        return
     names = tuple(f.name for f in fields)
     if not isinstance(change, Action):
-        return [Needed(change, names, digest({name: asked[name] for name in change.fields}))]
+        yield PendingChange(change, names, digest({name: desired[name] for name in change.fields}))
+        return
     field = fields[0]
-    want, there = as_set(asked[field.name]), as_set(has[field.name])
-    known = all(target.id for target in resolved.of(field.name))
-    ours = past.ids_of(field.id_field) if known else frozenset()
-    ready = frozenset(target.id.lower() for target in resolved.of(field.name) if target.ready)
-    add, remove = (want - there) & ready, (there & ours) - want
-    if not add and not remove:
-        return []
-    return [Needed(change, names, digest([change.name, add, remove]), add, remove)]
+    references = ctx.references.of(field.name)
+    wanted, attached = as_set(desired[field.name]), as_set(actual[field.name])
+    known = all(reference.id for reference in references)
+    ours = ctx.previous.ids_of(field.id_field) if known else frozenset()
+    ready = frozenset(reference.id.lower() for reference in references if reference.ready)
+    add, remove = (wanted - attached) & ready, (attached & ours) - wanted
+    if not field.many and not wanted <= attached | add:
+        return  # the server keeps its address until the new one is ready
+    if add or remove:
+        yield PendingChange(change, names, digest([change.name, add, remove]), add, remove)
 
 
-def _awaited(kind: Kind, differing: list[FieldSpec], has: Values, resolved: Resolved) -> Iterator[str]:
-    """What is wanted, not attached, and cannot be named in a call as it is: an address whose resource is lost."""
+def _waits(ctx: Context, differing: list[FieldSpec], actual: Values) -> Iterator[str]:
+    """Why a reference is not attached although its ID is known, for example because its resource is lost."""
     for field in differing:
-        if field.name in kind.mutable and field.to is not None:
-            there = as_set(has[field.name])
-            yield from (t.missing for t in resolved.of(field.name) if t.id and t.id.lower() not in there and t.missing)
+        if field.name in ctx.kind.mutable and field.to is not None:
+            attached = as_set(actual[field.name])
+            references = [r for r in ctx.references.of(field.name) if r.id and r.id.lower() not in attached]
+            yield from (reference.problem for reference in references if reference.problem)
 
 
-def _extra(kind: Kind, differing: list[FieldSpec], asked: Values, has: Values, past: Past) -> Iterator[Extra]:
-    """What was attached elsewhere: neither wanted nor ever ours. It is told, and left alone (cases 64)."""
-    actions = {name for change in kind.changes if isinstance(change, Action) for name in change.fields}
+def _unmanaged(ctx: Context, differing: list[FieldSpec], desired: Values, actual: Values) -> Iterator[UnmanagedLink]:
+    """Finds what somebody else attached: it is reported and left alone (cases 64)."""
+    actions = {name for change in ctx.kind.changes if isinstance(change, Action) for name in change.fields}
     for field in differing:
         if field.name in actions:
-            more = as_set(has[field.name]) - as_set(asked[field.name]) - past.ids_of(field.id_field)
-            if more:
-                yield Extra(field.name, more)
+            ours = as_set(desired[field.name]) | ctx.previous.ids_of(field.id_field)
+            if more := as_set(actual[field.name]) - ours:
+                yield UnmanagedLink(field.name, more)
+
+
+def desired_values(kind: Kind, references: References) -> Values:
+    """Returns what the spec asks for, in the form in which `actual_values` returns the cloud's side."""
+    values = {f.name: _desired(f, references) for f in kind.fields if f.compared}
+    return kind.translation.plain(values) if kind.translation is not None else values
+
+
+def actual_values(kind: Kind, live: Live) -> Values:
+    """Returns what the cloud has; None for a value that it does not return."""
+    plain = kind.translation.read(live) if kind.translation is not None else live
+    return {f.name: _actual(f, plain) for f in kind.fields if f.compared}
+
+
+def differs(kind: Kind, field: FieldSpec, desired: Any, actual: Any) -> bool:
+    """Whether the cloud has another value than the spec asks for."""
+    if actual is None:
+        return False
+    if field.to is not None:
+        return (desired is not None or field.seen is not None) and as_set(desired) != as_set(actual)
+    if desired is None:
+        return False
+    if field.name == "tags" and field.name not in kind.mutable:
+        return not desired <= actual  # the API cannot remove additional tags of this kind, and they do no harm
+    return bool(_normalized(field, desired) != _normalized(field, actual))
+
+
+def digest(values: Any) -> str:
+    """Returns a short digest of values, the same in every process and replica."""
+    text = json.dumps(values, sort_keys=True, default=lambda value: sorted(map(str, value)))
+    return hashlib.sha256(text.encode()).hexdigest()[:12]
+
+
+def as_set(value: Any) -> frozenset[str]:
+    """Returns one ID, several or None as a set."""
+    if value is None:
+        return frozenset()
+    return value if isinstance(value, frozenset) else frozenset({value})
+
+
+def _normalized(field: FieldSpec, value: Any) -> Any:
+    """Ignores surrounding blanks, and the case of names that the platform defines (cases 15)."""
+    if not isinstance(value, str):
+        return value
+    return value.strip().casefold() if field.word else value.strip()
+
+
+def _desired(field: FieldSpec, references: References) -> Any:
+    """Returns None for an unset field: the cloud's value stays. An empty list removes everything."""
+    if field.to is not None:
+        return references.ids(field)
+    assert references.spec is not None
+    value = value_at(references.spec, field.name)
+    if field.name == "tags" and value is not None:
+        return frozenset(tag for tag in value if not is_owner_tag(tag))
+    return frozenset(value) if isinstance(value, tuple) else value
+
+
+def _actual(field: FieldSpec, live: Live) -> Any:
+    value = field.read(live)
+    if field.name == "tags":
+        return frozenset(tag for tag in live.tags if not is_owner_tag(tag))
+    if field.to is not None and not field.many and isinstance(value, frozenset):
+        return next(iter(value)) if len(value) == 1 else value
+    return frozenset(value) if isinstance(value, list) else value

@@ -1,125 +1,114 @@
-"""What keeps a look from being believed, and what in the cloud stands against a creation. `observe` asks.
+"""Decides whether a 404 or an empty list proves that a resource does not exist (protocol §7.3, cases 14, 55).
 
-A resource that is not found may be behind a gateway that has lost its way; a name that is free may still be refused,
-because of a neighbour or of something that the spec points at (design §5.7, cases 14, 27, 55).
+A misconfigured gateway or a wrong API key returns 404 for everything. So the project must answer too.
 """
 
 from __future__ import annotations
 
-from collections.abc import Iterable
 from datetime import datetime, timedelta
-from types import MappingProxyType
 
-from hooks.aruba.engine.ports import CloudPort
-from hooks.aruba.engine.story import Known, Observed
-from hooks.aruba.engine.values import Cloud, Mark, Violation, Wish
+from hooks.aruba.engine.observe.observation import MaxAge
+from hooks.aruba.engine.read.context import Context, Goal
+from hooks.aruba.model.annotations import NOTHING_PENDING, RESOURCE_ACCOUNT, recorded_value
 from hooks.aruba.model.failure import Cause, Failure
-from hooks.aruba.model.kind import Pointer, rule
-from hooks.aruba.model.live import Live
-from hooks.aruba.model.states import Standing, standing
-from hooks.aruba.model.wire import Around
+from hooks.aruba.model.ports import CloudPort
+from hooks.aruba.model.wire import ProjectVisibility
 from hooks.meta.deadline import Deadline
 
-LATELY = timedelta(seconds=60)
-"""How old a look at what a spec points at may be."""
-FRESH = timedelta(seconds=2)
-"""How old an answer of the project may be that makes a 404 believed; passes woken together share it."""
-DOUBTS = MappingProxyType({Around.GONE: 1, Around.LAST: 2, Around.NOTHING: 2})
-"""How many propagation windows a deletion waits before it believes in the loss of its whole project."""
+WINDOWS = 2
+"""How many create windows a deletion waits before it accepts that the whole project is gone."""
 
 
-def expected(known: Known) -> bool:
-    """Its end was asked for, and the cloud agreed."""
-    return known.wish is Wish.DELETE and known.past.asked_to_delete and known.past.next_attempt is None
+def deletion_accepted(ctx: Context) -> bool:
+    """Whether the cloud accepted our DELETE, so that a 404 is expected."""
+    return ctx.goal is Goal.DELETE and ctx.previous.delete_accepted and ctx.previous.next_attempt is None
 
 
-async def doubted(
-    known: Known, cloud: CloudPort, resource_id: str, deadline: Deadline, sent: datetime | None = None
+async def confirm_not_found(
+    ctx: Context, cloud: CloudPort, resource_id: str, deadline: Deadline, sent: datetime | None = None
 ) -> Failure | None:
-    """Why absence is not believed yet. Nothing is made again while a whole tenant looks empty; a deletion, which
-    could leave something behind for ever, looks twice, a window apart. What we asked to go is expected to be gone;
-    `sent`: when this pass sent a DELETE, whatever became of it; what was seen before proves nothing then.
+    """Returns None if the absence is proven, else the failure to report.
+
+    `sent` is the time at which this pass sent a DELETE: only a later reading of the project counts then.
     """
-    if expected(known):
+    if deletion_accepted(ctx):
         return None
-    around = await cloud.around(known.tenant, known.path or "", resource_id, sent or known.now - FRESH, deadline)
-    if isinstance(around, Failure):
-        return around
-    if around is Around.STANDS or _believed(known, around, resource_id, sent is not None):
+    since = ctx.now - MaxAge.TO_CONFIRM if sent is None else sent + timedelta(milliseconds=1)
+    seen = await cloud.project_visibility(ctx.tenant, ctx.path or "", resource_id, since, deadline)
+    if isinstance(seen, Failure):
+        return seen
+    if seen is ProjectVisibility.PROJECT_ANSWERS and _project_id(ctx):
         return None
-    if _looked_twice(known, around):
+    account = await cloud.account(ctx.tenant, deadline)
+    if isinstance(account, Failure):
+        return account
+    if _recorded_account(ctx) not in ("", account):
+        return _other_account(ctx)
+    if seen is ProjectVisibility.PROJECT_ANSWERS or _accepted(ctx, seen, resource_id, sent is not None):
         return None
-    return _alone(known) if around is Around.GONE else _blind(known)
+    if _confirmed_later(ctx):
+        return None
+    return _project_missing(ctx) if seen is ProjectVisibility.PROJECT_GONE else _nothing_visible(ctx)
 
 
-def _believed(known: Known, around: Around, resource_id: str, asked: bool) -> bool:
-    """Of what is wanted: that its project is gone, and the loss of a last project. Of what is to go: only the end of a
-    last project that a DELETE was sent for, or that no answer ever told of.
+def _recorded_account(ctx: Context) -> str:
+    """Returns the account that showed the resource, or that a create request with an unknown result was sent with."""
+    if ctx.previous.account:
+        return ctx.previous.account
+    sent = ctx.previous.resource_id or ctx.mark not in NOTHING_PENDING
+    return (recorded_value(ctx.parent.metadata, RESOURCE_ACCOUNT) or "") if sent else ""
+
+
+def _accepted(ctx: Context, seen: ProjectVisibility, resource_id: str, sent: bool) -> bool:
+    """Whether the loss of the project is accepted at once.
+
+    If the resource is wanted, that needs another sign: the Project has a new ID, or it was the last one. A deletion
+    accepts only the loss of a last project, and only if a DELETE was sent for it or its ID was never known.
     """
-    if known.wish is Wish.DELETE:
-        return around is Around.LAST and (asked or known.past.asked_to_delete or not resource_id)
-    return around in (Around.GONE, Around.LAST)
+    if ctx.goal is Goal.DELETE:
+        expected = sent or ctx.previous.delete_accepted or not resource_id
+        return seen is ProjectVisibility.LAST_PROJECT_GONE and expected
+    parents = ctx.references.parent_ids(ctx.kind) or {}
+    replaced = parents.get("project", _project_id(ctx)).lower() != _project_id(ctx).lower()
+    return seen is ProjectVisibility.LAST_PROJECT_GONE or (seen is ProjectVisibility.PROJECT_GONE and replaced)
 
 
-def _looked_twice(known: Known, around: Around) -> bool:
-    since = known.past.missing
-    return known.wish is Wish.DELETE and since is not None and known.now - since >= DOUBTS[around] * known.policy.window
+def _confirmed_later(ctx: Context) -> bool:
+    """Whether a deletion has seen the same for long enough."""
+    since = ctx.previous.missing_since
+    if ctx.goal is not Goal.DELETE or since is None:
+        return False
+    return ctx.now - since >= WINDOWS * ctx.settings.create_window
 
 
-def _blind(known: Known) -> Failure:
+def _nothing_visible(ctx: Context) -> Failure:
     text = (
-        f"neither {_what(known)} nor any other project is found, as if the whole tenant were empty; nothing is made "
-        f"again and nothing forgotten"
+        f"the API shows neither {_project(ctx)} nor any other project, which may be an error: the operator creates and "
+        f"deletes nothing"
     )
     return Failure(Cause.BLIND, text, title="Nothing is visible")
 
 
-def _alone(known: Known) -> Failure:
-    text = f"{_what(known)} is not found, others are; looked for once more before that is believed"
+def _project_missing(ctx: Context) -> Failure:
+    text = (
+        f"the API shows other projects, but not {_project(ctx)}: the operator checks again before it treats the "
+        f"project as deleted"
+    )
     return Failure(Cause.BLIND, text, title="The project is not found")
 
 
-def _what(known: Known) -> str:
-    ids = known.kind.collection.ids(known.path or "")
-    return f"project {ids.get('project') or known.past.resource_id}"
+def _other_account(ctx: Context) -> Failure:
+    text = (
+        f"the API does not show {_project(ctx)}, and the API key is not the one that the resource was created with: "
+        f"the operator creates and deletes nothing until the API key is corrected"
+    )
+    return Failure(Cause.BLIND, text, title="Another API key")
 
 
-async def obstructed(
-    known: Known, path: str, rows: Iterable[Live], cloud: CloudPort, deadline: Deadline
-) -> Observed | None:
-    """What stands against a first creation, None when nothing does."""
-    if known.wish is not Wish.KEEP or known.mark is not Mark.INTENT or known.resolved.spec is None:
-        return None
-    for sibling in known.kind.siblings:
-        for row in rows:
-            text = sibling.test(known.resolved.spec, row) if _stays(known, row) else None
-            if text:
-                return Observed(Cloud.FOREIGN, row, obstacle=Violation(rule(sibling.test), text))
-    for pointer in known.kind.pointers:
-        found = await _pointed(known, pointer, path, cloud, deadline)
-        if found is not None:
-            return found
-    return None
+def _project(ctx: Context) -> str:
+    return f"project {_project_id(ctx) or ctx.previous.resource_id or ctx.parent.metadata.name}"
 
 
-def _stays(known: Known, row: Live) -> bool:
-    return standing(known.kind.states, row.state) not in (Standing.LEAVING, Standing.GONE)
-
-
-async def _pointed(known: Known, pointer: Pointer, path: str, cloud: CloudPort, deadline: Deadline) -> Observed | None:
-    uri = pointer.path(known.resolved.spec)
-    if uri is None:
-        return None
-    name = f"{pointer.field.split('.')[0].capitalize()}MustExist"
-    within = pointer.within.format_map(known.kind.collection.ids(path))
-    collection, _, resource_id = uri.rstrip("/").rpartition("/")
-    if collection.lower() != within.lower() or not resource_id:
-        text = f"spec.{pointer.field} {uri!r} is not of the form {within}/<id>"
-        return Observed(Cloud.FOREIGN, obstacle=Violation(name, text))
-    seen = await cloud.item(known.tenant, within, resource_id, known.now - LATELY, deadline, proof=True)
-    if isinstance(seen, Failure):
-        return Observed(Cloud.SILENT, None, seen)
-    if seen.live is None:
-        text = f"spec.{pointer.field} {uri!r} is not there in the cloud"
-        return Observed(Cloud.FOREIGN, obstacle=Violation(name, text))
-    return None
+def _project_id(ctx: Context) -> str:
+    """The ID of the project that contains the resource; empty for a Project."""
+    return ctx.kind.collection.ids(ctx.path or "").get("project", "")

@@ -1,90 +1,129 @@
-"""Who holds what: before a call that takes something for itself alone, and before a DELETE that would leave holders.
+"""Finds reasons why the cloud would refuse a request, before the request is sent.
 
-The cloud refuses both, often in words that help nobody; a look beforehand names the holder (cases 31, 45).
+The API refuses it too, but often without saying which resource is in the way (cases 31, 45).
 """
 
 from __future__ import annotations
 
 from collections.abc import Iterable
-from datetime import timedelta
 
-from hooks.aruba.engine.act.requests import uri
-from hooks.aruba.engine.findings import NAMED
-from hooks.aruba.engine.ports import Ports
-from hooks.aruba.engine.story import Story
-from hooks.aruba.engine.values import Target
+from hooks.aruba.engine.observe.observation import MaxAge, Observation, ResourceState, state_of
+from hooks.aruba.engine.read.context import Context
+from hooks.aruba.engine.read.others import OtherObject
+from hooks.aruba.engine.read.references import reference_uri
+from hooks.aruba.engine.read.validation import Violation
 from hooks.aruba.model.failure import Cause, Failure
-from hooks.aruba.model.kind import Holder
+from hooks.aruba.model.kind import Holder, Pointer, rule
 from hooks.aruba.model.live import Live, last_segment, linked
+from hooks.aruba.model.ports import CloudPort, Ports
+from hooks.aruba.model.states import StateClass
 from hooks.meta.deadline import Deadline
-
-LATELY = timedelta(seconds=15)
-"""How old a look may be that shows something to be free; the cloud itself judges what happens within that time."""
-
-AFTER_A_REFUSAL = timedelta(seconds=1)
-"""How old it may be once a call was refused."""
+from hooks.meta.text import some_of
 
 
-async def taken(story: Story, ids: Iterable[str], ports: Ports, deadline: Deadline) -> Failure | None:
-    """Why the resources of these IDs, referred to for exclusive use, cannot be had: somebody else holds one."""
-    wanted = frozenset(ids)
-    exclusive = {field.name for field in story.kind.references if field.exclusive}
-    for target in story.resolved.targets:
-        if target.field in exclusive and target.id.lower() in wanted:
-            failure = await _held(story, target, ports, deadline)
+async def check_neighbours(
+    ctx: Context, path: str, rows: Iterable[Live], cloud: CloudPort, deadline: Deadline
+) -> Observation | None:
+    """Before the first create: checks the other resources of the collection, and resources that the spec names."""
+    if not ctx.may_create or ctx.references.spec is None:
+        return None
+    staying = [row for row in rows if state_of(ctx, row) not in (StateClass.DELETING, StateClass.GONE)]
+    for sibling in ctx.kind.siblings:
+        for row in staying:
+            if text := sibling.test(ctx.references.spec, row):
+                return Observation(ResourceState.NOT_OURS, row, violation=Violation(rule(sibling.test), text))
+    for pointer in ctx.kind.pointers:
+        found = await _check_pointer(ctx, pointer, path, cloud, deadline)
+        if found is not None:
+            return found
+    return None
+
+
+async def _check_pointer(
+    ctx: Context, pointer: Pointer, path: str, cloud: CloudPort, deadline: Deadline
+) -> Observation | None:
+    """Checks that a resource exists that the spec names by its cloud path."""
+    uri = pointer.path(ctx.references.spec)
+    if uri is None:
+        return None
+    name = f"{pointer.field.split('.')[0].capitalize()}MustExist"
+    within = pointer.within.format_map(ctx.kind.collection.ids(path))
+    collection, _, resource_id = uri.rstrip("/").rpartition("/")
+    if collection.lower() != within.lower() or not resource_id:
+        text = f"spec.{pointer.field} {uri!r} is not of the form {within}/<id>"
+        return Observation(ResourceState.NOT_OURS, violation=Violation(name, text))
+    since = ctx.now - MaxAge.OF_NAMED_RESOURCE
+    seen = await cloud.get_resource(ctx.tenant, within, resource_id, since, deadline, proof=True)
+    if isinstance(seen, Failure):
+        return Observation(ResourceState.UNREACHABLE, failure=seen)
+    if seen.live is None:
+        text = f"spec.{pointer.field} {uri!r} does not exist in the cloud"
+        return Observation(ResourceState.NOT_OURS, violation=Violation(name, text))
+    return None
+
+
+async def held_by_other(ctx: Context, ids: Iterable[str], ports: Ports, deadline: Deadline) -> Failure | None:
+    """Checks whether another resource uses one of these, which serve only one user at a time."""
+    needed = frozenset(ids)
+    exclusive = {field.name for field in ctx.kind.references if field.exclusive}
+    for reference in ctx.references.objects:
+        if reference.field in exclusive and reference.id.lower() in needed:
+            failure = await _check_holder(ctx, reference, ports, deadline)
             if failure is not None:
                 return failure
     return None
 
 
-async def _held(story: Story, target: Target, ports: Ports, deadline: Deadline) -> Failure | None:
-    path, _, resource_id = uri(story.catalog, target).rpartition("/")
-    age = LATELY if story.past.next_attempt is None else AFTER_A_REFUSAL
-    seen = await ports.cloud.item(story.tenant, path, resource_id, ports.clock.now() - age, deadline, proof=False)
+async def _check_holder(ctx: Context, reference: OtherObject, ports: Ports, deadline: Deadline) -> Failure | None:
+    path, _, resource_id = reference_uri(reference).rpartition("/")
+    age = MaxAge.OF_HOLDERS if ctx.previous.next_attempt is None else MaxAge.OF_HOLDERS_AFTER_REFUSAL
+    seen = await ports.cloud.get_resource(ctx.tenant, path, resource_id, ports.clock.now() - age, deadline, proof=False)
     if isinstance(seen, Failure) or seen.live is None:
-        return None  # the call itself will tell
-    holds = {holder.collection.rpartition("/")[2].lower() for holder in story.catalog[target.kind].held_by}
+        return None  # the request itself will show what is wrong
+    # A snapshot, for example, is linked to its volume but does not occupy it.
+    harmless = {holder.collection.rpartition("/")[2].lower() for holder in reference.kind.held_by}
     for holder in linked(seen.live):
-        above, _, holder_id = holder.rstrip("/").rpartition("/")
-        if above.rpartition("/")[2].lower() not in holds and holder_id.lower() != story.past.resource_id.lower():
-            who = await _named(story, holder, ports, deadline)
-            text = f"{target.kind} {target.path} is held by {who}"
+        collection, _, holder_id = holder.rstrip("/").rpartition("/")
+        other = holder_id.lower() != ctx.previous.resource_id.lower()
+        if other and collection.rpartition("/")[2].lower() not in harmless:
+            text = f"{reference} is in use by {await _describe_holder(ctx, holder, ports, deadline)}"
             return Failure(Cause.HELD, text, title="In use", detail=text, sent=False)
     return None
 
 
-async def _named(story: Story, holder: str, ports: Ports, deadline: Deadline) -> str:
-    """The holder by name and ID, by its ID alone where it cannot be read."""
+async def _describe_holder(ctx: Context, holder: str, ports: Ports, deadline: Deadline) -> str:
+    """Returns the collection, name and ID of a resource, without the name if the resource cannot be read."""
     path, _, resource_id = holder.rstrip("/").rpartition("/")
-    seen = await ports.cloud.item(
-        story.tenant, path, resource_id, ports.clock.now() - timedelta(seconds=60), deadline, proof=False
-    )
+    since = ports.clock.now() - MaxAge.OF_NAMED_RESOURCE
+    seen = await ports.cloud.get_resource(ctx.tenant, path, resource_id, since, deadline, proof=False)
     name = "" if isinstance(seen, Failure) or seen.live is None else f"{seen.live.name!r} "
     return f"{path.rpartition('/')[2]} {name}({last_segment(holder)})"
 
 
-async def keepers(story: Story, ports: Ports, deadline: Deadline) -> Failure | None:
-    """Why this resource may not go yet: others that would be left behind, or a list of them that cannot be read."""
-    for holder in story.kind.held_by:
-        project = story.kind.collection.ids(story.path or "").get("project", "")
+async def blocked_by(ctx: Context, item: str, ports: Ports, deadline: Deadline) -> Failure | None:
+    """Before a DELETE: checks for resources that need the one at `item`, such as snapshots of a volume."""
+    for holder in ctx.kind.held_by:
+        project = ctx.kind.collection.ids(ctx.path or "").get("project", "")
         path = f"/projects/{project}/providers/{holder.collection}"
-        listing = await ports.cloud.listing(story.tenant, path, ports.clock.now() - LATELY, deadline, proof=True)
+        since = ports.clock.now() - MaxAge.OF_HOLDERS
+        listing = await ports.cloud.list_resources(ctx.tenant, path, since, deadline, proof=True)
         if isinstance(listing, Failure):
             return listing._replace(sent=False)
-        held = [row for row in listing.rows if _holds(row, holder, story.item)]
-        if held:
-            return _kept(held, holder)
+        needing = [row for row in listing.rows if _needs(row, holder, item)]
+        if needing:
+            return _still_needed(needing, holder)
         if not listing.complete:
-            return Failure(Cause.TECHNICAL, f"the list at {path} is not complete, so nothing is risked", sent=False)
+            return Failure(
+                Cause.TECHNICAL, f"the list at {path} is incomplete, so the operator deletes nothing", sent=False
+            )
     return None
 
 
-def _holds(row: Live, holder: Holder, item: str) -> bool:
+def _needs(row: Live, holder: Holder, item: str) -> bool:
     return last_segment(row.get(f"{holder.by}.uri")) == last_segment(item) and row.state.lower() != "deleted"
 
 
-def _kept(held: list[Live], holder: Holder) -> Failure:
+def _still_needed(needing: list[Live], holder: Holder) -> Failure:
     word = holder.collection.rpartition("/")[2]
-    named = ", ".join(f"{row.name!r} ({row.id})" for row in held[:NAMED])
-    text = f"{word} of it exist: {named}{', and more' if len(held) > NAMED else ''}"
+    text = f"it still has {word}: {some_of([f'{row.name!r} ({row.id})' for row in needing])}"
     return Failure(Cause.HELD, text, title="Still needed", detail=text, sent=False, reason=f"{word.capitalize()}Exist")

@@ -1,233 +1,259 @@
-"""One look at the cloud, as fresh as the object's own times ask for, and none where none is due (design §5.5, §8)."""
+"""Finds the cloud resource of the object, by ID or by owner tag (protocol §7, §8).
+
+A lookup uses a shared reading if it is recent enough for its purpose, and does nothing while no lookup is due.
+"""
 
 from __future__ import annotations
 
 from datetime import datetime, timedelta
 
-from hooks.aruba.engine import schedule
-from hooks.aruba.engine.notes import cloud_name, is_owner_tag
-from hooks.aruba.engine.observe.adoption import adoptee, namesake
-from hooks.aruba.engine.observe.not_found import FRESH, doubted, expected, obstructed
-from hooks.aruba.engine.ports import CloudPort
-from hooks.aruba.engine.story import Known, Observed
-from hooks.aruba.engine.values import Cloud, Mark, Memory, Origin, Wish
-from hooks.aruba.model.failure import Failure
+from hooks.aruba.engine.observe.adoption import find_named, judge_namesakes
+from hooks.aruba.engine.observe.freshness import TOGETHER, fresh_since_by_id, fresh_since_by_tag
+from hooks.aruba.engine.observe.not_found import confirm_not_found, deletion_accepted
+from hooks.aruba.engine.observe.observation import MaxAge, Observation, ResourceState, state_of
+from hooks.aruba.engine.observe.preflight import check_neighbours
+from hooks.aruba.engine.observe.resource_owner import Whose, whose
+from hooks.aruba.engine.read.context import Context, Goal
+from hooks.aruba.engine.read.status import History, Origin
+from hooks.aruba.model.annotations import (
+    RESOURCE_TENANT,
+    CreateMark,
+    is_owner_tag,
+    recorded_value,
+    resource_name,
+)
+from hooks.aruba.model.failure import CONCERNS_ALL, Failure
 from hooks.aruba.model.live import Live
-from hooks.aruba.model.phases import TIMED, Phase, Reason
-from hooks.aruba.model.states import Standing, States, standing
-from hooks.aruba.model.wire import Listing
+from hooks.aruba.model.ports import CloudPort
+from hooks.aruba.model.states import StateClass
+from hooks.aruba.model.wire import Listing, Reading
 from hooks.meta.deadline import Deadline
-from hooks.meta.times import parse_time
 
-RECENT = timedelta(seconds=60)
-"""How old a look may be that proves absence before the first attempt: nothing of ours can have appeared since."""
-
-TOGETHER = timedelta(seconds=0.3)
-"""Points of several objects that lie this close share one read; it is less than a point's own margin."""
-
-DELETE_SHOWS = timedelta(seconds=60)
-"""How long a resource may look untouched after its DELETE was taken, before that is sent again."""
-
-CLASSES = {
-    Standing.CHANGING: Cloud.CHANGING,
-    Standing.READY: Cloud.SETTLED,
-    Standing.FAILED: Cloud.FAILED,
-    Standing.LEAVING: Cloud.LEAVING,
-    Standing.GONE: Cloud.ABSENT,
-    Standing.UNKNOWN: Cloud.STRANGE,
+DELETE_VISIBLE_AFTER = timedelta(seconds=60)
+"""How long a resource may look unchanged after the cloud accepted its DELETE. Then the DELETE is sent again."""
+STATES = {
+    StateClass.IN_PROGRESS: ResourceState.IN_PROGRESS,
+    StateClass.READY: ResourceState.READY,
+    StateClass.FAILED: ResourceState.FAILED,
+    StateClass.DELETING: ResourceState.DELETING,
+    StateClass.GONE: ResourceState.GONE,
+    StateClass.UNKNOWN: ResourceState.UNKNOWN,
 }
+NOT_SENT = (CreateMark.MISSING, CreateMark.INTENT)
 
 
-async def observe(known: Known, cloud: CloudPort, deadline: Deadline) -> Observed:
-    """Look by recorded ID, or else by owner tag, or by the ID that is to be adopted."""
-    stays = known.wish in (Wish.RELEASE, Wish.ORPHAN) or known.policies.suspended or known.memory is Memory.GONE
-    if stays or _held(known):
-        return Observed(Cloud.UNASKED)
-    if known.barred:  # at its end, for what is wanted is held
-        return Observed(Cloud.ABSENT if _nothing_made(known) else Cloud.UNASKED)
-    untried = known.mark in (Mark.MISSING, Mark.INTENT) and known.memory in (Memory.NEW, Memory.ANNOUNCED)
-    lost = known.origin is Origin.TAKEN and known.past.announced
-    if known.adopts and known.path is not None and untried and (known.wish is Wish.KEEP or lost):
-        return await adoptee(known, known.path, known.adopts, cloud, deadline)
-    if known.memory is Memory.NEW and known.mark in (Mark.MISSING, Mark.INTENT):
-        # Nothing was tried: while it is wanted the intent comes first, and at its end there is nothing to look for.
-        return Observed(Cloud.ABSENT if known.wish is Wish.DELETE else Cloud.UNASKED)
-    if known.path is None:
-        return Observed(Cloud.ABSENT if known.mark is Mark.INTENT else Cloud.UNASKED)
-    if known.past.resource_id:
-        seen = await _by_id(known, known.path, cloud, deadline)
-        another = known.named.lower() not in ("", known.past.resource_id.lower())
-        if seen.cloud is Cloud.ABSENT and known.wish is Wish.KEEP and another:
-            return await adoptee(known, known.path, known.named, cloud, deadline)
-        return seen
-    return await _by_tag(known, known.path, cloud, deadline)
+async def observe(ctx: Context, cloud: CloudPort, deadline: Deadline) -> Observation:
+    """Looks the resource up by its recorded ID, else by the ID to adopt if no create was sent, else by owner tag."""
+    if _must_wait(ctx):
+        return Observation(ResourceState.NOT_CHECKED)
+    if ctx.tenant_violations:  # only a deletion gets here
+        return Observation(ResourceState.NOT_CHECKED if _may_exist(ctx) else ResourceState.GONE)
+    never_sent = ctx.mark in NOT_SENT and ctx.history in (History.NEW, History.INTENT_RECORDED)
+    if ctx.adopts_id and ctx.path is not None and never_sent and (ctx.goal is Goal.KEEP or _left_by_go_operator(ctx)):
+        return await find_named(ctx, ctx.path, ctx.adopts_id, cloud, deadline)
+    if ctx.history is History.NEW and ctx.mark in NOT_SENT:
+        # Before a creation the intent comes first. A deletion has nothing to look for.
+        return Observation(ResourceState.GONE if ctx.goal is Goal.DELETE else ResourceState.NOT_CHECKED)
+    if ctx.path is None:
+        return Observation(ResourceState.GONE if ctx.mark is CreateMark.INTENT else ResourceState.NOT_CHECKED)
+    found = await (_by_id if ctx.previous.resource_id else _by_tag)(ctx, ctx.path, cloud, deadline)
+    missing = ctx.goal is Goal.KEEP and found.state is ResourceState.GONE
+    named = ctx.named_id.lower() not in ("", ctx.previous.resource_id.lower())
+    if named and (missing or found.state is ResourceState.AMBIGUOUS):
+        return await find_named(ctx, ctx.path, ctx.named_id, cloud, deadline)  # a person said which one it is
+    return found
 
 
-def _held(known: Known) -> bool:
-    """Nothing may be asked: validation failed, or nothing is there and a pause after a refusal is not over."""
-    if known.wish is not Wish.KEEP:
-        return False
-    untried = not known.past.resource_id and known.mark in (Mark.MISSING, Mark.INTENT)
-    if known.violations or (known.unfit and untried) or known.memory is Memory.REJECTED:
+async def _absent_by_tag(ctx: Context, path: str, cloud: CloudPort, deadline: Deadline) -> Observation:
+    """The recorded resource is gone unexpectedly: checks that nothing else may be this object's resource."""
+    listing = await cloud.list_resources(ctx.tenant, path, ctx.now - MaxAge.TO_CONFIRM, deadline, proof=True)
+    if isinstance(listing, Failure):
+        return Observation(ResourceState.UNREACHABLE, failure=listing)
+    rows = [row for row in listing.rows if state_of(ctx, row) is not StateClass.GONE]
+    unproven = [row for row in rows if whose(ctx, row) is Whose.UNPROVEN]
+    if unproven:
+        return _undecided(unproven)
+    return Observation(ResourceState.GONE if listing.complete else ResourceState.NOT_FOUND)
+
+
+def _must_wait(ctx: Context) -> bool:
+    """Whether no lookup is needed, or it must wait for a valid spec or for the end of a backoff.
+
+    An existing resource is looked up also while its spec is invalid, so that the status shows its true state. This
+    needs the recorded tenant, because the one in the spec may be wrong.
+    """
+    if ctx.goal in (Goal.RELEASE, Goal.ORPHAN) or ctx.policies.suspended or ctx.history is History.DELETED:
         return True
-    return not known.due and not known.past.resource_id and known.mark is Mark.INTENT
+    if ctx.goal is not Goal.KEEP or ctx.mark is CreateMark.REFUSED:
+        return False
+    never_sent = not ctx.previous.resource_id and ctx.mark in NOT_SENT
+    known = ctx.previous.resource_id and recorded_value(ctx.parent.metadata, RESOURCE_TENANT) is not None
+    if ctx.tenant_violations or (ctx.violations and not known):
+        return True
+    if (ctx.create_violations and never_sent) or ctx.history is History.INVALID:
+        return True
+    return not ctx.retry_due and not ctx.previous.resource_id and ctx.mark is CreateMark.INTENT
 
 
-def _nothing_made(known: Known) -> bool:
-    """No attempt was ever made for it, by us or by the Go operator, so that it can go without a look."""
-    tried = known.mark in (Mark.YOUNG, Mark.OLD) or (known.mark is Mark.MISSING and known.memory is not Memory.NEW)
-    lost = known.origin is Origin.TAKEN and known.past.announced
-    return not (known.past.resource_id or tried or lost)
+def _left_by_go_operator(ctx: Context) -> bool:
+    """Whether the Go operator may have created a resource without recording its ID."""
+    return ctx.origin is Origin.GO_OPERATOR and ctx.previous.intent_recorded
 
 
-async def _by_id(known: Known, path: str, cloud: CloudPort, deadline: Deadline) -> Observed:
-    since = id_floor(known)
+def _may_exist(ctx: Context) -> bool:
+    """Whether any attempt to create the resource was ever made."""
+    lost = ctx.mark is CreateMark.MISSING and ctx.history is not History.NEW
+    return bool(ctx.previous.resource_id) or ctx.mark not in NOT_SENT or lost or _left_by_go_operator(ctx)
+
+
+async def _by_id(ctx: Context, path: str, cloud: CloudPort, deadline: Deadline) -> Observation:
+    """Looks up the recorded ID. Only a GET by ID proves that the resource is gone, so a second reading may follow."""
+    since = fresh_since_by_id(ctx)
     if since is None:
-        return Observed(Cloud.UNASKED)
-    resource_id, leaving = known.past.resource_id, known.past.asked_to_delete
-    if not leaving:
-        shown = await cloud.item(known.tenant, path, resource_id, since, deadline, proof=False)
+        return Observation(ResourceState.NOT_CHECKED)
+    resource_id, deleting = ctx.previous.resource_id, ctx.previous.delete_accepted
+    if not deleting:
+        shown = await _shown(ctx, path, since, cloud, deadline)
         if isinstance(shown, Failure):
-            return Observed(Cloud.SILENT, None, shown)
+            return Observation(ResourceState.UNREACHABLE, failure=shown)
         if shown.live is not None:
-            return _classify(known, shown.live)._replace(namesakes=_twins(known, shown.namesakes))
-    # An end that nobody asked for is not believed of a reading from before the project is asked.
-    floor = since if expected(known) else max(since, known.now - FRESH)
-    proven = await cloud.item(known.tenant, path, resource_id, floor, deadline, proof=True)
+            namesakes = _namesakes(ctx, shown.namesakes)
+            return _classify(ctx, shown.live)._replace(namesakes=namesakes, account=shown.account)
+    # An unexpected 404 needs a recent lookup, as recent as that of the project which confirms it.
+    since = since if deletion_accepted(ctx) else max(since, ctx.now - MaxAge.TO_CONFIRM)
+    proven = await cloud.get_resource(ctx.tenant, path, resource_id, since, deadline, proof=True)
     if isinstance(proven, Failure):
-        return Observed(Cloud.SILENT, None, proven)
+        return Observation(ResourceState.UNREACHABLE, failure=proven)
     if proven.live is None:
-        doubt = await doubted(known, cloud, resource_id, deadline)
-        return Observed(Cloud.SILENT, None, doubt) if doubt is not None else Observed(Cloud.ABSENT)
-    seen = _classify(known, proven.live)
-    return seen._replace(cloud=Cloud.LEAVING) if leaving and _still_leaving(known, seen) else seen
+        doubt = await confirm_not_found(ctx, cloud, resource_id, deadline)
+        if doubt is not None:
+            return Observation(ResourceState.UNREACHABLE, failure=doubt)
+        expected = deletion_accepted(ctx)
+        return Observation(ResourceState.GONE) if expected else await _absent_by_tag(ctx, path, cloud, deadline)
+    found = _classify(ctx, proven.live)._replace(account=proven.account)
+    return found._replace(state=ResourceState.DELETING) if deleting and _not_visible_yet(ctx, found) else found
 
 
-def _twins(known: Known, rows: tuple[Live, ...] | None) -> tuple[Live, ...] | None:
-    """Those that another object made and that stay: a namesake that nobody made for an object is nobody's business."""
+async def _shown(ctx: Context, path: str, since: datetime, cloud: CloudPort, deadline: Deadline) -> Reading | Failure:
+    """Finds the resource in any recent reading. One that it does not find may still exist."""
+    resource_id = ctx.previous.resource_id
+    shown = await cloud.get_resource(ctx.tenant, path, resource_id, since, deadline, proof=False)
+    if isinstance(shown, Reading) and _shows_past_user(ctx, shown.live):
+        shown = await cloud.get_resource(ctx.tenant, path, resource_id, ctx.now - TOGETHER, deadline, proof=False)
+    if isinstance(shown, Failure) or shown.live is None or ctx.goal is not Goal.DELETE:
+        return shown
+    live = await _in_inventory(ctx, path, shown.live, cloud, deadline)
+    return live if isinstance(live, Failure) else shown._replace(live=live)
+
+
+async def _in_inventory(
+    ctx: Context, path: str, live: Live, cloud: CloudPort, deadline: Deadline
+) -> Live | Failure | None:
+    """Reads again who owns the resource, because `live` may be minutes old. None if the inventory does not show it.
+
+    One inventory of the project serves all deletions that were requested before it began.
+    """
+    since = max(ctx.parent.metadata.deletionTimestamp or ctx.now, ctx.now - MaxAge.OF_OWNER)
+    project = ctx.kind.collection.ids(path).get("project")
+    inventory = f"/projects/{project}/resources" if project else path
+    listing = await cloud.list_resources(ctx.tenant, inventory, since, deadline, proof=False)
+    if isinstance(listing, Failure) and listing.cause in CONCERNS_ALL:
+        return listing
+    rows = () if isinstance(listing, Failure) else listing.rows
+    newer = next((row for row in rows if row.id.lower() == live.id.lower()), None)
+    return live if newer is not None and whose(ctx, newer) is Whose.OURS else newer
+
+
+def _shows_past_user(ctx: Context, live: Live | None) -> bool:
+    """Whether a reading may be too old, because it shows a user that neither the objects nor the status know."""
+    if ctx.goal is not Goal.KEEP or ctx.kind.used_by is None or ctx.users or live is None:
+        return False
+    field, mark = ctx.kind.used_by
+    return mark.read(live) not in (None, ctx.previous.raw.get(field))
+
+
+def _namesakes(ctx: Context, rows: tuple[Live, ...] | None) -> tuple[Live, ...] | None:
+    """Keeps the namesakes that other objects created and that are not being deleted."""
     if rows is None:
         return None
-    made = (row for row in rows if any(map(is_owner_tag, row.tags)))
-    return tuple(row for row in made if _standing(known, row) not in (Standing.LEAVING, Standing.GONE))
+    created = (row for row in rows if any(map(is_owner_tag, row.tags)))
+    return tuple(row for row in created if state_of(ctx, row) not in (StateClass.DELETING, StateClass.GONE))
 
 
-def _still_leaving(known: Known, seen: Observed) -> bool:
-    """A cloud that took our DELETE may go on showing the resource as it was, for a while."""
-    start = known.past.started
-    return seen.cloud is Cloud.SETTLED and start is not None and known.now - start < DELETE_SHOWS
-
-
-def id_floor(known: Known) -> datetime | None:
-    """The earliest start of a read that may be used; None when the next look is not due yet."""
-    if known.asked_anew:
-        return known.now
-    deleting = known.wish is Wish.DELETE and not known.past.asked_to_delete
-    if deleting and known.past.next_attempt is not None:
-        return known.now if known.due else None  # a refusal is looked at afresh before the DELETE is repeated
-    late = known.past.phase == Phase.FAILED and known.past.change_taken
-    if known.past.phase in TIMED or late or known.wish is Wish.DELETE:
-        if deleting and _ready(known):
-            return _not_before_active(known, known.now - known.policy.listing_age)
-        start = known.past.started
-        if start is None:
-            return known.now
-        floor = appointment(schedule.points(start, known.now, known.kind.states is States.EXISTS)[0])
-        return None if floor is None else max(floor, start)
-    strayed = known.past.condition(Phase.FAILED).get("reason") == Reason.POST_FAILED
-    if not _ready(known) or (strayed and known.past.phase == Phase.FAILED):
-        return known.now - timedelta(seconds=schedule.STEADY)
-    age = known.policy.listing_age
-    appointed = schedule.at_rest(age, known.path or "", known.parent.metadata.uid, known.now)[0]
-    return _not_before_active(known, appointed - age * schedule.SHARED)
-
-
-def _not_before_active(known: Known, floor: datetime) -> datetime:
-    """A reading from before the object became Active would show it as it was: another replica may still have one."""
-    active = known.past.condition(Phase.ACTIVE)
-    since = parse_time(active.get("lastTransitionTime")) if active.get("status") == "True" else None
-    return floor if since is None else max(floor, since)
-
-
-def _ready(known: Known) -> bool:
-    """At the last look it was settled, so any recent listing will do to know that it is there."""
-    shown = known.past.cloud_state
-    if not shown and known.kind.states is States.SHOWN:
+def _not_visible_yet(ctx: Context, found: Observation) -> bool:
+    """Whether the cloud may still show the state from before the DELETE that it accepted."""
+    start = ctx.previous.phase_start
+    if start is None or ctx.now - start >= DELETE_VISIBLE_AFTER:
         return False
-    return known.past.confirmed and standing(known.kind.states, shown) is Standing.READY
+    had_failed = found.live is not None and found.live.state == ctx.previous.cloud_state
+    return found.state in (ResourceState.READY, ResourceState.UNKNOWN) or (
+        found.state is ResourceState.FAILED and had_failed
+    )
 
 
-async def _by_tag(known: Known, path: str, cloud: CloudPort, deadline: Deadline) -> Observed:
-    since = tag_floor(known)
+async def _by_tag(ctx: Context, path: str, cloud: CloudPort, deadline: Deadline) -> Observation:
+    """Looks for the owner tag in the collection, after an attempt whose result is unknown and before the first one."""
+    since = fresh_since_by_tag(ctx)
     if since is None:
-        return Observed(Cloud.UNASKED)
-    proof = known.mark in (Mark.INTENT, Mark.OLD)
-    listing = await cloud.listing(known.tenant, path, since, deadline, proof=proof)
-    if isinstance(listing, Listing) and not listing.rows and known.mark is Mark.OLD:
-        listing = await cloud.listing(known.tenant, path, max(since, known.now - FRESH), deadline, proof=proof)
+        return Observation(ResourceState.NOT_CHECKED)
+    proof = ctx.mark in (CreateMark.INTENT, CreateMark.EXPIRED, CreateMark.REFUSED)
+    tried = ctx.mark in (CreateMark.EXPIRED, CreateMark.REFUSED)
+    listing = await cloud.list_resources(ctx.tenant, path, since, deadline, proof=proof)
+    if isinstance(listing, Listing) and not listing.rows and tried:
+        since = max(since, ctx.now - MaxAge.TO_CONFIRM)
+        listing = await cloud.list_resources(ctx.tenant, path, since, deadline, proof=proof)
+    if isinstance(listing, Failure) and ctx.mark is CreateMark.REFUSED and ctx.goal is Goal.KEEP and not ctx.retry_due:
+        return Observation(ResourceState.NOT_CHECKED)  # a later lookup will do: nothing is sent before the backoff ends
     if isinstance(listing, Failure):
-        untried = known.wish is Wish.DELETE and known.mark is Mark.INTENT
-        return Observed(Cloud.ABSENT) if untried else Observed(Cloud.SILENT, None, listing)
-    rows = [row for row in listing.rows if _standing(known, row) is not Standing.GONE]
-    ours = [row for row in rows if known.tag in row.tags]
-    if ours:
-        return _of_ours(known, ours)
-    other = _of_its_name(known, rows)
-    if other is not None:
-        return other
+        never_sent = ctx.goal is Goal.DELETE and ctx.mark is CreateMark.INTENT
+        return Observation(ResourceState.GONE) if never_sent else Observation(ResourceState.UNREACHABLE, None, listing)
+    rows = [row for row in listing.rows if state_of(ctx, row) is not StateClass.GONE]
+    found = _from_tagged(ctx, rows) or _from_namesakes(ctx, rows)
+    if found is not None:
+        return found._replace(account=listing.account)
     if not proof or not listing.complete:
-        return Observed(Cloud.UNSEEN)
-    if not listing.rows and known.mark is Mark.OLD:
-        doubt = await doubted(known, cloud, "", deadline)
+        return Observation(ResourceState.NOT_FOUND)
+    if tried and not (listing.rows and ctx.kind.collection.placeholders):
+        doubt = await confirm_not_found(ctx, cloud, "", deadline)
         if doubt is not None:
-            return Observed(Cloud.SILENT, None, doubt)
-    return await obstructed(known, path, rows, cloud, deadline) or Observed(Cloud.ABSENT)
+            return Observation(ResourceState.UNREACHABLE, failure=doubt)
+    return await check_neighbours(ctx, path, rows, cloud, deadline) or Observation(ResourceState.GONE)
 
 
-def _of_its_name(known: Known, rows: list[Live]) -> Observed | None:
-    """Before the first attempt a namesake counts; later one that the Go operator may have made."""
-    namesakes = [row for row in rows if row.name == cloud_name(known.parent.metadata)]
-    if known.origin is Origin.TAKEN and known.past.announced:
-        left = [row for row in namesakes if not any(map(is_owner_tag, row.tags))]
-        return namesake(known, left, taken_over=True) if left else None
-    if known.wish is Wish.KEEP and known.mark is Mark.INTENT and namesakes:
-        return namesake(known, namesakes)
+def _from_namesakes(ctx: Context, rows: list[Live]) -> Observation | None:
+    """Considers resources of the same name: before the first attempt, or if the Go operator may have created one."""
+    namesakes = [row for row in rows if row.name == resource_name(ctx.parent.metadata)]
+    if _left_by_go_operator(ctx):
+        untagged = [row for row in namesakes if not any(map(is_owner_tag, row.tags))]
+        return judge_namesakes(ctx, untagged, by_go_operator=True) if untagged else None
+    if ctx.may_create and namesakes:
+        return judge_namesakes(ctx, namesakes)
     return None
 
 
-def tag_floor(known: Known) -> datetime | None:
-    """Presence may come from any listing, absence only from one that began when nothing could be under way."""
-    if known.asked_anew:
-        return known.now
-    if known.mark is Mark.INTENT:
-        return max((known.past.started or known.now) - TOGETHER, known.now - RECENT)
-    if known.mark is Mark.MISSING or known.pending.at is None:
-        return known.now
-    if known.mark is Mark.YOUNG:
-        return appointment(schedule.points(known.pending.at, known.now)[0])
-    # The phase may have begun long after the attempt: the resource was there, and is gone. What was read before does
-    # not speak of now, neither for presence nor for absence.
-    return max(known.pending.at + known.policy.window, known.past.started or known.now, known.now - RECENT)
+def _from_tagged(ctx: Context, rows: list[Live]) -> Observation | None:
+    """Considers the resources that a request of this object created, or may have created."""
+    owners = [(row, whose(ctx, row)) for row in rows]
+    ours = [row for row, owner in owners if owner is Whose.OURS]
+    unproven = [row for row, owner in owners if owner is Whose.UNPROVEN and not _left_by_go_operator(ctx)]
+    staying = [row for row in ours if state_of(ctx, row) is not StateClass.DELETING]
+    if len(staying) > 1:
+        return _undecided(staying)
+    if ours:
+        return _classify(ctx, (staying or ours)[0])
+    return _undecided(unproven) if unproven else None
 
 
-def appointment(point: datetime | None) -> datetime | None:
-    """The point less a little, so that objects made together are served by one listing."""
-    return None if point is None else point - TOGETHER
+def _undecided(rows: list[Live]) -> Observation:
+    """A person must say whether one of these is the object's resource."""
+    return Observation(ResourceState.AMBIGUOUS, rows[0], candidates=tuple(row.id for row in rows))
 
 
-def _of_ours(known: Known, ours: list[Live]) -> Observed:
-    standing_ones = [row for row in ours if _standing(known, row) is not Standing.LEAVING]
-    if len(standing_ones) > 1:
-        return Observed(Cloud.AMBIGUOUS, standing_ones[0])
-    return _classify(known, (standing_ones or ours)[0])
-
-
-def _classify(known: Known, live: Live) -> Observed:
-    others = [tag for tag in live.tags if is_owner_tag(tag) and tag != known.tag]
-    mine = known.tag in live.tags
-    if others and not mine and known.origin is not Origin.ADOPTED:
-        return Observed(Cloud.FOREIGN, live)
-    return Observed(CLASSES[_standing(known, live)], live)
-
-
-def _standing(known: Known, live: Live) -> Standing:
-    return standing(known.kind.states, live.state)
+def _classify(ctx: Context, live: Live) -> Observation:
+    """Returns the state of the resource, unless it is another object's or a person must decide."""
+    owner = whose(ctx, live)
+    if owner is Whose.OTHERS:
+        return Observation(ResourceState.NOT_OURS, live)
+    if owner is Whose.UNPROVEN:
+        return _undecided([live])
+    return Observation(STATES[state_of(ctx, live)], live)

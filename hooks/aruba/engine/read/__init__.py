@@ -1,0 +1,1 @@
+"""Step 1 of a pass, reading: the object's spec, references, policies and earlier status. The cloud is not asked yet."""

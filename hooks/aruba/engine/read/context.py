@@ -1,147 +1,302 @@
-"""From a hook call to `Known`: everything that needs no look at the world. Pure."""
+"""Everything that a pass knows about its object before it asks the cloud."""
 
 from __future__ import annotations
 
 from collections.abc import Mapping
-from dataclasses import replace
-from datetime import datetime
-from types import MappingProxyType
+from dataclasses import dataclass
+from datetime import datetime, timedelta
+from enum import Enum, auto
 from typing import Any
 
-from hooks.aruba.engine import notes
-from hooks.aruba.engine.findings import Resolved
-from hooks.aruba.engine.ownership import claim
 from hooks.aruba.engine.read import tenancy
-from hooks.aruba.engine.read.policies import Policies, of_namespace, policies, stays
-from hooks.aruba.engine.read.references import resolve
-from hooks.aruba.engine.read.status import Past, memory, origin, parent_ids, recall
-from hooks.aruba.engine.read.validation import validate
-from hooks.aruba.engine.sendable import unfit
-from hooks.aruba.engine.spaces import Space
-from hooks.aruba.engine.story import Known, Observed, Policy
-from hooks.aruba.engine.values import Mark, Memory, Origin, Wish
+from hooks.aruba.engine.read.cluster import NOT_READ, Cluster
+from hooks.aruba.engine.read.metadata import Claim, ownership_claim
+from hooks.aruba.engine.read.others import OtherObject
+from hooks.aruba.engine.read.policies import (
+    EngineSettings,
+    Policies,
+    keeps_resource,
+    namespace_annotations,
+    read_policies,
+)
+from hooks.aruba.engine.read.references import References, resolve_references
+from hooks.aruba.engine.read.status import (
+    TAKEN_OVER,
+    History,
+    Origin,
+    PreviousStatus,
+    history_of,
+    origin_of,
+    read_status,
+    recorded_parents,
+)
+from hooks.aruba.engine.read.users import shown_users
+from hooks.aruba.engine.read.validation import SAME_VALUES, Violation, check_create, validate
+from hooks.aruba.model.annotations import (
+    INSTALLATION,
+    NOTHING_PENDING,
+    RESOURCE_PATH,
+    RESOURCE_TENANT,
+    CreateAttempt,
+    CreateMark,
+    create_attempt,
+    named_resource_id,
+    reconcile_at,
+    recorded_value,
+    tag_of,
+)
 from hooks.aruba.model.catalog import Catalog
+from hooks.aruba.model.fields import value_at
+from hooks.aruba.model.installation import Installation
 from hooks.aruba.model.kind import Kind
 from hooks.aruba.model.phases import Phase, Reason
-from hooks.contract.requests import Parent, SyncCall
+from hooks.contract.requests import Parent, Related, SyncCall
+from hooks.meta.outcomes import KubeFailure
 
 
-def know(
-    kind: Kind,
-    catalog: Catalog,
-    call: SyncCall,
-    policy: Policy,
-    now: datetime,
-    spaces: Mapping[str, Space] = MappingProxyType({}),
-) -> Known:
-    """Read the object, its past and its references; `spaces` are the Namespaces that decide what it may."""
-    parent = call.parent
-    past, pending = recall(parent), notes.pending(parent.metadata)
-    mark = _mark(past, pending, now, policy)
-    anew = _asked_anew(past, parent)
-    resolved = resolve(kind, parent, tenancy.granted(kind, parent, call.related, spaces), now)
-    words = policies(parent.metadata, of_namespace(_namespace(call)), policy.defaults)
-    came = origin(past, parent.metadata, pending, kind.names.singular)
-    remembers = memory(past, parent.metadata, now, anew)
-    if came is Origin.ADOPTED and past.resource_id and mark is Mark.MISSING:
-        mark = Mark.OLD  # nothing of ours was ever on its way for it
-    if words.observing and remembers is Memory.NEW and mark is Mark.MISSING:
-        remembers, mark = Memory.ANNOUNCED, Mark.INTENT  # no intent is written, and what follows from it can be told
-    tenant = _tenant(parent, past, mark, tenancy.named(kind, catalog, parent, resolved))
-    barred, refused = tenancy.standing(kind, catalog, parent, resolved, tenant, policy, spaces)
-    return Known(
+class Goal(Enum):
+    """What should happen to the resource."""
+
+    KEEP = auto()
+    """It exists and follows the spec."""
+    DELETE = auto()
+    """It is deleted, and its dependents before it."""
+    ORPHAN = auto()
+    """It stays in the cloud. The object is released once its dependents are gone."""
+    RELEASE = auto()
+    """It stays in the cloud. The object is released at once."""
+
+
+@dataclass(frozen=True)
+class Context:
+    """The object, its references and its past."""
+
+    kind: Kind
+    catalog: Catalog
+    parent: Parent
+    settings: EngineSettings
+    now: datetime
+    goal: Goal
+    goal_failure: KubeFailure | None
+    """Why the goal of a deletion is not certain: nothing may be deleted yet."""
+    policies: Policies
+    previous: PreviousStatus
+    history: History
+    origin: Origin
+    attempt: CreateAttempt
+    mark: CreateMark
+    references: References
+    users: tuple[OtherObject, ...]
+    """The servers that use this volume or address, as the hook call shows them; empty for other kinds."""
+    claim: Claim
+    installation: Installation
+    """This installation of the operator."""
+    managed_by: str
+    """Another installation that manages the object, so that this one changes nothing; empty if this one does."""
+    tenant: str
+    """The tenant whose credentials are used."""
+    path: str | None
+    """The cloud path of the resource's collection; None while an ID in it is unknown."""
+    violations: tuple[Violation, ...]
+    """Rules that the spec breaks, alone or together with its references."""
+    tenant_violations: tuple[Violation, ...]
+    """Those of them that forbid every call to the cloud, deletion included."""
+    create_violations: tuple[Violation, ...]
+    """Rules that only a creation would break; empty once the resource exists."""
+    reconcile_requested: bool
+    """Whether the annotation reconcile-at has a new value: all readings must be new, and no backoff applies."""
+    timeout: timedelta
+
+    @property
+    def retry_due(self) -> bool:
+        """Whether a failed request may be repeated: its backoff is over, or the spec was edited since."""
+        return self.reconcile_requested or self.edited or self.backoff_over
+
+    @property
+    def may_create(self) -> bool:
+        """Whether the next request may be the create, so that other resources can be in its way."""
+        return self.goal is Goal.KEEP and self.mark in NOTHING_PENDING and self.retry_due
+
+    @property
+    def backoff_over(self) -> bool:
+        return self.previous.next_attempt is None or self.now >= self.previous.next_attempt
+
+    @property
+    def edited(self) -> bool:
+        """Whether the object has a newer generation than its status reports."""
+        return self.previous.condition("Ready").get("observedGeneration") != self.parent.metadata.generation
+
+    @property
+    def corrects_drift(self) -> bool:
+        """Whether drift is corrected or only reported. What the Go operator created is only reported by default."""
+        go_operator = self.origin is Origin.GO_OPERATOR or self.previous.origin == TAKEN_OVER
+        return (self.policies.drift or ("report" if go_operator else "correct")) == "correct"
+
+    @property
+    def recreates_lost(self) -> bool:
+        """Whether a resource that was deleted in the cloud is created again or only reported.
+
+        One whose ID the cloud returned, but which it never showed, may still appear: a person must allow a new one.
+        """
+        by_default = self.kind.recreate and self.origin is not Origin.ADOPTED and self.previous.confirmed
+        return (self.policies.external_delete or ("recreate" if by_default else "report")) == "recreate"
+
+    @property
+    def defaulted_fields(self) -> tuple[str, ...]:
+        """Fields for which nobody wrote a value: an adopted object has had the default of the schema all along.
+
+        The API server fills in defaults, so the object does not show who wrote them (docs/decisions/0018).
+        """
+        spec, recorded = self.references.spec, self.previous.defaulted_fields
+        if self.origin is not Origin.ADOPTED:
+            return ()
+        if spec is None:
+            return recorded
+        same = [f.name for f in self.kind.fields if f.default is not None and value_at(spec, f.name) == f.default]
+        return tuple(name for name in same if name in recorded or not self.previous.applied_spec)
+
+    @property
+    def named_id(self) -> str:
+        """The ID in the annotation resource-id."""
+        return named_resource_id(self.parent.metadata)
+
+    @property
+    def adopts_id(self) -> str:
+        """The ID to adopt; empty once the object has a resource."""
+        return "" if self.previous.resource_id else self.named_id
+
+    @property
+    def owner_tag(self) -> str:
+        """The tag of this object's resource."""
+        return tag_of(self.parent.metadata)
+
+    @property
+    def overdue(self) -> bool:
+        """Whether the phase has lasted longer than its timeout."""
+        return self.previous.phase_start is not None and self.now - self.previous.phase_start > self.timeout
+
+
+def build_context(
+    kind: Kind, catalog: Catalog, call: SyncCall, settings: EngineSettings, now: datetime, cluster: Cluster = NOT_READ
+) -> Context:
+    """Combines the hook call with what was read live."""
+    parent, meta = call.parent, call.parent.metadata
+    previous, attempt = read_status(parent), create_attempt(meta)
+    requested = _reconcile_requested(previous, parent)
+    policies = read_policies(meta, namespace_annotations(_namespace(call, cluster)), settings.default_policies)
+    origin = origin_of(previous, meta, attempt, kind.names.singular)
+    history = history_of(previous, meta, now, requested)
+    mark = _mark(previous, origin, attempt.mark(now, settings.create_window))
+    if policies.observing and history is History.NEW and mark is CreateMark.MISSING:
+        # This mode writes no intent. Continuing as if it were recorded shows what would be created.
+        history, mark = History.INTENT_RECORDED, CreateMark.INTENT
+    references = resolve_references(kind, catalog, parent, _shown(kind, call, cluster), cluster.installation)
+    users = shown_users(kind, catalog, parent, call.related)
+    tenant = _tenant(parent, previous, mark, tenancy.named_tenant(parent, references))
+    broken = tenancy.check_tenancy(kind, parent, references, tenant, settings, cluster.namespaces)
+    exists = previous.resource_id or named_resource_id(meta)
+    # With the policy same-tenant, `check_tenancy` already reports a reference to another tenant.
+    shared = [name for name in SAME_VALUES if name != "tenant" or settings.references != tenancy.SAME_TENANT]
+    return Context(
         kind=kind,
         catalog=catalog,
         parent=parent,
-        policy=policy,
+        settings=settings,
         now=now,
-        wish=wished(call, words, came),
-        past=past,
-        memory=remembers,
-        pending=pending,
+        goal=decide_goal(call, policies, origin, cluster.crd_deleting),
+        goal_failure=cluster.failure,
+        policies=policies,
+        previous=previous,
+        history=history,
+        origin=origin,
+        attempt=attempt,
         mark=mark,
-        resolved=resolved,
-        violations=(*barred, *refused, *validate(kind, parent, resolved)),
-        barred=barred,
-        unfit=() if past.resource_id or notes.adoptee(parent.metadata) else unfit(kind, parent, resolved),
-        claim=claim(kind, parent, resolved, past, came),
+        references=references,
+        users=users,
+        claim=ownership_claim(kind, parent, references, users, previous, origin, cluster.installation),
+        installation=cluster.installation,
+        managed_by=cluster.installation.other_manager(
+            meta.annotations.get(INSTALLATION, ""), meta.uid, previous.installation
+        ),
         tenant=tenant,
-        path=_path(kind, parent, past, mark, resolved),
-        due=anew or is_due(past, parent, now),
-        policies=words,
-        origin=came,
-        asked_anew=anew,
-        timeout=words.timeout or policy.phase_timeout,
+        path=_path(kind, parent, previous, mark, references),
+        violations=(*broken.for_calls, *broken.for_changes, *validate(kind, parent, references, shared)),
+        tenant_violations=broken.for_calls,
+        create_violations=() if exists else check_create(kind, parent, references),
+        reconcile_requested=requested,
+        timeout=policies.timeout or settings.phase_timeout,
     )
 
 
-def _namespace(call: SyncCall) -> Mapping[str, Any] | None:
-    """The object's own Namespace, as `customize` asks for it."""
-    return call.related.get("Namespace.v1", {}).get(call.parent.metadata.namespace or "")
+def decide_goal(call: SyncCall, policies: Policies, origin: Origin, crd_deleting: bool) -> Goal:
+    """Decides what should happen to the resource.
 
-
-def _mark(past: Past, pending: notes.Pending, now: datetime, policy: Policy) -> Mark:
-    """How the mark reads. `none` beside a status that speaks of a request on its way was put back from a copy of the
-    object: the true mark is lost.
-    """
-    mark = pending.mark(now, policy.window)
-    creating = past.condition(Phase.CREATING)
-    under_way = creating.get("status") == "True" and creating.get("reason") == Reason.SYNCHRONIZING
-    return Mark.MISSING if mark is Mark.INTENT and under_way and not past.resource_id else mark
-
-
-def wished(call: SyncCall, words: Policies, came: Origin) -> Wish:
-    """What is wanted of this object. Finalize without a deletionTimestamp means that labels stopped matching: let go
-    (cases 11). What was adopted is deleted only where the object itself says so.
+    `finalize` without a deletionTimestamp means that the object's labels no longer match the controller (cases 11).
+    A deleted CRD means that the operator is being uninstalled, which must not delete what is in the cloud.
     """
     if not call.finalizing:
-        return Wish.KEEP
-    if not call.parent.metadata.deleting:
-        return Wish.RELEASE
-    return Wish.ORPHAN if stays(words, came) else Wish.DELETE
+        return Goal.KEEP
+    if not call.parent.metadata.deleting or (crd_deleting and policies.own_deletion != "delete"):
+        return Goal.RELEASE
+    return Goal.ORPHAN if keeps_resource(policies, origin) else Goal.DELETE
 
 
-def proven(known: Known, observed: Observed) -> Known:
-    """Without another proof only our tag shows that we made it; the object may say that it is to go all the same."""
-    live = observed.live
-    doubtful = known.origin is Origin.UNPROVEN and known.wish is Wish.DELETE and not known.policies.deletion_here
-    if not doubtful or live is None or known.tag in live.tags:
-        return known
-    return replace(known, wish=Wish.ORPHAN, origin=Origin.ADOPTED)
+def _namespace(call: SyncCall, cluster: Cluster) -> Mapping[str, Any] | None:
+    """Returns the object's Namespace: as read live for a deletion, else as the hook call shows it."""
+    shown = call.related.get("Namespace.v1", {}).get(call.parent.metadata.namespace or "")
+    return cluster.own_namespace or shown
 
 
-def is_due(past: Past, parent: Parent, now: datetime) -> bool:
-    """Whether a failed call may be tried again: its pause is over, or the spec changed since."""
-    if past.next_attempt is None or now >= past.next_attempt:
-        return True
-    return past.condition("Ready").get("observedGeneration") != parent.metadata.generation
+def _shown(kind: Kind, call: SyncCall, cluster: Cluster) -> Related:
+    """Returns the other objects that this one may refer to."""
+    shown = tenancy.permitted_objects(kind, call.parent, call.related, cluster.namespaces)
+    read = {group: {**shown.get(group, {}), **objects} for group, objects in cluster.references.items()}
+    return {**shown, **read}
 
 
-def _asked_anew(past: Past, parent: Parent) -> bool:
-    """Whether somebody wants a fresh pass, now (cases 67)."""
-    asked = notes.reconcile_at(parent.metadata)
-    return bool(asked) and asked != past.handled
+def _reconcile_requested(previous: PreviousStatus, parent: Parent) -> bool:
+    requested = reconcile_at(parent.metadata)
+    return bool(requested) and requested != previous.handled_reconcile_at
 
 
-def _made(past: Past, mark: Mark) -> bool:
-    """A resource exists or may exist: what was recorded at its attempt counts, not what the spec says by now."""
-    return bool(past.resource_id) or mark in (Mark.YOUNG, Mark.OLD)
+def _mark(previous: PreviousStatus, origin: Origin, mark: CreateMark) -> CreateMark:
+    """Corrects a mark that contradicts the status.
+
+    The mark `none` beside a creation under way was restored from a copy of the object: the true mark is lost. An
+    adopted resource needs no mark, because the operator never sent a request for it.
+    """
+    creating = previous.condition(Phase.CREATING)
+    under_way = creating.get("status") == "True" and creating.get("reason") == Reason.SYNCHRONIZING
+    if mark is CreateMark.INTENT and under_way and not previous.resource_id:
+        return CreateMark.MISSING
+    adopted = origin is Origin.ADOPTED and previous.resource_id
+    if adopted and mark is CreateMark.MISSING:
+        return CreateMark.EXPIRED
+    # The cloud accepted our DELETE, so it knew the resource, and a lookup that does not find it is expected.
+    deleted = previous.delete_accepted and previous.next_attempt is None
+    return CreateMark.EXPIRED if deleted and mark is CreateMark.RECENT else mark
 
 
-def _tenant(parent: Parent, past: Past, mark: Mark, named: str) -> str:
-    """Calls about an existing resource use the tenant it was created under (design §5.8), if it was under any."""
-    recorded = notes.recorded(parent.metadata, notes.RESOURCE_TENANT)
-    return recorded if recorded and _made(past, mark) else named
+def _may_exist(previous: PreviousStatus, mark: CreateMark) -> bool:
+    """Whether the records of an earlier creation apply, and not what the spec says by now."""
+    return bool(previous.resource_id) or mark in (CreateMark.RECENT, CreateMark.EXPIRED, CreateMark.REFUSED)
 
 
-def _path(kind: Kind, parent: Parent, past: Past, mark: Mark, resolved: Resolved) -> str | None:
-    recorded = notes.recorded(parent.metadata, notes.RESOURCE_PATH)
-    if recorded and _made(past, mark):
+def _tenant(parent: Parent, previous: PreviousStatus, mark: CreateMark, named: str) -> str:
+    """Returns the tenant under which the resource was created, else the one that the object names (protocol §11)."""
+    recorded = recorded_value(parent.metadata, RESOURCE_TENANT)
+    return recorded if recorded and _may_exist(previous, mark) else named
+
+
+def _path(kind: Kind, parent: Parent, previous: PreviousStatus, mark: CreateMark, references: References) -> str | None:
+    """Returns the collection in which the resource was created, else the one that the references lead to."""
+    recorded = recorded_value(parent.metadata, RESOURCE_PATH)
+    if recorded and _may_exist(previous, mark):
         return recorded
-    stood, stands = parent_ids(kind, past), resolved.parents(kind)
-    lost = mark is Mark.MISSING and past.announced
-    ids = (stood or stands) if past.resource_id or lost else (stands or stood)
+    before, desired = recorded_parents(kind, previous), references.parent_ids(kind)
+    lost = mark is CreateMark.MISSING and previous.intent_recorded
+    ids = (before or desired) if previous.resource_id or lost else (desired or before)
     try:
         return None if ids is None else kind.collection.at(ids)
     except ValueError:
-        return None  # an ID in a status that somebody meddled with leads nowhere
+        return None  # somebody edited an ID in the status

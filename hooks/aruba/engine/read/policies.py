@@ -1,6 +1,6 @@
-"""Who decides what happens to the resource: the user's words, from the object, its Namespace or the settings.
+"""Reads the policies that a person set: on the object, else on its Namespace, else in the settings.
 
-The nearest word counts. One that nobody can read is taken as the cautious one, wherever it stands, and is reported.
+An invalid value counts as the safest value, even if a valid one is set elsewhere, and the status reports it.
 """
 
 from __future__ import annotations
@@ -10,87 +10,141 @@ from datetime import timedelta
 from types import MappingProxyType
 from typing import Any, NamedTuple
 
-from hooks.aruba.engine import notes
-from hooks.aruba.engine.values import Origin
+from hooks.aruba.engine.read.status import Origin
+from hooks.aruba.model.annotations import (
+    ADOPTION_POLICY,
+    DELETE_POLICY,
+    DRIFT_POLICY,
+    MODE,
+    ON_EXTERNAL_DELETE,
+    PROTECTION,
+    SUSPEND,
+    TIMEOUT,
+    is_copy,
+    read_duration,
+)
 from hooks.meta.objects import ObjectMeta
 
-WORDS = MappingProxyType(
+
+class EngineSettings(NamedTuple):
+    """The settings of the installation that the engine needs; the defaults are those of the operator's settings."""
+
+    phase_timeout: timedelta = timedelta(minutes=10)
+    create_window: timedelta = timedelta(seconds=60)
+    listing_age: timedelta = timedelta(seconds=300)
+    default_policies: Mapping[str, str] = MappingProxyType({})
+    """Default values of policies, by annotation."""
+    vault: bool = False
+    """Each tenant has its own credentials, in Vault."""
+    tenants: str = "any"
+    """Which tenants an object may name: `any`, or with `namespace` those that its Namespace allows."""
+    references: str = "any"
+    """Which objects a spec may refer to: `any`, `same-tenant`, or those whose Namespace has `granted` it."""
+    act_within: timedelta = timedelta(seconds=5)
+    """How long after its fence a POST may still leave."""
+    hook_timeout: timedelta = timedelta(seconds=30)
+    cluster_name: str = ""
+
+    @property
+    def restricts_tenants(self) -> bool:
+        return self.tenants == "namespace"
+
+    @property
+    def requires_grants(self) -> bool:
+        return self.references == "granted"
+
+
+ALLOWED_VALUES = MappingProxyType(
     {
-        notes.ADOPTION_POLICY: ("always", "if-unowned", "never"),
-        notes.DELETE_POLICY: ("delete", "orphan"),
-        notes.ON_EXTERNAL_DELETE: ("recreate", "report"),
-        notes.DRIFT_POLICY: ("correct", "report"),
-        notes.MODE: ("manage", "observe"),
-        notes.SUSPEND: ("false", "true"),
-        notes.PROTECTION: ("false", "true"),
+        ADOPTION_POLICY: ("always", "if-unowned", "never"),
+        DELETE_POLICY: ("delete", "orphan"),
+        ON_EXTERNAL_DELETE: ("recreate", "report"),
+        DRIFT_POLICY: ("correct", "report"),
+        MODE: ("manage", "observe"),
+        SUSPEND: ("false", "true"),
+        PROTECTION: ("false", "true"),
     }
 )
-"""What each policy may say; the last is the cautious word."""
+"""The values of each policy; the last one is the safest."""
 
-NOBODY: Mapping[str, str] = MappingProxyType({})
+NO_ANNOTATIONS: Mapping[str, str] = MappingProxyType({})
 
 
 class Policies(NamedTuple):
-    """The words that count; empty where nobody says anything."""
+    """The policies in force; an empty string where none is set."""
 
     adoption: str = ""
     deletion: str = ""
-    deletion_here: str = ""
-    """The object's own word: only that one may have an adopted resource deleted."""
-    loss: str = ""
+    own_deletion: str = ""
+    """The object's own annotation: only it can delete an adopted resource."""
+    external_delete: str = ""
     drift: str = ""
     observing: bool = False
     suspended: bool = False
     protected: bool = False
     timeout: timedelta | None = None
-    unreadable: tuple[str, ...] = ()
-    """A sentence for each word that nobody can read."""
+    invalid: tuple[str, ...] = ()
+    """One clause per invalid value."""
 
 
-def policies(meta: ObjectMeta, space: Mapping[str, str], defaults: Mapping[str, str]) -> Policies:
-    """`space` are the annotations of the object's Namespace, `defaults` the words of the settings by annotation."""
-    found = {key: _nearest(key, meta.annotations, space, defaults) for key in WORDS}
-    timeout = meta.annotations.get(notes.TIMEOUT) or space.get(notes.TIMEOUT) or ""
+def read_policies(meta: ObjectMeta, namespace: Mapping[str, str], defaults: Mapping[str, str]) -> Policies:
+    """Combines the annotations of the object and of its Namespace with the defaults of the settings."""
+    found = {key: _nearest(key, meta.annotations, namespace, defaults) for key in ALLOWED_VALUES}
+    if is_copy(meta):  # the annotation was copied too, so it does not show what a person wants here
+        found[ADOPTION_POLICY] = _nearest(ADOPTION_POLICY, namespace, defaults)
+    timeout = meta.annotations.get(TIMEOUT) or namespace.get(TIMEOUT) or ""
     return Policies(
-        adoption=found[notes.ADOPTION_POLICY],
-        deletion=found[notes.DELETE_POLICY],
-        deletion_here=_nearest(notes.DELETE_POLICY, meta.annotations),
-        loss=found[notes.ON_EXTERNAL_DELETE],
-        drift=found[notes.DRIFT_POLICY],
-        observing=found[notes.MODE] == "observe",
-        suspended=found[notes.SUSPEND] == "true",
-        protected=found[notes.PROTECTION] == "true",
-        timeout=notes.duration(timeout),
-        unreadable=(*_unreadable(meta.annotations, "the annotation"), *_unreadable(space, "on its Namespace,")),
+        adoption=found[ADOPTION_POLICY],
+        deletion=found[DELETE_POLICY],
+        own_deletion=own_deletion_policy(meta),
+        external_delete=found[ON_EXTERNAL_DELETE],
+        drift=found[DRIFT_POLICY],
+        observing=found[MODE] == "observe",
+        suspended=found[SUSPEND] == "true",
+        protected=found[PROTECTION] == "true",
+        timeout=read_duration(timeout),
+        invalid=(
+            *_invalid_values(meta.annotations, "the annotation"),
+            *_invalid_values(namespace, "the annotation of the Namespace,"),
+        ),
     )
+
+
+def own_deletion_policy(meta: ObjectMeta) -> str:
+    """Returns the delete policy on the object itself, or an empty string."""
+    return _nearest(DELETE_POLICY, meta.annotations)
 
 
 def _nearest(key: str, *places: Mapping[str, str]) -> str:
     for place in places:
         if key in place:
-            return place[key] if place[key] in WORDS[key] else WORDS[key][-1]
+            return place[key] if place[key] in ALLOWED_VALUES[key] else ALLOWED_VALUES[key][-1]
     return ""
 
 
-def _unreadable(annotations: Mapping[str, str], where: str) -> list[str]:
-    told = [
-        f"{where} {key}: {annotations[key][:40]!r} is neither {' nor '.join(words)}, so {words[-1]} is assumed"
-        for key, words in WORDS.items()
-        if key in annotations and annotations[key] not in words
+def _invalid_values(annotations: Mapping[str, str], where: str) -> list[str]:
+    faults = [
+        f"{where} {key} has the invalid value {annotations[key][:40]!r}, so {values[-1]} applies: "
+        f"set {' or '.join(values)}"
+        for key, values in ALLOWED_VALUES.items()
+        if key in annotations and annotations[key] not in values
     ]
-    timeout = annotations.get(notes.TIMEOUT)
-    if timeout is not None and notes.duration(timeout) is None:
-        told.append(f"{where} {notes.TIMEOUT}: {timeout[:40]!r} is no duration such as 30m, so the default is taken")
-    return told
+    timeout = annotations.get(TIMEOUT)
+    if timeout is not None and read_duration(timeout) is None:
+        faults.append(
+            f"{where} {TIMEOUT} has the invalid value {timeout[:40]!r}, so the default applies: set for example 30m"
+        )
+    return faults
 
 
-def of_namespace(raw: Mapping[str, Any] | None) -> Mapping[str, str]:
-    """The annotations of a Namespace, as far as they are text."""
+def namespace_annotations(raw: Mapping[str, Any] | None) -> Mapping[str, str]:
+    """Returns the annotations of a Namespace; values that are not text are skipped."""
     found = ((raw or {}).get("metadata") or {}).get("annotations")
-    return {str(k): v for k, v in found.items() if isinstance(v, str)} if isinstance(found, Mapping) else NOBODY
+    return {str(k): v for k, v in found.items() if isinstance(v, str)} if isinstance(found, Mapping) else NO_ANNOTATIONS
 
 
-def stays(words: Policies, came: Origin) -> bool:
-    """Whether the resource is to outlive its object."""
-    word = words.deletion_here if came is Origin.ADOPTED else words.deletion
-    return (word or ("orphan" if came is Origin.ADOPTED else "delete")) == "orphan"
+def keeps_resource(policies: Policies, origin: Origin) -> bool:
+    """Whether the cloud resource stays when its object is deleted. An adopted one stays by default."""
+    if origin is Origin.ADOPTED:
+        return policies.own_deletion != "delete"
+    return policies.deletion == "orphan"

@@ -1,26 +1,25 @@
-"""References: which objects a hook wants to be told of, and what those it was shown mean for this object."""
+"""Resolves the references of a spec to objects and their cloud IDs."""
 
 from __future__ import annotations
 
 from collections.abc import Iterator, Mapping
-from datetime import datetime, timedelta
 from types import MappingProxyType
+from typing import NamedTuple
 
 from pydantic import ValidationError
 
-from hooks.aruba.engine.findings import Resolved
-from hooks.aruba.engine.notes import OWNER, uses
-from hooks.aruba.engine.values import Raw, Target
+from hooks.aruba.engine.read.others import OtherObject
+from hooks.aruba.model.annotations import INSTALLATION
 from hooks.aruba.model.catalog import Catalog
 from hooks.aruba.model.fields import FieldSpec, value_at
+from hooks.aruba.model.installation import Installation
 from hooks.aruba.model.kind import Kind
-from hooks.aruba.model.phases import API_VERSION, GROUP, VERSION, Phase
+from hooks.aruba.model.phases import GROUP, VERSION, Phase
 from hooks.aruba.model.schema import CommonSpec, Ref
-from hooks.contract.replies import RelatedRule
 from hooks.contract.requests import Parent, Related
-from hooks.meta.times import parse_time
+from hooks.meta.objects import Raw
 
-PLAIN = MappingProxyType(
+FIELD_ERRORS = MappingProxyType(
     {
         "missing": "is required",
         "tuple_type": "must be a list",
@@ -33,47 +32,108 @@ PLAIN = MappingProxyType(
         "too_short": "must have at least one entry",
     }
 )
-"""What is wrong with a value that was stored before the kind could refuse it, in the words of YAML."""
-LEAVE_TAKING = timedelta(seconds=10)
-"""How long a volume or address must have been on its way out before its server lets go of it: when everything is
-deleted at once, the server's own deletion is seen within that time and nothing is detached before it."""
+"""Pydantic's error types in terms of YAML. Objects stored under an older schema can have such faults."""
 
 
-def related(kind: Kind, catalog: Catalog, parent: Parent, granting: bool = False) -> list[RelatedRule]:
-    """The objects to be told of, from spec and deletionTimestamp only: rules are cached by generation (mc §4.1).
+class References(NamedTuple):
+    """The spec of an object and the objects that it refers to."""
 
-    With `granting` the Namespaces that are referred into too, so that a grant wakes those who wait for it.
-    """
-    own = parent.metadata.namespace or ""
-    spaces = [own, *(foreign(kind, parent) if granting and not parent.metadata.deleting else [])]
-    rules = [RelatedRule(apiVersion="v1", resource="namespaces", names=spaces)] if own else []
-    if parent.metadata.deleting:
-        return rules + list(_family_rules(kind, catalog, parent.metadata.uid))
-    wanted: dict[tuple[str, str], list[str]] = {}
-    for field, ref in references(kind, parent.spec):
-        if field.to is not None:
-            names = wanted.setdefault((catalog[field.to.kind].names.plural, ref.namespace), [])
-            if ref.name not in names:
-                names.append(ref.name)
-    return rules + [
-        RelatedRule(apiVersion=API_VERSION, resource=plural, namespace=namespace, names=sorted(names))
-        for (plural, namespace), names in sorted(wanted.items())
-    ]
+    spec: CommonSpec | None
+    """None if the stored spec does not fit the model."""
+    fault: str
+    """Why it does not fit."""
+    objects: tuple[OtherObject, ...]
+    waits: tuple[str, ...]
+    """Why the resource cannot be created yet, one clause per object."""
+    update_waits: tuple[str, ...]
+    """Why a change of a reference cannot be sent yet."""
+
+    @property
+    def failed(self) -> bool:
+        return any(reference.phase == Phase.FAILED for reference in self.objects)
+
+    def waiting_for(self, waits: tuple[str, ...]) -> str:
+        """Describes what the object waits for, and what a person can do about it."""
+        awaited = [reference for reference in self.objects if reference.problem in waits]
+        missing = dict.fromkeys(f"spec.{reference.field}" for reference in awaited if reference.raw is None)
+        leaving = dict.fromkeys(f"spec.{reference.field}" for reference in awaited if reference.deleting)
+        step = "No action is needed"
+        if missing:
+            step = f"Create the missing object, or correct {', '.join(missing)}"
+        elif leaving:
+            step = f"Name another object in {', '.join(leaving)}, or create this one again when it is gone"
+        elif self.failed:
+            step = "The message of the failed object says what to correct"
+        elif any(reference.managed_by for reference in awaited):
+            step = "Its message says how to manage it from here"
+        return f"Waiting: {'; '.join(waits)}. {step}"
+
+    def of(self, field: str) -> tuple[OtherObject, ...]:
+        return tuple(reference for reference in self.objects if reference.field == field)
+
+    def ids(self, field: FieldSpec) -> frozenset[str] | str | None:
+        """Returns the desired IDs of a field: a set for a list of references, else one ID or None."""
+        found = [reference.id.lower() for reference in self.of(field.name) if reference.id]
+        if field.many:
+            return frozenset(found)
+        return found[0] if found else None
+
+    def parent_ids(self, kind: Kind) -> dict[str, str] | None:
+        """Returns the IDs for the collection's path, or None if one is unknown."""
+        ids: dict[str, str] = {}
+        for name in kind.collection.placeholders:
+            reference = next(iter(self.of(kind.parent_field(name).name)), None)
+            if reference is None or not reference.id:
+                return None
+            ids[name] = reference.id
+        return ids
 
 
-def _family_rules(kind: Kind, catalog: Catalog, uid: str) -> Iterator[RelatedRule]:
-    for child in catalog.children(kind):
-        yield _labelled(child, {f"{OWNER}{kind.names.singular}": uid})
-    for user in catalog.users(kind):
-        yield _labelled(user, {uses(uid): "true"})
+def resolve_references(
+    kind: Kind, catalog: Catalog, parent: Parent, shown: Related, installation: Installation
+) -> References:
+    """Reads the spec, and finds the objects that it refers to among those of the hook call."""
+    spec, fault = _read_spec(kind, parent.spec)
+    objects = tuple(
+        _find(catalog[field.to.kind], field, ref, shown, installation)
+        for field, ref in named_references(kind, parent.spec)
+        if field.to is not None
+    )
+    waiting = [reference for reference in objects if reference.problem]
+    without_id = [reference for reference in waiting if not reference.id and reference.field in kind.mutable]
+    return References(
+        spec,
+        fault,
+        objects,
+        waits=_problems([reference for reference in waiting if not kind.by_name[reference.field].late]),
+        update_waits=_problems(without_id),
+    )
 
 
-def _labelled(kind: Kind, labels: dict[str, str]) -> RelatedRule:
-    return RelatedRule(apiVersion=API_VERSION, resource=kind.names.plural, labelSelector={"matchLabels": labels})
+def _problems(references: list[OtherObject]) -> tuple[str, ...]:
+    return tuple(dict.fromkeys(reference.problem for reference in references))
 
 
-def references(kind: Kind, spec: Mapping[str, object]) -> Iterator[tuple[FieldSpec, Ref]]:
-    """Every complete reference of a raw spec; half-written ones are passed over."""
+def _read_spec(kind: Kind, raw: Raw) -> tuple[CommonSpec | None, str]:
+    try:
+        return kind.spec.model_validate(raw), ""
+    except ValidationError as error:
+        faults = [
+            f"spec.{'.'.join(map(str, e['loc']))}: {FIELD_ERRORS.get(e['type'], e['msg'])}"
+            for e in error.errors(include_url=False)
+        ]
+        return None, "; ".join(faults)
+
+
+def _find(kind: Kind, field: FieldSpec, ref: Ref, shown: Related, installation: Installation) -> OtherObject:
+    raw = shown.get(f"{kind}.{GROUP}/{VERSION}", {}).get(f"{ref.namespace}/{ref.name}")
+    found = OtherObject(kind, ref.namespace, ref.name, raw, field.name)
+    recorded = str(found.status.get("installation") or "")
+    return found._replace(managed_by=installation.other_manager(found.annotation(INSTALLATION), found.uid, recorded))
+
+
+def named_references(kind: Kind, spec: Mapping[str, object]) -> Iterator[tuple[FieldSpec, Ref]]:
+    """Yields every complete reference of a raw spec; incomplete ones are skipped."""
     for field in kind.references:
         value = spec.get(field.name)
         for item in value if isinstance(value, list) else [value]:
@@ -81,68 +141,23 @@ def references(kind: Kind, spec: Mapping[str, object]) -> Iterator[tuple[FieldSp
                 yield field, Ref(name=str(item["name"]), namespace=str(item["namespace"]))
 
 
-def foreign(kind: Kind, parent: Parent) -> list[str]:
-    """The other Namespaces that an object refers into."""
-    own = parent.metadata.namespace
-    return sorted({ref.namespace for field, ref in references(kind, parent.spec) if ref.namespace != own and field.to})
+def other_namespaces(kind: Kind, parent: Parent) -> list[str]:
+    """Returns the other Namespaces that a spec refers to."""
+    named = {ref.namespace for field, ref in named_references(kind, parent.spec) if field.to is not None}
+    return sorted(named - {parent.metadata.namespace or ""})
 
 
-def resolve(kind: Kind, parent: Parent, shown: Related, now: datetime) -> Resolved:
-    """Read the spec and find what it refers to among the objects shown."""
-    spec, fault = _read(kind, parent.spec)
-    found = [_target(field, ref, shown) for field, ref in references(kind, parent.spec)]
-    parted = tuple(target for target in found if _taking_leave(kind, target, now))
-    targets = tuple(target for target in found if target not in parted)
-    waits: list[str] = []
-    late: list[str] = []
-    lacking: list[str] = []
-    for target in targets:
-        text = target.missing
-        if text and not target.id and target.field in kind.mutable:
-            lacking.append(text)
-        if text:
-            (late if kind.by_name[target.field].late else waits).append(text)
-    failed = any(target.status.get("phase") == Phase.FAILED for target in targets)
-    parting = any(target.deleting and _detachable(kind, target) for target in targets)
-    return Resolved(spec, fault, targets, _once(waits), _once(late), _once(lacking), failed, parting, parted)
-
-
-def _once(texts: list[str]) -> tuple[str, ...]:
-    return tuple(dict.fromkeys(texts))
-
-
-def _read(kind: Kind, raw: Raw) -> tuple[CommonSpec | None, str]:
-    try:
-        return kind.spec.model_validate(raw), ""
-    except ValidationError as error:
-        told = [
-            f"spec.{'.'.join(map(str, e['loc']))}: {PLAIN.get(e['type'], e['msg'])}"
-            for e in error.errors(include_url=False)
-        ]
-        return None, "; ".join(told)
-
-
-def _target(field: FieldSpec, ref: Ref, shown: Related) -> Target:
-    kind = field.to.kind if field.to is not None else ""
-    group = shown.get(f"{kind}.{GROUP}/{VERSION}", {})
-    return Target(field.name, kind, ref.namespace, ref.name, group.get(f"{ref.namespace}/{ref.name}"))
-
-
-def _taking_leave(kind: Kind, target: Target, now: datetime) -> bool:
-    """A detachable thing that is being deleted leaves the wanted set, and its server detaches it (design §6)."""
-    if not (target.deleting and target.raw and _detachable(kind, target)):
-        return False
-    since = parse_time(target.raw["metadata"].get("deletionTimestamp"))
-    return since is None or now - since >= LEAVE_TAKING
-
-
-def _detachable(kind: Kind, target: Target) -> bool:
-    """A data volume, or an address: what the resource can do without, and a change can take away."""
-    field = kind.by_name[target.field]
-    return field.late or (field.optional and field.name in kind.mutable)
-
-
-def tenant_in(spec: CommonSpec | None, raw: Raw) -> str:
-    """The tenant that a spec names, empty when it names none."""
+def spec_tenant(spec: CommonSpec | None, raw: Raw) -> str:
+    """Returns the tenant in a spec, or an empty string."""
     value = value_at(spec, "tenant") if spec is not None else raw.get("tenant")
     return value if isinstance(value, str) else ""
+
+
+def reference_uri(reference: OtherObject) -> str:
+    """Returns the cloud path of a referenced resource.
+
+    It is built from IDs and not copied from a response, where the spelling may differ (api §4.4).
+    """
+    kind = reference.kind
+    ids = {p: str(reference.status.get(kind.parent_field(p).id_field) or "") for p in kind.collection.placeholders}
+    return f"{kind.collection.at(ids)}/{reference.id}"

@@ -1,59 +1,113 @@
-"""What status is trusted for, and no more (design §5.8): the one reading of it, shared by decision and report."""
+"""Reads the recorded status, and derives the little that the engine relies on (protocol §11).
+
+A status can be older than the last reply, restored from a backup or edited by a person.
+"""
 
 from __future__ import annotations
 
 from collections.abc import Mapping
-from datetime import datetime, timedelta
+from datetime import datetime
+from enum import Enum, auto
 from typing import Any, NamedTuple
 
-from hooks.aruba.engine.notes import Pending, adoptee, predecessor
-from hooks.aruba.engine.values import Memory, Origin, Raw
+from hooks.aruba.engine.read.others import ids_in
+from hooks.aruba.model.annotations import (
+    CREATED_ID,
+    CreateAttempt,
+    go_finalizer,
+    named_resource_id,
+    recorded_value,
+)
 from hooks.aruba.model.kind import Kind
 from hooks.aruba.model.phases import Phase, Reason
 from hooks.contract.requests import Parent
 from hooks.meta.conditions import by_type
-from hooks.meta.objects import ObjectMeta
+from hooks.meta.objects import ObjectMeta, Raw
 from hooks.meta.times import parse_time
 
-REVIEW = timedelta(hours=1)
-"""How long a request that the cloud found invalid is not repeated unchanged."""
+
+class Origin(Enum):
+    """Where the resource comes from."""
+
+    CREATED = auto()
+    """This operator created it for this object."""
+    GO_OPERATOR = auto()
+    """The Go operator created it for this object."""
+    ADOPTED = auto()
+    """It existed before."""
+    UNPROVEN = auto()
+    """Only the status says that it was created here: a lookup must show the owner tag first."""
 
 
-TAKEN, REFUSED = "taken", "refused"
-"""What became of the last change, behind its digest."""
-_WORDS = ("phase", "resourceID", "origin", "cloudState", "lastChange", "appliedSpec", "lastHandledReconcileAt")
+class History(Enum):
+    """What the recorded status says about the resource's past."""
+
+    NEW = auto()
+    """No intent to create was recorded."""
+    INTENT_RECORDED = auto()
+    CREATED = auto()
+    """The reply to a POST gave an ID."""
+    ADOPTED = auto()
+    """An adoption recorded an ID."""
+    CONFIRMED = auto()
+    """A lookup has seen the resource with this ID."""
+    INVALID = auto()
+    """The cloud found the request for this generation invalid."""
+    DELETED = auto()
+    """The status already says Deleted."""
 
 
-class Past(NamedTuple):
-    """A status as it was shown to us."""
+ACCEPTED, REJECTED = "taken", "refused"
+"""The result of the last change, recorded after its digest in `lastChange`."""
+_TEXT_FIELDS = (
+    "phase",
+    "resourceID",
+    "origin",
+    "cloudState",
+    "lastChange",
+    "appliedSpec",
+    "lastHandledReconcileAt",
+    "account",
+    "installation",
+)
+
+
+class PreviousStatus(NamedTuple):
+    """The recorded status, with missing and invalid values as empty ones."""
 
     raw: Raw
     phase: str
     resource_id: str
+    """The recorded ID: from the annotation of a create request, which no restored status can replace, or the status."""
     origin: str
-    """Where the resource comes from, as it was recorded; empty before."""
-    started: datetime | None
+    """One of the words below, for example `Created`; empty before the resource exists."""
+    phase_start: datetime | None
     next_attempt: datetime | None
-    missing: datetime | None
-    """Since when neither the resource nor its project is found."""
+    missing_since: datetime | None
+    """Since when the API shows neither the resource nor its project."""
     last_change: str
-    """Digest of the change that was sent last."""
-    change_taken: bool
-    """The cloud took it, and has not been seen to have it."""
-    applied: str
+    """Digest of the last change that was sent."""
+    change_accepted: bool
+    """The cloud accepted that change, but no later read has shown it."""
+    applied_spec: str
+    account: str
+    """The account that showed the resource last."""
+    installation: str
+    """The installation that managed the object at the last pass."""
+    defaulted_fields: tuple[str, ...]
     namesakes: tuple[str, ...]
-    handled: str
+    handled_reconcile_at: str
     cloud_state: str
     conditions: Mapping[str, Mapping[str, Any]]
 
     @property
-    def announced(self) -> bool:
-        """An intent to create was recorded at some time."""
+    def intent_recorded(self) -> bool:
+        """Whether an intent to create was recorded at any time."""
         return Phase.CREATING in self.conditions
 
     @property
     def confirmed(self) -> bool:
-        """The recorded ID was seen by a read, or comes from somewhere else than a POST of ours."""
+        """Whether a read has shown the resource with the recorded ID, not only the reply to a POST."""
         creating = self.conditions.get(Phase.CREATING)
         return creating is None or creating.get("reason") == Reason.SYNCHRONIZED
 
@@ -62,42 +116,43 @@ class Past(NamedTuple):
         return Phase.ACTIVE in self.conditions
 
     @property
-    def asked_to_delete(self) -> bool:
-        """Our DELETE was accepted: from now on only its end is looked for."""
+    def delete_accepted(self) -> bool:
+        """Whether the cloud accepted our DELETE, so that the operator only waits for the end of the deletion."""
         return self.condition(Phase.DELETING).get("reason") == Reason.SYNCHRONIZING
 
     def condition(self, name: str) -> Mapping[str, Any]:
         return self.conditions.get(name, {})
 
     def id_of(self, field: str) -> str:
-        """A referenced resource's ID as recorded, empty when it is not."""
+        """Returns the recorded ID of a referenced resource, or an empty string."""
         value = self.raw.get(field)
         return value if isinstance(value, str) else ""
 
     def ids_of(self, field: str) -> frozenset[str]:
-        value = self.raw.get(field)
-        if isinstance(value, str):
-            return frozenset({value.lower()} if value else ())
-        return frozenset(str(item).lower() for item in value) if isinstance(value, list) else frozenset()
+        """Returns the recorded IDs of referenced resources, in lower case."""
+        return ids_in(self.raw, field)
 
 
-def recall(parent: Parent) -> Past:
-    """Read a status tolerantly: what is missing or of another type counts as not there."""
+def read_status(parent: Parent) -> PreviousStatus:
+    """Reads a status. A value that is missing or has the wrong type counts as empty."""
     raw = parent.status or {}
-    text = {key: str(raw.get(key) or "") for key in _WORDS}
-    return Past(
+    text = {key: str(raw.get(key) or "") for key in _TEXT_FIELDS}
+    return PreviousStatus(
         raw=raw,
         phase=text["phase"],
-        resource_id=text["resourceID"],
+        resource_id=recorded_value(parent.metadata, CREATED_ID) or text["resourceID"],
         origin=text["origin"],
-        started=parse_time(raw.get("phaseStartTime")),
+        phase_start=parse_time(raw.get("phaseStartTime")),
         next_attempt=parse_time(raw.get("nextAttemptTime")),
-        missing=parse_time(raw.get("missingSince")),
+        missing_since=parse_time(raw.get("missingSince")),
         last_change=text["lastChange"].partition(" ")[0],
-        change_taken=text["lastChange"].endswith(f" {TAKEN}"),
-        applied=text["appliedSpec"],
+        change_accepted=text["lastChange"].endswith(f" {ACCEPTED}"),
+        applied_spec=text["appliedSpec"],
+        account=text["account"],
+        installation=text["installation"],
+        defaulted_fields=_texts(raw.get("defaultedFields")),
         namesakes=_texts(raw.get("namesakes")),
-        handled=text["lastHandledReconcileAt"],
+        handled_reconcile_at=text["lastHandledReconcileAt"],
         cloud_state=text["cloudState"],
         conditions=by_type(raw.get("conditions")),
     )
@@ -108,44 +163,54 @@ def _texts(value: Any) -> tuple[str, ...]:
 
 
 CREATED, TAKEN_OVER, ADOPTED = "Created", "TakenOver", "Adopted"
-"""Where a resource comes from, as `status.origin` shows it."""
+"""The values of `status.origin`."""
 
 
-def origin(past: Past, meta: ObjectMeta, pending: Pending, singular: str) -> Origin:
-    """What proves, without a look, that the resource was made for this object: an attempt of ours, or the finalizer of
-    the Go operator. Status proves nothing: where it alone says so, our tag must be seen.
+def origin_of(previous: PreviousStatus, meta: ObjectMeta, pending: CreateAttempt, singular: str) -> Origin:
+    """Returns where the resource comes from, as far as the object proves it without a request to the cloud.
+
+    A recorded attempt proves that we created it, and the finalizer of the Go operator that the Go operator did. The
+    status proves nothing: if it is the only evidence, a lookup must show our owner tag.
     """
-    if predecessor(singular) in meta.finalizers:
-        return Origin.TAKEN
-    if past.origin == ADOPTED and past.resource_id:
-        return Origin.ADOPTED
-    if pending.at is not None or not (past.resource_id or adoptee(meta)):
+    if go_finalizer(singular) in meta.finalizers:
+        return Origin.GO_OPERATOR
+    if recorded_value(meta, CREATED_ID):
         return Origin.CREATED
-    if adoptee(meta) and past.origin != CREATED:
+    if previous.origin == ADOPTED and previous.resource_id:
+        return Origin.ADOPTED
+    if pending.at is not None or not (previous.resource_id or named_resource_id(meta)):
+        return Origin.CREATED
+    if named_resource_id(meta) and previous.origin != CREATED:
         return Origin.ADOPTED
     return Origin.UNPROVEN
 
 
-def memory(past: Past, meta: ObjectMeta, now: datetime, asked_anew: bool = False) -> Memory:
-    """The one word that a decision may know of the past. Deleted counts only at the end of a deletion."""
-    if past.phase == Phase.DELETED and meta.deleting:
-        return Memory.GONE
-    if past.resource_id:
-        return Memory.SEEN if past.confirmed else Memory.REPLIED
-    if not asked_anew and _rejected(past, meta.generation, now):
-        return Memory.REJECTED
-    return Memory.ANNOUNCED if past.announced else Memory.NEW
+def history_of(previous: PreviousStatus, meta: ObjectMeta, now: datetime, retry_now: bool = False) -> History:
+    """Classifies the recorded status for `decide`. Deleted counts only while the object is being deleted.
+
+    `retry_now`: a person asked for a reconcile, so a request that the cloud found invalid is sent again.
+    """
+    if previous.phase == Phase.DELETED and meta.deleting:
+        return History.DELETED
+    if previous.resource_id:
+        if previous.confirmed:
+            return History.CONFIRMED
+        return History.ADOPTED if previous.origin in (ADOPTED, TAKEN_OVER) else History.CREATED
+    if not retry_now and _found_invalid(previous, meta.generation, now):
+        return History.INVALID
+    return History.INTENT_RECORDED if previous.intent_recorded else History.NEW
 
 
-def _rejected(past: Past, generation: int, now: datetime) -> bool:
-    failed = past.condition(Phase.FAILED)
+def _found_invalid(previous: PreviousStatus, generation: int, now: datetime) -> bool:
+    """Whether the cloud found the request for this generation invalid and the pause after it is not over."""
+    failed = previous.condition(Phase.FAILED)
     if failed.get("status") != "True" or failed.get("reason") != Reason.VALIDATION_FAILED:
         return False
-    since = parse_time(past.raw.get("nextAttemptTime")) or now
+    since = parse_time(previous.raw.get("nextAttemptTime")) or now
     return failed.get("observedGeneration") == generation and now < since
 
 
-def parent_ids(kind: Kind, past: Past) -> dict[str, str] | None:
-    """The IDs that the kind's path needs, from status; None when one is not recorded."""
-    ids = {name: past.id_of(kind.parent_field(name).id_field) for name in kind.collection.placeholders}
+def recorded_parents(kind: Kind, previous: PreviousStatus) -> dict[str, str] | None:
+    """Returns the recorded IDs of the parents in the kind's cloud path, or None if one is missing."""
+    ids = {name: previous.id_of(kind.parent_field(name).id_field) for name in kind.collection.placeholders}
     return ids if all(ids.values()) else None

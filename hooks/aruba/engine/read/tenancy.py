@@ -1,7 +1,7 @@
-"""Whose an object is, and whether it may be: its tenant, what its Namespace may name, and whom it may refer to.
+"""Determines the object's tenant, and whether its Namespace may use that tenant and the objects it refers to.
 
-Judged before anything is asked of Vault or of the cloud (cases 3, 81, 84). A reference that is not granted is treated
-as if its object were not there, so that nothing of it can be learnt or claimed.
+This happens before any call to Vault or to the cloud (cases 3, 81). An object that may not be referred to is treated as
+if it did not exist, so that nobody learns anything about it (cases 84).
 """
 
 from __future__ import annotations
@@ -9,144 +9,206 @@ from __future__ import annotations
 from collections.abc import Iterator, Mapping
 from typing import NamedTuple
 
-from hooks.aruba.engine.findings import Resolved
-from hooks.aruba.engine.notes import RESOURCE_TENANT
-from hooks.aruba.engine.read.references import references, tenant_in
-from hooks.aruba.engine.spaces import GRANTED, SAME_TENANT, Space
-from hooks.aruba.engine.story import Policy
-from hooks.aruba.engine.values import Raw, Target, Violation
-from hooks.aruba.model.catalog import Catalog
+from hooks.aruba.engine.read.others import OtherObject
+from hooks.aruba.engine.read.policies import EngineSettings, namespace_annotations
+from hooks.aruba.engine.read.references import References, named_references, other_namespaces, spec_tenant
+from hooks.aruba.engine.read.validation import Violation
+from hooks.aruba.model.annotations import DELETE_POLICY, RESOURCE_TENANT
 from hooks.aruba.model.kind import Kind
 from hooks.aruba.model.phases import GROUP, VERSION
 from hooks.aruba.model.tenant import fits
-from hooks.contract.requests import Parent, Related
-from hooks.meta.objects import ObjectMeta
+from hooks.contract.requests import Parent, Related, SyncCall
+from hooks.meta.deadline import Deadline
+from hooks.meta.objects import ObjectMeta, Raw
+from hooks.meta.outcomes import KubeFailure
+from hooks.runtime.ports import KubePort
 
+ALLOWED_TENANTS = "arubacloud.com/tenants"
+"""On a Namespace: the tenants that its objects may name, separated by commas."""
+REFERENCE_GRANTS = "arubacloud.com/allow-references-from"
+"""On a Namespace: the Namespaces whose objects may refer to objects in it, separated by commas; `*` means all."""
+SAME_TENANT = "same-tenant"
 NOT_ALLOWED = "TenantNotAllowed"
 NOT_PERMITTED = "ReferenceNotPermitted"
 
 
-class Standing(NamedTuple):
-    """What an object may do: `barred` stands against every call, `refused` against going on with what is wanted."""
+class NameList(frozenset[str]):
+    """Names from an annotation; `*` stands for every name."""
 
-    barred: tuple[Violation, ...] = ()
-    refused: tuple[Violation, ...] = ()
-
-
-def named(kind: Kind, catalog: Catalog, parent: Parent, resolved: Resolved) -> str:
-    """The tenant that an object names, or else its Project does; empty when neither says one."""
-    own = tenant_in(resolved.spec, parent.spec)
-    root = _root(catalog, resolved)
-    return own or (str(root.spec.get("tenant") or "") if root is not None else "")
+    def __contains__(self, name: object) -> bool:
+        return super().__contains__(name) or super().__contains__("*")
 
 
-def granted(kind: Kind, parent: Parent, shown: Related, spaces: Mapping[str, Space]) -> Related:
-    """What was shown, less the objects that this one may not refer to."""
-    hidden = {(f"{kinds}.{GROUP}/{VERSION}", f"{space}/{name}") for kinds, space, name in _denied(kind, parent, spaces)}
+class Namespace(NamedTuple):
+    """A Namespace as Kubernetes has it now; without `raw` it allows nothing, and `fault` may say why."""
+
+    raw: Raw | None
+    fault: str = ""
+
+    @property
+    def tenants(self) -> frozenset[str]:
+        return frozenset(_names(self.raw, ALLOWED_TENANTS))
+
+    @property
+    def grants(self) -> frozenset[str]:
+        return NameList(_names(self.raw, REFERENCE_GRANTS))
+
+
+class TenancyCheck(NamedTuple):
+    """Rules that the object breaks."""
+
+    for_calls: tuple[Violation, ...] = ()
+    """They forbid every call to the cloud, deletion included."""
+    for_changes: tuple[Violation, ...] = ()
+    """They forbid creating and changing the resource."""
+
+
+async def read_namespaces(
+    kind: Kind, call: SyncCall, settings: EngineSettings, kube: KubePort, deadline: Deadline
+) -> Mapping[str, Namespace] | KubeFailure:
+    """Reads the Namespaces whose annotations the settings ask for. Returns a KubeFailure only if a retry may help."""
+    found: dict[str, Namespace] = {}
+    if call.parent.metadata.annotations.get(DELETE_POLICY) == "orphan" and call.finalizing:
+        return found  # the way out of every failure must depend on as little as possible
+    for name in _relevant_namespaces(kind, call.parent, settings):
+        raw = await kube.get_namespace(name, deadline)
+        if not isinstance(raw, KubeFailure):
+            found[name] = Namespace(raw)
+        elif raw.permanent:
+            found[name] = Namespace(None, f"it cannot be read: {raw.text}")
+        else:
+            return raw
+    return found
+
+
+def _relevant_namespaces(kind: Kind, parent: Parent, settings: EngineSettings) -> list[str]:
+    own = parent.metadata.namespace or ""
+    names = [own] if settings.restricts_tenants else []
+    if settings.requires_grants:
+        names += other_namespaces(kind, parent)
+    return [name for name in dict.fromkeys(names) if name]
+
+
+def _names(raw: Raw | None, annotation: str) -> list[str]:
+    listed = namespace_annotations(raw).get(annotation, "")
+    return [name for part in listed.split(",") if (name := part.strip())]
+
+
+def named_tenant(parent: Parent, references: References) -> str:
+    """Returns the tenant in the spec, else that of the Project, else an empty string."""
+    project = _project(references)
+    own = spec_tenant(references.spec, parent.spec)
+    return own or (str(project.spec.get("tenant") or "") if project is not None else "")
+
+
+def _project(references: References) -> OtherObject | None:
+    return next((reference for reference in references.objects if reference.kind.owner is None), None)
+
+
+def permitted_objects(kind: Kind, parent: Parent, shown: Related, namespaces: Mapping[str, Namespace]) -> Related:
+    """Removes the objects that this one may not refer to from those of the hook call."""
+    hidden = {(f"{k}.{GROUP}/{VERSION}", f"{space}/{name}") for k, space, name in _denied(kind, parent, namespaces)}
     if not hidden:
         return shown
     return {group: {k: v for k, v in items.items() if (group, k) not in hidden} for group, items in shown.items()}
 
 
-def standing(
+def check_tenancy(
     kind: Kind,
-    catalog: Catalog,
     parent: Parent,
-    resolved: Resolved,
-    called: str,
-    policy: Policy,
-    spaces: Mapping[str, Space],
-) -> Standing:
-    """Judge an object by its own words and those of its Namespaces; `called` is the tenant that calls are made as."""
-    name, meta = named(kind, catalog, parent, resolved), parent.metadata
-    home = spaces.get(meta.namespace or "") if policy.allowing else None
-    root = _root(catalog, resolved)
-    unknown = not name and root is not None and root.raw is None
-    own = () if name == called or unknown else _judged(name, meta, home)
-    refused = [*own, *_required(kind, name, policy), *_not_granted(kind, parent, spaces)]
-    if policy.references == SAME_TENANT:
-        refused += _other_tenants(catalog, parent, resolved, name)
-    barred = () if unknown and not called else _judged(called, meta, home)
-    return Standing(barred, tuple(refused))
+    references: References,
+    used: str,
+    settings: EngineSettings,
+    namespaces: Mapping[str, Namespace],
+) -> TenancyCheck:
+    """Checks the tenant that the object names and the one `used` for calls, which may be an earlier one."""
+    named, meta = named_tenant(parent, references), parent.metadata
+    home = namespaces.get(meta.namespace or "") if settings.restricts_tenants else None
+    project = _project(references)
+    unknown = not named and project is not None and project.raw is None
+    own = () if named == used or unknown else _check_tenant(named, meta, home)
+    for_changes = [*own, *_required(kind, named, settings), *_not_granted(kind, parent, namespaces)]
+    if settings.references == SAME_TENANT:
+        for_changes += _other_tenants(parent, references, named)
+    for_calls = () if unknown and not used else _check_tenant(used, meta, home)
+    return TenancyCheck(for_calls, tuple(for_changes))
 
 
-def _judged(tenant: str, meta: ObjectMeta, home: Space | None) -> tuple[Violation, ...]:
-    """What stands against calls as this tenant; `home` is the object's Namespace, where that decides."""
+def _check_tenant(tenant: str, meta: ObjectMeta, home: Namespace | None) -> tuple[Violation, ...]:
+    """Checks the name of a tenant, and the list of the object's Namespace if the settings ask for it."""
     if not fits(tenant):
-        return (_unfit(tenant),)
+        return (_invalid_name(tenant),)
     if home is not None and tenant not in home.tenants:
         return (_not_allowed(tenant, meta, home),)
     return ()
 
 
-def _root(catalog: Catalog, resolved: Resolved) -> Target | None:
-    """The reference to what everything lies in: a Project."""
-    return next((t for t in resolved.targets if t.kind and catalog[t.kind].owner is None), None)
-
-
-def _unfit(tenant: str) -> Violation:
-    text = (
-        f"tenant {tenant[:80]!r} is no name of a tenant: it may have up to 127 letters, digits, '_', '-' and single '.'"
-    )
+def _invalid_name(tenant: str) -> Violation:
+    text = f"the tenant {tenant[:80]!r} is invalid: a tenant has up to 127 letters, digits, '_', '-' and single dots"
     return Violation("TenantMustBeAName", text)
 
 
-def _required(kind: Kind, name: str, policy: Policy) -> Iterator[Violation]:
-    if policy.vault and kind.owner is None and not name:
-        yield Violation("TenantRequired", "tenant is required: with Vault each tenant has credentials of its own")
+def _required(kind: Kind, tenant: str, settings: EngineSettings) -> Iterator[Violation]:
+    if settings.vault and kind.owner is None and not tenant:
+        yield Violation(
+            "TenantRequired", "spec.tenant is required, because each tenant has its own credentials in Vault"
+        )
 
 
-def _not_allowed(tenant: str, meta: ObjectMeta, home: Space) -> Violation:
-    what = f"tenant {tenant!r} is" if tenant else "to name no tenant is"
-    told = f": {home.fault}" if home.fault else ""
+def _not_allowed(tenant: str, meta: ObjectMeta, home: Namespace) -> Violation:
+    what = f"the tenant {tenant!r} is not allowed" if tenant else "an object without a tenant is not allowed"
+    fault = f" ({home.fault})" if home.fault else ""
     text = (
-        f"{what} not allowed in Namespace {meta.namespace}{told}. Whoever administers the cluster lists the tenants "
-        f"of a Namespace in its annotation arubacloud.com/tenants"
+        f"{what} in Namespace {meta.namespace}{fault}: a cluster administrator must add it to the annotation "
+        f"{ALLOWED_TENANTS} of the Namespace"
     )
     return Violation("TenantMustBeAllowed", text, NOT_ALLOWED)
 
 
-def _denied(kind: Kind, parent: Parent, spaces: Mapping[str, Space]) -> Iterator[tuple[str, str, str]]:
-    """Kind, namespace and name of each reference into a Namespace that does not grant it."""
+def _denied(kind: Kind, parent: Parent, namespaces: Mapping[str, Namespace]) -> Iterator[tuple[str, str, str]]:
+    """Yields kind, namespace and name of each reference into a Namespace that does not permit it."""
     own = parent.metadata.namespace or ""
-    for field, ref in references(kind, parent.spec):
-        space = spaces.get(ref.namespace)
-        if field.to is not None and ref.namespace != own and space is not None and own not in space.grants:
+    for field, ref in named_references(kind, parent.spec):
+        namespace = namespaces.get(ref.namespace)
+        if field.to is not None and ref.namespace != own and namespace is not None and own not in namespace.grants:
             yield field.to.kind, ref.namespace, ref.name
 
 
-def _not_granted(kind: Kind, parent: Parent, spaces: Mapping[str, Space]) -> list[Violation]:
-    """The same text whether there is such an object or not."""
+def _not_granted(kind: Kind, parent: Parent, namespaces: Mapping[str, Namespace]) -> list[Violation]:
+    """Returns the same text whether the object exists or not."""
     own = parent.metadata.namespace
     return [
         Violation(
             "ReferenceMustBeGranted",
-            f"the reference to {what} {space}/{name} is not permitted: Namespace {space} must list {own} in its "
-            f"annotation {GRANTED}",
+            f"the reference to {what} {namespace}/{name} is not permitted: Namespace {namespace} must list {own} in "
+            f"the annotation {REFERENCE_GRANTS}",
             NOT_PERMITTED,
         )
-        for what, space, name in dict.fromkeys(_denied(kind, parent, spaces))
+        for what, namespace, name in dict.fromkeys(_denied(kind, parent, namespaces))
     ]
 
 
-def _other_tenants(catalog: Catalog, parent: Parent, resolved: Resolved, name: str) -> list[Violation]:
+def _other_tenants(parent: Parent, references: References, tenant: str) -> list[Violation]:
     found = []
-    for target in resolved.targets:
-        other = _tenant_of(catalog, target, parent, name)
-        if target.raw is not None and other != name:
-            text = f"the reference to {target.kind} {target.path} is not permitted: it is of tenant {other!r}"
-            found.append(Violation("ReferenceMustStayInTenant", f"{text}, this one of {name!r}", NOT_PERMITTED))
+    for reference in references.objects:
+        other = _tenant_of(reference, parent, tenant)
+        if reference.raw is not None and other != tenant:
+            text = (
+                f"the reference to {reference} is not permitted: its tenant is {other!r}, but this one's is {tenant!r}"
+            )
+            found.append(Violation("ReferenceMustStayInTenant", text, NOT_PERMITTED))
     return found
 
 
-def _tenant_of(catalog: Catalog, target: Target, parent: Parent, name: str) -> str:
-    """What it names, or what it was made under; a neighbour in the same Project is of the same tenant."""
-    meta: Raw = (target.raw or {}).get("metadata") or {}
-    said = str(target.spec.get("tenant") or "")
-    if said or not target.kind or catalog[target.kind].owner is None:
-        return said
-    noted = str((meta.get("annotations") or {}).get(RESOURCE_TENANT, ""))
-    made_under, found, uid = noted.rpartition(" ")
-    if found and uid == target.uid:
-        return made_under
-    return name if target.spec.get("projectReference") == parent.spec.get("projectReference") else ""
+def _tenant_of(reference: OtherObject, parent: Parent, tenant: str) -> str:
+    """Returns the tenant of another object: the one in its spec, else the one recorded when it was created.
+
+    Without either, an object in the same Project has the same tenant.
+    """
+    named = str(reference.spec.get("tenant") or "")
+    if named or reference.kind.owner is None:
+        return named
+    recorded = reference.recorded(RESOURCE_TENANT)
+    if recorded is not None:
+        return recorded
+    return tenant if reference.spec.get("projectReference") == parent.spec.get("projectReference") else ""

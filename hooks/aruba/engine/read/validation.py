@@ -1,124 +1,178 @@
-"""Intention validation: what can be seen to be wrong before any call (behaviour §2.8, as mended in §5 W11, W16, W17).
-
-The rules follow from the references: whatever a referenced object and this one both name must agree. Lenient: a side
-that says nothing is no conflict.
-"""
+"""Checks the spec before any request: alone, and against the objects that it refers to (go §2.4)."""
 
 from __future__ import annotations
 
-from collections.abc import Iterator
+import re
+from collections.abc import Collection, Iterator
+from typing import Any, NamedTuple
 
-from hooks.aruba.engine.findings import Resolved
-from hooks.aruba.engine.values import Raw, Target, Violation
-from hooks.aruba.model.fields import FieldSpec
-from hooks.aruba.model.kind import Kind
+from hooks.aruba.engine.read.others import OtherObject
+from hooks.aruba.engine.read.references import References
+from hooks.aruba.model.annotations import RESOURCE_NAME, is_owner_tag, resource_name
+from hooks.aruba.model.fields import FieldSpec, value_at
+from hooks.aruba.model.kind import Kind, rule
 from hooks.contract.requests import Parent
+from hooks.meta.objects import Raw
+from hooks.meta.text import NAMED
+
+NAME_PATTERN = re.compile(r"(?!-)[A-Za-z0-9-]{4,50}(?<!-)")
+TAG_PATTERN = re.compile(r"[A-Za-z0-9-]{4,30}")
+"""The provider's pages disagree on the longest tag, 20 or 30 characters (api §4.1), so the longer limit applies."""
+SAME_VALUES = ("tenant", "region", "zone")
+"""Fields that must be the same in this object and in those that it refers to, if both have them."""
 
 
-def validate(kind: Kind, parent: Parent, resolved: Resolved) -> tuple[Violation, ...]:
-    """Every rule that the spec and its references break, in a fixed order. Never sees the cloud."""
-    if resolved.spec is None:
-        return (Violation("SpecUnreadable", resolved.fault),)
-    return (*_presence(kind, parent.spec), *_agreement(kind, parent.spec, resolved))
+class Violation(NamedTuple):
+    """A rule that the spec breaks."""
+
+    rule: str
+    text: str
+    reason: str = "IntentionValidationFailed"
+    """The reason of the condition Ready."""
+
+
+def validation_message(violations: tuple[Violation, ...]) -> str:
+    """Returns the Go operator's format: `validation failed: [<Rule>] <text>; [<Rule>] <text>`."""
+    return "validation failed: " + "; ".join(f"[{v.rule}] {v.text}" for v in violations)
+
+
+def validate(kind: Kind, parent: Parent, references: References, shared: Collection[str]) -> tuple[Violation, ...]:
+    """Returns the broken rules among those that hold for every object, whether its resource exists or not.
+
+    `shared`: the fields that must have the same value in this object and in its references.
+    """
+    if references.spec is None:
+        return (Violation("SpecUnreadable", references.fault),)
+    return (*_missing_references(kind, parent.spec), *_contradictions(kind, parent.spec, references, shared))
 
 
 def _stem(field: FieldSpec) -> str:
     """`vpcReference` -> `VPC`, `bootVolumeReference` -> `BootVolume`, `subnetReferences` -> `Subnet`."""
     stem = field.name.removesuffix("References").removesuffix("Reference")
-    known = {"vpc": "VPC", "elasticIP": "ElasticIP"}
-    return known.get(stem, stem[:1].upper() + stem[1:])
+    return {"vpc": "VPC", "elasticIP": "ElasticIP"}.get(stem, stem[:1].upper() + stem[1:])
 
 
-def _words(field: FieldSpec) -> str:
-    """`bootVolume` -> `boot volume`, as it stands in a sentence."""
-    stem = field.name.removesuffix("References").removesuffix("Reference")
-    return "".join(f" {c.lower()}" if c.isupper() and stem != "elasticIP" else c for c in stem)
-
-
-def _presence(kind: Kind, spec: Raw) -> Iterator[Violation]:
-    """A name may be empty and pass the schema; it is caught here."""
+def _missing_references(kind: Kind, spec: Raw) -> Iterator[Violation]:
+    """Finds references without a name or namespace: the schema accepts empty ones."""
     for field in kind.references:
-        if field.optional:
-            continue
         value = spec.get(field.name)
         items = value if isinstance(value, list) else [value]
-        named = [item for item in items if isinstance(item, dict) and item.get("name") and item.get("namespace")]
-        if len(named) == len(items) and items:
+        complete = [item for item in items if isinstance(item, dict) and item.get("name") and item.get("namespace")]
+        if field.optional or (items and len(complete) == len(items)):
             continue
         if field.many:
-            yield Violation(f"{_stem(field)}ReferencesRequired", f"at least one {_words(field)} reference is required")
+            text = f"spec.{field.name} needs at least one entry, each with name and namespace"
+            yield Violation(f"{_stem(field)}ReferencesRequired", text)
         else:
-            yield Violation(f"{_stem(field)}ReferenceRequired", f"{_words(field)} reference is required")
+            yield Violation(f"{_stem(field)}ReferenceRequired", f"spec.{field.name} needs a name and a namespace")
 
 
-def _agreement(kind: Kind, spec: Raw, resolved: Resolved) -> Iterator[Violation]:
-    """Tenant, shared references, region and zone, along every reference whose object was shown."""
+def _contradictions(kind: Kind, spec: Raw, references: References, shared: Collection[str]) -> Iterator[Violation]:
+    """Compares the parents and values that this object shares with its references. One mistake is reported once.
+
+    A reference to an object with another parent is wrong, so that object's other values are not compared.
+    """
+    others = [reference for reference in references.objects if reference.raw is not None and not reference.invalid]
     for field in kind.references:
-        shown = [target for target in resolved.of(field.name) if target.raw is not None]
-        yield from _values(kind, field, shown, spec)
-        yield from _shared_references(kind, field, shown, spec)
-
-
-def _values(kind: Kind, field: FieldSpec, shown: list[Target], spec: Raw) -> Iterator[Violation]:
-    for name in ("tenant", "region", "zone"):
+        own = spec.get(field.name)
+        if field.many or not isinstance(own, dict):
+            continue
+        differing = [o for o in others if o.field != field.name and _leads_elsewhere(own, o.spec.get(field.name))]
+        if differing:
+            yield Violation(_rule(kind, _stem(field), differing), _text(field.name, _path(own), differing))
+            others = [other for other in others if other not in differing]
+    for name in shared:
         own = spec.get(name)
-        pairs = [(t, str(own), str(t.spec[name])) for t in shown if own and t.spec.get(name) and t.spec[name] != own]
-        if not pairs:
-            continue
-        rule = f"{name.capitalize()}MustMatch{'All' if field.many else ''}{_stem(field)}{'s' if field.many else ''}"
-        reason = ("TenantMismatch",) if name == "tenant" else ()
-        yield Violation(rule, _value_text(kind, field, name, pairs), *reason)
+        differing = [o for o in others if own and o.spec.get(name) and o.spec[name] != own]
+        if name == "tenant" and any(o.kind.owner is None and o.spec.get(name) == own for o in others):
+            continue  # the Project agrees with this object, so the others are wrong and report it themselves
+        if differing:
+            reason = ("TenantMismatch",) if name == "tenant" else ()
+            yield Violation(_rule(kind, name, differing), _text(name, str(own), differing), *reason)
 
 
-def _value_text(kind: Kind, field: FieldSpec, name: str, pairs: list[tuple[Target, str, str]]) -> str:
-    target, own, other = pairs[0]
-    if field.many:
-        listed = "; ".join(f'{t.kind} "{t.name}": "{a}" != "{b}"' for t, a, b in pairs)
-        return f"{name} mismatch: {listed}"
-    if _in_path(kind, field):
-        return f'{name} mismatch with {target.kind}: "{own}" != "{other}"'
-    return f'{name} "{own}" does not match {target.kind} {name} "{other}"'
+def _rule(kind: Kind, name: str, differing: list[OtherObject]) -> str:
+    field = kind.by_name[differing[0].field]
+    return (
+        f"{name[:1].upper()}{name[1:]}MustMatch{'All' if field.many else ''}{_stem(field)}{'s' if field.many else ''}"
+    )
 
 
-def _in_path(kind: Kind, field: FieldSpec) -> bool:
-    return field.to is not None and field.to.kind.lower() in kind.collection.placeholders
+def _text(name: str, own: str, differing: list[OtherObject]) -> str:
+    """Names the field, both values, and the objects that have the other one."""
+    first = differing[0].spec[name]
+    other = _path(first) if isinstance(first, dict) else str(first)
+    same = [one for one in differing if one.spec[name] == first]
+    named = [str(one) for one in same[:2]]
+    if len(same) > len(named):
+        named[1] = f"{len(same) - 1} others"
+    return f"spec.{name} is {own!r}, but {' and '.join(named)} {'has' if len(named) == 1 else 'have'} {other!r}"
 
 
-def _shared_references(kind: Kind, field: FieldSpec, shown: list[Target], spec: Raw) -> Iterator[Violation]:
-    """A reference that both sides have, such as projectReference, must lead to the same object (W11: namespace too)."""
-    for shared in kind.references:
-        if shared.many or shared.name == field.name or not isinstance(spec.get(shared.name), dict):
-            continue
-        pairs = [
-            (t, *_two_names(spec[shared.name], t.spec[shared.name])) for t in shown if _differs(spec, t, shared.name)
-        ]
-        if not pairs:
-            continue
-        rule = f"{_stem(shared)}MustMatch{'All' if field.many else ''}{_stem(field)}{'s' if field.many else ''}"
-        yield Violation(rule, _reference_text(kind, field, shared, pairs))
+def _leads_elsewhere(own: Raw, other: Any) -> bool:
+    """Whether both refer to different objects; the namespace counts too (W11)."""
+    return isinstance(other, dict) and bool(other.get("name")) and _path(own) != _path(other)
 
 
-def _differs(spec: Raw, target: Target, name: str) -> bool:
-    own, other = spec[name], target.spec.get(name)
-    if not isinstance(other, dict) or not other.get("name"):
-        return False
-    return (own.get("namespace"), own.get("name")) != (other.get("namespace"), other.get("name"))
+def _path(ref: Raw) -> str:
+    return f"{ref.get('namespace')}/{ref.get('name')}"
 
 
-def _two_names(own: Raw, other: Raw) -> tuple[str, str]:
-    """Names as upstream prints them; with namespaces where only those differ."""
-    if own.get("name") != other.get("name"):
-        return str(own.get("name")), str(other.get("name"))
-    return f"{own.get('namespace')}/{own.get('name')}", f"{other.get('namespace')}/{other.get('name')}"
+def check_create(kind: Kind, parent: Parent, references: References) -> tuple[Violation, ...]:
+    """Returns the rules that only a creation would break. They never make an existing resource fail."""
+    if references.spec is None:
+        return ()
+    return (*_name(parent), *check_values(kind, references, [field.name for field in kind.fields]))
 
 
-def _reference_text(kind: Kind, field: FieldSpec, shared: FieldSpec, pairs: list[tuple[Target, str, str]]) -> str:
-    word = "VPC reference" if shared.name == "vpcReference" else f"{_words(shared)} reference"
-    target, own, other = pairs[0]
-    if field.many:
-        listed = "; ".join(f'{t.kind} "{t.name}": "{a}" != "{b}"' for t, a, b in pairs)
-        where = f" with {target.kind}s" if shared.name == "vpcReference" else ""
-        return f"{word} mismatch{where}: {listed}"
-    if _in_path(kind, field):
-        return f'{word} mismatch with {target.kind}: "{own}" != "{other}"'
-    return f'{word} "{own}" does not match {target.kind} {word} "{other}"'
+def check_values(kind: Kind, references: References, fields: Collection[str]) -> tuple[Violation, ...]:
+    """Returns the rules that a request with these fields would break."""
+    if references.spec is None:
+        return ()
+    found = [*_tags(references.spec.tags or ()), *_duplicates(kind, references)]
+    checks = [check for check in kind.checks if set(check.fields) & set(fields)]
+    return (
+        *(violation for name, violation in found if name in fields),
+        *(Violation(rule(check.test), text) for check in checks if (text := check.test(references.spec))),
+        *_reference_checks(kind, references, fields),
+    )
+
+
+def _name(parent: Parent) -> Iterator[Violation]:
+    name = resource_name(parent.metadata)
+    if not NAME_PATTERN.fullmatch(name):
+        text = (
+            f"the name {name!r} is invalid in the cloud, which accepts 4 to 50 letters, digits and hyphens, with no "
+            f"hyphen first or last: set another name in the annotation {RESOURCE_NAME}"
+        )
+        yield Violation("NameFits", text)
+
+
+def _tags(tags: Collection[str]) -> Iterator[tuple[str, Violation]]:
+    wrong = [repr(tag) for tag in dict.fromkeys(tags) if not TAG_PATTERN.fullmatch(tag)]
+    if wrong:
+        text = f"spec.tags has {', '.join(wrong[:NAMED])}, but the cloud accepts 4 to 30 letters, digits and hyphens"
+        yield "tags", Violation("TagsFit", text)
+    reserved = [repr(tag) for tag in dict.fromkeys(tags) if is_owner_tag(tag)]
+    if reserved:
+        text = (
+            f"spec.tags has {', '.join(reserved[:NAMED])}: tags of this form are reserved for the operator, remove them"
+        )
+        yield "tags", Violation("TagsReserved", text)
+
+
+def _duplicates(kind: Kind, references: References) -> Iterator[tuple[str, Violation]]:
+    for field in kind.references:
+        named = value_at(references.spec, field.name) if references.spec is not None and field.many else ()
+        again = [str(ref) for at, ref in enumerate(named or ()) if ref in named[:at]]
+        if again:
+            yield field.name, Violation("NoDuplicates", f"spec.{field.name} names {again[0]} more than once")
+
+
+def _reference_checks(kind: Kind, references: References, fields: Collection[str]) -> Iterator[Violation]:
+    """Checks what the kind demands of the objects that it refers to."""
+    for check in kind.reference_checks:
+        for reference in references.of(check.reference) if check.reference in fields else ():
+            text = check.test(reference.spec) if reference.raw is not None else None
+            if text:
+                yield Violation(rule(check.test), f"{reference} {text}")

@@ -1,158 +1,149 @@
-"""Verdicts while the resource is wanted and nothing was done: what is waited for, and what a person must do first."""
+"""Reports on a resource that is wanted and not ready yet."""
 
 from __future__ import annotations
 
+from datetime import datetime
 from math import ceil
 
-from hooks.aruba.engine import schedule
-from hooks.aruba.engine.findings import sentence
-from hooks.aruba.engine.notes import ADOPTION_POLICY, RESOURCE_ID, is_owner_tag
-from hooks.aruba.engine.pace import again, next_look
-from hooks.aruba.engine.report.errors import unreachable
-from hooks.aruba.engine.report.progress import Verdict
-from hooks.aruba.engine.story import Story
-from hooks.aruba.engine.values import Cloud, Mark, Memory, Refs
+from hooks.aruba.engine.act.outcome import Done, Outcome
+from hooks.aruba.engine.decide.assessment import Assessment
+from hooks.aruba.engine.observe.observation import ResourceState
+from hooks.aruba.engine.report.progress import Progress, next_poll
+from hooks.aruba.model.annotations import ADOPTION_POLICY, RESOURCE_ID, RESOURCE_NAME, is_copy
 from hooks.aruba.model.live import Live
 from hooks.aruba.model.phases import Phase, Reason
-from hooks.contract.replies import Busy
+from hooks.aruba.model.states import States
+from hooks.contract.replies import RetryLater
+from hooks.meta.times import format_time
+from hooks.runtime import requeue
+
+CREATE_FAILED = "Create failed: "
+LATER = "The operator looks for the resource. If there is none, it sends another request at"
 
 
-def waiting(story: Story) -> Verdict | Busy:
-    """Nothing was done: say what is being waited for, by what the look showed."""
-    s, observed = story.situation, story.observed
-    if observed.failure is not None:
-        return unreachable(story, observed.failure)
-    if s.cloud in (Cloud.CHANGING, Cloud.STRANGE, Cloud.LEAVING, Cloud.FAILED):
-        return _shown_state(story)
-    if s.memory in (Memory.NEW, Memory.ANNOUNCED):
-        if s.refs is Refs.WAITING and (s.cloud is Cloud.ABSENT or s.mark not in (Mark.YOUNG, Mark.OLD)):
-            return _pending(story)
-        if s.mark in (Mark.YOUNG, Mark.OLD):
-            return _outcome_unknown(story)
-        if s.cloud is Cloud.UNSEEN:
-            return _listing_in_doubt(story)
-    if s.refs is Refs.WRONG or s.memory is Memory.REJECTED:
-        return held(story)
-    if not story.past.phase:
-        return Verdict(Phase.PENDING, Reason.SYNCHRONIZED, "Seen for the first time", "Pending", after=1.0)
-    return again(story)
+def waiting_for_references(ctx: Assessment) -> Progress:
+    reason = "DependencyFailed" if ctx.references.failed else "WaitingForReferences"
+    return Progress(Phase.PENDING, Reason.SYNCHRONIZED, ctx.references.waiting_for(ctx.references.waits), reason)
 
 
-def _pending(story: Story) -> Verdict:
-    ready_reason = "DependencyFailed" if story.resolved.failed else "WaitingForReferences"
-    text = story.resolved.waiting_for(story.resolved.waits)
-    return Verdict(Phase.PENDING, Reason.SYNCHRONIZED, text, ready_reason)
+def about_to_create(ctx: Assessment, outcome: Outcome) -> Progress:
+    lost = ctx.previous.resource_id
+    text = f"The resource {lost} was deleted in the cloud; the operator creates a new one" if lost else "Creating"
+    return Progress(Phase.CREATING, Reason.SHALL_SYNCHRONIZE, text, "Creating", restart_clock=True, requeue_after=1.0)
 
 
-def _outcome_unknown(story: Story) -> Verdict | Busy:
-    """A status without the ID must not be written over one that may have it: no answer, until every call that could
-    still know the ID has been given up by its caller (design §5.4).
+def created(ctx: Assessment, outcome: Outcome) -> Progress:
+    known = isinstance(outcome, Done) and outcome.live is not None and bool(outcome.live.id)
+    text = "Created; waiting until the cloud shows it" if known else "Sent the create request; looking for the resource"
+    return Progress(
+        Phase.CREATING,
+        Reason.SYNCHRONIZING,
+        text,
+        "Created" if known else "CreateOutcomeUnknown",
+        restart_clock=True,
+        requeue_after=0.0 if known and ctx.kind.states is States.EXISTS else requeue.FIRST_POLLS[0],
+    )
+
+
+def outcome_unknown(ctx: Assessment) -> Progress | RetryLater:
+    """An earlier request may have created the resource.
+
+    While a hook call may still deliver its ID, the reply is 429: a status without the ID could overwrite one that has
+    it (protocol §6).
     """
-    at = story.pending.at or story.now
-    wait = (schedule.points(at, story.now)[1] - story.now).total_seconds()
-    if story.now - at < story.policy.hook_timeout:
-        return Busy(max(1, ceil(wait)), "an attempt to create is under way")
-    text = "An earlier attempt to create may have worked; looking for it before anything is tried again"
-    return Verdict(Phase.CREATING, Reason.SYNCHRONIZING, text, "CreateOutcomeUnknown", after=max(1.0, wait))
+    at = ctx.attempt.at or ctx.now
+    wait = (requeue.poll_times(at, ctx.now)[1] - ctx.now).total_seconds()
+    if ctx.now - at < ctx.settings.hook_timeout:
+        return RetryLater(max(1, ceil(wait)), "a create request is under way")
+    text = f"{_cause(ctx) or 'An earlier create request may have succeeded'}. {repeated_later(ctx, at)}"
+    return Progress(Phase.CREATING, Reason.SYNCHRONIZING, text, "CreateOutcomeUnknown", requeue_after=max(1.0, wait))
 
 
-def _listing_in_doubt(story: Story) -> Verdict:
-    text = "The cloud's listing is not complete, so it cannot be told whether this exists already; looking again"
-    return Verdict(Phase.CREATING, Reason.SHALL_SYNCHRONIZE, text, "ListingIncomplete", after=schedule.STEADY)
+def _cause(ctx: Assessment) -> str:
+    """Returns why the result of the last create request is unknown, as the status has it; empty if it does not."""
+    before, known, _ = str(ctx.previous.raw.get("message") or "").partition(f". {LATER}")
+    _, failed, cause = before.partition(CREATE_FAILED)
+    return f"{failed}{cause}" if known and failed else ""
 
 
-def _shown_state(story: Story) -> Verdict:
-    """The resource is there and not settled."""
-    s, live, was = story.situation, story.observed.live, story.past.was_active
+def repeated_later(ctx: Assessment, sent: datetime) -> str:
+    """Says when a create request whose result is unknown is repeated."""
+    return f"{LATER} {format_time(sent + ctx.settings.create_window)}"
+
+
+def listing_incomplete(ctx: Assessment) -> Progress:
+    text = (
+        "The cloud returned an incomplete list, which does not show whether the resource already exists; "
+        f"the operator reads it again within {requeue.POLL_INTERVAL:.0f} seconds"
+    )
+    return Progress(
+        Phase.CREATING, Reason.SHALL_SYNCHRONIZE, text, "ListingIncomplete", requeue_after=requeue.POLL_INTERVAL
+    )
+
+
+def adopted(ctx: Assessment, outcome: Outcome) -> Progress | RetryLater:
+    """The object has the resource now, unless another object has or wants it."""
+    live, started = ctx.observation.live, ctx.previous.intent_recorded
+    assert live is not None, "only a resource that was seen can be adopted"
+    phase = Phase.CREATING if started else Phase.PENDING
+    if isinstance(outcome, Done) and outcome.rival_yields:
+        text = f"{outcome.rival} also wants the resource {live.id}, but is younger and withdraws. No action is needed"
+        return Progress(phase, Reason.SYNCHRONIZED, text, "NameTaken", requeue_after=2.0)
+    if isinstance(outcome, Done) and outcome.rival:
+        text = f"The resource {live.id} belongs to {outcome.rival}, so nothing was changed: {_way_out(ctx, outcome)}"
+        return Progress(Phase.FAILED, Reason.INTENTION_FAILED, text, "AlreadyExists", stalled=True, error=text)
+    text = f"Adopted {live.id}; comparing it with the spec"
+    reason = Reason.SYNCHRONIZING if started else Reason.SYNCHRONIZED
+    return Progress(phase, reason, text, "Adopted", requeue_after=0.05, restart_clock=True)
+
+
+def _way_out(ctx: Assessment, outcome: Done) -> str:
+    if outcome.rival_unknown and is_copy(ctx.parent.metadata):
+        return (
+            f"if that object no longer exists, as after a restore, set the annotation {ADOPTION_POLICY}: always on the "
+            f"Namespace until all objects are Active; to create a new resource, remove the annotation {RESOURCE_ID}"
+        )
+    if outcome.rival_unknown:
+        return f"if nobody manages it any more, set the annotation {ADOPTION_POLICY}: always"
+    if not ctx.named_id:
+        return f"set the annotation {RESOURCE_NAME} to another name, or {ADOPTION_POLICY}: never"
+    way_out = f"remove the annotation {RESOURCE_ID} from one of the two"
+    if ctx.policies.adoption in ("if-unowned", "always"):  # it would be found by its name again
+        way_out += f", and set another {RESOURCE_NAME} there"
+    return way_out
+
+
+def in_progress(ctx: Assessment) -> Progress:
+    """The resource exists and is not ready, or one in its place is being deleted."""
+    live = ctx.observation.live
     if live is None:
-        named = f"The resource {story.adopts[:64]}, which the annotation {RESOURCE_ID} names,"
-        what = named if story.adopts else "A resource of this name"
+        named = f"The resource {ctx.adopts_id[:64]} (annotation {RESOURCE_ID})"
+        what = named if ctx.adopts_id else "A resource with this name"
         text = f"{what} is being deleted in the cloud; waiting until it is gone"
-        return Verdict(Phase.CREATING, Reason.SHALL_SYNCHRONIZE, text, "NameTaken", after=schedule.STEADY)
-    after = next_look(story)
-    if s.cloud is Cloud.FAILED:
-        why = f": {live.trouble}" if live.trouble else ""
-        text = f"The cloud reports {live.state}{why}. It is looked at again; delete the object to be rid of it"
-        return Verdict(
-            Phase.FAILED, Reason.SYNCHRONIZED, text, "CloudFailed", stalled=True, confirmed=True, after=schedule.STEADY
+        return Progress(
+            Phase.CREATING, Reason.SHALL_SYNCHRONIZE, text, "NameTaken", requeue_after=requeue.POLL_INTERVAL
         )
-    held_up = Phase.WAITING in story.past.conditions  # also after a time-out, when the phase is Failed
-    unsettled = Phase.UPDATING if was else (Phase.WAITING if held_up else Phase.PROVISIONING)
-    if s.cloud is Cloud.STRANGE:
-        text = f"The cloud reports the state {live.state!r}, which is not known here; looking again"
-        return Verdict(
-            unsettled,
-            Reason.SYNCHRONIZING,
-            text,
-            "UnknownState",
-            ready="Unknown",
-            confirmed=True,
-            after=schedule.STEADY,
+    if ctx.situation.resource is ResourceState.FAILED:
+        why = f": {live.failure_reason}" if live.failure_reason else ""
+        text = (
+            f"The cloud reports {live.state}{why}. Repair the resource in the cloud, or delete this object; "
+            f"the operator keeps checking"
         )
-    if s.cloud is Cloud.LEAVING:
-        text = "The resource is being deleted in the cloud, by somebody else; looking how that ends"
-        return Verdict(unsettled, Reason.SYNCHRONIZING, text, "BeingDeleted", confirmed=True, after=after)
-    text = f"The cloud reports {live.state or 'no state yet'}; waiting until it is done"
-    return Verdict(unsettled, Reason.SYNCHRONIZING, text, str(unsettled), confirmed=True, after=after)
-
-
-def held(story: Story) -> Verdict:
-    """A person must act first."""
-    if story.wrong:
-        return _invalid(sentence(story.wrong), story.wrong[0].reason)
-    if story.comparison.strays:
-        told = sentence(story.comparison.strays)
-        text = f"{told}. Nothing is sent; look at it in the cloud, and at what spec refers to"
-        return Verdict(
-            Phase.FAILED, Reason.POST_FAILED, text, "PostValidationFailed", stalled=True, error=told, confirmed=True
+        return Progress(
+            Phase.FAILED, Reason.SYNCHRONIZED, text, "CloudFailed", stalled=True, requeue_after=requeue.POLL_INTERVAL
         )
-    if story.observed.obstacle is not None:
-        return _invalid(sentence((story.observed.obstacle,)))
-    if story.situation.cloud in (Cloud.AMBIGUOUS, Cloud.FOREIGN) and story.observed.live is not None:
-        return _whose(story, story.observed.live)
-    if story.situation.memory is Memory.REJECTED:
-        pause = story.past.next_attempt
-        return again(story, None if pause is None else max(1.0, (pause - story.now).total_seconds()))
-    told = (
-        f"The resource {story.past.resource_id} is gone from the cloud. A new one would be another thing, so none is "
-        f"made by itself: set the annotation arubacloud.com/on-external-delete: recreate, or delete the object"
-    )
-    return Verdict(
-        Phase.FAILED, Reason.SYNCHRONIZED, told, "ExternallyDeleted", stalled=True, confirmed=True, after=schedule.NET
-    )
+    return _changing(ctx, live)
 
 
-def _whose(story: Story, live: Live) -> Verdict:
-    """What is there is not this object's, or it cannot be told which one is."""
-    reason = "Ambiguous" if story.situation.cloud is Cloud.AMBIGUOUS else "AlreadyExists"
-    if story.observed.several:
-        told = (
-            f"several cloud resources are named {live.name!r}: {', '.join(story.observed.several)}. None is chosen: "
-            f"set the annotation {RESOURCE_ID} to the one that is meant"
-        )
-    elif reason == "Ambiguous":
-        told = f"several cloud resources carry this object's tag, {live.id} among them: delete all but one in the cloud"
-    elif story.past.resource_id:
-        whose = f"belongs to {story.rival}" if story.rival else "carries another object's tag"
-        told = f"the recorded resource {live.id} {whose}: it is left alone. Delete this object"
-    else:
-        told = _already_there(story, live)
-    return Verdict(Phase.FAILED, Reason.INTENTION_FAILED, told, reason, stalled=True, error=told)
-
-
-def _already_there(story: Story, live: Live) -> str:
-    """What is in the way, whose it is, and the annotation to paste where it is nobody's."""
-    there = f"{live.name!r} already exists in the cloud with ID {live.id}"
-    other = "Choose another metadata.name, or set the annotation arubacloud.com/resource-name"
-    if story.rival:
-        return f"{there} and belongs to {story.rival}. Nothing was touched. {other}"
-    tagged = any(map(is_owner_tag, live.tags))
-    whose = "carries the tag of an object that is not in this cluster" if tagged else "was not made for this object"
-    paste = f"{RESOURCE_ID}: {live.id}" + (f" with {ADOPTION_POLICY}: always" if tagged else "")
-    return f"{there} and {whose}. Nothing was touched. {other}; to adopt what is there, set {paste}"
-
-
-def _invalid(told: str, reason: str = "IntentionValidationFailed") -> Verdict:
-    """Nothing is sent before it is corrected, here or where the other side of the contradiction stands."""
-    text = f"{told}. Nothing was sent; correct it, and this goes on by itself"
-    return Verdict(Phase.FAILED, Reason.INTENTION_FAILED, text, reason, stalled=True, error=told)
+def _changing(ctx: Assessment, live: Live) -> Progress:
+    waiting = Phase.WAITING in ctx.previous.conditions  # after a timeout the phase itself is Failed
+    phase = Phase.UPDATING if ctx.previous.was_active else (Phase.WAITING if waiting else Phase.PROVISIONING)
+    if ctx.situation.resource is ResourceState.UNKNOWN:
+        text = f"The cloud reports the unknown state {live.state!r}; the operator keeps checking"
+        after = requeue.POLL_INTERVAL
+        return Progress(phase, Reason.SYNCHRONIZING, text, "UnknownState", ready="Unknown", requeue_after=after)
+    if ctx.situation.resource is ResourceState.DELETING:
+        text = "Somebody is deleting the resource in the cloud; waiting for the result"
+        return Progress(phase, Reason.SYNCHRONIZING, text, "BeingDeleted", requeue_after=next_poll(ctx))
+    text = f"The cloud reports {live.state or 'no state yet'}; waiting until it is ready"
+    return Progress(phase, Reason.SYNCHRONIZING, text, str(phase), requeue_after=next_poll(ctx))

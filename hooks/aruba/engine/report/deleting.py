@@ -1,208 +1,230 @@
-"""Verdicts while the resource is to go: children, users, the DELETE, its proof, and letting go."""
+"""Reports on an object that is being deleted or released."""
 
 from __future__ import annotations
 
 import re
-from math import ceil
 
-from hooks.aruba.engine import schedule
-from hooks.aruba.engine.decide import failures as trouble
-from hooks.aruba.engine.findings import NAMED, Member
-from hooks.aruba.engine.notes import DELETE_POLICY
-from hooks.aruba.engine.pace import again, next_look, unheard, unstored
-from hooks.aruba.engine.report.errors import refused_by_kubernetes
-from hooks.aruba.engine.report.progress import Verdict
-from hooks.aruba.engine.story import Done, Outcome, Story
-from hooks.aruba.engine.values import Cloud, Family, Memory, Step, Wish
+from hooks.aruba.engine.act.outcome import Done, Outcome
+from hooks.aruba.engine.decide import failures
+from hooks.aruba.engine.decide.assessment import Assessment
+from hooks.aruba.engine.decide.step import LONGEST_BACKOFF, Step
+from hooks.aruba.engine.observe.dependents import DependentState
+from hooks.aruba.engine.observe.observation import ResourceState
+from hooks.aruba.engine.read.context import Goal
+from hooks.aruba.engine.read.others import OtherObject
+from hooks.aruba.engine.read.status import History
+from hooks.aruba.engine.report.errors import lookup_failed, refused_by_kubernetes, which_resource
+from hooks.aruba.engine.report.progress import Progress, next_poll, retry_cloud, retry_status_write, unchanged
+from hooks.aruba.model.annotations import DELETE_POLICY
 from hooks.aruba.model.failure import Cause, Failure
 from hooks.aruba.model.phases import Phase, Reason
-from hooks.aruba.model.states import Standing, States, standing
-from hooks.contract.replies import Busy
-from hooks.meta.outcomes import Trouble
+from hooks.aruba.model.states import StateClass, States, classify_state
+from hooks.contract.replies import RetryLater
+from hooks.meta.outcomes import KubeFailure
+from hooks.meta.text import some_of
 from hooks.meta.times import parse_time
+from hooks.runtime import requeue
+from hooks.runtime.requeue import retry_kubernetes
 
-ORPHAN = ". The annotation arubacloud.com/delete-policy: orphan lets the object go and leaves the resource"
-"""The way out where the cloud cannot be asked: it needs neither credentials nor an answer."""
-SILENT = frozenset({Cause.TECHNICAL, Cause.CREDENTIALS, Cause.FORBIDDEN, Cause.BLIND})
-NAMES = re.compile(r"[A-Z]\w+ [a-z0-9.-]+/[a-z0-9.-]+")
-"""What `Member.path` looks like in a message."""
+ORPHAN = f". To remove the object and keep the resource, set the annotation {DELETE_POLICY}: orphan"
+"""The way out if the cloud does not answer: it needs neither credentials nor a response."""
+NO_ANSWER = frozenset({Cause.TECHNICAL, Cause.CREDENTIALS, Cause.FORBIDDEN, Cause.BLIND})
+OBJECTS = re.compile(r"[A-Z]\w+ [a-z0-9.-]+/[a-z0-9.-]+")
+"""Finds the objects that a message names."""
+DELETING = "Waiting until the cloud has deleted the resource"
+ONE_USER = "it first, or remove the reference from its spec"
 
 
-def leaving(step: Step, story: Story, outcome: Outcome) -> Verdict | Busy:
-    """What to say of an object that is being deleted, or let go."""
-    if step is Step.LET_GO:
-        return _let_go(story)
+def report_deleting(step: Step, ctx: Assessment, outcome: Outcome) -> Progress | RetryLater:
+    """Reports on an object whose resource should go, or that should be released."""
+    if step is Step.RELEASE:
+        return _released(ctx)
     if isinstance(outcome, Failure):
-        return _failed(story, outcome)
-    if step is Step.REMARK:
-        return Busy(2, "the mark of an earlier attempt was lost: waiting until its outcome can be known")
+        return _request_failed(ctx, outcome)
     if step is Step.ADOPT:
-        return _found(story, outcome)
-    if step is Step.SETTLE or (isinstance(outcome, Done) and outcome.gone):
-        return Verdict(Phase.DELETED, Reason.SYNCHRONIZED, "", "Deleted", after=unstored(story))
+        return _found(ctx, outcome)
+    if step is Step.DONE or (isinstance(outcome, Done) and outcome.gone):
+        return _deleted(ctx)
     if step is Step.DELETE:
-        at_once = story.kind.states is States.EXISTS
-        return _deleting(
-            story,
-            Reason.SYNCHRONIZING,
-            "Waiting until the cloud has deleted it",
-            "Deleting",
-            restart=True,
-            after=0.0 if at_once else schedule.EARLY[0],
-        )
-    if step is Step.CASCADE:
-        return _blocked(story, "Waiting until what belongs to it is gone: ", story.kin.children, "ChildrenExist")
-    return _waiting(story)
+        return _sent(ctx)
+    if step is Step.DELETE_CHILDREN:
+        return _blocked(ctx, "Waiting until these are deleted: ", ctx.dependents.children, "ChildrenExist")
+    return _waiting(ctx)
 
 
-def _found(story: Story, outcome: Outcome) -> Verdict:
-    """What the Go operator made, and nobody wrote down, is to go with its object; unless it is another object's."""
+def _released(ctx: Assessment) -> Progress:
+    deleted = ctx.goal is Goal.DELETE
+    before = None if deleted and not ctx.previous.raw else ctx.previous.raw
+    phase = Phase.DELETED if deleted else Phase.PENDING
+    return Progress(phase, Reason.SYNCHRONIZED, "", "Deleted", unchanged_status=before)
+
+
+def _deleted(ctx: Assessment) -> Progress:
+    return Progress(Phase.DELETED, Reason.SYNCHRONIZED, "", "Deleted", requeue_after=retry_status_write(ctx))
+
+
+def _found(ctx: Assessment, outcome: Outcome) -> Progress:
+    """The Go operator created a resource without recording its ID. It is deleted, unless another object has it."""
+    if isinstance(outcome, Done) and outcome.rival and not outcome.rival_yields:
+        return _deleted(ctx)
     if isinstance(outcome, Done) and outcome.rival:
-        if outcome.patient:
-            text = f"{outcome.rival} wants the same resource, and is to step back first. It goes on by itself"
-            return _deleting(story, Reason.SHALL_SYNCHRONIZE, text, "Deleting", after=2.0)
-        return Verdict(Phase.DELETED, Reason.SYNCHRONIZED, "", "Deleted", after=unstored(story))
-    live = story.observed.live
-    told = _deleting(story, Reason.SHALL_SYNCHRONIZE, "Found what was made for it", "Deleting", after=0.05)
-    return told._replace(resource_id=live.id if live is not None else "")
+        text = f"{outcome.rival} also wants this resource, but is younger and withdraws. No action is needed"
+        return _deleting(ctx, Reason.SHALL_SYNCHRONIZE, text, "Deleting", after=2.0)
+    return _deleting(ctx, Reason.SHALL_SYNCHRONIZE, "Found the resource; deleting it next", "Deleting", after=0.05)
 
 
-def _let_go(story: Story) -> Verdict:
-    phase = Phase.DELETED if story.situation.wish is Wish.DELETE else Phase.PENDING
-    keep = None if story.situation.wish is Wish.DELETE and not story.past.raw else story.past.raw
-    return Verdict(phase, Reason.SYNCHRONIZED, "", "Deleted", finalized=True, keep=keep)
+def _waiting(ctx: Assessment) -> Progress | RetryLater:
+    """Reports what the deletion waits for."""
+    if ctx.dependents.failure is not None:
+        return _dependents_unknown(ctx, ctx.dependents.failure)
+    if ctx.situation.dependents is DependentState.PROTECTED:
+        return _protected(ctx)
+    if ctx.situation.dependents is DependentState.IN_USE:
+        users = ctx.dependents.outside_users or ctx.dependents.users
+        used = _blocked(ctx, "Still used by ", users, "InUse")
+        way_out = "them first, or remove the references from their specs" if len(users) > 1 else ONE_USER
+        return used._replace(message=f"{used.message}. Delete {way_out}")
+    if ctx.observation.failure is not None:
+        return _unreachable(ctx, ctx.observation.failure)
+    if ctx.situation.resource is ResourceState.AMBIGUOUS and ctx.observation.live is not None:
+        text = f"The deletion waits. {which_resource(ctx, ctx.observation.live)}{ORPHAN}"
+        waits = _deleting(ctx, Reason.SHALL_SYNCHRONIZE, text, "Ambiguous", after=requeue.MAX_WAIT)
+        return waits._replace(stalled=True)
+    return _waiting_for_cloud(ctx)
 
 
-def _waiting(story: Story) -> Verdict | Busy:
-    if story.kin.trouble is not None:
-        return _unread(story, story.kin.trouble)
-    if story.situation.family is Family.BLOCKED:
-        return _protected(story)
-    if story.situation.family is Family.USED:
-        used = _blocked(story, "Still used by ", story.kin.outside or story.kin.users, "InUse")
-        return used._replace(text=f"{used.text}. Delete that first, or take this out of its spec")
-    if story.observed.failure is not None:
-        return _unreachable(story, story.observed.failure)
-    state = story.observed.live.state if story.observed.live is not None else ""
-    if story.situation.cloud is Cloud.LEAVING:
-        return _under_way(story, state)
-    if story.situation.cloud is Cloud.CHANGING:
-        text = f"Waiting until the cloud is done with it (it reports {state or 'no state yet'}), then it is deleted"
-        return _deleting(story, Reason.SHALL_SYNCHRONIZE, text, "Deleting")
-    return again(story) if story.past.asked_to_delete or _entered(story) else _first(story)
+def _waiting_for_cloud(ctx: Assessment) -> Progress:
+    state = ctx.observation.live.state if ctx.observation.live is not None else ""
+    if ctx.situation.resource is ResourceState.DELETING:
+        shown = classify_state(ctx.kind.states, state)
+        if shown is StateClass.FAILED or (ctx.previous.next_attempt is not None and shown is not StateClass.DELETING):
+            return unchanged(ctx)  # the result of the last DELETE is not visible yet
+        return _deleting(ctx, Reason.SYNCHRONIZING, DELETING, "Deleting")
+    if ctx.situation.resource is ResourceState.IN_PROGRESS:
+        text = f"The cloud reports {state or 'no state yet'}; waiting until the resource can be deleted"
+        return _deleting(ctx, Reason.SHALL_SYNCHRONIZE, text, "Deleting")
+    if ctx.situation.resource is ResourceState.FAILED and ctx.previous.delete_accepted:
+        return _deletion_failed(ctx)
+    if ctx.previous.delete_accepted or _started(ctx):
+        return unchanged(ctx)
+    if ctx.situation.history in (History.NEW, History.INTENT_RECORDED, History.CREATED):
+        text = "Waiting for the result of an earlier create request, so that no resource is left behind"
+        return _deleting(ctx, Reason.SHALL_SYNCHRONIZE, text, "CreateOutcomeUnknown")
+    return _deleting(ctx, Reason.SHALL_SYNCHRONIZE, "Starting the deletion", "Deleting")
 
 
-def _first(story: Story) -> Verdict:
-    """The first word of a deletion that has to wait before anything can be done."""
-    if story.situation.memory in (Memory.NEW, Memory.ANNOUNCED, Memory.REPLIED):
-        text = "Waiting until the outcome of an earlier attempt to create can be known, so that nothing is left behind"
-        return _deleting(story, Reason.SHALL_SYNCHRONIZE, text, "CreateOutcomeUnknown")
-    return _deleting(story, Reason.SHALL_SYNCHRONIZE, "About to be deleted", "Deleting")
+def _deletion_failed(ctx: Assessment) -> Progress:
+    """The cloud accepted the DELETE, but could not delete the resource. The DELETE is repeated at growing intervals."""
+    asked = ctx.parent.metadata.deletionTimestamp or ctx.now
+    own = requeue.backoff((ctx.now - asked).total_seconds(), ctx.parent.metadata.uid, LONGEST_BACKOFF)
+    wait = max(requeue.CHANGE_VISIBLE_AFTER, own)
+    text = f"{_failure(ctx)}. Repair the resource in the cloud{ORPHAN}"
+    failed = _deleting(ctx, Reason.SHALL_SYNCHRONIZE, text, "CloudFailed", after=requeue.MAX_WAIT)
+    return failed._replace(stalled=True, backoff=wait, says_retry=True)
 
 
-def _under_way(story: Story, state: str) -> Verdict:
-    """The outcome of a DELETE that failed is not known: its words stand until the cloud shows it."""
-    if story.past.next_attempt is not None and standing(story.kind.states, state) is not Standing.LEAVING:
-        return again(story)
-    return _deleting(story, Reason.SYNCHRONIZING, "Waiting until the cloud has deleted it", "Deleting")
+def _sent(ctx: Assessment) -> Progress:
+    """The cloud accepted the DELETE. An earlier failure stays in the status until the cloud shows another state."""
+    after = 0.0 if ctx.kind.states is States.EXISTS else requeue.FIRST_POLLS[0]
+    if not _started(ctx) or ctx.previous.condition("Ready").get("reason") != "CloudFailed":
+        return _deleting(ctx, Reason.SYNCHRONIZING, DELETING, "Deleting", restart=True, after=after)
+    text = f"{_failure(ctx)}. The operator sent the deletion again. Repair the resource in the cloud{ORPHAN}"
+    return _deleting(ctx, Reason.SYNCHRONIZING, text, "CloudFailed", restart=True, after=after)._replace(stalled=True)
 
 
-def _unread(story: Story, listing: Trouble) -> Verdict | Busy:
-    """Children and users could not be listed, so nothing may go yet."""
-    if listing.lasting:
-        told = refused_by_kubernetes(story, listing)
-        return told._replace(phase=Phase.DELETING, reason=Reason.SHALL_SYNCHRONIZE, restart=not _entered(story))
-    return unheard(story.parent, listing, story.now)
+def _failure(ctx: Assessment) -> str:
+    live = ctx.observation.live
+    assert live is not None, "only a resource that was seen has failed"
+    why = f": {live.failure_reason}" if live.failure_reason else ""
+    return f"The cloud accepted the deletion, but then reported {live.state}{why}"
 
 
-def _entered(story: Story) -> bool:
-    return Phase.DELETING in story.past.conditions
+def _dependents_unknown(ctx: Assessment, failure: KubeFailure) -> Progress | RetryLater:
+    if failure.permanent:
+        refused = refused_by_kubernetes(ctx, failure)
+        return refused._replace(phase=Phase.DELETING, reason=Reason.SHALL_SYNCHRONIZE, restart_clock=not _started(ctx))
+    return retry_kubernetes(ctx.parent, failure, ctx.now)
+
+
+def _started(ctx: Assessment) -> bool:
+    return Phase.DELETING in ctx.previous.conditions
 
 
 def _deleting(
-    story: Story, reason: Reason, text: str, ready_reason: str, restart: bool = False, after: float | None = None
-) -> Verdict:
-    return Verdict(
-        Phase.DELETING,
-        reason,
-        text,
-        ready_reason,
-        restart=restart or not _entered(story),
-        after=(next_look(story) if _entered(story) else schedule.EARLY[0]) if after is None else after,
-    )
+    ctx: Assessment, reason: Reason, text: str, ready_reason: str, restart: bool = False, after: float | None = None
+) -> Progress:
+    if after is None:
+        after = next_poll(ctx) if _started(ctx) else requeue.FIRST_POLLS[0]
+    restart = restart or not _started(ctx)
+    return Progress(Phase.DELETING, reason, text, ready_reason, restart_clock=restart, requeue_after=after)
 
 
-def _blocked(story: Story, lead: str, blockers: tuple[Member, ...], ready_reason: str) -> Verdict:
-    """Names the first few. That one of them is gone, or that one made progress itself, is progress of this one."""
-    named = [f"{m.path} ({m.phase or 'Pending'})" for m in blockers[:NAMED]]
-    text = lead + ", ".join(named) + (", and more" if len(blockers) > NAMED else "")
-    return Verdict(
+def _protected(ctx: Assessment) -> Progress:
+    way_out = f"To remove the object and keep the resources, set {DELETE_POLICY}: orphan on it"
+    text = f"The deletion waits: {'; '.join(ctx.dependents.blockers)}. {way_out}"
+    waits = _deleting(ctx, Reason.SHALL_SYNCHRONIZE, text, "DeletionBlocked", after=requeue.MAX_WAIT)
+    return waits._replace(stalled=True)
+
+
+def _blocked(ctx: Assessment, lead: str, others: tuple[OtherObject, ...], ready_reason: str) -> Progress:
+    """Names the first objects in the way. The timeout starts again if one of them is gone or made progress."""
+    text = lead + some_of([f"{other} ({other.phase or 'Pending'})" for other in others])
+    return Progress(
         Phase.DELETING,
         Reason.SHALL_SYNCHRONIZE,
         text,
         ready_reason,
-        restart=not _entered(story) or _fewer(story, blockers) or _moving(story, blockers),
-        after=schedule.NET,
+        restart_clock=not _started(ctx) or _fewer(ctx, others) or _advanced(ctx, others),
+        requeue_after=requeue.MAX_WAIT,
     )
 
 
-def _protected(story: Story) -> Verdict:
-    """A person has to decide; what was not touched yet is not touched."""
-    way_out = f"To let go of all and leave it in the cloud, set {DELETE_POLICY}: orphan on this object"
-    text = f"The deletion waits: {'; '.join(story.kin.blocked)}. {way_out}"
-    waits = _deleting(story, Reason.SHALL_SYNCHRONIZE, text, "DeletionBlocked", after=schedule.NET)
-    return waits._replace(stalled=True, untimed=True)
+def _fewer(ctx: Assessment, others: tuple[OtherObject, ...]) -> bool:
+    """Whether the previous message named an object that is gone."""
+    before = set(OBJECTS.findall(str(ctx.previous.raw.get("message") or "")))
+    return bool(before - set(map(str, others)))
 
 
-def _fewer(story: Story, blockers: tuple[Member, ...]) -> bool:
-    """The last message named somebody who is no longer in the way."""
-    before = set(NAMES.findall(str(story.past.raw.get("message") or "")))
-    return bool(before - {m.path for m in blockers})
+def _advanced(ctx: Assessment, others: tuple[OtherObject, ...]) -> bool:
+    """Whether the phase of one of them started after ours: a deep hierarchy may take longer than one timeout."""
+    starts = [parse_time(other.status.get("phaseStartTime")) for other in others]
+    own = ctx.previous.phase_start
+    return own is not None and any(start is not None and start > own for start in starts)
 
 
-def _moving(story: Story, blockers: tuple[Member, ...]) -> bool:
-    """A blocker's own clock was restarted after ours: a deep hierarchy may take longer than one phase may."""
-    starts = [parse_time((m.raw.get("status") or {}).get("phaseStartTime")) for m in blockers]
-    ours = story.past.started
-    return ours is not None and any(start is not None and start > ours for start in starts)
-
-
-def _failed(story: Story, failure: Failure) -> Verdict | Busy:
-    """The DELETE was refused, or its outcome is not known; either way it is looked at again before it is repeated."""
+def _request_failed(ctx: Assessment, failure: Failure) -> Progress | RetryLater:
+    """The DELETE was refused, or its result is unknown. The next pass checks the resource before it sends another."""
     if failure.cause is Cause.BUSY:
-        return Busy(max(1, ceil(failure.retry_after or 1)), failure.text)
-    row = trouble.effect(failure, deleting=True)
-    began = story.past.started if _entered(story) else None  # what went on before is no measure for this
-    elapsed = (story.now - (began or story.now)).total_seconds()
-    wait = trouble.pause(failure, row, elapsed, story.parent.metadata.uid, flat=False)
-    text = f"Deleting it failed: {failure.text}; {row.advice}{ORPHAN if failure.cause in SILENT else ''}"
-    return Verdict(
+        return retry_cloud(failure, 1)
+    rule = failures.rule_for(failure, deleting=True)
+    began = ctx.previous.phase_start if _started(ctx) else None
+    elapsed = (ctx.now - (began or ctx.now)).total_seconds()
+    wait = failures.backoff(failure, rule, elapsed, ctx.parent.metadata.uid, flat=False)
+    return Progress(
         Phase.DELETING,
         Reason.SYNCHRONIZING if failure.sent else Reason.SHALL_SYNCHRONIZE,
-        text,
-        row.reason,
-        stalled=row.stalled,
+        rule.after(f"Delete failed: {failure.text}") + (ORPHAN if failure.cause in NO_ANSWER else ""),
+        rule.reason,
+        stalled=rule.stalled,
         failure=failure,
-        restart=not _entered(story),
-        after=min(wait + 0.1, schedule.NET),
-        pause=wait,
+        restart_clock=not _started(ctx),
+        requeue_after=min(wait + 0.1, requeue.MAX_WAIT),
+        backoff=wait,
+        says_retry=True,
     )
 
 
-def _unreachable(story: Story, failure: Failure) -> Verdict | Busy:
+def _unreachable(ctx: Assessment, failure: Failure) -> Progress | RetryLater:
     if failure.cause is Cause.BUSY:
-        return Busy(max(1, ceil(failure.retry_after or 2)), failure.text)
-    row = trouble.effect(failure, deleting=True)
-    taken = story.past.asked_to_delete and story.past.next_attempt is None
-    reason = Reason.SYNCHRONIZING if taken else Reason.SHALL_SYNCHRONIZE
-    lead = "" if failure.cause is Cause.BLIND else "The cloud could not be asked: "
-    text = f"{lead}{failure.text}; {row.advice}{ORPHAN}"
-    return Verdict(
+        return retry_cloud(failure, 2)
+    rule = failures.rule_for(failure, deleting=True)
+    accepted = ctx.previous.delete_accepted and ctx.previous.next_attempt is None
+    return Progress(
         Phase.DELETING,
-        reason,
-        text,
-        row.reason,
+        Reason.SYNCHRONIZING if accepted else Reason.SHALL_SYNCHRONIZE,
+        f"{lookup_failed(ctx, failure, rule)}{ORPHAN}",
+        rule.reason,
         failure=failure,
-        restart=not _entered(story),
-        after=min(schedule.NET, failure.retry_after or schedule.STEADY),
+        restart_clock=not _started(ctx),
+        requeue_after=min(requeue.MAX_WAIT, failure.retry_after or requeue.POLL_INTERVAL),
     )

@@ -1,104 +1,240 @@
-"""Verdicts on what did not work while the resource is wanted: a create or change, a look, a call to Kubernetes."""
+"""Reports failures of a wanted resource, and what a person must correct."""
 
 from __future__ import annotations
 
-from math import ceil
-
-from hooks.aruba.engine import schedule
-from hooks.aruba.engine.decide import failures as trouble
-from hooks.aruba.engine.pace import again
-from hooks.aruba.engine.report.progress import Verdict
-from hooks.aruba.engine.sides import digest, wanted
-from hooks.aruba.engine.story import Story
-from hooks.aruba.engine.values import Mark
+from hooks.aruba.engine.decide import failures
+from hooks.aruba.engine.decide.assessment import Assessment
+from hooks.aruba.engine.decide.step import PRESENT
+from hooks.aruba.engine.observe.diff import desired_values, digest
+from hooks.aruba.engine.observe.observation import ResourceState
+from hooks.aruba.engine.read.status import History
+from hooks.aruba.engine.read.validation import validation_message
+from hooks.aruba.engine.report.creating import CREATE_FAILED, in_progress, repeated_later
+from hooks.aruba.engine.report.progress import Progress, next_poll, retry_cloud, unchanged
+from hooks.aruba.engine.report.wording import seen_at
+from hooks.aruba.model.annotations import (
+    ADOPTION_POLICY,
+    ON_EXTERNAL_DELETE,
+    RESOURCE_ID,
+    RESOURCE_NAME,
+    CreateMark,
+    is_copy,
+    is_owner_tag,
+)
 from hooks.aruba.model.failure import Cause, Failure
+from hooks.aruba.model.live import Live
 from hooks.aruba.model.phases import TIMED, Phase, Reason
-from hooks.contract.replies import Busy
-from hooks.meta.outcomes import Trouble
+from hooks.contract.replies import RetryLater
+from hooks.meta.outcomes import KubeFailure
+from hooks.meta.text import NAMED, sentence
+from hooks.runtime import requeue
 
 
-def failed(story: Story, failure: Failure) -> Verdict | Busy:
-    """Our create or change did not work."""
+def request_failed(ctx: Assessment, failure: Failure) -> Progress | RetryLater:
+    """A create or a change failed, or its result is unknown."""
     if failure.cause is Cause.BUSY:
-        return Busy(max(1, ceil(failure.retry_after or 1)), failure.text)
-    row = trouble.effect(failure, deleting=False)
-    began = None if story.edited else story.past.started  # another spec begins anew, with its pauses and its time-out
-    elapsed = (story.now - (began or story.now)).total_seconds()
-    wait = trouble.pause(failure, row, elapsed, story.parent.metadata.uid, flat=True)
-    creating = not story.past.resource_id
-    if failure.cause is Cause.SEMANTIC:
-        text = f"The cloud refused the request: {failure.text}. {row.advice.capitalize()}"
-        return Verdict(
-            Phase.FAILED,
+        return retry_cloud(failure, 1)
+    rule = failures.rule_for(failure, deleting=False)
+    began = None if ctx.edited else ctx.previous.phase_start  # an edit starts backoff and timeout again
+    elapsed = (ctx.now - (began or ctx.now)).total_seconds()
+    wait = failures.backoff(failure, rule, elapsed, ctx.parent.metadata.uid, flat=True)
+    creating = not ctx.previous.resource_id
+    text = rule.after(f"{CREATE_FAILED if creating else 'Change failed: '}{failure.text}")
+    if failure.cause is Cause.SEMANTIC:  # an existing resource stays as it is, so that dependents can continue
+        return Progress(
+            Phase.FAILED if creating else Phase.ACTIVE,
             Reason.VALIDATION_FAILED,
             text,
-            row.reason,
+            rule.reason,
             stalled=True,
             failure=failure,
-            after=min(wait, schedule.NET),
-            pause=wait,
-            confirmed=not creating,
+            requeue_after=min(wait, requeue.MAX_WAIT),
+            backoff=wait,
+            says_retry=True,
         )
-    phase = Phase.CREATING if creating else (Phase.UPDATING if story.past.was_active else Phase.WAITING)
-    verb = "Creating" if creating else "Changing"
-    text = f"{verb} it failed: {failure.text}; {row.advice}"
-    ready_reason = "CreateOutcomeUnknown" if creating and failure.sent else row.reason
-    reason = Reason.SYNCHRONIZING if creating and failure.sent else Reason.SHALL_SYNCHRONIZE
-    return Verdict(
-        phase,
-        reason,
+    unknown = creating and failure.sent
+    if unknown:
+        text = f"{CREATE_FAILED}{failure.text}. {repeated_later(ctx, ctx.now)}"
+    return Progress(
+        Phase.CREATING if creating else (Phase.UPDATING if ctx.previous.was_active else Phase.WAITING),
+        Reason.SYNCHRONIZING if unknown else Reason.SHALL_SYNCHRONIZE,
         text,
-        ready_reason,
-        stalled=row.stalled,
+        "CreateOutcomeUnknown" if unknown else rule.reason,
+        stalled=rule.stalled,
         failure=failure,
-        restart=story.edited,
-        after=min(wait + 0.1, schedule.NET),
-        pause=None if creating and failure.sent else wait,
-        confirmed=not creating,
+        restart_clock=ctx.edited,
+        requeue_after=min(wait + 0.1, requeue.MAX_WAIT),
+        backoff=None if unknown else wait,
+        says_retry=True,
     )
 
 
-def unreachable(story: Story, failure: Failure) -> Verdict | Busy:
-    """Looking did not work: the object stays where it is, and says so, unless it has worse to say."""
-    row = trouble.effect(failure, deleting=False)
-    failed = story.past.condition(Phase.FAILED)
-    if failed.get("status") == "True" and failed.get("reason") == Reason.VALIDATION_FAILED:
-        return again(story, schedule.NET)
-    if failure.cause is Cause.BUSY or (failure.cause is Cause.THROTTLED and not story.past.phase):
-        return Busy(max(1, ceil(failure.retry_after or 2)), failure.text)
-    phase = Phase(story.past.phase) if story.past.phase in set(Phase) else Phase.PENDING
-    reason = reason_now(story, phase)
-    lead = "" if failure.cause is Cause.BLIND else "The cloud could not be asked: "
-    text = f"{lead}{failure.text}; {row.advice}"
-    after = min(schedule.NET, failure.retry_after or schedule.STEADY)
-    told = story.past.condition("Ready")
+def cloud_unreachable(ctx: Assessment, failure: Failure) -> Progress | RetryLater:
+    """A lookup failed. The phase stays, and so does a message that asks a person to correct the spec."""
+    if _asks_for_correction(ctx):
+        return unchanged(ctx, requeue.MAX_WAIT)
+    if failure.cause is Cause.BUSY or (failure.cause is Cause.THROTTLED and not ctx.previous.phase):
+        return retry_cloud(failure, 2)
+    rule = failures.rule_for(failure, deleting=False)
+    phase = current_phase(ctx)
+    reason = Reason.SYNCHRONIZED if phase is Phase.ACTIVE else current_reason(ctx, phase)
+    text = lookup_failed(ctx, failure, rule)
+    after = min(requeue.MAX_WAIT, failure.retry_after or requeue.POLL_INTERVAL)
     if phase is not Phase.ACTIVE:
-        unknown = not story.past.resource_id and story.mark in (Mark.YOUNG, Mark.OLD)
-        ready_reason = "CreateOutcomeUnknown" if unknown else row.reason
-        return Verdict(phase, reason, text, ready_reason, failure=failure, after=after)
-    fulfilled = told.get("status") == "True" and told.get("observedGeneration") == story.parent.metadata.generation
+        unknown = not ctx.previous.resource_id and ctx.mark in (CreateMark.RECENT, CreateMark.EXPIRED)
+        ready_reason = "CreateOutcomeUnknown" if unknown else rule.reason
+        return Progress(phase, reason, text, ready_reason, failure=failure, requeue_after=after)
+    ready = ctx.previous.condition("Ready")
+    fulfilled = ready.get("status") == "True" and ready.get("observedGeneration") == ctx.parent.metadata.generation
     if fulfilled and failure.cause in (Cause.THROTTLED, Cause.TRANSIENT):
-        return Verdict(phase, reason, text, "Available", "True", after=after)
-    return Verdict(phase, reason, text, row.reason, "Unknown" if _as_asked(story) else "False", after=after)
+        return unchanged(ctx, after)
+    return Progress(phase, reason, text, rule.reason, "Unknown" if _was_applied(ctx) else "False", requeue_after=after)
 
 
-def _as_asked(story: Story) -> bool:
-    """The cloud had at the last look what is asked for now; an edit since then is surely not applied."""
-    if story.resolved.spec is None or not story.past.applied:
-        return not story.past.applied
-    return digest(wanted(story.kind, story.resolved)) == story.past.applied
+def _asks_for_correction(ctx: Assessment) -> bool:
+    """Whether the status asks a person to correct the spec, and nobody has edited it since.
+
+    Before a creation, the status of a refused spec stays also after an edit: its generation tells the two apart.
+    """
+    reason = ctx.previous.condition(ctx.previous.phase).get("reason")
+    if ctx.previous.phase == Phase.FAILED:
+        return reason == Reason.VALIDATION_FAILED
+    refused = reason in (Reason.VALIDATION_FAILED, Reason.INTENTION_FAILED)
+    return ctx.previous.phase == Phase.ACTIVE and refused and not ctx.edited
 
 
-def reason_now(story: Story, phase: Phase) -> Reason:
-    told = str(story.past.condition(phase).get("reason") or "")
-    if told in set(Reason):
-        return Reason(told)
+def lookup_failed(ctx: Assessment, failure: Failure, rule: failures.FailureRule) -> str:
+    """Returns the message of a failed lookup. It stays while later lookups fail too, so it has its time."""
+    text = failure.text if failure.cause is Cause.BLIND else f"cannot read the cloud: {failure.text}"
+    retry = f"The operator retries within {failures.in_words(rule.max_backoff)}"
+    return f"{rule.after(sentence(text) + seen_at(ctx.now))}. {retry}"
+
+
+def _was_applied(ctx: Assessment) -> bool:
+    """Whether the cloud matched the present spec at the last lookup."""
+    if ctx.references.spec is None or not ctx.previous.applied_spec:
+        return not ctx.previous.applied_spec
+    return digest(desired_values(ctx.kind, ctx.references)) == ctx.previous.applied_spec
+
+
+def current_phase(ctx: Assessment) -> Phase:
+    """Returns the phase in the status; Pending if it has none."""
+    return Phase(ctx.previous.phase) if ctx.previous.phase in set(Phase) else Phase.PENDING
+
+
+def current_reason(ctx: Assessment, phase: Phase) -> Reason:
+    """Returns the reason that the phase's condition has already."""
+    reason = str(ctx.previous.condition(phase).get("reason") or "")
+    if reason in set(Reason):
+        return Reason(reason)
     return Reason.SYNCHRONIZING if phase in TIMED else Reason.SYNCHRONIZED
 
 
-def refused_by_kubernetes(story: Story, refusal: Trouble) -> Verdict:
-    """The Kubernetes API will not let us write or read: nothing was sent to the cloud, and a person must act."""
-    phase = Phase(story.past.phase) if story.past.phase in set(Phase) else Phase.PENDING
-    text = f"Kubernetes refused a call of the operator: {refusal.text}. Check its rights and the admission policies"
-    reason = reason_now(story, phase)
-    return Verdict(phase, reason, text, "KubernetesRefused", stalled=True, after=schedule.NET, error=text)
+def refused_by_kubernetes(ctx: Assessment, refusal: KubeFailure) -> Progress:
+    """The Kubernetes API refuses a read or write that the step needs, so nothing was sent to the cloud."""
+    phase = current_phase(ctx)
+    text = (
+        f"Kubernetes refused a request of the operator: {refusal.text}. Check its RBAC rights and admission policies. "
+        f"The operator retries within {failures.in_words(requeue.MAX_WAIT)}"
+    )
+    reason = current_reason(ctx, phase)
+    return Progress(phase, reason, text, "KubernetesRefused", stalled=True, requeue_after=requeue.MAX_WAIT, error=text)
+
+
+def blocked(ctx: Assessment) -> Progress:
+    """A person must act first."""
+    if ctx.all_violations:
+        return _invalid(ctx, validation_message(ctx.all_violations), ctx.all_violations[0].reason)
+    if ctx.diff.wrong_parents:
+        error = validation_message(ctx.diff.wrong_parents)
+        text = f"{error}. Nothing was sent to the cloud. Check the resource there, and the references in the spec"
+        return Progress(Phase.FAILED, Reason.POST_FAILED, text, "PostValidationFailed", stalled=True, error=error)
+    if ctx.observation.violation is not None:
+        return _invalid(ctx, validation_message((ctx.observation.violation,)))
+    if ctx.situation.resource in (ResourceState.AMBIGUOUS, ResourceState.NOT_OURS) and ctx.observation.live is not None:
+        return _not_ours(ctx, ctx.observation.live)
+    if ctx.situation.history is History.INVALID:
+        due = ctx.previous.next_attempt
+        return unchanged(ctx, None if due is None else max(1.0, (due - ctx.now).total_seconds()))
+    never_seen = ctx.situation.history is History.CREATED
+    what = "was created, but the cloud never showed it" if never_seen else "was deleted in the cloud"
+    why = "it may still appear" if never_seen else "its data or address would be lost"
+    text = (
+        f"The resource {ctx.previous.resource_id} {what}. The operator does not create a new one, because {why}: set "
+        f"the annotation {ON_EXTERNAL_DELETE}: recreate, or delete the object"
+    )
+    return Progress(
+        Phase.FAILED, Reason.SYNCHRONIZED, text, "ExternallyDeleted", stalled=True, requeue_after=requeue.MAX_WAIT
+    )
+
+
+def _invalid(ctx: Assessment, error: str, reason: str = "IntentionValidationFailed") -> Progress:
+    """The spec is invalid. Only an object without a resource fails: dependents can continue to use a resource."""
+    resource = ctx.situation.resource
+    if resource is ResourceState.FAILED:
+        return in_progress(ctx)
+    way_out = "Correct it; the operator then continues"
+    text = f"{error}. The cloud resource was not changed. {way_out}"
+    if resource in PRESENT and resource is not ResourceState.READY:
+        return in_progress(ctx)._replace(message=text, ready_reason=reason, ready="False", stalled=True)
+    phase = Phase.ACTIVE if resource is ResourceState.READY else _phase_unseen(ctx)
+    if phase in TIMED:
+        after = next_poll(ctx)
+        return Progress(phase, current_reason(ctx, phase), text, reason, stalled=True, requeue_after=after)
+    if phase is Phase.FAILED:
+        text = f"{error}. Nothing was sent to the cloud. {way_out}"
+    return Progress(phase, Reason.INTENTION_FAILED, text, reason, stalled=True, error=error)
+
+
+def _phase_unseen(ctx: Assessment) -> Phase:
+    """Returns the phase for an invalid spec if no lookup showed the resource: it stays while the resource may exist."""
+    unknown = ctx.situation.resource in (ResourceState.NOT_CHECKED, ResourceState.UNREACHABLE)
+    may_exist = ctx.previous.resource_id and (unknown or ctx.history is History.CREATED)
+    return Phase(ctx.previous.phase) if may_exist and ctx.previous.phase in set(Phase) else Phase.FAILED
+
+
+def _not_ours(ctx: Assessment, live: Live) -> Progress:
+    """The resource belongs to another object, or several resources qualify."""
+    ambiguous = ctx.situation.resource is ResourceState.AMBIGUOUS
+    if ambiguous:
+        text = f"{which_resource(ctx, live)}. If not, rename it in the cloud"
+    elif ctx.previous.resource_id:
+        whose = f"belongs to {ctx.owner}" if ctx.owner else "has the tag of another object"
+        text = f"The recorded resource {live.id} {whose}, so the operator does not change it. Delete this object"
+    else:
+        text = _already_exists(ctx, live)
+    reason = "Ambiguous" if ambiguous else "AlreadyExists"
+    return Progress(Phase.FAILED, Reason.INTENTION_FAILED, text, reason, stalled=True, error=text)
+
+
+def which_resource(ctx: Assessment, live: Live) -> str:
+    """Describes the resources that may be this object's, and the annotation that says which one is."""
+    ids = ctx.observation.candidates
+    if len(ids) > 1:
+        what = f"Several cloud resources may be this object's: {', '.join(ids[:NAMED])}"
+        choice = f"If one of them is this object's, set the annotation {RESOURCE_ID} to its ID"
+        return f"{what}. The operator neither uses nor deletes them. {choice}"
+    tagged = ctx.owner_tag in live.tags
+    why = "has this object's tag, but may be a copy" if tagged else "has no tag that proves whose it is"
+    return (
+        f"The resource {live.name!r} with ID {live.id} {why}, so the operator neither uses nor deletes it. "
+        f"If it is this object's, set the annotation {RESOURCE_ID}: {live.id}"
+    )
+
+
+def _already_exists(ctx: Assessment, live: Live) -> str:
+    """Says who has the name, and which annotation adopts the resource if it may be adopted."""
+    exists = f"{live.name!r} already exists in the cloud with ID {live.id}"
+    rename = f"choose another metadata.name, or set the annotation {RESOURCE_NAME}"
+    if ctx.owner:
+        return f"{exists} and belongs to {ctx.owner}. Nothing was changed: {rename}"
+    if is_copy(ctx.parent.metadata):
+        return (
+            f"{exists}. Nothing was changed. This manifest comes from another object, for example from a backup: if "
+            f"that object no longer exists, set {ADOPTION_POLICY}: always on the Namespace until all objects are "
+            f"Active; otherwise {rename}"
+        )
+    tagged = any(map(is_owner_tag, live.tags))
+    whose = "has the tag of an object outside this cluster" if tagged else "was not created for this object"
+    adopt = f"{RESOURCE_ID}: {live.id}" + (f" and {ADOPTION_POLICY}: always" if tagged else "")
+    return f"{exists} and {whose}. Nothing was changed. To adopt it, set {adopt}; otherwise {rename}"

@@ -1,85 +1,113 @@
-"""An object's story as Events: what a pass did or found, told once. Pure; `reconcile` hands them to Kubernetes."""
+"""Kubernetes Events of a pass: what it did, and what it found changed."""
 
 from __future__ import annotations
 
 from collections.abc import Iterator
 from typing import NamedTuple
 
-from hooks.aruba.engine.story import Done, Outcome, Story
-from hooks.aruba.engine.values import Cloud, Raw, Step, Wish
+from hooks.aruba.engine.act.outcome import Done, Outcome
+from hooks.aruba.engine.decide.assessment import Assessment
+from hooks.aruba.engine.decide.step import Step
+from hooks.aruba.engine.observe.observation import ResourceState
+from hooks.aruba.engine.read.context import Goal
+from hooks.aruba.engine.report.wording import describe_change, without_times
 from hooks.aruba.model.phases import Phase
 from hooks.contract.replies import Reply, SyncReply
 from hooks.meta.conditions import by_type
+from hooks.meta.objects import Raw
+from hooks.runtime.ports import KubePort
 
 
 class Event(NamedTuple):
-    """One Event; the reason is in CamelCase."""
-
     warning: bool
     reason: str
     message: str
 
 
-def events(step: Step, story: Story, outcome: Outcome, reply: Reply) -> list[Event]:
-    """What this pass has to tell: what it did, and what it found changed."""
+def record_events(step: Step, ctx: Assessment, outcome: Outcome, reply: Reply, kube: KubePort) -> None:
+    """Hands the Events to Kubernetes in the background."""
+    meta = ctx.parent.metadata
+    names = {"name": meta.name, "namespace": meta.namespace, "uid": meta.uid, "resourceVersion": meta.resourceVersion}
+    about = {"apiVersion": ctx.parent.apiVersion, "metadata": names}
+    for event in events(step, ctx, outcome, reply):
+        kube.record_event(about, ctx.kind.names.kind, event.warning, event.reason, event.message)
+
+
+def events(step: Step, ctx: Assessment, outcome: Outcome, reply: Reply) -> list[Event]:
+    """Returns the Events of a pass; none if it replied 429."""
     if not isinstance(reply, SyncReply):
         return []
-    return [*_done(step, story, outcome), *_found(story, reply.status)]
+    return [*_done(step, ctx, outcome), *_found(ctx, reply.status)]
 
 
-def _done(step: Step, story: Story, outcome: Outcome) -> Iterator[Event]:
-    name = story.kind.names.kind
-    foreign = story.situation.cloud is Cloud.FOREIGN
-    if step is Step.LET_GO and (story.situation.wish in (Wish.RELEASE, Wish.ORPHAN) or foreign):
-        kept = story.past.resource_id or "whatever was made for it"
-        stays = "was asked to go before" if story.past.asked_to_delete else "stays in the cloud"
-        yield Event(False, "Released", f"Let go of this object; {kept} {stays}")
+def _done(step: Step, ctx: Assessment, outcome: Outcome) -> Iterator[Event]:
+    """Reports what the pass did."""
+    if step is Step.RELEASE and (
+        ctx.goal in (Goal.RELEASE, Goal.ORPHAN) or ctx.situation.resource is ResourceState.NOT_OURS
+    ):
+        resource = f"the resource {ctx.previous.resource_id}" if ctx.previous.resource_id else "any resource"
+        stays = "was already being deleted" if ctx.previous.delete_accepted else "stays in the cloud"
+        yield Event(False, "Released", f"Released this object; {resource} {stays}")
     if not isinstance(outcome, Done):
         return
     if step is Step.CREATE:
         new = outcome.live.id if outcome.live is not None else ""
-        yield Event(False, "Created", f"The cloud took the request to create this {name}{f': {new}' if new else ''}")
-    elif step is Step.ADOPT and not outcome.rival and story.observed.live is not None:
-        yield Event(False, "Adopted", f"Stands for {story.observed.live.id} from now on; nothing was sent to the cloud")
-    elif step is Step.CHANGE:
-        changed = ", ".join(f"spec.{name}" for name in story.comparison.calls[0].fields)
-        if story.drifted(story.comparison):
-            yield Event(True, "DriftCorrected", f"{changed} was changed in the cloud by somebody else; putting it back")
+        yield Event(False, "Created", f"Sent the request to create this {ctx.kind}{f': {new}' if new else ''}")
+    elif step is Step.ADOPT and not outcome.rival and ctx.observation.live is not None:
+        yield Event(False, "Adopted", f"Adopted the resource {ctx.observation.live.id}; nothing was sent to the cloud")
+    elif step is Step.UPDATE and ctx.observation.live is not None:
+        change = ctx.diff.changes[0]
+        sent = describe_change(ctx, change, ctx.observation.live)
+        if ctx.diff.drifted:
+            fields = ", ".join(f"spec.{name}" for name in change.fields)
+            yield Event(True, "DriftCorrected", f"Somebody changed {fields} in the cloud; correcting it: {sent}")
         else:
-            yield Event(False, "Changing", f"The cloud took the request to change {changed}")
+            yield Event(False, "Changing", f"Sent the request to {sent}")
     elif step is Step.DELETE:
-        yield Event(False, "Deleting", f"The cloud took the request to delete {story.item.rsplit('/', 1)[-1]}")
-    elif step is Step.CASCADE and (next_ones := story.kin.next_children()):
-        yield Event(False, "DeletingChildren", "Deleting first " + ", ".join(child.path for child in next_ones))
+        yield Event(False, "Deleting", f"Sent the request to delete {ctx.resource_path.rsplit('/', 1)[-1]}")
+    elif step is Step.DELETE_CHILDREN and (children := ctx.dependents.next_children()):
+        yield Event(False, "DeletingChildren", f"Deleting first: {', '.join(map(str, children))}")
 
 
-def _found(story: Story, status: Raw) -> Iterator[Event]:
-    """A phase that changed, or a new cause of waiting or failure."""
-    before, after = story.past.phase, str(status.get("phase") or "")
+def _found(ctx: Assessment, status: Raw) -> Iterator[Event]:
+    """Reports a new phase, or a new reason for waiting or failure."""
+    before, after = ctx.previous.phase, str(status.get("phase") or "")
     ready = by_type(status.get("conditions")).get("Ready", {})
-    was = story.past.condition("Ready")
-    reason, message = str(ready.get("reason") or ""), str(ready.get("message") or "")
+    was = ctx.previous.condition("Ready")
+    reason, message = str(ready.get("reason") or ""), without_times(str(ready.get("message") or ""))
+    reworded = reason in WORDED and without_times(str(was.get("message") or "")) != message
     if after == Phase.FAILED and (before != Phase.FAILED or was.get("reason") != reason):
         yield Event(True, reason or "Failed", message)
-    elif reason in CAUSES and (was.get("reason") != reason or (reason in WORDED and was.get("message") != message)):
+    elif reason in CAUSES and (was.get("reason") != reason or reworded):
         yield Event(reason in WARNINGS, reason, message)
-    elif before == Phase.FAILED and after != Phase.FAILED:
-        yield Event(False, "Recovered", f"No longer failed: now {after}")
-    elif after != before and after == Phase.ACTIVE and before == Phase.UPDATING:
-        yield Event(False, "Updated", "The cloud has it as the spec asks")
-    elif after != before and after == Phase.ACTIVE:
-        yield Event(False, "Active", f"Ready to use: {status.get('resourceID', '')}")
-    elif after != before and after == Phase.DELETED:
-        yield Event(False, "Deleted", "Gone from the cloud")
-    elif reason == "Available" and message and was.get("message") != message:
+    elif after != before:
+        yield from _new_phase(before, after, str(status.get("resourceID") or ""))
+    elif reason == "Available" and status.get("message") not in (None, ctx.previous.raw.get("message")):
         yield Event(True, "Noticed", message)
 
 
+def _new_phase(before: str, after: str, resource_id: str) -> Iterator[Event]:
+    if after == Phase.DELETED:
+        gone = f"The resource {resource_id} is deleted" if resource_id else "There was no resource to delete"
+        yield Event(False, "Deleted", gone)
+    elif before == Phase.FAILED:
+        yield Event(False, "Recovered", f"Recovered: the phase is now {after}")
+    elif after == Phase.ACTIVE:
+        updated = before == Phase.UPDATING
+        text = "The cloud matches the spec" if updated else f"The resource {resource_id} is ready"
+        yield Event(False, "Updated" if updated else "Active", text)
+
+
+INVALID = frozenset(
+    {"IntentionValidationFailed", "ValidationFailed", "TenantMismatch", "TenantNotAllowed", "ReferenceNotPermitted"}
+)
+"""Faults of the spec. An object with a resource stays Active with them."""
 WARNINGS = frozenset(
     {
         "ChangeRefused",
         "DeleteRefused",
         "DeletionBlocked",
+        "DetachBlocked",
         "CredentialsUnavailable",
         "Forbidden",
         "ApiUnreachable",
@@ -89,6 +117,10 @@ WARNINGS = frozenset(
         "AccountOrBilling",
         "TenantUnreadable",
         "SnapshotsExist",
+        "CloudFailed",
+        "CreateOutcomeUnknown",
+        "Throttled",
+        *INVALID,
     }
 )
 CAUSES = WARNINGS | {
@@ -99,5 +131,5 @@ CAUSES = WARNINGS | {
     "ChildrenExist",
     "InUse",
 }
-WORDED = frozenset({"ChangeRefused", "Drifted"})
-"""Causes that are another one when their words are."""
+WORDED = INVALID | {"ChangeRefused", "DetachBlocked", "Drifted"}
+"""Causes with a message that names values: a new message is a new cause."""

@@ -1,75 +1,93 @@
-"""Verdicts on what was decided and may not happen: the call that would be sent, or that nothing is while suspended."""
+"""Reports on suspended and observed objects: what the operator would do if it were allowed to."""
 
 from __future__ import annotations
 
-from hooks.aruba.engine import schedule
-from hooks.aruba.engine.act import requests as plan
-from hooks.aruba.engine.findings import NAMED
-from hooks.aruba.engine.notes import MODE, SUSPEND, cloud_name
-from hooks.aruba.engine.report.progress import Verdict
-from hooks.aruba.engine.story import Story
-from hooks.aruba.engine.values import Step, Wish
-from hooks.aruba.model.phases import Phase, Reason
-from hooks.aruba.model.wire import Call
+from hooks.aruba.engine.act import requests
+from hooks.aruba.engine.decide.assessment import Assessment
+from hooks.aruba.engine.decide.step import Step
+from hooks.aruba.engine.read.context import Goal
+from hooks.aruba.engine.report.errors import current_phase, current_reason
+from hooks.aruba.engine.report.progress import Progress
+from hooks.aruba.model.annotations import DELETE_POLICY, INSTALLATION, MODE, SUSPEND, resource_name
+from hooks.aruba.model.installation import THIS
+from hooks.aruba.model.phases import GROUP, Phase, Reason
+from hooks.meta.text import NAMED
+from hooks.runtime import requeue
 
-SUSPENDED = f"Suspended: nothing is looked at or sent until {SUSPEND} is gone from object, Namespace and settings"
-
-
-def suspended(story: Story) -> Verdict:
-    """Ready stays what it was; a deletion waits."""
-    if story.wish is Wish.KEEP:
-        phase = Phase(story.past.phase) if story.past.phase in set(Phase) else Phase.PENDING
-        return Verdict(phase, Reason.SYNCHRONIZED, SUSPENDED, "Suspended", after=schedule.NET)
-    text = f"{SUSPENDED}; its deletion waits. The annotation arubacloud.com/delete-policy: orphan lets the object go"
-    return _leaving(story, text, "Suspended")
+SUSPENDED = (
+    f"Suspended: the operator does nothing until {SUSPEND} is removed from the object, its Namespace and the settings"
+)
 
 
-def proposed(story: Story) -> Verdict:
-    """What would be done, told; the object is shown as it is."""
-    text = f"{proposal(story)}. Nothing is sent until {MODE}: observe is gone from object, Namespace and settings"
-    if story.wish is not Wish.KEEP:
-        return _leaving(story, text, "Observing")
-    there = bool(story.past.resource_id) and story.decided in (Step.CHANGE, Step.SETTLE)
-    phase = Phase.ACTIVE if there else Phase.PENDING
-    return Verdict(phase, Reason.SYNCHRONIZED, text, "Observing", confirmed=there, after=schedule.NET)
+def suspended(ctx: Assessment) -> Progress:
+    if ctx.goal is Goal.KEEP:
+        phase = current_phase(ctx)
+        return Progress(phase, Reason.SYNCHRONIZED, SUSPENDED, "Suspended", requeue_after=requeue.MAX_WAIT)
+    text = f"{SUSPENDED}. The deletion waits; {DELETE_POLICY}: orphan removes the object and keeps the resource"
+    return _deletion_waits(ctx, text, "Suspended")
 
 
-def _leaving(story: Story, text: str, ready_reason: str) -> Verdict:
-    first = Phase.DELETING not in story.past.conditions
-    return Verdict(
-        Phase.DELETING,
-        Reason.SHALL_SYNCHRONIZE,
-        text,
-        ready_reason,
-        restart=first,
-        untimed=True,
-        after=schedule.NET,
+def managed_elsewhere(ctx: Assessment) -> Progress:
+    """Another installation manages the object, for example the cluster that a backup was taken from."""
+    names, meta = ctx.kind.names, ctx.parent.metadata
+    other, own = ctx.managed_by.removeprefix("- "), str(ctx.installation).removeprefix("- ")
+    what = f"{names.plural}.{GROUP} -n {meta.namespace} {meta.name}"
+    command = f"kubectl annotate --overwrite {what} {INSTALLATION}={THIS}"
+    text = (
+        f"The installation {other!r} manages this object. This installation is {own!r}, so the operator changes "
+        f"and deletes nothing. To manage the object from here, stop the other installation and run: {command}"
+    )
+    if ctx.goal is not Goal.KEEP:
+        return _deletion_waits(ctx, text, "ManagedElsewhere")._replace(stalled=True)
+    phase = current_phase(ctx)
+    return Progress(
+        phase, current_reason(ctx, phase), text, "ManagedElsewhere", stalled=True, requeue_after=requeue.MAX_WAIT
     )
 
 
-def proposal(story: Story) -> str:
-    """The decided step in words, with its call where it has one."""
-    live = story.observed.live
-    if story.decided is Step.CREATE:
-        ids = story.resolved.parents(story.kind) or {}
-        path = story.kind.collection.at(ids)
-        call = plan.creation(story.kind, story.catalog, story.parent.metadata, story.resolved, path)
-        return f"Would send {_called(call)}, to create {cloud_name(story.parent.metadata)!r}"
-    if story.decided is Step.CHANGE and live is not None:
-        needed = story.comparison.calls[0]
-        fields = ", ".join(f"spec.{name}" for name in needed.fields)
-        return f"Would send {_called(plan.change(story, needed, live))}, to change {fields}"
-    if story.decided is Step.DELETE:
-        return f"Would send {_called(plan.deletion(story.item))}"
-    if story.decided is Step.ADOPT and live is not None:
+def dry_run(ctx: Assessment) -> Progress:
+    """Reports the decided step instead of taking it."""
+    if ctx.managed_by:
+        return managed_elsewhere(ctx)
+    why = f"{MODE} is observe on the object, its Namespace or in the settings"
+    text = f"{describe_step(ctx)}. The operator sends nothing while {why}"
+    if ctx.goal is not Goal.KEEP:
+        return _deletion_waits(ctx, text, "Observing")
+    exists = bool(ctx.previous.resource_id) and ctx.decided_step in (Step.UPDATE, Step.DONE)
+    phase = Phase.ACTIVE if exists else Phase.PENDING
+    return Progress(phase, Reason.SYNCHRONIZED, text, "Observing", requeue_after=requeue.MAX_WAIT)
+
+
+def _deletion_waits(ctx: Assessment, text: str, reason: str) -> Progress:
+    first = Phase.DELETING not in ctx.previous.conditions
+    return Progress(
+        Phase.DELETING,
+        Reason.SHALL_SYNCHRONIZE,
+        text,
+        reason,
+        restart_clock=first,
+        requeue_after=requeue.MAX_WAIT,
+    )
+
+
+def describe_step(ctx: Assessment) -> str:
+    """Describes the decided step, with the request that it would send."""
+    step, live = ctx.decided_step, ctx.observation.live
+    if step is Step.CREATE:
+        path = ctx.kind.collection.at(ctx.references.parent_ids(ctx.kind) or {})
+        call = requests.create_request(ctx.kind, ctx.parent.metadata, ctx.references, path)
+        return f"Would send {call.target} to create {resource_name(ctx.parent.metadata)!r}"
+    if step is Step.UPDATE and live is not None:
+        change = ctx.diff.changes[0]
+        fields = ", ".join(f"spec.{name}" for name in change.fields)
+        return f"Would send {requests.change_request(ctx, change, live).target} to change {fields}"
+    if step is Step.DELETE:
+        return f"Would send {requests.delete_request(ctx.kind, ctx.resource_path).target}"
+    if step is Step.ADOPT and live is not None:
         return f"Would adopt {live.id}, which has the same name"
-    if story.decided is Step.ANNOUNCE:
-        return f"{story.past.resource_id or 'It'} is gone from the cloud: would create it again"
-    if story.decided is Step.CASCADE:
-        named = [child.path for child in story.kin.next_children()[:NAMED]]
-        return f"Would delete first: {', '.join(named) or 'what belongs to it'}"
-    return "Would look for the outcome of an earlier attempt to create"
-
-
-def _called(call: Call) -> str:
-    return f"{call.method} {call.path}"
+    if step is Step.RECORD_INTENT:
+        return f"The resource {ctx.previous.resource_id} was deleted in the cloud: would create a new one"
+    if step is Step.DELETE_CHILDREN:
+        children = ", ".join(map(str, ctx.dependents.next_children()[:NAMED]))
+        return f"Would first delete {children or 'its children'}"
+    return "Would look for the result of an earlier create request"

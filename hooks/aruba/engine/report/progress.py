@@ -1,53 +1,103 @@
-"""What a pass says about its object: phase, reason and words, before they are laid into a status."""
+"""The report of a pass before it becomes a status: phase, reason, message and the time of the next pass."""
 
 from __future__ import annotations
 
+from datetime import datetime, timedelta
+from math import ceil
 from typing import NamedTuple
 
-from hooks.aruba.engine.values import Raw
+from hooks.aruba.engine.decide.assessment import Assessment
 from hooks.aruba.model.failure import Failure
-from hooks.aruba.model.phases import Phase, Reason
+from hooks.aruba.model.phases import TIMED, Phase, Reason
+from hooks.aruba.model.states import StateClass, States, classify_state
+from hooks.contract.replies import RetryLater
+from hooks.meta.objects import Raw
+from hooks.meta.times import format_time
+from hooks.runtime import requeue
+from hooks.runtime.requeue import seconds_in_phase
 
 
-class Verdict(NamedTuple):
-    """`text` is for people and becomes `status.message`; `error` makes the phase's condition an ERROR one."""
+class Progress(NamedTuple):
+    """The report of one pass."""
 
     phase: Phase
     reason: Reason
-    text: str
+    message: str
+    """For people; becomes `status.message`."""
     ready_reason: str
     ready: str = "False"
     stalled: bool = False
+    """A person must act."""
     failure: Failure | None = None
     error: str = ""
-    after: float | None = None
-    """Seconds to the next pass; None is the net."""
-    restart: bool = False
-    """The phase's clock starts anew: it was just entered, or made progress."""
-    pause: float | None = None
-    """Seconds in which no failed call is tried again."""
-    confirmed: bool = False
-    """A read has seen the resource: its creation is Synchronized."""
-    forget: bool = False
-    """The recorded ID is of a resource that is gone."""
-    resource_id: str = ""
-    """The ID to record, where it is a new one."""
-    change: str | None = None
-    """Digest of the change that was taken or refused, and which of these, as `lastChange` shows it."""
-    applied: str | None = None
-    """Digest of the spec that the cloud was seen to have."""
-    untimed: bool = False
-    """A person asked for this to wait: no time-out applies."""
-    finalized: bool = False
-    keep: Raw | None = None
-    """Answer with this status, byte for byte: nothing new is known."""
+    """Makes the condition of the phase report an error."""
+    requeue_after: float | None = None
+    """Seconds to the next pass; None means the longest wait."""
+    restart_clock: bool = False
+    """Starts the timeout of the phase again: it just began, or made progress."""
+    backoff: float | None = None
+    """Seconds in which the request is not repeated."""
+    says_retry: bool = False
+    """The message ends with the time at which the request is repeated."""
+    unchanged_status: Raw | None = None
+    """The status to return as it is, because nothing new is known."""
 
 
-def line(verdict: Verdict) -> str:
-    """The message of the phase's condition, in upstream's exact form (behaviour §2.1)."""
-    head = f"{verdict.phase} {verdict.reason}"
-    failure = verdict.failure
+def next_attempt(progress: Progress, ended: datetime) -> str | None:
+    """Returns the time at which the request is repeated, as `status.nextAttemptTime` has it."""
+    return None if progress.backoff is None else format_time(ended + timedelta(seconds=progress.backoff))
+
+
+def condition_message(progress: Progress) -> str:
+    """Returns the message of the phase's condition, in the exact format of the Go operator (go §2.1)."""
+    head = f"{progress.phase} {progress.reason}"
+    failure = progress.failure
     if failure is not None:
         detail = f"status: {failure.status}, detail: {failure.detail or failure.text}"
         return f"{head} - ERROR [{failure.category}]: {failure.title} ({detail})"
-    return f"{head} - ERROR: {verdict.error}" if verdict.error else f"{head} - OK"
+    return f"{head} - ERROR: {progress.error}" if progress.error else f"{head} - OK"
+
+
+CHANGING = (Phase.UPDATING, Phase.WAITING, Phase.FAILED)
+
+
+def next_poll(ctx: Assessment) -> float:
+    """Returns the seconds to the next lookup, or to the end of the backoff after a failed request.
+
+    While the cloud applies an accepted change, lookups continue during the backoff.
+    """
+    previous, now = ctx.previous, ctx.now
+    taken = previous.phase in CHANGING and previous.change_accepted
+    if not taken and previous.next_attempt is not None and previous.next_attempt > now:
+        return min((previous.next_attempt - now).total_seconds() + 0.1, requeue.MAX_WAIT)
+    timed = previous.phase in TIMED or previous.phase == Phase.FAILED
+    start = (previous.phase_start if timed else ctx.attempt.at) or now
+    return (requeue.poll_times(start, now, ctx.kind.states is States.EXISTS)[1] - now).total_seconds()
+
+
+def unchanged(ctx: Assessment, after: float | None = None) -> Progress:
+    """Returns the previous status: the pass found nothing new."""
+    due = next_poll(ctx) if after is None else after
+    return Progress(Phase.PENDING, Reason.SYNCHRONIZED, "", "", requeue_after=due, unchanged_status=ctx.previous.raw)
+
+
+def retry_cloud(failure: Failure, default: int) -> RetryLater:
+    """Returns a 429 that asks for another call after the pause that the cloud requested, or `default` seconds."""
+    return RetryLater(max(1, ceil(failure.retry_after or default)), failure.text)
+
+
+def retry_status_write(ctx: Assessment) -> float:
+    """Returns the seconds to the next pass if Metacontroller cannot store the status, which would start one at once."""
+    wait = requeue.backoff(seconds_in_phase(ctx.parent, ctx.now), ctx.parent.metadata.uid, cap=requeue.MAX_WAIT)
+    return min(wait, requeue.MAX_WAIT)
+
+
+def has_progressed(ctx: Assessment) -> bool:
+    """Whether the cloud's state changed since the last pass, so that the timeout starts again.
+
+    Leaving the ready state is no progress, nor is a change of state that does not apply an accepted change.
+    """
+    live, before = ctx.observation.live, ctx.previous.cloud_state
+    if ctx.resending or live is None or not before or live.state == before:
+        return False
+    return classify_state(ctx.kind.states, before) is not StateClass.READY

@@ -1,174 +1,181 @@
-"""From a verdict to a reply: the status to show, byte-identical while nothing changes (design §6)."""
+"""Turns step and outcome into the reply to the hook call."""
 
 from __future__ import annotations
 
-from datetime import datetime, timedelta
-from types import MappingProxyType
-from typing import Any
+from datetime import datetime
 
-from hooks.aruba.engine.conditions import conditions, resumed, shelved
-from hooks.aruba.engine.keeping import keeping
-from hooks.aruba.engine.notes import reconcile_at
-from hooks.aruba.engine.pace import unheard
-from hooks.aruba.engine.report.deleting import leaving
-from hooks.aruba.engine.report.errors import refused_by_kubernetes
-from hooks.aruba.engine.report.paused import proposed, suspended
-from hooks.aruba.engine.report.progress import Verdict
-from hooks.aruba.engine.report.status import facts
-from hooks.aruba.engine.story import Outcome, Story
-from hooks.aruba.engine.values import NOT_OURS, Raw, Step, Wish
-from hooks.aruba.model.failure import Cause
+from hooks.aruba.engine.act.outcome import Outcome
+from hooks.aruba.engine.decide.assessment import Assessment
+from hooks.aruba.engine.decide.step import ReferenceState, Step
+from hooks.aruba.engine.observe.dependents import DependentState
+from hooks.aruba.engine.observe.observation import ResourceState
+from hooks.aruba.engine.read.context import Goal
+from hooks.aruba.engine.read.status import History
+from hooks.aruba.engine.report.changes import up_to_date, updating
+from hooks.aruba.engine.report.conditions import resumed_status, suspended_status
+from hooks.aruba.engine.report.creating import (
+    about_to_create,
+    adopted,
+    created,
+    in_progress,
+    listing_incomplete,
+    outcome_unknown,
+    waiting_for_references,
+)
+from hooks.aruba.engine.report.deleting import report_deleting
+from hooks.aruba.engine.report.errors import blocked, cloud_unreachable, refused_by_kubernetes, request_failed
+from hooks.aruba.engine.report.paused import dry_run, suspended
+from hooks.aruba.engine.report.progress import Progress, has_progressed, next_attempt, unchanged
+from hooks.aruba.engine.report.status import compose_status, keep_wording
+from hooks.aruba.model.annotations import CreateMark, reconcile_at
+from hooks.aruba.model.failure import Failure
 from hooks.aruba.model.phases import TIMED, Phase, Reason
-from hooks.aruba.model.states import Standing, standing
-from hooks.contract.replies import Busy, FinalizeReply, Reply, SyncReply
-from hooks.meta.outcomes import Stale, Trouble
-from hooks.meta.text import one_line
-from hooks.meta.times import format_duration, format_precise, format_time
+from hooks.contract.replies import FinalizeReply, Reply, RetryLater, SyncReply
+from hooks.meta.objects import Raw
+from hooks.meta.outcomes import KubeFailure, Stale
+from hooks.meta.text import one_line, sentence
+from hooks.meta.times import format_duration
+from hooks.runtime.requeue import MAX_WAIT, retry_kubernetes
 
-LONGEST = 4096
-"""Characters of a message."""
-TICK = timedelta(milliseconds=1)
-"""Written times are cut to milliseconds."""
-
-
-_WITHHELD = MappingProxyType({Step.PROPOSE: proposed, Step.SUSPEND: suspended})
-_AFTER_A_CHANGE = (Phase.UPDATING, Phase.WAITING, Phase.FAILED)
+MESSAGE_LENGTH = 4096
+HELD = (DependentState.PROTECTED, DependentState.IN_USE)
+"""Why a deletion can wait for ever: a policy forbids it, or another object uses the resource."""
 
 
-def report(step: Step, story: Story, outcome: Outcome, ended: datetime) -> Reply:
-    """The answer to a hook call. A stale view, and trouble with Kubernetes, say nothing and ask again.
+def report(step: Step, ctx: Assessment, outcome: Outcome, ended: datetime) -> Reply:
+    """Returns the new status, or a 429 that leaves the status alone and asks for another call.
 
-    `ended` is when the step was done.
+    `ended` is the time at which the step was carried out.
     """
+    progress = _progress(step, ctx, outcome)
+    if isinstance(progress, RetryLater):
+        return progress
+    progress = _apply_timeout(step, ctx, _with_retry_time(progress, ended))
+    progress = _single_line(_with_invalid_policies(ctx, progress))
+    status = _status(step, ctx, outcome, progress, ended)
+    if ctx.observation.failure is not None:
+        status = keep_wording(status, ctx.previous.raw, ctx.now)
+    if ctx.reconcile_requested and ctx.observation.failure is None and step is not Step.SUSPEND:
+        status["lastHandledReconcileAt"] = reconcile_at(ctx.parent.metadata)
+    released = step is Step.RELEASE and not isinstance(outcome, KubeFailure)
+    wait = MAX_WAIT if progress.requeue_after is None else progress.requeue_after
+    after = 0.0 if released else round(max(0.05, wait), 3)
+    if ctx.goal is Goal.KEEP:
+        return SyncReply(status=status, resyncAfterSeconds=after)
+    return FinalizeReply(status=status, resyncAfterSeconds=after, finalized=released)
+
+
+def _progress(step: Step, ctx: Assessment, outcome: Outcome) -> Progress | RetryLater:
     if isinstance(outcome, Stale):
-        return Busy(1, outcome.text)
-    keep = story.situation.wish is Wish.KEEP
-    if isinstance(outcome, Trouble):
-        if not outcome.lasting:
-            return unheard(story.parent, outcome, story.now)
-        verdict: Verdict | Busy = refused_by_kubernetes(story, outcome)
-    elif step in _WITHHELD:
-        verdict = _WITHHELD[step](story)
-    else:
-        verdict = keeping(step, story, outcome) if keep else leaving(step, story, outcome)
-    if isinstance(verdict, Busy):
-        return verdict
-    seen = story.observed.live is not None and story.situation.cloud not in NOT_OURS
-    verdict = legible(noted(story, in_time(story, verdict._replace(confirmed=verdict.confirmed or seen))))
-    kept = None if verdict.keep is None else resumed(dict(verdict.keep), story, ended)
-    status = compose(story, verdict, ended) if kept is None else kept
-    if step is Step.SUSPEND and keep and story.past.phase:
-        status = shelved(story, verdict, ended)
-    if verdict.failure is not None or story.observed.failure is not None:
-        status = same_words(status, story.past.raw)
-    if story.asked_anew and story.observed.failure is None and step is not Step.SUSPEND:
-        status["lastHandledReconcileAt"] = reconcile_at(story.parent.metadata)
-    after = 0.0 if verdict.finalized else max(0.05, 30.0 if verdict.after is None else verdict.after)
-    if keep:
-        return SyncReply(status=status, resyncAfterSeconds=round(after, 3))
-    return FinalizeReply(status=status, resyncAfterSeconds=round(after, 3), finalized=verdict.finalized)
+        return RetryLater(1, outcome.text)
+    if isinstance(outcome, KubeFailure):
+        if outcome.permanent:
+            return refused_by_kubernetes(ctx, outcome)
+        return retry_kubernetes(ctx.parent, outcome, ctx.now)
+    if step is Step.SUSPEND:
+        return suspended(ctx)
+    if step is Step.DRY_RUN:
+        return dry_run(ctx)
+    if step is Step.RESTORE_MARK:
+        return RetryLater(2, "the annotation create-pending was lost: an earlier create request may still succeed")
+    return _report_wanted(step, ctx, outcome) if ctx.goal is Goal.KEEP else report_deleting(step, ctx, outcome)
 
 
-def noted(story: Story, verdict: Verdict) -> Verdict:
-    """Words of policies that nobody can read are told with whatever else is said."""
-    return verdict._replace(text="; ".join(filter(None, (verdict.text, *story.policies.unreadable))))
+def _status(step: Step, ctx: Assessment, outcome: Outcome, progress: Progress, ended: datetime) -> Raw:
+    if step is Step.SUSPEND and ctx.goal is Goal.KEEP and ctx.previous.phase:
+        return suspended_status(ctx, progress, ended)
+    if progress.unchanged_status is not None:
+        return resumed_status(ctx, dict(progress.unchanged_status), ended)
+    return compose_status(step, ctx, outcome, progress, ended)
 
 
-def legible(verdict: Verdict) -> Verdict:
-    """Words of the cloud and of users may be anything: long, in many lines, with escapes in them (cases 85)."""
-    return verdict._replace(text=one_line(verdict.text, LONGEST), error=one_line(verdict.error, LONGEST))
+def _report_wanted(step: Step, ctx: Assessment, outcome: Outcome) -> Progress | RetryLater:
+    """Reports on an object whose resource should exist."""
+    if isinstance(outcome, Failure):
+        return request_failed(ctx, outcome)
+    if step is Step.CLAIM and ctx.previous.phase == Phase.ACTIVE:
+        return RetryLater(1, "the ownership metadata was updated; the next pass continues")
+    if step in (Step.CLAIM, Step.WAIT):
+        return _report_waiting(ctx)
+    if step is Step.BLOCKED:
+        return blocked(ctx)
+    reports = {
+        Step.RECORD_INTENT: about_to_create,
+        Step.CREATE: created,
+        Step.ADOPT: adopted,
+        Step.UPDATE: updating,
+        Step.DONE: up_to_date,
+    }
+    return reports[step](ctx, outcome)
 
 
-def in_time(story: Story, verdict: Verdict) -> Verdict:
-    """A transitory phase without progress for the time-out is shown Failed; looking and acting go on (design §6)."""
-    past = story.past
-    phase = verdict.phase if verdict.keep is None else past.phase
-    if phase not in TIMED or verdict.restart or verdict.untimed or progressed(story) or past.started is None:
-        return verdict
-    if story.now - past.started <= story.timeout:
-        return verdict
-    told = f"phase timeout exceeded ({format_duration(story.timeout)})"
-    waiting = verdict.text or str(past.raw.get("message") or "")
-    text = f"{phase} took longer than {format_duration(story.timeout)} without progress. {waiting}".strip()
-    return verdict._replace(
+def _report_waiting(ctx: Assessment) -> Progress | RetryLater:
+    """Reports what the object waits for."""
+    s, observation = ctx.situation, ctx.observation
+    sent = s.mark in (CreateMark.RECENT, CreateMark.EXPIRED)
+    if observation.failure is not None:
+        return cloud_unreachable(ctx, observation.failure)
+    if s.resource in (ResourceState.IN_PROGRESS, ResourceState.UNKNOWN, ResourceState.DELETING, ResourceState.FAILED):
+        return in_progress(ctx)
+    if s.history in (History.NEW, History.INTENT_RECORDED):
+        if s.references is ReferenceState.WAITING and (s.resource is ResourceState.GONE or not sent):
+            return waiting_for_references(ctx)
+        if sent:
+            return outcome_unknown(ctx)
+        if s.resource is ResourceState.NOT_FOUND:
+            return listing_incomplete(ctx)
+    if s.references is ReferenceState.INVALID or s.history is History.INVALID:
+        return blocked(ctx)
+    if not ctx.previous.phase:
+        return Progress(Phase.PENDING, Reason.SYNCHRONIZED, "Waiting for the next pass", "Pending", requeue_after=1.0)
+    return unchanged(ctx)
+
+
+def _with_retry_time(progress: Progress, ended: datetime) -> Progress:
+    """Adds to the message when the request is repeated."""
+    if not progress.says_retry or progress.backoff is None:
+        return progress
+    return progress._replace(message=f"{progress.message}. The operator retries at {next_attempt(progress, ended)}")
+
+
+def _with_invalid_policies(ctx: Assessment, progress: Progress) -> Progress:
+    """Adds the policies that have an invalid value to the message."""
+    if not ctx.policies.invalid:
+        return progress
+    text = "; ".join(ctx.policies.invalid)
+    return progress._replace(message=f"{progress.message}; {text}" if progress.message else sentence(text))
+
+
+def _single_line(progress: Progress) -> Progress:
+    """Cleans messages: texts of the cloud and of users may have many lines or escape sequences (cases 85)."""
+    message, error = (one_line(text, MESSAGE_LENGTH) for text in (progress.message, progress.error))
+    return progress._replace(message=message, error=error)
+
+
+def _apply_timeout(step: Step, ctx: Assessment, progress: Progress) -> Progress:
+    """Reports Failed for a phase that made no progress within the timeout; the operator continues (protocol §12.2).
+
+    A deletion that waits for a person has no timeout.
+    """
+    start = ctx.previous.phase_start
+    phase = progress.phase if progress.unchanged_status is None else ctx.previous.phase
+    held = step in (Step.SUSPEND, Step.DRY_RUN) or ctx.situation.dependents in HELD
+    waits_for_person = ctx.goal is not Goal.KEEP and held
+    if phase not in TIMED or progress.restart_clock or waits_for_person or has_progressed(ctx) or start is None:
+        return progress
+    if ctx.now - start <= ctx.timeout:
+        return progress
+    timeout = format_duration(ctx.timeout)
+    waiting = progress.message or str(ctx.previous.raw.get("message") or "")
+    was_stalled = ctx.previous.condition("Stalled").get("status") == "True"
+    return progress._replace(
         phase=Phase.FAILED,
         reason=Reason.FAILED,
-        text=text,
+        message=f"{phase} took longer than {timeout} without progress. {waiting}".strip(),
         ready_reason="Timeout",
         ready="False",
-        keep=None,
+        stalled=progress.stalled if progress.unchanged_status is None else was_stalled,
+        unchanged_status=None,
         failure=None,
-        error=f"{phase} Failed - {told}",
+        error=f"{phase} Failed - phase timeout exceeded ({timeout})",
     )
-
-
-def progressed(story: Story) -> bool:
-    """The cloud's state moved on from one that is not settled. That it went through one without applying the change
-    that it took is no progress.
-    """
-    live, before = story.observed.live, story.past.cloud_state
-    if story.repeating or live is None or not before or live.state == before:
-        return False
-    return standing(story.kind.states, before) is not Standing.READY
-
-
-def same_words(status: Raw, before: Raw) -> Raw:
-    """A failure that goes on keeps the words that it was first told in.
-
-    Each attempt brings a new trace ID, often another text; told anew each time, every pass would write, and every
-    write wake the next pass.
-    """
-    if outline(before) != outline(status):
-        return status
-    return {**status, "message": before.get("message", ""), "conditions": _worded(status, before)}
-
-
-def outline(status: Raw) -> tuple[Any, ...]:
-    """Phase and conditions without words and times."""
-    parts = ("type", "status", "reason", "observedGeneration")
-    conditions = [tuple(item.get(part) for part in parts) for item in status.get("conditions", ())]
-    return status.get("phase"), conditions
-
-
-def _worded(status: Raw, words: Raw) -> list[Raw]:
-    pairs = zip(status["conditions"], words["conditions"], strict=True)
-    return [{**new, "message": old.get("message", "")} for new, old in pairs]
-
-
-def compose(story: Story, verdict: Verdict, ended: datetime) -> Raw:
-    """The whole status: what was there and is not ours to change stays."""
-    status = dict(story.past.raw)
-    status.update(facts(story, verdict))
-    status.update(_times(story, verdict, ended))
-    status["phase"] = str(verdict.phase)
-    status["message"] = verdict.text
-    status["observedGeneration"] = story.parent.metadata.generation
-    status["conditions"] = conditions(story, verdict, ended)
-    return {key: value for key, value in status.items() if value not in (None, [], "")}
-
-
-def _times(story: Story, verdict: Verdict, ended: datetime) -> Raw:
-    """A phase starts when its call was answered: no reading from before that counts for it."""
-    started = story.past.started
-    if verdict.phase in TIMED:
-        anew = verdict.restart or started is None or progressed(story)
-        start = format_precise(ended + TICK) if anew else story.past.raw.get("phaseStartTime")
-    elif verdict.phase is Phase.FAILED:
-        start = story.past.raw.get("phaseStartTime")
-    else:
-        start = None
-    pause = None if verdict.pause is None else format_time(ended + timedelta(seconds=verdict.pause))
-    if pause is None and verdict.failure is not None and not story.due:
-        pause = story.past.raw.get("nextAttemptTime")  # a look that failed does not end the pause
-    sent = story.past.last_change and verdict.phase in _AFTER_A_CHANGE and verdict.change is None
-    if pause is None and (sent or verdict.reason is Reason.FAILED):
-        pause = story.past.raw.get("nextAttemptTime")  # until it shows, or is sent again
-    return {"phaseStartTime": start, "nextAttemptTime": pause, "missingSince": _missing(story, verdict, ended)}
-
-
-def _missing(story: Story, verdict: Verdict, ended: datetime) -> str | None:
-    """The first doubt about the loss of a whole project; the second look, a window later, counts from it."""
-    doubts = (verdict.failure, story.observed.failure)
-    if story.situation.wish is Wish.DELETE and any(f is not None and f.cause is Cause.BLIND for f in doubts):
-        return story.past.raw.get("missingSince") or format_precise(ended)
-    return None if story.observed.live is not None else story.past.raw.get("missingSince")

@@ -1,132 +1,242 @@
-"""What a status records of the resource: IDs, and what the cloud says. `report` lays it into the status."""
+"""Composes the status: IDs, what the cloud shows, times and conditions.
+
+A pass that finds nothing new must return an identical status, because every difference starts another pass
+(protocol §12.3).
+"""
 
 from __future__ import annotations
 
+from datetime import datetime, timedelta
 from typing import Any
 
-from hooks.aruba.engine.read.status import ADOPTED, CREATED, TAKEN_OVER
-from hooks.aruba.engine.report.progress import Verdict
-from hooks.aruba.engine.sides import as_set
-from hooks.aruba.engine.story import Story
-from hooks.aruba.engine.values import NOT_OURS, Cloud, Mark, Memory, Origin, Raw, Wish
+from hooks.aruba.engine.act.outcome import Done, Outcome
+from hooks.aruba.engine.decide.assessment import Assessment
+from hooks.aruba.engine.decide.step import Step
+from hooks.aruba.engine.observe.diff import as_set
+from hooks.aruba.engine.observe.observation import OTHERS, ResourceState
+from hooks.aruba.engine.read.context import Goal
+from hooks.aruba.engine.read.status import ACCEPTED, ADOPTED, CREATED, REJECTED, TAKEN_OVER, History, Origin
+from hooks.aruba.engine.read.users import is_attached
+from hooks.aruba.engine.report.conditions import conditions
+from hooks.aruba.engine.report.progress import Progress, has_progressed, next_attempt
+from hooks.aruba.engine.report.wording import same_failure
+from hooks.aruba.model.annotations import NOTHING_PENDING, proven_tag
+from hooks.aruba.model.failure import Cause, Failure
 from hooks.aruba.model.live import Live
-from hooks.aruba.model.marks import At, Of, Seen
-from hooks.aruba.model.phases import Phase
-from hooks.meta.text import one_line
+from hooks.aruba.model.marks import At, Of, Seen, UsedBy
+from hooks.aruba.model.phases import TIMED, Phase, Reason
+from hooks.meta.objects import Raw
+from hooks.meta.outcomes import KubeFailure
+from hooks.meta.text import one_line, some_of
+from hooks.meta.times import format_precise
+
+TICK = timedelta(milliseconds=1)
+"""Times in the status are cut to milliseconds."""
+_AFTER_A_CHANGE = (Phase.UPDATING, Phase.WAITING, Phase.FAILED)
 
 
-def facts(story: Story, verdict: Verdict) -> Raw:
-    """IDs and what the cloud says of the resource. An error path never drops an ID (cases 12)."""
-    live = story.observed.live if story.situation.cloud not in NOT_OURS else None
-    creating = verdict.phase is Phase.CREATING and verdict.restart
-    known = _parents(story, creating) | _digests(story, verdict)
-    if verdict.forget:
-        return {"resourceID": None, "origin": None, "cloudState": None, "namesakes": None, **known}
-    if live is not None:
-        known |= {
-            "resourceID": live.id or story.past.resource_id,
-            "origin": _origin(story, live),
-            "cloudState": one_line(live.state, 64),
-            "namesakes": list(story.namesakes),
-            **_shown(story, live),
-        }
-    if verdict.resource_id:
-        known["resourceID"] = verdict.resource_id
-        if story.situation.cloud is Cloud.ADOPTABLE:
-            known["origin"] = TAKEN_OVER if story.origin is Origin.TAKEN else ADOPTED
-    if verdict.phase is Phase.ACTIVE or (live is not None and verdict.confirmed):
-        known |= _references(story, live)
-    return known
+def compose_status(step: Step, ctx: Assessment, outcome: Outcome, progress: Progress, ended: datetime) -> Raw:
+    """Returns the whole status. Fields of the previous one that nothing here sets stay."""
+    if isinstance(outcome, KubeFailure):
+        step = Step.WAIT  # the step was not carried out
+    live = None if ctx.situation.resource in OTHERS else ctx.observation.live
+    change = _last_change(step, ctx, outcome)
+    status = dict(ctx.previous.raw)
+    status.update(_parents(ctx, progress))
+    status.update(_digests(step, ctx, progress, change))
+    status["defaultedFields"] = list(ctx.defaulted_fields)
+    status.update(_resource(step, ctx, outcome, progress, live))
+    status.update(_times(ctx, progress, ended, changed=change is not None))
+    status["phase"] = str(progress.phase)
+    status["message"] = progress.message
+    status["observedGeneration"] = ctx.parent.metadata.generation
+    status["conditions"] = conditions(ctx, progress, ended, seen=live is not None)
+    return {key: value for key, value in status.items() if value not in (None, [], "")}
 
 
-def _origin(story: Story, live: Live) -> str:
-    """Where it comes from, for people, and as a hint for a look after the metadata was replaced."""
-    taken = story.origin is Origin.TAKEN or story.past.origin == TAKEN_OVER
-    if taken and story.tag not in live.tags:
-        return TAKEN_OVER
-    if story.origin is Origin.ADOPTED and story.tag not in live.tags:
-        return ADOPTED
-    made_by_us = story.tag in live.tags or story.pending.at is not None
-    return CREATED if made_by_us or story.past.origin == CREATED else ADOPTED
+def keep_wording(status: Raw, before: Raw, now: datetime) -> Raw:
+    """Keeps the message of a failed lookup while the cause is the same.
 
-
-def _digests(story: Story, verdict: Verdict) -> Raw:
-    """What was sent last, until it is seen to be applied, and what was asked for when it was."""
-    if verdict.forget:
-        return {"lastChange": None, "appliedSpec": None}
-    sent = verdict.change or (None if verdict.phase is Phase.ACTIVE else story.past.raw.get("lastChange"))
-    return {"lastChange": sent, "appliedSpec": verdict.applied or story.past.applied}
-
-
-def _parents(story: Story, creating: bool) -> Raw:
-    """IDs on the path, recorded as soon as they are known: they are needed when the references are gone.
-
-    Where something is, or may be, they are those of the place where it was asked for, whatever the spec says by now.
+    Each response has a new trace ID and often another text. If the status changed with it, every pass would start the
+    next one.
     """
-    if story.situation.wish is not Wish.KEEP or story.violations:
+    text, earlier = str(status.get("message") or ""), str(before.get("message") or "")
+    if outline(before) != outline(status) or not same_failure(text, earlier, now):
+        return status
+    pairs = zip(status["conditions"], before["conditions"], strict=True)
+    worded = [{**new, "message": old.get("message", "")} for new, old in pairs]
+    return {**status, "message": before.get("message", ""), "conditions": worded}
+
+
+def outline(status: Raw) -> tuple[Any, ...]:
+    """Returns phase and conditions without messages and times."""
+    parts = ("type", "status", "reason", "observedGeneration")
+    return status.get("phase"), [tuple(item.get(part) for part in parts) for item in status.get("conditions", ())]
+
+
+def _last_change(step: Step, ctx: Assessment, outcome: Outcome) -> str | None:
+    """Returns the digest of the change that this pass sent, and what became of it."""
+    if step is not Step.UPDATE or not isinstance(outcome, (Done, Failure)):
+        return None
+    return f"{ctx.diff.changes[0].digest} {REJECTED if isinstance(outcome, Failure) else ACCEPTED}"
+
+
+def _digests(step: Step, ctx: Assessment, progress: Progress, change: str | None) -> Raw:
+    """Returns the digests of the last change, until it is visible, and of the spec that the cloud last matched."""
+    if step is Step.RECORD_INTENT:
+        return {"lastChange": None, "appliedSpec": None}
+    last = change or (None if progress.phase is Phase.ACTIVE else ctx.previous.raw.get("lastChange"))
+    return {"lastChange": last, "appliedSpec": _applied_spec(step, ctx) or ctx.previous.applied_spec}
+
+
+def _applied_spec(step: Step, ctx: Assessment) -> str:
+    """Returns the digest of the spec if the cloud matches it, apart from fields that cannot change.
+
+    What the Go operator left different counts as applied, so that only later differences are drift.
+    """
+    first = ctx.origin is Origin.GO_OPERATOR and not ctx.previous.applied_spec
+    unapplied = ctx.diff.protected or (ctx.diff.drift and not first)
+    if step is not Step.DONE or ctx.goal is not Goal.KEEP or unapplied:
+        return ""
+    differs = ctx.diff.immutable or ctx.diff.drift
+    return ctx.diff.digest if differs or not ctx.waits_to_attach else ""
+
+
+def _resource(step: Step, ctx: Assessment, outcome: Outcome, progress: Progress, live: Live | None) -> Raw:
+    """Returns the ID and what the cloud shows. A failure never removes an ID (cases 12)."""
+    if step is Step.RECORD_INTENT:
+        return {"resourceID": None, "origin": None, "account": None, "cloudState": None, "namesakes": None}
+    fields: Raw = {}
+    if live is not None:
+        fields = {
+            "resourceID": live.id or ctx.previous.resource_id,
+            "origin": _origin(ctx, live),
+            "account": ctx.observation.account or ctx.previous.account,
+            "installation": ctx.managed_by or str(ctx.installation),
+            "cloudState": one_line(live.state, 64),
+            "namesakes": list(ctx.namesakes),
+            **_shown(ctx, live),
+            **_references(ctx, live),
+        }
+    new = outcome.live if isinstance(outcome, Done) and not outcome.rival else None
+    if new is not None and new.id and step in (Step.CREATE, Step.ADOPT):
+        fields["resourceID"] = new.id
+        if ctx.situation.resource is ResourceState.ADOPTABLE:
+            existed = TAKEN_OVER if ctx.origin is Origin.GO_OPERATOR else ADOPTED
+            fields["origin"] = CREATED if proven_tag(ctx.parent.metadata, new.tags) else existed
+    return fields
+
+
+def _origin(ctx: Assessment, live: Live) -> str:
+    """Returns where the resource comes from. It is shown to people, and helps if the metadata is lost."""
+    if ctx.owner_tag in live.tags:
+        return CREATED
+    if ctx.origin is Origin.GO_OPERATOR or ctx.previous.origin == TAKEN_OVER:
+        return TAKEN_OVER
+    if ctx.origin is Origin.ADOPTED:
+        return ADOPTED
+    return CREATED if ctx.attempt.at is not None or ctx.previous.origin == CREATED else ADOPTED
+
+
+def _parents(ctx: Assessment, progress: Progress) -> Raw:
+    """Returns the IDs in the collection's path. A deletion needs them when the referenced objects are gone.
+
+    If the resource may exist, they are those of the place where it was created.
+    """
+    if ctx.goal is not Goal.KEEP or ctx.violations:
         return {}
-    ids = story.kind.collection.ids(story.path or "")
-    if creating or story.mark is Mark.INTENT or story.memory is Memory.NEW:
-        ids = story.resolved.parents(story.kind) or ids
-    return {story.kind.parent_field(name).id_field: value for name, value in ids.items()}
+    ids = ctx.kind.collection.ids(ctx.path or "")
+    creating = progress.phase is Phase.CREATING and progress.restart_clock
+    if creating or ctx.mark in NOTHING_PENDING or ctx.history is History.NEW:
+        ids = ctx.references.parent_ids(ctx.kind) or ids
+    return {ctx.kind.parent_field(name).id_field: value for name, value in ids.items()}
 
 
-def _shown(story: Story, live: Live) -> Raw:
-    """Status fields that are marked At or Seen, such as an address."""
-    facts: Raw = {}
-    for name, info in story.kind.status.model_fields.items():
+def _shown(ctx: Assessment, live: Live) -> Raw:
+    """Returns the status fields that the kind reads from the resource, such as an address."""
+    fields: Raw = {}
+    for name, info in ctx.kind.status.model_fields.items():
         for mark in info.metadata:
             if isinstance(mark, Seen):
-                facts[name] = _text(mark.read(live))
+                fields[name] = _plain(mark.read(live))
             elif isinstance(mark, At):
-                facts[name] = _text(live.get(mark.path))
+                fields[name] = _plain(live.get(mark.path))
             elif isinstance(mark, Of):
-                facts[name] = _text(_repeated(story, live, mark))
-    return facts
+                fields[name] = _plain(_from_reference(ctx, live, mark))
+            elif isinstance(mark, UsedBy):
+                attached = [user for user in ctx.users if is_attached(ctx.kind, user, live.id)]
+                users = some_of([f"{user.namespace}/{user.name}" for user in attached])
+                fields[name] = _plain(users or mark.read(live))
+    return fields
 
 
-def _text(value: Any) -> str | int | None:
-    """What the cloud shows of itself is text or a number, or is not repeated: a status takes nothing else."""
+def _plain(value: Any) -> str | int | None:
+    """Returns text and numbers. A status has no place for other values."""
     if isinstance(value, str):
         return one_line(value)
     return value if isinstance(value, int) and not isinstance(value, bool) else None
 
 
-def _repeated(story: Story, live: Live, mark: Of) -> Any:
-    """A field of the referenced object, while the cloud shows the two bound to each other."""
-    bound = as_set(story.kind.by_name[mark.reference].read(live))
-    targets = [target for target in story.resolved.of(mark.reference) if target.id.lower() in bound]
-    return targets[0].status.get(mark.field) if targets else None
+def _from_reference(ctx: Assessment, live: Live, mark: Of) -> Any:
+    """Returns a status field of a referenced object while the cloud shows that the two are attached."""
+    attached = as_set(ctx.kind.by_name[mark.reference].read(live))
+    objects = [reference for reference in ctx.references.of(mark.reference) if reference.id.lower() in attached]
+    return objects[0].status.get(mark.field) if objects else None
 
 
-def _references(story: Story, live: Live | None) -> Raw:
-    """IDs of what is referenced, as the cloud has it where it says so; what was attached elsewhere is not listed."""
-    if live is None:
-        return {}
-    facts: Raw = {}
-    placed = {story.kind.parent_field(name).name for name in story.kind.collection.placeholders}
-    for field in story.kind.references:
-        if field.name in placed:
-            continue  # where the resource is, its path says
-        wanted, has = story.resolved.ids(field), field.read(live) if field.at or field.seen else None
-        recorded = story.past.ids_of(field.id_field)
-        if not story.past.confirmed and story.pending.at is not None and isinstance(has, frozenset):
-            recorded |= has  # what the POST asked for, whatever the spec says by now
-        facts[field.id_field] = _id_value(field.many, wanted, has, recorded)
-    if "volumeIDs" in story.kind.status.model_fields:
-        boot, data = facts.get("bootVolumeID"), facts.get("dataVolumeIDs") or []
-        facts["volumeIDs"] = [*([boot] if boot else []), *data]
-    return facts
+def _references(ctx: Assessment, live: Live) -> Raw:
+    """Returns the IDs of referenced resources: as the cloud shows them, without those that others attached."""
+    fields: Raw = {}
+    in_path = {ctx.kind.parent_field(name).name for name in ctx.kind.collection.placeholders}
+    for field in ctx.kind.references:
+        if field.name in in_path:
+            continue
+        desired, actual = ctx.references.ids(field), field.read(live) if field.at or field.seen else None
+        recorded = ctx.previous.ids_of(field.id_field)
+        if not ctx.previous.confirmed and ctx.attempt.at is not None and isinstance(actual, frozenset):
+            recorded |= actual  # the POST attached them, whatever the spec says by now
+        fields[field.id_field] = _id_value(field.many, desired, actual, recorded)
+    if "volumeIDs" in ctx.kind.status.model_fields:
+        boot, data = fields.get("bootVolumeID"), fields.get("dataVolumeIDs") or []
+        fields["volumeIDs"] = [*([boot] if boot else []), *data]
+    return fields
 
 
-def _id_value(many: bool, wanted: Any, has: Any, recorded: frozenset[str]) -> Any:
-    ours = (wanted if isinstance(wanted, frozenset) else frozenset({wanted} if wanted else ())) | recorded
-    if isinstance(has, frozenset):
-        kept = sorted(has & ours)
-    elif has:
-        kept = [str(has)]
+def _id_value(many: bool, desired: Any, actual: Any, recorded: frozenset[str]) -> Any:
+    ours = as_set(desired) | recorded
+    if isinstance(actual, frozenset):
+        ids = sorted(actual & ours)
+    elif actual:
+        ids = [str(actual)]
     else:
-        kept = sorted(ours if many else [wanted] if wanted else recorded)
+        ids = sorted(ours if many else [desired] if desired else recorded)
     if many:
-        return kept
-    return kept[0] if kept else None
+        return ids
+    return ids[0] if ids else None
+
+
+def _times(ctx: Assessment, progress: Progress, ended: datetime, changed: bool) -> Raw:
+    """Returns the start of the phase, the end of the backoff, and since when a lost project is missing.
+
+    A phase starts when its request was answered: no earlier reading of the cloud counts for it.
+    """
+    before = ctx.previous.raw
+    start = before.get("phaseStartTime") if progress.phase in (*TIMED, Phase.FAILED) else None
+    if progress.phase in TIMED:
+        again = progress.restart_clock or ctx.previous.phase_start is None or has_progressed(ctx)
+        start = format_precise(ended + TICK) if again else start
+    due = next_attempt(progress, ended)
+    lookup_failed = progress.failure is not None and not ctx.retry_due
+    change_waits = ctx.previous.last_change and progress.phase in _AFTER_A_CHANGE and not changed
+    if due is None and (lookup_failed or change_waits or progress.reason is Reason.FAILED):
+        due = before.get("nextAttemptTime")
+    return {"phaseStartTime": start, "nextAttemptTime": due, "missingSince": _missing(ctx, progress, ended)}
+
+
+def _missing(ctx: Assessment, progress: Progress, ended: datetime) -> str | None:
+    """Returns when a deletion first missed the whole project; it is confirmed some create windows later."""
+    failures = (progress.failure, ctx.observation.failure)
+    before = ctx.previous.raw.get("missingSince")
+    if ctx.goal is Goal.DELETE and any(f is not None and f.cause is Cause.BLIND for f in failures):
+        return before or format_precise(ended)
+    return None if ctx.observation.live is not None else before

@@ -1,0 +1,62 @@
+"""Checks whether the project of a missing resource is visible (protocol §7.3, cases 14, 55).
+
+A 404 does not prove that the resource is gone: a misconfigured gateway returns it for everything. So the project itself
+must respond, or at least other projects must be listed. The engine decides what follows.
+"""
+
+from __future__ import annotations
+
+from datetime import timedelta
+
+from hooks.aruba.cloud import paths
+from hooks.aruba.cloud.items import Items
+from hooks.aruba.cloud.listings import Listings
+from hooks.aruba.cloud.session import Session
+from hooks.aruba.model.failure import Cause, Failure
+from hooks.aruba.model.wire import ProjectVisibility
+from hooks.meta.deadline import Deadline
+
+
+class VisibilityCheck:
+    """The check, for one credential."""
+
+    def __init__(self, session: Session, listings: Listings, items: Items) -> None:
+        self._session = session
+        self._listings = listings
+        self._items = items
+
+    async def run(
+        self, path: str, resource_id: str, since: timedelta, deadline: Deadline
+    ) -> ProjectVisibility | Failure:
+        """Checks the project that contains `path`; for a missing Project, the other projects."""
+        project = paths.project(path)
+        if not project:
+            return await self._missing_project(resource_id, since, deadline)
+        read = await self._items.get(paths.PROJECTS, project, since, deadline)
+        if isinstance(read, Failure):
+            return read
+        if read.live is not None:
+            return ProjectVisibility.PROJECT_ANSWERS
+        others = await self._others(project, since, deadline)
+        return ProjectVisibility.PROJECT_GONE if others is ProjectVisibility.PROJECT_ANSWERS else others
+
+    async def _missing_project(self, project: str, since: timedelta, deadline: Deadline) -> ProjectVisibility | Failure:
+        """An account may delete its only project, but the API refuses that while the project contains anything."""
+        others = await self._others(project, since, deadline)
+        return (
+            ProjectVisibility.LAST_PROJECT_GONE
+            if others is ProjectVisibility.NOTHING_VISIBLE and self._session.was_only_project(project)
+            else others
+        )
+
+    async def _others(self, project: str, since: timedelta, deadline: Deadline) -> ProjectVisibility | Failure:
+        """Checks whether other projects are listed. It is a failure if this one is listed, too."""
+        read = await self._listings.get(paths.PROJECTS, since, deadline, proof=True)
+        if isinstance(read, Failure):
+            return read
+        if read.find(project) is not None:
+            return Failure(Cause.TECHNICAL, f"the Aruba API lists project {project} but returns 404 for it")
+        if read.rows and not read.conclusive:
+            text = f"project {project} was not found, and the list of projects is incomplete"
+            return Failure(Cause.TECHNICAL, text)
+        return ProjectVisibility.PROJECT_ANSWERS if read.rows else ProjectVisibility.NOTHING_VISIBLE

@@ -1,0 +1,46 @@
+"""The result of a step, and the fenced patch of the object that several steps use."""
+
+from __future__ import annotations
+
+from collections.abc import Mapping
+from typing import NamedTuple
+
+from hooks.aruba.engine.decide.assessment import Assessment
+from hooks.aruba.model.failure import Failure
+from hooks.aruba.model.live import Live
+from hooks.aruba.model.ports import Ports
+from hooks.meta.deadline import Deadline
+from hooks.meta.outcomes import KubeFailure, Patched, Stale
+from hooks.runtime.live import patch_metadata
+
+
+class Done(NamedTuple):
+    """The step was carried out."""
+
+    live: Live | None = None
+    """The response to a write, or the resource to adopt."""
+    gone: bool = False
+    """There was nothing left to delete."""
+    rival: str = ""
+    """Another object that has, or also wants, the resource to adopt: nothing was adopted."""
+    rival_yields: bool = False
+    """The rival is younger and will withdraw."""
+    rival_unknown: bool = False
+    """The resource carries the tag of an object that is not in this cluster."""
+
+
+Outcome = Done | Patched | Stale | Failure | KubeFailure
+
+
+async def patch(
+    ctx: Assessment,
+    ports: Ports,
+    deadline: Deadline,
+    annotations: Mapping[str, str | None],
+    labels: Mapping[str, str | None] | None = None,
+    version: str | None = None,
+) -> Patched | Stale | KubeFailure:
+    """Patches the object's metadata, fenced by the version in the hook call or in a later response."""
+    return await patch_metadata(
+        ports.kube, ctx.kind.names.plural, ctx.parent, deadline, annotations, labels or {}, version
+    )

@@ -1,0 +1,45 @@
+"""Sends one change of an existing resource."""
+
+from __future__ import annotations
+
+from datetime import timedelta
+
+from hooks.aruba.engine.act import requests
+from hooks.aruba.engine.act.outcome import Done, Outcome
+from hooks.aruba.engine.decide.assessment import Assessment
+from hooks.aruba.engine.observe.observation import MaxAge, state_of
+from hooks.aruba.engine.observe.preflight import held_by_other
+from hooks.aruba.engine.observe.resource_owner import Whose, claimed_by_other, whose
+from hooks.aruba.model.failure import Cause, Failure
+from hooks.aruba.model.kind import Put
+from hooks.aruba.model.ports import Ports
+from hooks.aruba.model.states import StateClass
+from hooks.meta.deadline import Deadline
+from hooks.meta.outcomes import Stale
+
+
+async def update(ctx: Assessment, ports: Ports, deadline: Deadline) -> Outcome:
+    """Sends the first pending change.
+
+    It needs a recent reading, because the resource may be another object's by now. That of a PUT must be new: the
+    request also contains values that others set.
+    """
+    shown, pending = ctx.observation.live, ctx.diff.changes[0]
+    assert shown is not None, "decide changes only a resource that is ready"
+    path, _, resource_id = ctx.resource_path.rpartition("/")
+    is_put = isinstance(pending.change, Put)
+    since = ports.clock.now() - (timedelta() if is_put else MaxAge.BEFORE_ACTION)
+    now = await ports.cloud.get_resource(ctx.tenant, path, resource_id, since, deadline, proof=is_put)
+    if isinstance(now, Failure):
+        return now
+    live = now.live or shown
+    if whose(ctx, live) is Whose.OTHERS:
+        return Stale("the resource has the tag of another object now")
+    if state_of(ctx, live) is not StateClass.READY:
+        return Failure(Cause.NOT_READY, f"the cloud reports {live.state or 'no state'}", sent=False)
+    held = await claimed_by_other(ctx, live, ports.kube, deadline)
+    held = held or await held_by_other(ctx, pending.add, ports, deadline)
+    if held is not None:
+        return held
+    response = await ports.cloud.write(ctx.tenant, requests.change_request(ctx, pending, live), deadline)
+    return response if isinstance(response, Failure) else Done(response)

@@ -1,0 +1,59 @@
+"""Selects the related objects that Metacontroller sends with each call, and whose changes start a pass."""
+
+from __future__ import annotations
+
+from collections.abc import Iterable, Iterator
+
+from hooks.aruba.engine.read.references import named_references, other_namespaces
+from hooks.aruba.engine.read.users import watched_users
+from hooks.aruba.model.annotations import OWNER_LABEL, user_label
+from hooks.aruba.model.catalog import Catalog
+from hooks.aruba.model.kind import Kind
+from hooks.aruba.model.phases import API_VERSION
+from hooks.contract.replies import RelatedRule
+from hooks.contract.requests import Parent
+
+
+def related(kind: Kind, catalog: Catalog, parent: Parent, requires_grants: bool = False) -> list[RelatedRule]:
+    """Returns the rules for one object.
+
+    They depend only on spec and deletionTimestamp, because Metacontroller caches them by generation (mc §4.1).
+    `requires_grants`: includes the Namespaces of referenced objects, so that a new grant starts a pass.
+    """
+    own = parent.metadata.namespace or ""
+    namespaces = [
+        own,
+        *(other_namespaces(kind, parent) if requires_grants and not parent.metadata.deleting else []),
+    ]
+    rules = [RelatedRule(apiVersion="v1", resource="namespaces", names=namespaces)] if own else []
+    if parent.metadata.deleting:
+        return rules + list(_dependent_rules(kind, catalog, parent.metadata.uid))
+    referenced: dict[tuple[str, str], list[str]] = {}
+    for field, ref in named_references(kind, parent.spec):
+        if field.to is not None:
+            names = referenced.setdefault((catalog[field.to.kind].names.plural, ref.namespace), [])
+            if ref.name not in names:
+                names.append(ref.name)
+    return [
+        *rules,
+        *(
+            RelatedRule(apiVersion=API_VERSION, resource=plural, namespace=namespace, names=sorted(names))
+            for (plural, namespace), names in sorted(referenced.items())
+        ),
+        *_user_rules(watched_users(kind, catalog), parent.metadata.uid),
+    ]
+
+
+def _dependent_rules(kind: Kind, catalog: Catalog, uid: str) -> Iterator[RelatedRule]:
+    for child in catalog.children(kind):
+        yield _labelled(child, {f"{OWNER_LABEL}{kind.names.singular}": uid})
+    yield from _user_rules(catalog.users(kind), uid)
+
+
+def _user_rules(users: Iterable[Kind], uid: str) -> Iterator[RelatedRule]:
+    for user in users:
+        yield _labelled(user, {user_label(uid): "true"})
+
+
+def _labelled(kind: Kind, labels: dict[str, str]) -> RelatedRule:
+    return RelatedRule(apiVersion=API_VERSION, resource=kind.names.plural, labelSelector={"matchLabels": labels})

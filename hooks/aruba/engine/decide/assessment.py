@@ -1,0 +1,86 @@
+"""Everything that a pass has read, observed and decided. The steps `act` and `report` use nothing else."""
+
+from __future__ import annotations
+
+from collections.abc import Mapping
+from dataclasses import dataclass, field
+
+from hooks.aruba.engine.decide.step import Situation, Step, classify, decide, find_violations
+from hooks.aruba.engine.observe.dependents import Dependents
+from hooks.aruba.engine.observe.diff import Diff
+from hooks.aruba.engine.observe.observation import Observation
+from hooks.aruba.engine.read.context import Context
+from hooks.aruba.engine.read.validation import Violation
+from hooks.aruba.model.live import Live
+from hooks.aruba.model.paths import segment
+
+
+@dataclass(frozen=True)
+class Assessment(Context):
+    """The context, with what was observed and decided."""
+
+    observation: Observation
+    diff: Diff
+    dependents: Dependents
+    all_violations: tuple[Violation, ...]
+    """All rules that forbid the next step."""
+    situation: Situation
+    decided_step: Step
+    """The step that a suspended or observed object would take."""
+    owners: Mapping[str, str] = field(default_factory=dict)
+    """Objects of this cluster that own other resources, by the resource's ID in lower case."""
+
+    @property
+    def owner(self) -> str:
+        """The object that owns the resource in the way; empty if none is known."""
+        return self.owners.get(self.observation.live.id.lower(), "") if self.observation.live is not None else ""
+
+    @property
+    def namesakes(self) -> tuple[str, ...]:
+        """Other resources of the same name, each with its object; those of the status if no lookup showed them."""
+        recorded = self.previous.namesakes
+        if self.observation.namesakes is None:
+            return recorded
+        rows = sorted(self.observation.namesakes, key=lambda row: row.id)
+        return tuple(self._describe(row, recorded) for row in rows)
+
+    def _describe(self, row: Live, recorded: tuple[str, ...]) -> str:
+        before = next((text for text in recorded if text.partition(" ")[0] == row.id), "")
+        owner = self.owners.get(row.id.lower())
+        return f"{row.id} ({owner})" if owner else before or row.id
+
+    @property
+    def resending(self) -> bool:
+        """Whether the next change is one that the cloud already accepted but does not show."""
+        changes = self.diff.changes
+        return self.previous.change_accepted and bool(changes) and changes[0].digest == self.previous.last_change
+
+    @property
+    def waits_to_attach(self) -> tuple[str, ...]:
+        """Why referenced objects cannot be attached to the existing resource yet, one clause each."""
+        references = self.references
+        return tuple(dict.fromkeys((*references.update_waits, *self.diff.waits)))
+
+    @property
+    def resource_path(self) -> str:
+        """The cloud path of the resource that was seen, or else recorded. Raises ValueError for an invalid ID."""
+        seen = self.observation.live.id if self.observation.live is not None else ""
+        return f"{self.path}/{segment(seen or self.previous.resource_id)}"
+
+
+def assess(
+    ctx: Context, observation: Observation, diff: Diff, dependents: Dependents, owners: Mapping[str, str]
+) -> Assessment:
+    """Decides the next step."""
+    violations = find_violations(ctx, observation, diff)
+    situation = classify(ctx, observation, diff, violations, dependents)
+    return Assessment(
+        **vars(ctx),
+        observation=observation,
+        diff=diff,
+        dependents=dependents,
+        all_violations=violations,
+        situation=situation,
+        decided_step=decide(situation),
+        owners=owners,
+    )

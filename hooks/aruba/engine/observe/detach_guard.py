@@ -1,0 +1,66 @@
+"""Keeps a protected volume or address attached when an edit of the server's spec drops it (protocol §9.1)."""
+
+from __future__ import annotations
+
+from hooks.aruba.engine.observe.deletion_guard import UNPROTECT, namespaces_of, policies_of
+from hooks.aruba.engine.observe.diff import Diff, PendingChange, digest
+from hooks.aruba.engine.read.context import Context
+from hooks.aruba.engine.read.others import OtherObject, other_object
+from hooks.aruba.model.annotations import OWNER_LABEL
+from hooks.aruba.model.fields import FieldSpec
+from hooks.aruba.model.kind import Kind
+from hooks.meta.deadline import Deadline
+from hooks.meta.outcomes import KubeFailure
+from hooks.runtime.ports import KubePort
+
+
+async def keep_protected(ctx: Context, diff: Diff, kube: KubePort, deadline: Deadline) -> Diff:
+    """Takes out of the pending changes what would detach a protected resource, and says why.
+
+    The objects are read live: the spec no longer names them, and a protection may be a moment old.
+    """
+    changes: list[PendingChange] = []
+    protected: list[str] = []
+    for pending in diff.changes:
+        field = ctx.kind.by_name[pending.fields[0]]
+        found = await _protected(ctx, field, pending.remove, kube, deadline) if field.exclusive else []
+        if isinstance(found, KubeFailure):
+            return diff._replace(failure=found)
+        again = f"{UNPROTECT}, or add it to spec.{field.name} again"
+        protected += [f"{other} is protected, so it stays attached: {again}" for other in found]
+        changes += _without(pending, field, frozenset(other.id.lower() for other in found))
+    return diff._replace(changes=tuple(changes), protected=tuple(protected))
+
+
+async def _protected(
+    ctx: Context, field: FieldSpec, ids: frozenset[str], kube: KubePort, deadline: Deadline
+) -> list[OtherObject] | KubeFailure:
+    """Returns the protected objects with these resources."""
+    if not ids or field.to is None:
+        return []
+    kind = ctx.catalog[field.to.kind]
+    listed = await kube.list_objects(kind.names.plural, _siblings(ctx, kind), deadline)
+    if isinstance(listed, KubeFailure):
+        return listed
+    found = [other for other in (other_object(kind, raw) for raw in listed) if other.id.lower() in ids]
+    namespaces = await namespaces_of(found, kube, deadline)
+    if isinstance(namespaces, KubeFailure):
+        return namespaces
+    return [other for other in found if policies_of(ctx, other, namespaces).protected]
+
+
+def _siblings(ctx: Context, kind: Kind) -> str:
+    """Returns the label selector for the objects of the owner that this object refers to, such as its Project."""
+    owner = kind.owner.to.kind if kind.owner is not None and kind.owner.to is not None else ""
+    uid = next((reference.uid for reference in ctx.references.objects if str(reference.kind) == owner), "")
+    return f"{OWNER_LABEL}{owner.lower()}={uid}" if uid else ""
+
+
+def _without(pending: PendingChange, field: FieldSpec, kept: frozenset[str]) -> list[PendingChange]:
+    """Returns what is left of a change; a single reference is replaced completely or not at all."""
+    if not kept:
+        return [pending]
+    add, remove = pending.add if field.many else frozenset(), pending.remove - kept
+    if not add and not remove:
+        return []
+    return [pending._replace(digest=digest([pending.digest, add, remove]), add=add, remove=remove)]

@@ -1,0 +1,85 @@
+"""Decides when the next lookup is due, and how recent a reading must be for it (protocol §7.1, §8).
+
+The time follows from the object, never from the memory of the process.
+"""
+
+from __future__ import annotations
+
+from datetime import datetime, timedelta
+
+from hooks.aruba.engine.observe.observation import MaxAge
+from hooks.aruba.engine.read.context import Context, Goal
+from hooks.aruba.model.annotations import CreateMark
+from hooks.aruba.model.phases import TIMED, Phase, Reason
+from hooks.aruba.model.states import StateClass, States, classify_state
+from hooks.meta.times import parse_time
+from hooks.runtime import requeue
+
+TOGETHER = timedelta(seconds=0.3)
+"""Lookups that are due within this time of each other share one reading."""
+
+
+def fresh_since_by_id(ctx: Context) -> datetime | None:
+    """Returns the time since which a cached response is recent enough, or None if no lookup is due."""
+    if ctx.reconcile_requested:
+        return ctx.now
+    to_delete = ctx.goal is Goal.DELETE and not ctx.previous.delete_accepted
+    if to_delete and ctx.previous.next_attempt is not None:
+        return ctx.now if ctx.retry_due else None  # a failed DELETE: no lookup during the backoff, then a new one
+    change_late = ctx.previous.phase == Phase.FAILED and ctx.previous.change_accepted
+    if ctx.previous.phase in TIMED or change_late or ctx.goal is Goal.DELETE:
+        if to_delete and _was_ready(ctx):
+            return _not_before_active(ctx, ctx.now - ctx.settings.listing_age)
+        start = ctx.previous.phase_start
+        if start is None:
+            return ctx.now
+        due = shared_time(requeue.poll_times(start, ctx.now, ctx.kind.states is States.EXISTS)[0])
+        return None if due is None else max(due, start)
+    moved = ctx.previous.condition(Phase.FAILED).get("reason") == Reason.POST_FAILED
+    if not _was_ready(ctx) or (moved and ctx.previous.phase == Phase.FAILED):
+        return ctx.now - timedelta(seconds=requeue.POLL_INTERVAL)
+    age = ctx.settings.listing_age
+    due = requeue.resync_times(age, ctx.path or "", ctx.parent.metadata.uid, ctx.now)[0]
+    return _not_before_active(ctx, due - age * requeue.SHARED)
+
+
+def _not_before_active(ctx: Context, since: datetime) -> datetime:
+    """Rejects readings from before the object became Active: another replica may still have one.
+
+    The same holds for the server that uses a volume or an address: an older reading does not show that it is attached.
+    """
+    active = ctx.previous.condition(Phase.ACTIVE)
+    became = parse_time(active.get("lastTransitionTime")) if active.get("status") == "True" else None
+    users = (user.active_since for user in ctx.users)
+    return max(time for time in (since, became, *users) if time is not None)
+
+
+def _was_ready(ctx: Context) -> bool:
+    """Whether the resource was ready at the last lookup, so that any recent listing will do."""
+    state = ctx.previous.cloud_state
+    if not state and ctx.kind.states is States.SHOWN:
+        return False
+    return ctx.previous.confirmed and classify_state(ctx.kind.states, state) is StateClass.READY
+
+
+def fresh_since_by_tag(ctx: Context) -> datetime | None:
+    """Returns the time since which a cached listing is recent enough, or None if no lookup is due (protocol §7.1)."""
+    if ctx.reconcile_requested:
+        return ctx.now
+    recent = ctx.now - MaxAge.BEFORE_FIRST_ATTEMPT
+    if ctx.mark is CreateMark.INTENT:
+        return max((ctx.previous.phase_start or ctx.now) - TOGETHER, recent)
+    if ctx.mark is CreateMark.MISSING or ctx.attempt.at is None:
+        return ctx.now
+    if ctx.mark is CreateMark.RECENT:
+        return shared_time(requeue.poll_times(ctx.attempt.at, ctx.now)[0])
+    if ctx.mark is CreateMark.REFUSED:  # during the backoff one lookup is enough
+        return max(ctx.attempt.at, recent) if ctx.retry_due else ctx.attempt.at
+    # The phase may have begun long after the attempt, when a resource that existed was lost. Earlier listings may
+    # still show it.
+    return max(ctx.attempt.at + ctx.settings.create_window, ctx.previous.phase_start or ctx.now, recent)
+
+
+def shared_time(due: datetime | None) -> datetime | None:
+    """Accepts a slightly earlier reading, so that objects created together share one."""
+    return None if due is None else due - TOGETHER

@@ -1,0 +1,90 @@
+"""The result of a lookup in the cloud, and how old a reading may be for each purpose."""
+
+from __future__ import annotations
+
+from datetime import timedelta
+from enum import Enum, auto
+from typing import NamedTuple
+
+from hooks.aruba.engine.read.context import Context
+from hooks.aruba.engine.read.validation import Violation
+from hooks.aruba.model.failure import Failure
+from hooks.aruba.model.live import Live
+from hooks.aruba.model.states import StateClass, classify_state
+
+
+class MaxAge:
+    """How old a reading of the cloud may be. What changes meanwhile, the API itself refuses or a later pass sees."""
+
+    BEFORE_FIRST_ATTEMPT = timedelta(seconds=60)
+    """To prove that no resource exists yet: this operator cannot have created one since."""
+    TO_CONFIRM = timedelta(seconds=2)
+    """To confirm an unexpected absence. Passes that start together share the reading."""
+    TO_ADOPT = timedelta(seconds=15)
+    OF_OWNER = timedelta(seconds=60)
+    """To see, after a deletion was requested, that the resource is still this object's."""
+    BEFORE_ACTION = timedelta(seconds=15)
+    """To see that a server is still this object's, before something is attached or detached."""
+    OF_HOLDERS = timedelta(seconds=15)
+    """To see who uses a resource."""
+    OF_HOLDERS_AFTER_REFUSAL = timedelta(seconds=1)
+    OF_NAMED_RESOURCE = timedelta(seconds=60)
+    """To see whether a resource that the spec names by its path exists."""
+
+
+class ResourceState(Enum):
+    """What a lookup showed of the resource."""
+
+    NOT_CHECKED = auto()
+    """The next lookup is not due yet, or none is needed."""
+    UNREACHABLE = auto()
+    """The cloud did not answer, or its answer cannot be trusted."""
+    NOT_FOUND = auto()
+    """The lookup did not show it, which does not prove that it does not exist."""
+    GONE = auto()
+    """It provably does not exist."""
+    IN_PROGRESS = auto()
+    """The platform is still working on it."""
+    READY = auto()
+    FAILED = auto()
+    UNKNOWN = auto()
+    """It is in a state that the operator does not know."""
+    DELETING = auto()
+    NOT_OURS = auto()
+    """A resource is there that belongs to another object, or to nobody."""
+    AMBIGUOUS = auto()
+    """A resource may be this object's, but nothing proves it, or several qualify: a person must decide."""
+    ADOPTABLE = auto()
+    """A resource is there that the object may adopt, unless another object claims it."""
+
+
+OTHERS = frozenset({ResourceState.NOT_OURS, ResourceState.AMBIGUOUS, ResourceState.ADOPTABLE})
+"""States in which the resource that was seen is not this object's, so the status records nothing of it."""
+
+
+class Observation(NamedTuple):
+    """The result of a lookup."""
+
+    state: ResourceState
+    live: Live | None = None
+    """The resource that was found, also if it belongs to another object."""
+    failure: Failure | None = None
+    """Why the state is UNREACHABLE."""
+    violation: Violation | None = None
+    """Why nothing can be created although no resource of this name exists."""
+    candidates: tuple[str, ...] = ()
+    """The IDs of the resources that may be this object's."""
+    namesakes: tuple[Live, ...] | None = None
+    """Resources with the same name that other objects created; None if the lookup did not show them."""
+    account: str = ""
+    """The account that showed the resource."""
+
+    @property
+    def ready(self) -> Live | None:
+        """The resource, if it is this object's and ready, so that it can be compared with the spec."""
+        return self.live if self.state is ResourceState.READY else None
+
+
+def state_of(ctx: Context, live: Live) -> StateClass:
+    """Classifies the state of a resource of this object's kind."""
+    return classify_state(ctx.kind.states, live.state)

@@ -1,0 +1,150 @@
+"""Decides whether a cloud resource is this object's, and finds the owners of others (protocol §3).
+
+Every step that uses a resource calls `whose`.
+
+The owner tag alone proves nothing, because anybody can copy it in the console. A resource is the object's if the object
+recorded its ID, or if it fits the object's own last create request: tag, name and time of creation.
+"""
+
+from __future__ import annotations
+
+from enum import Enum, auto
+
+from hooks.aruba.engine.observe.observation import Observation, ResourceState
+from hooks.aruba.engine.read.context import Context, Goal
+from hooks.aruba.engine.read.others import OtherObject, other_object
+from hooks.aruba.engine.read.status import Origin
+from hooks.aruba.model.annotations import (
+    DELETE_POLICY,
+    OWNER_TAG,
+    RESOURCE_ID,
+    RESOURCE_PATH,
+    CreateMark,
+    is_owner_tag,
+    owner_tag,
+    resource_name,
+)
+from hooks.aruba.model.failure import Cause, Failure
+from hooks.aruba.model.live import Live
+from hooks.meta.deadline import Deadline
+from hooks.meta.outcomes import KubeFailure
+from hooks.meta.times import parse_time
+from hooks.runtime.ports import KubePort
+
+
+class Whose(Enum):
+    """To whom a resource belongs, as seen from one object."""
+
+    OURS = auto()
+    UNPROVEN = auto()
+    """It may be this object's, but nothing proves it: a person must decide."""
+    OTHERS = auto()
+    """It belongs to another object, or to nobody."""
+
+
+def whose(ctx: Context, live: Live) -> Whose:
+    """Decides about a resource of this object's kind, in the place where its resource was or would be created."""
+    if live.id.lower() == ctx.previous.resource_id.lower():
+        return _recorded(ctx, live)
+    tags = [tag for tag in live.tags if is_owner_tag(tag)]
+    same_name = live.name == resource_name(ctx.parent.metadata)
+    if ctx.owner_tag not in tags:
+        lost_tags = not tags and same_name and _may_have_lost_its_tags(ctx, live)
+        return Whose.UNPROVEN if lost_tags else Whose.OTHERS
+    if _fits_last_request(ctx, live):
+        return Whose.OURS if same_name else Whose.UNPROVEN
+    return Whose.UNPROVEN if same_name else Whose.OTHERS
+
+
+def _recorded(ctx: Context, live: Live) -> Whose:
+    """The object recorded this ID. Another object's tag contradicts that, unless this object adopted the resource.
+
+    If only the status has the ID, and the tag is gone too, a person must confirm the deletion.
+    """
+    if ctx.owner_tag in live.tags:
+        return Whose.OURS
+    if ctx.origin is not Origin.ADOPTED and any(map(is_owner_tag, live.tags)):
+        return Whose.OTHERS
+    confirmed = ctx.policies.own_deletion or ctx.named_id.lower() == live.id.lower()
+    unproven = ctx.origin is Origin.UNPROVEN and ctx.goal is Goal.DELETE and not confirmed
+    return Whose.UNPROVEN if unproven else Whose.OURS
+
+
+def _fits_last_request(ctx: Context, live: Live) -> bool:
+    """Whether the last create request, whose answer was lost, may have created this resource.
+
+    An object that knows the ID of its resource has no such request: then anything else with its tag is a copy.
+    """
+    if ctx.previous.resource_id or ctx.mark is CreateMark.INTENT:
+        return False
+    return ctx.mark is CreateMark.MISSING or _is_younger(ctx, live)
+
+
+def _may_have_lost_its_tags(ctx: Context, live: Live) -> bool:
+    """Whether this namesake without tags may come from the last request: somebody or some service removed the tags."""
+    answer_lost = not ctx.previous.resource_id and ctx.mark is CreateMark.EXPIRED
+    return answer_lost and ctx.attempt.at is not None and _is_younger(ctx, live)
+
+
+def _is_younger(ctx: Context, live: Live) -> bool:
+    """Whether the resource is not older than the last attempt, as far as the cloud tells. Clocks may differ."""
+    created = parse_time(live.meta("creationDate"))
+    attempt = ctx.attempt.at
+    return created is None or attempt is None or created >= attempt - ctx.settings.create_window
+
+
+def others_tag(ctx: Context, live: Live) -> str:
+    """Returns the owner tag of another object on the resource, or an empty text."""
+    return next((tag for tag in live.tags if is_owner_tag(tag) and tag != ctx.owner_tag), "")
+
+
+async def find_owners(ctx: Context, observation: Observation, kube: KubePort, deadline: Deadline) -> dict[str, str]:
+    """Returns the objects that own other resources, by the resource's ID in lower case.
+
+    Looks only for the owner of a resource that is in the way, and of new namesakes.
+    """
+    rows = [row for row in observation.namesakes or () if not any(row.id in text for text in ctx.previous.namesakes)]
+    if observation.state is ResourceState.NOT_OURS and observation.live is not None:
+        rows.append(observation.live)
+    listed = await list_others(ctx, kube, deadline) if rows else []
+    if isinstance(listed, KubeFailure):
+        return {}
+    return {row.id.lower(): str(other) for row in rows for other in listed if owns(other, row)}
+
+
+async def claimed_by_other(
+    ctx: Context, live: Live, kube: KubePort, deadline: Deadline
+) -> Failure | KubeFailure | None:
+    """Before a request: checks that no other object has recorded this resource too.
+
+    Anybody can write the ID of a resource on an object. Only the tag of the object's own UID makes the check needless.
+    """
+    if owner_tag(ctx.parent.metadata.uid) in live.tags:
+        return None
+    others = await list_others(ctx, kube, deadline)
+    if isinstance(others, KubeFailure):
+        return others
+    other = next((other for other in others if owns(other, live)), None)
+    if other is None:
+        return None
+    text = f"{other} has the same resource {live.id}. Set {DELETE_POLICY}: orphan on the wrong object and delete it"
+    return Failure(Cause.CONFLICT, text, title="Two objects", sent=False)
+
+
+async def list_others(ctx: Context, kube: KubePort, deadline: Deadline) -> list[OtherObject] | KubeFailure:
+    """Lists all other objects of this kind live."""
+    listed = await kube.list_objects(ctx.kind.names.plural, "", deadline)
+    if isinstance(listed, KubeFailure):
+        return listed
+    others = [other_object(ctx.kind, raw) for raw in listed]
+    return [other for other in others if other.uid != ctx.parent.metadata.uid]
+
+
+def owns(other: OtherObject, live: Live) -> bool:
+    """Whether a resource carries this object's owner tag, or the object has recorded its ID.
+
+    After the loss of a status, the annotation resource-id counts if the operator itself completed the adoption.
+    """
+    adopted = other.annotation(RESOURCE_ID).strip() if other.recorded(RESOURCE_PATH) is not None else ""
+    tag = other.recorded(OWNER_TAG) or owner_tag(other.uid)
+    return tag in live.tags or (other.id or adopted).lower() == live.id.lower()

@@ -1,0 +1,125 @@
+"""Reads from the Kubernetes API what a pass must not take from the hook call.
+
+The call comes from a cache that may be older than a protection that a person just set, and a forged call could name any
+tenant. During a deletion it also lacks the referenced objects.
+"""
+
+from __future__ import annotations
+
+from collections.abc import Iterator, Mapping
+from types import MappingProxyType
+from typing import Any, NamedTuple
+
+from hooks.aruba.engine.read.policies import EngineSettings, own_deletion_policy
+from hooks.aruba.engine.read.references import named_references, spec_tenant
+from hooks.aruba.engine.read.status import PreviousStatus, read_status, recorded_parents
+from hooks.aruba.engine.read.tenancy import Namespace, read_namespaces
+from hooks.aruba.model.annotations import RESOURCE_PATH, RESOURCE_TENANT, create_attempt, recorded_value
+from hooks.aruba.model.catalog import Catalog
+from hooks.aruba.model.fields import FieldSpec
+from hooks.aruba.model.installation import Installation
+from hooks.aruba.model.kind import Kind
+from hooks.aruba.model.phases import GROUP, VERSION, Phase
+from hooks.contract.requests import Parent, Related, SyncCall
+from hooks.meta.deadline import Deadline
+from hooks.meta.objects import Raw
+from hooks.meta.outcomes import KubeFailure
+from hooks.runtime.ports import KubePort
+
+NOTHING: Mapping[str, Any] = MappingProxyType({})
+
+
+class Cluster(NamedTuple):
+    """What the pass read live."""
+
+    namespaces: Mapping[str, Namespace] = NOTHING
+    """Namespaces whose annotations allow tenants and references; empty unless the settings ask for them."""
+    references: Mapping[str, Mapping[str, Raw]] = NOTHING
+    """Referenced objects, as in `SyncCall.related`, if a deletion still needs them."""
+    own_namespace: Raw | None = None
+    """The object's Namespace, if a deletion depends on its policies."""
+    crd_deleting: bool = False
+    installation: Installation = Installation()
+    """This installation of the operator."""
+    failure: KubeFailure | None = None
+    """Why the policies of a deletion are unknown: nothing may be deleted yet."""
+
+
+NOT_READ = Cluster()
+
+
+async def read_cluster(
+    kind: Kind, catalog: Catalog, call: SyncCall, settings: EngineSettings, kube: KubePort, deadline: Deadline
+) -> Cluster | KubeFailure:
+    """Reads what this call needs. Returns a KubeFailure if a later attempt may succeed and nothing is known yet."""
+    namespaces = await read_namespaces(kind, call, settings, kube, deadline)
+    if isinstance(namespaces, KubeFailure):
+        return namespaces
+    cluster = await kube.cluster_id(deadline)
+    if isinstance(cluster, KubeFailure):
+        if own_deletion_policy(call.parent.metadata) != "orphan":
+            return cluster
+        cluster = ""
+    known = Cluster(namespaces, installation=Installation(settings.cluster_name, cluster))
+    if not (call.finalizing and call.parent.metadata.deleting):
+        return known
+    references = await _lost_references(kind, catalog, call.parent, settings, kube, deadline)
+    return await _deletion(kind, call.parent, known._replace(references=references), kube, deadline)
+
+
+async def _deletion(kind: Kind, parent: Parent, known: Cluster, kube: KubePort, deadline: Deadline) -> Cluster:
+    """Reads whether the CRD is being deleted too, and the policies of the Namespace.
+
+    `delete-policy: orphan` on the object is the way out of every failure, so it depends on as few reads as possible.
+    """
+    previous, own = read_status(parent), own_deletion_policy(parent.metadata)
+    if previous.delete_accepted or previous.phase == Phase.DELETED:
+        return known
+    if own != "delete":
+        deleting = await kube.crd_deleting(kind.names.plural, deadline)
+        if deleting is True:
+            return known._replace(crd_deleting=True)
+        if isinstance(deleting, KubeFailure) and own != "orphan":
+            return known._replace(failure=deleting)
+    if own == "orphan":
+        return known
+    name = parent.metadata.namespace or ""
+    namespace = await kube.get_namespace(name, deadline)
+    if namespace is None or isinstance(namespace, KubeFailure):
+        return known._replace(failure=namespace or KubeFailure(f"the Namespace {name} is not found"))
+    return known._replace(own_namespace=namespace)
+
+
+async def _lost_references(
+    kind: Kind, catalog: Catalog, parent: Parent, settings: EngineSettings, kube: KubePort, deadline: Deadline
+) -> Related:
+    """Reads the referenced objects that tell where the resource is, or under which tenant, if no record does."""
+    found: Related = {}
+    fields = set(_needed(kind, catalog, parent, settings))
+    for field, ref in named_references(kind, parent.spec):
+        if field.name in fields and field.to is not None:
+            plural = catalog[field.to.kind].names.plural
+            raw = await kube.get_object(plural, ref.namespace, ref.name, deadline)
+            if isinstance(raw, dict):
+                found.setdefault(f"{field.to.kind}.{GROUP}/{VERSION}", {})[f"{ref.namespace}/{ref.name}"] = raw
+    return found
+
+
+def _needed(kind: Kind, catalog: Catalog, parent: Parent, settings: EngineSettings) -> Iterator[str]:
+    previous, attempt = read_status(parent), create_attempt(parent.metadata)
+    if not (previous.resource_id or previous.intent_recorded):
+        return
+    if not _located(kind, parent, previous, attempt.at is not None):
+        yield from (kind.parent_field(name).name for name in kind.collection.placeholders)
+    if settings.vault and not (recorded_value(parent.metadata, RESOURCE_TENANT) or spec_tenant(None, parent.spec)):
+        yield from (field.name for field in kind.references if _is_project(catalog, field))
+
+
+def _located(kind: Kind, parent: Parent, previous: PreviousStatus, attempted: bool) -> bool:
+    """Whether the annotation or the status tells the collection of the resource."""
+    recorded = recorded_value(parent.metadata, RESOURCE_PATH)
+    return bool(recorded and (previous.resource_id or attempted)) or recorded_parents(kind, previous) is not None
+
+
+def _is_project(catalog: Catalog, field: FieldSpec) -> bool:
+    return field.to is not None and catalog[field.to.kind].owner is None

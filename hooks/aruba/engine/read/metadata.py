@@ -1,0 +1,119 @@
+"""Compares the annotations and labels that the object should have with what it has (protocol §4.2).
+
+Native owner references cannot cross namespaces. So an annotation and a label name the owner, as the Go operator writes
+them (go §2.5), and one label names each object that this one uses. An object that others use names them in an
+annotation, so that an admission policy can refuse its deletion.
+"""
+
+from __future__ import annotations
+
+import json
+from typing import NamedTuple
+
+from hooks.aruba.engine.read.others import OtherObject
+from hooks.aruba.engine.read.references import References
+from hooks.aruba.engine.read.status import Origin, PreviousStatus
+from hooks.aruba.model.annotations import (
+    CREATED_ID,
+    INSTALLATION,
+    OWNER_LABEL,
+    OWNER_REFERENCES,
+    RESOURCE_ID,
+    USED_BY,
+    USER_LABEL,
+    create_attempt,
+    mark_created,
+    named_resource_id,
+    recorded_value,
+    user_label,
+)
+from hooks.aruba.model.installation import Installation
+from hooks.aruba.model.kind import Kind
+from hooks.aruba.model.phases import API_VERSION
+from hooks.contract.requests import Parent
+from hooks.meta.text import some_of
+
+USED = "true"
+
+
+class Claim(NamedTuple):
+    """Changes that the metadata needs; None removes a key."""
+
+    annotations: dict[str, str | None]
+    labels: dict[str, str | None]
+
+    @property
+    def complete(self) -> bool:
+        """Whether the metadata already is as it should be."""
+        return not self.annotations and not self.labels
+
+
+def ownership_claim(
+    kind: Kind,
+    parent: Parent,
+    references: References,
+    users: tuple[OtherObject, ...],
+    previous: PreviousStatus,
+    origin: Origin,
+    installation: Installation,
+) -> Claim:
+    """Compares the metadata with the references.
+
+    The ID of the resource is also kept as an annotation: no backup of the status can replace it, and it is still there
+    if the status was lost.
+    """
+    annotations: dict[str, str | None] = {}
+    not_created = origin in (Origin.ADOPTED, Origin.GO_OPERATOR)
+    if not_created and previous.resource_id and not named_resource_id(parent.metadata):
+        annotations[RESOURCE_ID] = previous.resource_id
+    requested = origin is Origin.CREATED and create_attempt(parent.metadata).at is not None
+    if requested and previous.resource_id and not recorded_value(parent.metadata, CREATED_ID):
+        annotations |= mark_created(parent.metadata, previous.resource_id)
+    if previous.resource_id and str(installation) not in ("", recorded_value(parent.metadata, INSTALLATION)):
+        annotations[INSTALLATION] = f"{installation} {parent.metadata.uid}"
+    used_by = some_of([str(user) for user in users if not user.deleting])
+    if parent.metadata.annotations.get(USED_BY, "") != used_by:
+        annotations[USED_BY] = used_by or None
+    labels = _user_labels(kind, parent, references, previous)
+    owner = next(iter(references.of(kind.owner.name)), None) if kind.owner is not None else None
+    may_have_resource = previous.resource_id or previous.intent_recorded
+    # An owner in deletion gets no new children, but it must find those that have a resource.
+    if owner is not None and owner.uid and (may_have_resource or not owner.deleting):
+        reference = _owner_reference(owner)
+        if parent.metadata.annotations.get(OWNER_REFERENCES) != reference:
+            annotations[OWNER_REFERENCES] = reference
+        label = f"{OWNER_LABEL}{owner.kind.names.singular}"
+        if parent.metadata.labels.get(label) != owner.uid:
+            labels[label] = owner.uid
+    return Claim(annotations, labels)
+
+
+def _user_labels(kind: Kind, parent: Parent, references: References, previous: PreviousStatus) -> dict[str, str | None]:
+    """Returns the labels to add for objects in use, and to remove for others.
+
+    None is removed while a reference is not resolved, or while a resource is attached that the spec no longer names:
+    that resource's own DELETE waits until it is detached.
+    """
+    owner = kind.owner.name if kind.owner is not None else ""
+    used = {user_label(r.uid) for r in references.objects if r.field != owner and r.uid}
+    has = {label for label, value in parent.metadata.labels.items() if label.startswith(USER_LABEL) and value == USED}
+    changed: dict[str, str | None] = dict.fromkeys(sorted(used - has), USED)
+    named = {reference.id.lower() for reference in references.objects}
+    detached = all(previous.ids_of(field.id_field) <= named for field in kind.references)
+    if detached and all(reference.uid for reference in references.objects):
+        changed.update(dict.fromkeys(sorted(has - used)))
+    return changed
+
+
+def _owner_reference(owner: OtherObject) -> str:
+    """Returns the Go operator's annotation, with its order of members, so that its objects need no change."""
+    entry = {
+        "apiVersion": API_VERSION,
+        "kind": str(owner.kind),
+        "namespace": owner.namespace,
+        "name": owner.name,
+        "uid": owner.uid,
+        "controller": True,
+        "blockOwnerDeletion": True,
+    }
+    return json.dumps([entry], separators=(",", ":"))

@@ -1,0 +1,125 @@
+"""Other custom resources of the cluster: referenced objects, dependents, and owners of other cloud resources."""
+
+from __future__ import annotations
+
+from datetime import datetime
+from typing import NamedTuple
+
+from hooks.aruba.model.fields import FieldSpec
+from hooks.aruba.model.kind import Kind
+from hooks.aruba.model.phases import Phase, Reason
+from hooks.meta.conditions import by_type
+from hooks.meta.objects import Raw
+from hooks.meta.times import parse_time
+
+
+class OtherObject(NamedTuple):
+    """One object of the cluster beside the one that the pass is about."""
+
+    kind: Kind
+    namespace: str
+    name: str
+    raw: Raw | None
+    """The object as Kubernetes returned it; None if it does not exist."""
+    field: str = ""
+    """The field of this object's spec that refers to it."""
+    managed_by: str = ""
+    """Another installation that manages it; empty if this one does."""
+
+    def __str__(self) -> str:
+        return f"{self.kind} {self.namespace}/{self.name}"
+
+    @property
+    def metadata(self) -> Raw:
+        return self._part("metadata")
+
+    @property
+    def spec(self) -> Raw:
+        return self._part("spec")
+
+    @property
+    def status(self) -> Raw:
+        return self._part("status")
+
+    def _part(self, name: str) -> Raw:
+        part = (self.raw or {}).get(name)
+        return part if isinstance(part, dict) else {}
+
+    @property
+    def uid(self) -> str:
+        return str(self.metadata.get("uid") or "")
+
+    @property
+    def id(self) -> str:
+        """The ID of its cloud resource, empty if the status has none."""
+        return str(self.status.get("resourceID") or "")
+
+    @property
+    def phase(self) -> str:
+        return str(self.status.get("phase") or "")
+
+    @property
+    def active_since(self) -> datetime | None:
+        """When it became Active; None if it is in another phase."""
+        active = by_type(self.status.get("conditions")).get(Phase.ACTIVE, {})
+        return parse_time(active.get("lastTransitionTime")) if active.get("status") == "True" else None
+
+    @property
+    def deleting(self) -> bool:
+        return bool(self.metadata.get("deletionTimestamp"))
+
+    @property
+    def ready(self) -> bool:
+        """Whether a request may contain its ID."""
+        return self.phase == Phase.ACTIVE and bool(self.id) and not self.deleting and not self.managed_by
+
+    @property
+    def invalid(self) -> bool:
+        """Whether its own spec is invalid, so that it reports the fault itself."""
+        conditions = self.status.get("conditions") or ()
+        failed = next((c for c in conditions if isinstance(c, dict) and c.get("type") == Phase.FAILED), {})
+        return failed.get("status") == "True" and failed.get("reason") == Reason.INTENTION_FAILED
+
+    @property
+    def problem(self) -> str:
+        """Why it is not ready, in a clause; empty if it is."""
+        if self.raw is None:
+            return f"{self} does not exist"
+        if self.deleting:
+            return f"{self} is being deleted"
+        if self.managed_by:
+            return f"{self} is managed by another installation"
+        if self.ready:
+            return ""
+        return f"{self} has failed" if self.phase == Phase.FAILED else f"{self} is {self.phase or 'Pending'}"
+
+    def recorded_ids(self, field: FieldSpec) -> frozenset[str]:
+        """The IDs of the resources that were attached for this field when the cloud was last read."""
+        return ids_in(self.status, field.id_field)
+
+    def annotation(self, name: str) -> str:
+        return str((self.metadata.get("annotations") or {}).get(name) or "")
+
+    def recorded(self, name: str) -> str | None:
+        """The value of an annotation that ends in the object's own UID; None if it is missing or was copied."""
+        value, found, uid = self.annotation(name).rpartition(" ")
+        return value if found and uid == self.uid else None
+
+    def refers_to(self, field: str, namespace: str | None, name: str | None) -> bool:
+        """Whether this field of its spec refers to the object of that name."""
+        value = self.spec.get(field)
+        references = value if isinstance(value, list) else [value]
+        return any(isinstance(r, dict) and (r.get("namespace"), r.get("name")) == (namespace, name) for r in references)
+
+
+def other_object(kind: Kind, raw: Raw) -> OtherObject:
+    """Wraps an object that Kubernetes returned."""
+    meta = raw["metadata"]
+    return OtherObject(kind, str(meta.get("namespace")), str(meta.get("name")), raw)
+
+
+def ids_in(status: Raw, field: str) -> frozenset[str]:
+    """Returns the IDs in a field of a status, one or a list, in lower case."""
+    value = status.get(field)
+    found = value if isinstance(value, list) else [value]
+    return frozenset(str(item).lower() for item in found if item)

@@ -1,0 +1,138 @@
+"""Reports on a resource that is ready: changes, drift, and what else a person should know about it."""
+
+from __future__ import annotations
+
+from collections.abc import Iterable, Iterator
+from typing import Any
+
+from hooks.aruba.engine.act.outcome import Outcome
+from hooks.aruba.engine.decide.assessment import Assessment
+from hooks.aruba.engine.observe.diff import ImmutableField, actual_values, desired_values
+from hooks.aruba.engine.read.status import Origin
+from hooks.aruba.engine.report.progress import Progress
+from hooks.aruba.engine.report.wording import show_value
+from hooks.aruba.model.annotations import DRIFT_POLICY, RESOURCE_ID, RESOURCE_NAME, named_resource_id
+from hooks.aruba.model.phases import Phase, Reason
+from hooks.meta.text import one_line, sentence
+from hooks.runtime import requeue
+
+
+def updating(ctx: Assessment, outcome: Outcome) -> Progress:
+    """The cloud accepted a change. It is sent again only after it had time to become visible."""
+    fields = ", ".join(f"spec.{name}" for name in ctx.diff.changes[0].fields)
+    elapsed = (ctx.now - (ctx.previous.phase_start or ctx.now)).total_seconds() if ctx.resending else 0.0
+    phase = Phase.UPDATING if ctx.previous.was_active else Phase.WAITING
+    return Progress(
+        phase,
+        Reason.SYNCHRONIZING,
+        f"Waiting until the cloud has applied {fields}",
+        str(phase),
+        restart_clock=not ctx.resending,
+        requeue_after=requeue.FIRST_POLLS[0],
+        backoff=max(requeue.CHANGE_VISIBLE_AFTER, min(elapsed / 2, 5 * requeue.CHANGE_VISIBLE_AFTER)),
+    )
+
+
+def up_to_date(ctx: Assessment, outcome: Outcome) -> Progress:
+    """Nothing is left to send. Differences that no request can settle are reported."""
+    if ctx.diff.immutable or ctx.diff.protected or ctx.diff.drift:
+        parts = [_immutable(ctx)] if ctx.diff.immutable else []
+        parts += ctx.diff.protected
+        parts += [_drift(ctx)] if ctx.diff.drift else []
+        kept = "DetachBlocked" if ctx.diff.protected else "Drifted"
+        refused = bool(ctx.diff.immutable)
+        stalled = refused or bool(ctx.diff.protected)
+        return _active(ctx, ". ".join(parts), "ChangeRefused" if refused else kept, "False", stalled)
+    if ctx.waits_to_attach:
+        text = ctx.references.waiting_for(ctx.waits_to_attach)
+        if ctx.previous.was_active:
+            return _active(ctx, text, "WaitingForReferences", "False")
+        return Progress(Phase.WAITING, Reason.SYNCHRONIZING, text, "WaitingForReferences")
+    notes = [*_defaulted(ctx), *_unmanaged(ctx), *_misnamed(ctx), *_namesakes(ctx)]
+    return _active(ctx, sentence("; ".join(notes)), "Available", "True")
+
+
+def _immutable(ctx: Assessment) -> str:
+    fields = ctx.diff.immutable
+    values = _values((field.field, _named(ctx, field), field.actual) for field in fields)
+    way_out = "Restore the old value in the spec, or delete the object and create it again"
+    if all(ctx.kind.by_name[field.field].to is not None for field in fields):
+        way_out = (
+            f"This {ctx.kind} keeps the resource that it was created with. Refer to that one again, or delete this "
+            f"object and create it again to use the new one"
+        )
+    elif ctx.origin is Origin.ADOPTED:
+        way_out = "Set the cloud's value in the spec, or delete this object, which keeps the resource"
+    return f"The cloud cannot change this: {values}. {way_out}"
+
+
+def _named(ctx: Assessment, field: ImmutableField) -> Any:
+    """Returns the wanted value. The ID of a referenced object, which may have been created again, gets its name."""
+    named = ", ".join(map(str, ctx.references.of(field.field)))
+    return f"{show_value(field.wanted)} ({named})" if named else field.wanted
+
+
+def _drift(ctx: Assessment) -> str:
+    values = _differences(ctx, [name for change in ctx.diff.drift for name in change.fields])
+    if ctx.origin is Origin.GO_OPERATOR and not ctx.policies.drift:
+        why = "The operator does not correct resources of the Go operator by default"
+    else:
+        why = f"The operator does not correct this, because {DRIFT_POLICY} is report"
+    return f"Drift: {values}. {why}. Change the spec, or set {DRIFT_POLICY}: correct"
+
+
+def _differences(ctx: Assessment, names: Iterable[str]) -> str:
+    live = ctx.observation.live
+    desired = desired_values(ctx.kind, ctx.references)
+    actual = actual_values(ctx.kind, live) if live is not None else {}
+    return _values((name, desired[name], actual.get(name)) for name in names)
+
+
+def _values(fields: Iterable[tuple[str, Any, Any]]) -> str:
+    return "; ".join(
+        f"spec.{name} is {show_value(wanted)}, the cloud has {show_value(has)}" for name, wanted, has in fields
+    )
+
+
+def _defaulted(ctx: Assessment) -> Iterator[str]:
+    """Reports values of an adopted resource that differ from a default which nobody wrote."""
+    if ctx.diff.defaulted:
+        yield (
+            f"the adopted resource keeps values for which the spec only has the schema's default: "
+            f"{_differences(ctx, ctx.diff.defaulted)}"
+        )
+
+
+def _unmanaged(ctx: Assessment) -> Iterator[str]:
+    """Reports what somebody else attached. It is left alone, but not hidden (cases 64)."""
+    for link in ctx.diff.unmanaged:
+        ids = ", ".join(sorted(link.ids))
+        yield (
+            f"the cloud also has {ids} at spec.{link.field}, which the operator did not attach: "
+            f"add it to the spec, or detach it in the cloud"
+        )
+
+
+def _misnamed(ctx: Assessment) -> Iterator[str]:
+    """Reports annotations that name another resource, or another name, than the resource has."""
+    meta, resource_id, live = ctx.parent.metadata, ctx.previous.resource_id, ctx.observation.live
+    named, name = named_resource_id(meta), meta.annotations.get(RESOURCE_NAME, "")
+    if named and named.lower() != resource_id.lower():
+        yield f"the annotation {RESOURCE_ID} is {named[:64]}, but the resource is {resource_id}: correct or remove it"
+    if name and live is not None and live.name and name != live.name:
+        yield f"the annotation {RESOURCE_NAME} is {name[:64]!r}, but a name cannot change: it stays {live.name!r}"
+
+
+def _namesakes(ctx: Assessment) -> Iterator[str]:
+    """Reports resources of the same name. Two objects that start at the same time may each create one."""
+    if ctx.namesakes:
+        named = one_line(", ".join(ctx.namesakes), 400)
+        yield f"the cloud also has {named} with the same name: delete the object that is not needed"
+
+
+def _active(ctx: Assessment, text: str, ready_reason: str, ready: str, stalled: bool = False) -> Progress:
+    age, uid = ctx.settings.listing_age, ctx.parent.metadata.uid
+    after = (requeue.resync_times(age, ctx.path or "", uid, ctx.now)[1] - ctx.now).total_seconds() + 0.1
+    if ctx.diff.protected:
+        after = min(after, requeue.MAX_WAIT)  # no event tells when the protection ends
+    return Progress(Phase.ACTIVE, Reason.SYNCHRONIZED, text, ready_reason, ready, stalled=stalled, requeue_after=after)

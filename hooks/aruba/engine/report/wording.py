@@ -1,0 +1,66 @@
+"""Words that several reports share: values, changes, and texts without the parts that differ in each response."""
+
+from __future__ import annotations
+
+import re
+from collections.abc import Iterator
+from datetime import datetime, timedelta
+from typing import Any
+
+from hooks.aruba.engine.decide.assessment import Assessment
+from hooks.aruba.engine.observe.diff import PendingChange, actual_values, desired_values
+from hooks.aruba.model.kind import Action
+from hooks.aruba.model.live import Live
+from hooks.meta.text import one_line
+from hooks.meta.times import format_time, parse_time
+
+REWORD_AFTER = timedelta(minutes=2)
+"""How long the message of a failed lookup stays although the response differs: each new status starts another pass."""
+_SEEN = re.compile(r" \(seen at (\S+Z)\)")
+_TIME = re.compile(r" at \d{4}-\d\d-\d\dT[\d:.]+Z")
+_VARYING = re.compile(r"\S*\d\S*")
+"""Trace IDs, times, durations, ports and counts."""
+
+
+def seen_at(now: datetime) -> str:
+    """Returns the part of a message that says when the cloud gave this answer."""
+    return f" (seen at {format_time(now)})"
+
+
+def same_failure(text: str, before: str, now: datetime) -> bool:
+    """Whether the message of a failed lookup stays: the cause is the same, or the message is too new to change."""
+    if _VARYING.sub("", text) == _VARYING.sub("", before):
+        return True
+    seen = _SEEN.search(before)
+    since = parse_time(seen[1]) if seen is not None else None
+    return since is not None and now - since < REWORD_AFTER
+
+
+def without_times(text: str) -> str:
+    """Returns a message for an Event, which has a time of its own."""
+    return _TIME.sub("", _SEEN.sub("", text))
+
+
+def show_value(value: Any) -> str:
+    """Returns a value of a spec or of the cloud for a message."""
+    if isinstance(value, frozenset) and value:
+        return one_line("[" + ", ".join(sorted(map(str, value))) + "]", 400)
+    return "none" if value in (None, frozenset()) else one_line(str(value), 200)
+
+
+def describe_change(ctx: Assessment, change: PendingChange, live: Live) -> str:
+    """Returns what a request does, such as `change spec.sizeGB 50 → 80` or `attach BlockStorage default/data`."""
+    if isinstance(change.change, Action):
+        return " and ".join(_moves(ctx, change))
+    desired, actual = desired_values(ctx.kind, ctx.references), actual_values(ctx.kind, live)
+    values = (f"spec.{name} {show_value(actual[name])} → {show_value(desired[name])}" for name in change.fields)
+    return f"change {', '.join(values)}"
+
+
+def _moves(ctx: Assessment, change: PendingChange) -> Iterator[str]:
+    target = ctx.kind.by_name[change.fields[0]].to
+    kind = f"{target.kind} " if target is not None else ""
+    known = {one.id.lower(): str(one) for one in ctx.references.objects}
+    for verb, ids in (("attach", change.add), ("detach", change.remove)):
+        if ids:
+            yield f"{verb} {', '.join(sorted(known.get(one, kind + one) for one in ids))}"

@@ -1,0 +1,61 @@
+"""Local mode of the Aruba operator: `hooks.stack.local` with a simulated Aruba Cloud."""
+
+from __future__ import annotations
+
+from collections.abc import AsyncIterator, Mapping
+from contextlib import AsyncExitStack, asynccontextmanager
+from typing import Any
+
+from hooks import stack
+from hooks.aruba.kinds import discover
+from hooks.aruba.manifests import crds, names
+from hooks.aruba.model.annotations import DELETE_POLICY
+from hooks.aruba.model.phases import GROUP
+from hooks.aruba.operator import METRICS, assemble
+from hooks.aruba.settings import Settings
+from hooks.clock import SystemClock, seeded
+from hooks.simulator import ADMIN, Simulator, load_timings, token_path
+from hooks.stack.local import LocalOptions, install, load_settings, open_cluster, served
+
+NO_ORPHANS = (
+    "--cascade=orphan would not keep what belongs to it: to keep all cloud resources, set "
+    f"{DELETE_POLICY}=orphan on it, and delete it without --cascade=orphan"
+)
+
+
+@asynccontextmanager
+async def local(options: LocalOptions, environ: Mapping[str, str]) -> AsyncIterator[dict[str, Any]]:
+    """Runs the cloud, Kubernetes, Metacontroller and the operator; yields their endpoints when all are ready.
+
+    Raises ValueError for invalid settings or timings, `Unusable` for an invalid kubeconfig, `NotOurs` for a cluster
+    with other objects of the operator, and OSError if a directory or port is not available.
+    """
+    clock = SystemClock()
+    async with AsyncExitStack() as opened:
+        cloud = await served(opened, Simulator(clock, seed=options.seed, timings=load_timings(options.timings)).app)
+        cluster = await open_cluster(
+            opened, options, clock, name="aruba-hooks-local", group=GROUP, no_orphans=NO_ORPHANS
+        )
+        settings = _settings(environ, cloud)
+        operator = assemble(
+            settings,
+            kube=cluster.kube,
+            http=await opened.enter_async_context(stack.pool()),
+            clock=clock,
+            chance=seeded(0),
+            telemetry=stack.start_telemetry(settings, clock, METRICS),
+        )
+        others = {"cloud": settings.api_gateway, "token": settings.token_url, "admin": cloud + ADMIN}
+        yield await install(opened, cluster, operator, crds(discover()), names, options, **others)
+        await operator.gate.drain(2.0)
+
+
+def _settings(environ: Mapping[str, str], cloud: str) -> Settings:
+    """Returns the settings from the environment, with defaults that lead to the simulated cloud."""
+    defaults = {
+        "ARUBA_API_GATEWAY": cloud,
+        "ARUBA_KEYCLOAK_URL": cloud + token_path().split("/realms/")[0],
+        "ARUBA_CLIENT_ID": "aruba-local",
+        "ARUBA_CLIENT_SECRET": "aruba-local-secret",
+    }
+    return load_settings(Settings, environ, defaults)

@@ -1,0 +1,66 @@
+"""Keys that the value `settings` accepts, and values that only the Go operator's chart has. Used by `values`."""
+
+from __future__ import annotations
+
+from types import MappingProxyType
+
+from hooks.aruba.settings import Settings
+from hooks.manifests.schema import Schema
+
+AT_START = ("rate-limit", "body-limit", "in-flight", "log-level")
+"""Settings that are read only at startup. They are environment variables, so that a change replaces the Pods."""
+
+_PLACED = (
+    "api-gateway keycloak-url realm-api client-id client-secret vault-enabled vault-address vault-auth vault-role "
+    "vault-token-file vault-ca-file role-path role-id role-secret kv-mount kv-prefix role-namespace replicas hook-auth "
+    "hook-token"
+).split()
+"""Settings that have their own value in the chart, so `settings` does not accept them."""
+
+_WORDS = MappingProxyType(
+    {
+        "tenant-policy": ["any", "namespace"],
+        "reference-policy": ["any", "same-tenant", "granted"],
+        "mode": ["manage", "observe"],
+        "adoption-policy": ["never", "if-unowned", "always"],
+        "delete-policy": ["delete", "orphan"],
+        "on-external-delete": ["recreate", "report"],
+        "drift-policy": ["correct", "report"],
+        "suspend": ["false", "true", False, True],
+        "deletion-protection": ["false", "true", False, True],
+        "log-level": ["trace", "debug", "info", "warn", "error"],
+    }
+)
+
+
+def _settings() -> dict[str, Schema]:
+    keys = (spec.name.replace("_", "-") for spec in Settings.all_fields())
+    return {key: {"enum": _WORDS[key]} if key in _WORDS else {} for key in keys if key not in _PLACED}
+
+
+SETTINGS = MappingProxyType(_settings())
+"""All other settings: the schema of each by key."""
+
+UPSTREAM_ONLY: tuple[tuple[str, Schema, str], ...] = (
+    (
+        "controller.manager.image",
+        {
+            "type": "object",
+            "additionalProperties": False,
+            "properties": {"repository": {"type": "string"}, "tag": {"type": "string"}},
+        },
+        "used if `image.repository` is empty; the Go operator's image is rejected",
+    ),
+    ("controller.manager.args", {"type": "array"}, "must be empty: the Go operator's arguments are not supported"),
+    ("metricsService.ports", {"type": "array"}, "must be empty: metrics are always plain HTTP on port 8081"),
+    ("vault", {"type": "object"}, "must have `enabled: false`, because this chart does not install Vault"),
+    (
+        "config.auth.multi.vault.auto",
+        {"type": "object"},
+        "ignored: it belongs to `setup: auto`, which this chart does not support",
+    ),
+)
+"""Values of the Go operator's chart that mean something else here.
+
+The schema accepts them so that the templates can reject them with a useful message.
+"""

@@ -1,0 +1,37 @@
+"""Defines the columns that `kubectl get` shows for a kind. Called by `crd` and `pages`."""
+
+from __future__ import annotations
+
+from collections.abc import Iterator
+from typing import Any, get_args
+
+from pydantic import BaseModel
+
+from hooks.aruba.model.kind import Kind
+from hooks.aruba.model.marks import Column
+from hooks.manifests.served import column
+
+
+def columns(kind: Kind) -> list[dict[str, Any]]:
+    """Returns the columns: first the state, then the kind's own columns, then long texts and the age."""
+    return [
+        column("Phase", ".status.phase"),
+        column("Ready", '.status.conditions[?(@.type=="Ready")].status'),
+        column("Reason", '.status.conditions[?(@.type=="Ready")].reason', priority=1),
+        column("State", ".status.cloudState", priority=1),
+        *_marked(kind.spec, ".spec"),
+        *_marked(kind.status, ".status"),
+        column("Resource ID", ".status.resourceID"),
+        column("Message", ".status.message"),
+        column("Age", ".metadata.creationTimestamp", "date"),
+    ]
+
+
+def _marked(model: type[BaseModel], path: str) -> Iterator[dict[str, Any]]:
+    for name, info in model.model_fields.items():
+        for mark in info.metadata:
+            if isinstance(mark, Column):
+                yield column(mark.name, f"{path}.{name}", mark.type, mark.priority)
+        for inner in (info.annotation, *get_args(info.annotation)):
+            if isinstance(inner, type) and issubclass(inner, BaseModel):
+                yield from _marked(inner, f"{path}.{name}")

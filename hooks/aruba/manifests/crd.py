@@ -1,0 +1,78 @@
+"""Builds the CustomResourceDefinition of a kind. Called by `files` and by local mode."""
+
+from __future__ import annotations
+
+from collections.abc import Iterable
+from typing import Any
+
+from hooks.aruba.manifests.columns import columns
+from hooks.aruba.manifests.rules import own_rules, transition_rules
+from hooks.aruba.manifests.samples import samples
+from hooks.aruba.model.fields import FieldSpec
+from hooks.aruba.model.kind import Kind
+from hooks.aruba.model.phases import GROUP, VERSION
+from hooks.manifests import Served, custom_resource_definition
+from hooks.manifests.schema import RULES, Schema, structural
+
+CATEGORY = "aruba"
+
+
+def crds(kinds: Iterable[Kind]) -> list[dict[str, Any]]:
+    """Returns one CustomResourceDefinition for each kind."""
+    return [crd(kind) for kind in kinds]
+
+
+def crd(kind: Kind) -> dict[str, Any]:
+    """Returns the CustomResourceDefinition of one kind."""
+    return custom_resource_definition(GROUP, VERSION, served(kind))
+
+
+def served(kind: Kind) -> Served:
+    """Returns the description of a kind for the manifest writers."""
+    return Served(
+        names=_names(kind),
+        columns=columns(kind),
+        spec=spec_schema(kind),
+        status=status_schema(kind),
+        rules=transition_rules(kind),
+        samples=samples(kind),
+    )
+
+
+def spec_schema(kind: Kind) -> Schema:
+    """Returns the schema of `spec`, with the kind's own CEL rules."""
+    rules = own_rules(kind)
+    schema = structural(kind.spec)
+    return {**schema, RULES: rules} if rules else schema
+
+
+def status_schema(kind: Kind) -> Schema:
+    """Returns the schema of `status`: the kind's model, and the IDs of the referenced resources.
+
+    `observedGeneration` is -1 by default. Otherwise some tools regard a new object without a status as ready.
+    """
+    schema = structural(kind.status)
+    found = schema["properties"]
+    conditions = {**found.pop("conditions"), "x-kubernetes-list-type": "map", "x-kubernetes-list-map-keys": ["type"]}
+    ids = {field.id_field: _id_schema(field) for field in kind.references}
+    return {**schema, "default": {"observedGeneration": -1}, "properties": {**found, **ids, "conditions": conditions}}
+
+
+def _names(kind: Kind) -> dict[str, Any]:
+    names = kind.names
+    return {
+        "kind": names.kind,
+        "listKind": f"{names.kind}List",
+        "plural": names.plural,
+        "singular": names.singular,
+        "shortNames": [names.short, names.long_short],
+        "categories": [CATEGORY],
+    }
+
+
+def _id_schema(field: FieldSpec) -> Schema:
+    to = field.to.kind if field.to is not None else ""
+    if field.many:
+        text = f"IDs of the cloud resources that spec.{field.name} refers to ({to})."
+        return {"description": text, "type": "array", "items": {"type": "string"}}
+    return {"description": f"ID of the cloud resource that spec.{field.name} refers to ({to}).", "type": "string"}

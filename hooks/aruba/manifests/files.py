@@ -1,0 +1,38 @@
+"""Generates all files that depend on the kinds. Called by `hooks.cli.generate`."""
+
+from __future__ import annotations
+
+from hooks.aruba.kinds import discover
+from hooks.aruba.manifests.chart import FOLDER, chart
+from hooks.aruba.manifests.crd import served
+from hooks.aruba.manifests.pages import index_page, kind_page
+from hooks.aruba.manifests.text import BANNER
+from hooks.aruba.names import BASE_URL, operator_names
+from hooks.manifests import OperatorNames, hooks_rbac, metacontroller_rbac
+from hooks.manifests.files import Folders, Operator, operator_files
+
+_FOLDERS = Folders("crds", "metacontroller", "docs/reference/kinds", "docs/reference/samples")
+FOLDERS = (*_FOLDERS, FOLDER)
+"""Folders that contain only generated files."""
+OVERLAYS = f"{_FOLDERS.metacontroller}/overlays"
+"""An exception in these folders: tests/manifests/chart/overlays.py generates its files from the chart."""
+
+
+def names(base_url: str = BASE_URL) -> OperatorNames:
+    """Returns the names of an installation that serves all kinds at this URL."""
+    return operator_names(discover(), base_url)
+
+
+def generated() -> dict[str, str]:
+    """Returns the text of each file by its path in the repository."""
+    catalog = discover()
+    installed = names()
+    pages = {f"{kind.names.singular}.md": kind_page(catalog, kind) for kind in catalog}
+    operator = Operator(
+        installed,
+        [served(kind) for kind in catalog],
+        hooks_rbac(installed),
+        metacontroller_rbac(installed),
+        {**pages, "README.md": index_page(catalog)},
+    )
+    return {**operator_files(BANNER, _FOLDERS, operator), **chart(catalog)}

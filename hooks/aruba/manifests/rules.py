@@ -1,0 +1,114 @@
+"""CEL rules for fields of the spec that cannot change after the resource was created. Called by `crd` and `pages`.
+
+- The rules are at the root of the schema, because only there they can read `oldSelf.status`.
+- They apply only if `status.resourceID` is set, so that users can correct a value that the cloud refused.
+- They check each step of a path with `has`. An error in a rule would also block writes of metadata and finalizers.
+- They do not iterate over lists. The lists have no maximum length, so the API server would estimate too high a cost.
+"""
+
+from __future__ import annotations
+
+from enum import StrEnum
+from typing import Any
+
+from hooks.aruba.model.fields import FieldSpec
+from hooks.aruba.model.kind import Kind
+
+Rule = dict[str, Any]
+
+UNBORN = "!has(oldSelf.status) || !has(oldSelf.status.resourceID) || oldSelf.status.resourceID == ''"
+"""True if the old object has no cloud resource yet."""
+_RESERVED = frozenset(
+    "true false null in as break const continue else for function if import let loop package namespace return var void"
+    " while".split()
+)
+
+
+class Freedom(StrEnum):
+    """Says whether a field of the spec can change. The reference pages show the text."""
+
+    FREE = "yes"
+    GROWS = "can only increase once the resource exists"
+    BOUND = "only until the resource exists"
+    NEVER = "no"
+
+
+def freedom(kind: Kind, field: FieldSpec) -> Freedom:
+    """Returns whether a field can change. The engine checks the tenant, unless the kind has its own rule for it."""
+    if any(path == f".{field.name}" for _, _, path in kind.cel):
+        return Freedom.NEVER
+    if field.grows:
+        return Freedom.GROWS
+    if field.name in kind.mutable or field.late or not (field.compared or field.to is not None):
+        return Freedom.FREE
+    return Freedom.BOUND
+
+
+def transition_rules(kind: Kind) -> list[Rule]:
+    """Returns the rules for the root of the schema: one for each field that cannot change freely."""
+    return [rule for field in kind.fields if (rule := _rule(kind, freedom(kind, field), field.name)) is not None]
+
+
+def own_rules(kind: Kind) -> list[Rule]:
+    """Returns the kind's own rules, for the schema of `spec`."""
+    return [_worded(rule, message, path) for rule, message, path in kind.cel]
+
+
+def _rule(kind: Kind, freedom: Freedom, name: str) -> Rule | None:
+    if freedom is Freedom.BOUND:
+        return _worded(
+            _any(UNBORN, *_same(name)), f"{name} cannot be changed once the resource exists", f".spec.{name}"
+        )
+    if freedom is Freedom.GROWS:
+        return _worded(
+            _any(UNBORN, *_grown(name), *_refused(kind, name)),
+            f"{name} can only grow once the resource exists",
+            f".spec.{name}",
+        )
+    return None
+
+
+def _worded(rule: str, message: str, path: str) -> Rule:
+    return {"rule": rule, "message": message, "reason": "FieldValueForbidden", "fieldPath": path}
+
+
+def _any(*alternatives: str) -> str:
+    """Joins alternatives with `||`, one per line."""
+    return "\n|| ".join(alternatives)
+
+
+def _same(name: str) -> tuple[str, str]:
+    """Returns alternatives that hold if the field is unchanged: equal in both objects, or missing in both."""
+    now, before = _present("self", name), _present("oldSelf", name)
+    return f"({now} && {before} && {_value('self', name)} == {_value('oldSelf', name)})", f"(!({now}) && !({before}))"
+
+
+def _grown(name: str) -> tuple[str, str]:
+    """Returns alternatives that hold if the field was missing before, or has not decreased."""
+    now, before = _present("self", name), _present("oldSelf", name)
+    return f"!({before})", f"({now} && {_value('self', name)} >= {_value('oldSelf', name)})"
+
+
+def _refused(kind: Kind, name: str) -> list[str]:
+    """Allows a decrease to the value in the status, so that users can undo an increase that the cloud refused."""
+    if name not in kind.status.model_fields:
+        return []
+    step = _escaped(name)
+    return [
+        f"({_present('self', name)} && has(oldSelf.status.{step}) && {_value('self', name)} >= oldSelf.status.{step})"
+    ]
+
+
+def _value(who: str, name: str) -> str:
+    return ".".join([who, "spec", *(_escaped(step) for step in name.split("."))])
+
+
+def _present(who: str, name: str) -> str:
+    """Returns a `has` check for the spec and for each step of the path below it."""
+    steps = _value(who, name).split(".")
+    return " && ".join(f"has({'.'.join(steps[: length + 1])})" for length in range(1, len(steps)))
+
+
+def _escaped(step: str) -> str:
+    """Escapes a property name that is a reserved word in CEL, as Kubernetes requires."""
+    return f"__{step}__" if step in _RESERVED else step

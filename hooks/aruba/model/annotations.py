@@ -1,0 +1,250 @@
+"""The annotations and labels of the operator, with functions that read and build their values.
+
+Records about one object end with its UID. Under another UID they are ignored, for example in a copied manifest
+(protocol §4.1).
+"""
+
+from __future__ import annotations
+
+import base64
+import hashlib
+from collections.abc import Iterable
+from datetime import datetime, timedelta
+from enum import Enum, auto
+from typing import NamedTuple
+
+from hooks.meta.objects import ObjectMeta
+from hooks.meta.times import format_precise, parse_duration, parse_time
+
+
+class CreateMark(Enum):
+    """The state of the last attempt to create the resource, from the annotation `create-pending`."""
+
+    MISSING = auto()
+    """No annotation, or one that belongs to another object."""
+    INTENT = auto()
+    """The intent is recorded; no request was sent yet."""
+    REFUSED = auto()
+    """The API refused the last request. A lookup that began later shows whether it created something anyway."""
+    RECENT = auto()
+    """A request was sent within the window, so it may still create the resource."""
+    EXPIRED = auto()
+    """A request was sent before the window, so a lookup now shows its result."""
+
+
+NOTHING_PENDING = frozenset({CreateMark.INTENT, CreateMark.REFUSED})
+"""No earlier request can still create the resource."""
+
+OWNER_REFERENCES = "arubacloud.com/owner-references"
+CREATE_PENDING = "arubacloud.com/create-pending"
+RESOURCE_TENANT = "arubacloud.com/resource-tenant"
+RESOURCE_PATH = "arubacloud.com/resource-path"
+RESOURCE_NAME = "arubacloud.com/resource-name"
+RESOURCE_ID = "arubacloud.com/resource-id"
+RESOURCE_ACCOUNT = "arubacloud.com/resource-account"
+CREATED_ID = "arubacloud.com/created-id"
+OWNER_TAG = "arubacloud.com/owner-tag"
+INSTALLATION = "arubacloud.com/installation"
+ADOPTION_POLICY = "arubacloud.com/adoption-policy"
+ADOPTING = "arubacloud.com/adopting"
+DELETE_POLICY = "arubacloud.com/delete-policy"
+ON_EXTERNAL_DELETE = "arubacloud.com/on-external-delete"
+DRIFT_POLICY = "arubacloud.com/drift-policy"
+MODE = "arubacloud.com/mode"
+SUSPEND = "arubacloud.com/suspend"
+PROTECTION = "arubacloud.com/deletion-protection"
+RECONCILE_AT = "arubacloud.com/reconcile-at"
+TIMEOUT = "arubacloud.com/timeout"
+USED_BY = "arubacloud.com/used-by"
+WRITTEN = (
+    OWNER_REFERENCES,
+    CREATE_PENDING,
+    CREATED_ID,
+    OWNER_TAG,
+    RESOURCE_TENANT,
+    RESOURCE_PATH,
+    RESOURCE_ACCOUNT,
+    INSTALLATION,
+    ADOPTING,
+    USED_BY,
+)
+"""The annotations that only the operator writes. `release` removes them."""
+USER_LABEL = "arubacloud.com/uses-"
+OWNER_LABEL = "arubacloud.com/owner-"
+TAG = "k8s-"
+BASE32 = frozenset("abcdefghijklmnopqrstuvwxyz234567")
+
+
+def owner_tag(uid: str) -> str:
+    """Returns the tag of the resources that this object creates: `k8s-` and 16 characters derived from the UID."""
+    digest = base64.b32encode(hashlib.sha256(uid.encode()).digest()).decode().lower()
+    return TAG + digest[:16]
+
+
+def tag_of(meta: ObjectMeta) -> str:
+    """Returns the owner tag on this object's resource: the recorded one after a restore, else that of its UID."""
+    return recorded_value(meta, OWNER_TAG) or owner_tag(meta.uid)
+
+
+def is_owner_tag(tag: str) -> bool:
+    """Whether this is the owner tag of any object."""
+    rest = tag.removeprefix(TAG)
+    return rest != tag and len(rest) == 16 and set(rest) <= BASE32
+
+
+def user_label(uid: str) -> str:
+    """Returns the label of objects that refer to the object with this UID: `uses-`, eight letters, and the UID.
+
+    The letters are derived from the UID and give the labels a stable order. kubectl sorts digits in names as numbers,
+    which puts some UIDs in a changing order, so that `kubectl diff` shows differences (docs/decisions/0012).
+    """
+    letters = "".join(chr(ord("a") + byte % 26) for byte in hashlib.sha256(uid.encode()).digest()[:8])
+    return f"{USER_LABEL}{letters}-{uid}"
+
+
+MAX_SKEW = timedelta(seconds=5)
+"""The largest clock error that the create window allows for (protocol §6)."""
+
+
+class CreateAttempt(NamedTuple):
+    """The annotation `create-pending`. `at` is the time of the last attempt, or None if only the intent is recorded.
+
+    `refused`: the API refused that attempt, or it never left; `at` is then the time at which this was known.
+    """
+
+    present: bool
+    at: datetime | None
+    refused: bool = False
+
+    def mark(self, now: datetime, window: timedelta) -> CreateMark:
+        """Returns the state of the attempt. With a time in the future, from a wrong clock, the mark counts as lost."""
+        if not self.present or (self.at is not None and self.at - now > MAX_SKEW):
+            return CreateMark.MISSING
+        if self.at is None:
+            return CreateMark.INTENT
+        if self.refused:
+            return CreateMark.REFUSED
+        return CreateMark.RECENT if now - self.at < window else CreateMark.EXPIRED
+
+
+def create_attempt(meta: ObjectMeta) -> CreateAttempt:
+    """Reads the annotation `create-pending`. An invalid value counts as missing, which is the safe choice."""
+    value = recorded_value(meta, CREATE_PENDING) or ""
+    if value == "none":
+        return CreateAttempt(True, None)
+    refused = value.startswith("none ")
+    at = parse_time(value.removeprefix("none "))
+    return CreateAttempt(at is not None, at, refused)
+
+
+def mark_intent(meta: ObjectMeta, tenant: str, installation: str = "") -> dict[str, str | None]:
+    """Returns the annotations that record the intent to create."""
+    intent: dict[str, str | None] = {CREATE_PENDING: f"none {meta.uid}", RESOURCE_TENANT: f"{tenant} {meta.uid}"}
+    return {**intent, INSTALLATION: f"{installation} {meta.uid}"} if installation else intent
+
+
+class Place(NamedTuple):
+    """Where the operator looks for a resource later, even if the spec was edited or the status lost."""
+
+    tenant: str
+    path: str
+    """The cloud path of its collection."""
+    account: str
+    """The account whose API key was used: another one cannot see the resource."""
+
+    def records(self, meta: ObjectMeta) -> dict[str, str | None]:
+        keys = (RESOURCE_TENANT, RESOURCE_PATH, RESOURCE_ACCOUNT)
+        return {key: f"{value} {meta.uid}" for key, value in zip(keys, self, strict=True)}
+
+
+def mark_attempt(meta: ObjectMeta, now: datetime, place: Place) -> dict[str, str | None]:
+    """Returns the annotations that record an attempt to create: its time and its place."""
+    return {CREATE_PENDING: f"{format_precise(now)} {meta.uid}", **place.records(meta)}
+
+
+def restore_mark(meta: ObjectMeta, now: datetime, path: str | None) -> dict[str, str | None]:
+    """Returns the annotations for a lost mark: as if the last attempt had been now, in the last known collection."""
+    mark: dict[str, str | None] = {CREATE_PENDING: f"{format_precise(now)} {meta.uid}"}
+    return mark if path is None else {**mark, RESOURCE_PATH: f"{path} {meta.uid}"}
+
+
+def mark_refused(meta: ObjectMeta, now: datetime) -> dict[str, str | None]:
+    """Returns the annotation after an attempt that was refused or never left: only a later lookup counts.
+
+    The time is cut to milliseconds, so it is the next one.
+    """
+    return {CREATE_PENDING: f"none {format_precise(now + timedelta(milliseconds=1))} {meta.uid}"}
+
+
+def mark_created(meta: ObjectMeta, resource_id: str) -> dict[str, str | None]:
+    """Returns the annotation that names the resource which a request of this object created."""
+    return {CREATED_ID: f"{resource_id} {meta.uid}"}
+
+
+def mark_adopting(meta: ObjectMeta, resource_id: str) -> dict[str, str | None]:
+    """Returns the annotation that announces an adoption, while the operator checks for other owners."""
+    return {ADOPTING: f"{resource_id} {meta.uid}"}
+
+
+def mark_adopted(meta: ObjectMeta, resource_id: str, place: Place, tag: str) -> dict[str, str | None]:
+    """Returns the annotations that record an adoption: the resource and its place.
+
+    With a `tag` that proves that this object created the resource, they record a creation instead.
+    """
+    ours: dict[str, str | None] = {RESOURCE_ID: resource_id}
+    if tag:
+        other = f"{tag} {meta.uid}" if tag != owner_tag(meta.uid) else None
+        ours = {**mark_created(meta, resource_id), OWNER_TAG: other}
+    return {ADOPTING: None, **place.records(meta), **ours}
+
+
+def recorded_value(meta: ObjectMeta, annotation: str) -> str | None:
+    """Returns the value of an annotation that ends with the UID, or None if it is missing or has another UID."""
+    value, found, uid = meta.annotations.get(annotation, "").rpartition(" ")
+    return value if found and uid == meta.uid else None
+
+
+def is_copy(meta: ObjectMeta) -> bool:
+    """Whether the manifest comes from another object that had a resource: a copy, or a restored backup."""
+    return any(
+        meta.annotations.get(name, meta.uid).rpartition(" ")[2] != meta.uid for name in (CREATED_ID, RESOURCE_PATH)
+    )
+
+
+def proven_tag(meta: ObjectMeta, tags: Iterable[str]) -> str:
+    """Returns the tag which proves that this object created the resource with these tags, or an empty text.
+
+    A restored object has another UID than before. Its annotation `created-id` still ends with the earlier one.
+    """
+    earlier = meta.annotations.get(CREATED_ID, "").rpartition(" ")[2]
+    recorded, _, owner = meta.annotations.get(OWNER_TAG, "").rpartition(" ")
+    own = {tag_of(meta), owner_tag(earlier) if earlier else "", recorded if owner == earlier else ""}
+    return next((tag for tag in tags if is_owner_tag(tag) and tag in own), "")
+
+
+def reconcile_at(meta: ObjectMeta) -> str:
+    """Returns the value of `reconcile-at`. It is cut because the status repeats it."""
+    return meta.annotations.get(RECONCILE_AT, "")[:128]
+
+
+def read_duration(text: str) -> timedelta | None:
+    """Parses a Go duration such as `30m`. Returns None if it is invalid."""
+    try:
+        return parse_duration(text) if text else None
+    except ValueError:
+        return None
+
+
+def named_resource_id(meta: ObjectMeta) -> str:
+    """Returns the ID in the annotation `resource-id`: the resource that the object should adopt."""
+    return meta.annotations.get(RESOURCE_ID, "").strip()
+
+
+def go_finalizer(singular: str) -> str:
+    """Returns the finalizer of the Go operator, whose objects this operator takes over (go §1.1)."""
+    return f"{singular}.arubacloud.com/finalizer"
+
+
+def resource_name(meta: ObjectMeta) -> str:
+    """Returns the name of the cloud resource."""
+    return meta.annotations.get(RESOURCE_NAME) or meta.name

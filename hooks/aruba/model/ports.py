@@ -1,0 +1,55 @@
+"""The interfaces through which the engine uses the Aruba API, the Kubernetes API and the clock."""
+
+from __future__ import annotations
+
+from datetime import datetime
+from typing import NamedTuple, Protocol
+
+from hooks.aruba.model.failure import Failure
+from hooks.aruba.model.live import Live
+from hooks.aruba.model.wire import Call, Listing, ProjectVisibility, Reading
+from hooks.meta.deadline import Deadline
+from hooks.runtime.ports import Clock, KubePort
+
+
+class CloudPort(Protocol):
+    """The Aruba Cloud API as the engine uses it. Errors are returned as a `Failure`, not raised."""
+
+    async def reserve(self, tenant: str, deadline: Deadline) -> Failure | None:
+        """Gets a token and a slot in the rate limit, so that the next `write` is sent at once."""
+
+    async def account(self, tenant: str, deadline: Deadline) -> str | Failure:
+        """Returns a digest that tells the API keys of different accounts apart."""
+
+    async def list_resources(
+        self, tenant: str, path: str, since: datetime, deadline: Deadline, *, proof: bool
+    ) -> Listing | Failure:
+        """Lists a collection with a read that started at or after `since`; with `proof`, one that proves absence."""
+
+    async def get_resource(
+        self, tenant: str, path: str, resource_id: str, since: datetime, deadline: Deadline, *, proof: bool
+    ) -> Reading | Failure:
+        """Reads one resource, from any read that started at or after `since`.
+
+        With `proof` it reads the resource's own URL, and `live=None` proves absence. Without `proof`, `live=None` means
+        only that no read showed the resource.
+        """
+
+    async def project_visibility(
+        self, tenant: str, path: str, resource_id: str, since: datetime, deadline: Deadline
+    ) -> ProjectVisibility | Failure:
+        """Checks whether the project of a missing resource is visible: only then does a 404 prove absence."""
+
+    async def write(self, tenant: str, call: Call, deadline: Deadline, leave_by: float | None = None) -> Live | Failure:
+        """Sends one write. A response without a body is an empty `Live`.
+
+        Nothing is sent after `leave_by`, in monotonic seconds, not even a second attempt.
+        """
+
+
+class Ports(NamedTuple):
+    """The interfaces that a pass needs."""
+
+    cloud: CloudPort
+    kube: KubePort
+    clock: Clock

@@ -1,0 +1,22 @@
+"""The names under which the Aruba operator is installed."""
+
+from __future__ import annotations
+
+from collections.abc import Iterable
+
+from hooks.aruba.model.kind import Kind
+from hooks.aruba.model.phases import GROUP, VERSION
+from hooks.manifests import OperatorNames
+
+NAME = "aruba-cloud-operator"
+"""Source of Events, field manager and User-Agent."""
+NAMESPACE = "aruba-system"
+ACCOUNT = f"{NAME}-hooks"
+METACONTROLLER_ROLE = f"{NAME}-metacontroller"
+BASE_URL = f"http://{ACCOUNT}.{NAMESPACE}.svc:8080"
+
+
+def operator_names(kinds: Iterable[Kind], base_url: str = BASE_URL) -> OperatorNames:
+    """Returns the names for an installation that serves these kinds."""
+    plurals = tuple(kind.names.plural for kind in kinds)
+    return OperatorNames(GROUP, VERSION, plurals, NAMESPACE, ACCOUNT, METACONTROLLER_ROLE, base_url)

@@ -1,0 +1,83 @@
+"""Assembles the Aruba operator from its settings and two HTTP clients."""
+
+from __future__ import annotations
+
+from argparse import Namespace
+
+from hooks import stack
+from hooks.aruba.cloud.client import Cloud, Limits
+from hooks.aruba.cloud.session import Origin
+from hooks.aruba.engine.controllers import controllers
+from hooks.aruba.engine.read.policies import EngineSettings
+from hooks.aruba.kinds import discover
+from hooks.aruba.model.phases import GROUP, VERSION
+from hooks.aruba.model.ports import Ports
+from hooks.aruba.monitoring import Monitoring
+from hooks.aruba.names import NAME
+from hooks.aruba.settings import Settings
+from hooks.aruba.sources import VaultPort, sources
+from hooks.clock import Clock, Random
+from hooks.edge import OPEN, Front
+from hooks.http import AsyncClient
+from hooks.kube import Kube
+from hooks.settings import Watched
+from hooks.telemetry import Telemetry
+
+METRICS = "aruba"
+"""Prefix of metric names."""
+
+
+async def serve(settings: Watched[Settings], args: Namespace) -> int:
+    """Serves the webhooks until SIGTERM and returns the exit code."""
+    return await stack.serve(settings, args, assemble, user_agent=NAME, metrics=METRICS)
+
+
+def assemble(
+    settings: Watched[Settings] | Settings,
+    *,
+    kube: AsyncClient,
+    http: AsyncClient,
+    clock: Clock,
+    chance: Random,
+    telemetry: Telemetry,
+    front: Front = OPEN,
+    vault: VaultPort | None = None,
+) -> stack.Operator:
+    """Returns the operator. `kube` is the client for Kubernetes, `http` the one for the cloud and its token endpoint.
+
+    `front` authenticates callers; `vault` replaces the calls to Vault in tests.
+    """
+    now = stack.reader(settings)
+    current = now()
+    catalog = discover()
+    monitoring = Monitoring(catalog, telemetry, clock, now)
+    kube_port = Kube(kube, clock, GROUP, VERSION, NAME, observe=monitoring.kubernetes)
+    limits = Limits(rate=current.rate_limit / current.replicas)
+    credentials = sources(now, clock, monitoring.vault, vault)
+    cloud_port = Cloud(
+        lambda: origin(now()), credentials, http, kube_port, chance, limits, monitoring.cloud, monitoring.listing_age
+    )
+    table = controllers(catalog, Ports(cloud_port, kube_port, kube_port), lambda: policy(now()))
+    return stack.assemble(
+        [table], settings, kube=kube_port, clock=clock, telemetry=telemetry, front=front, peers=monitoring.peers
+    )
+
+
+def policy(settings: Settings) -> EngineSettings:
+    """Returns the settings that the engine needs."""
+    return EngineSettings(
+        phase_timeout=settings.phase_timeout,
+        create_window=settings.propagation_window,
+        act_within=min(EngineSettings().act_within, settings.propagation_window / 5),
+        listing_age=settings.listing_age,
+        default_policies=settings.policies,
+        vault=settings.vault_enabled,
+        tenants=settings.tenant_policy,
+        references=settings.reference_policy,
+        cluster_name=settings.cluster_name,
+    )
+
+
+def origin(settings: Settings) -> Origin:
+    """Returns the URLs of the API and of its token endpoint."""
+    return Origin(settings.api_gateway, settings.token_url)

@@ -1,0 +1,99 @@
+"""The settings of the Aruba operator. Its environment variables begin with `ARUBA_`."""
+
+from __future__ import annotations
+
+from collections.abc import Mapping
+from dataclasses import dataclass, field
+from datetime import timedelta
+from typing import ClassVar
+
+from hooks.aruba.model.phases import GROUP
+from hooks.settings import CommonSettings
+from hooks.settings.common import by
+from hooks.settings.parsing import count, file, flag, one_of, path, rate, span, text, url
+
+
+@dataclass(frozen=True, kw_only=True)
+class Settings(CommonSettings):
+    """All settings with their defaults; `rate_limit` is in requests per second."""
+
+    PREFIX: ClassVar[str] = "ARUBA_"
+
+    api_gateway: str = field(default="https://api.arubacloud.com", metadata=by(url))
+    keycloak_url: str = field(default="https://login.aruba.it/auth", metadata=by(url))
+    realm_api: str = field(default="cmp-new-apikey", metadata=by(path))
+    client_id: str = field(default="", metadata=by(text, in_secret=True))
+    client_secret: str = field(default="", repr=False, metadata=by(text))
+    vault_enabled: bool = field(default=False, metadata=by(flag))
+    vault_address: str = field(default="", metadata=by(url))
+    vault_auth: str = field(default="approle", metadata=by(one_of("approle", "kubernetes", "token")))
+    vault_role: str = field(default="", metadata=by(text))
+    vault_jwt_file: str = field(default="/var/run/secrets/kubernetes.io/serviceaccount/token", metadata=by(file))
+    vault_token_file: str = field(default="", metadata=by(file))
+    vault_ca_file: str = field(default="", metadata=by(file))
+    role_path: str = field(default="approle", metadata=by(path))
+    role_id: str = field(default="", repr=False, metadata=by(text, fallback="ROLE_ID"))
+    role_secret: str = field(default="", repr=False, metadata=by(text, alias="secret-id", fallback="ROLE_SECRET"))
+    kv_mount: str = field(default="kv", metadata=by(path))
+    kv_prefix: str = field(default="", metadata=by(path))
+    role_namespace: str = field(default="", metadata=by(path))
+    credentials_age: timedelta = field(default=timedelta(minutes=5), metadata=by(span(1)))
+    credentials_kept: timedelta = field(default=timedelta(hours=1), metadata=by(span(1)))
+    tenant_policy: str = field(default="any", metadata=by(one_of("any", "namespace")))
+    reference_policy: str = field(default="any", metadata=by(one_of("any", "same-tenant", "granted")))
+    mode: str = field(default="manage", metadata=by(one_of("manage", "observe")))
+    adoption_policy: str = field(default="", metadata=by(one_of("never", "if-unowned", "always")))
+    delete_policy: str = field(default="", metadata=by(one_of("delete", "orphan")))
+    on_external_delete: str = field(default="", metadata=by(one_of("recreate", "report")))
+    drift_policy: str = field(default="", metadata=by(one_of("correct", "report")))
+    suspend: str = field(default="", metadata=by(one_of("false", "true")))
+    deletion_protection: str = field(default="", metadata=by(one_of("false", "true")))
+    phase_timeout: timedelta = field(default=timedelta(minutes=10), metadata=by(span(1)))
+    propagation_window: timedelta = field(default=timedelta(minutes=1), metadata=by(span(10)))
+    listing_age: timedelta = field(default=timedelta(minutes=5), metadata=by(span(1)))
+    rate_limit: float = field(default=50.0, metadata=by(rate))
+    replicas: int = field(default=1, metadata=by(count(1000)))
+    cluster_name: str = field(default="", metadata=by(text))
+
+    @property
+    def policies(self) -> dict[str, str]:
+        """Returns the default values of annotations, by annotation."""
+        names = ("adoption_policy", "delete_policy", "on_external_delete", "drift_policy", "suspend")
+        values = {name: getattr(self, name) for name in (*names, "deletion_protection")}
+        values["mode"] = "" if self.mode == "manage" else self.mode
+        return {f"{GROUP}/{name.replace('_', '-')}": value for name, value in values.items() if value}
+
+    @property
+    def auth_path(self) -> str:
+        """Returns the mount path of Vault's auth method; the default is the name of the method."""
+        return self.vault_auth if self.role_path == "approle" else self.role_path
+
+    @property
+    def token_url(self) -> str:
+        """Returns the URL that issues tokens (go §3.1)."""
+        return f"{self.keycloak_url}/realms/{self.realm_api}/protocol/openid-connect/token"
+
+    def required(self) -> Mapping[str, str]:
+        """Returns the settings for getting tokens: an API key, or the login to Vault."""
+        if not self.vault_enabled:
+            names: tuple[str, ...] = ("client_id", "client_secret")
+        else:
+            names = ("vault_address", *_VAULT_LOGINS[self.vault_auth])
+        return {name: _EXPECTED[name] for name in names}
+
+    def conflicts(self) -> tuple[str, ...]:
+        if self.credentials_kept < self.credentials_age:
+            return ("credentials-kept: shorter than credentials-age: expected the same or more",)
+        return ()
+
+
+_VAULT_LOGINS = {"approle": ("role_id", "role_secret"), "kubernetes": ("vault_role",), "token": ("vault_token_file",)}
+_EXPECTED = {
+    "client_id": "an API key of Aruba Cloud",
+    "client_secret": "the secret of the API key",
+    "vault_address": "the URL of Vault",
+    "role_id": "the role_id of the AppRole",
+    "role_secret": "a secret_id of the AppRole",
+    "vault_role": "the role of Vault's Kubernetes auth method",
+    "vault_token_file": "the file that holds Vault's token",
+}

@@ -1,0 +1,126 @@
+"""The demo of the Component operator: a Blueprint in three waves, a new version of it, and its deletion."""
+
+from __future__ import annotations
+
+from collections.abc import Iterable
+from pathlib import Path
+
+from hooks.cli.demo.view import Condition, Row, View
+from hooks.cli.demo.world import DemoFailed, Kubectl, local_stack, requests
+from hooks.clock import Clock
+from hooks.meta.objects import Raw
+
+MANIFESTS = Path(__file__).parent / "component.yaml"
+OLD, NEW = "registry.example/web:1", "registry.example/web:2"
+WRITES = 'component_kubernetes_request_duration_seconds_count(?=.*verb="(POST|PUT|PATCH|DELETE)").*'
+DONE = ("Ready", "Completed")
+SHORT = {"CustomResourceDefinition": "CRD"}
+PHASES = {"ScheduledForApplication": "waiting", "ScheduledForDeletion": "waiting"}
+
+
+async def play(folder: Path, _timings: str, _seed: int, clock: Clock) -> int:
+    """Returns 0. Raises `DemoFailed` at the first unexpected result."""
+    view = View(clock, rows, message)
+    view.say("Starting a small Kubernetes API, a small Metacontroller and the webhooks")
+    async with local_stack(folder, clock, "--operator", "component") as endpoints:
+        kubectl = Kubectl(endpoints.kubeconfig, "components")
+        before = await _objects(kubectl)
+        seconds = {}
+
+        view.say("kubectl apply -f component.yaml (a Blueprint in three waves, and a Component)")
+        began = clock.monotonic()
+        view.quote(await kubectl("apply", "-f", str(MANIFESTS)))
+        await view.until(kubectl, _ready(1), began, "the Component did not become Ready")
+        seconds["ready after"] = clock.monotonic() - began
+        await _check_cluster(kubectl, OLD)
+
+        view.say("kubectl apply -f component.yaml (now with version 2 of the image)")
+        began = clock.monotonic()
+        newer = folder / "component.yaml"
+        newer.write_text(MANIFESTS.read_text().replace(OLD, NEW))
+        view.quote(await kubectl("apply", "-f", str(newer)))
+        await view.until(kubectl, _ready(2), began, "the new version did not become Ready")
+        seconds["new version ready after"] = clock.monotonic() - began
+        await _check_cluster(kubectl, NEW)
+
+        view.say("kubectl delete component shop (and then the Blueprint)")
+        began = clock.monotonic()
+        view.quote(await kubectl("delete", "component", "shop", "--wait=false"))
+        await view.until(kubectl, _gone, began, "the Component was not deleted")
+        view.quote(await kubectl("delete", "blueprint", "shop"))
+        seconds["all gone after"] = clock.monotonic() - began
+
+        writes = await requests(endpoints, f'{WRITES}resource="(?!events)')
+        events = await requests(endpoints, f'{WRITES}resource="events')
+        left = sorted(await _objects(kubectl) - before)
+        view.say("Summary")
+        times = {name: f"{value:.1f} s" for name, value in seconds.items()}
+        view.values(
+            {**times, "writes to the cluster": f"{writes}, and {events} Events", "leftovers": str(len(left))}, 24
+        )
+    if left:
+        raise DemoFailed(f"these objects are left in the cluster: {', '.join(left)}")
+    view.say("demo: everything went as expected, and no process is left running")
+    return 0
+
+
+def rows(components: list[Raw]) -> list[Row]:
+    """Returns what the view shows: each Component, and its objects in the order in which they are applied."""
+    found = []
+    for component in components:
+        status = component.get("status", {})
+        found.append(Row("Component shop", status.get("state") or "new"))
+        for item in sorted(status.get("inventory", ()), key=lambda item: item["applyOrder"]):
+            phase = PHASES.get(item["phase"], item["phase"])
+            kind = SHORT.get(item["kind"], item["kind"])
+            found.append(Row(f"  wave {item['applyOrder']}: {kind} {item['name']}", phase))
+    return found
+
+
+def message(components: list[Raw]) -> str:
+    """Returns what the Component says about its progress."""
+    conditions = (condition for one in components for condition in one.get("status", {}).get("conditions", ()))
+    return next((str(condition["message"]) for condition in conditions), "")
+
+
+def _ready(revision: int) -> Condition:
+    """Holds once the Component is Ready with this revision of the Blueprint. Checks the order of waves until then."""
+
+    async def ready(components: list[Raw]) -> bool:
+        status = components[0].get("status", {})
+        _check_waves(status.get("inventory", ()))
+        return bool(status.get("state") == "Ready" and status["lastAppliedRevision"] == f"generation:{revision}")
+
+    return ready
+
+
+def _check_waves(inventory: Iterable[Raw]) -> None:
+    """Checks that no object is written before all objects of earlier waves are ready."""
+    items = list(inventory)
+    unfinished = min((item["applyOrder"] for item in items if item["phase"] not in DONE), default=0)
+    for item in items:
+        if item["phase"] in ("Creating", "Updating") and item["applyOrder"] > unfinished:
+            raise DemoFailed(f"{item['kind']} {item['name']} was written before wave {unfinished} was ready")
+
+
+async def _gone(components: list[Raw]) -> bool:
+    return not components
+
+
+async def _check_cluster(kubectl: Kubectl, image: str) -> None:
+    """Checks that the Deployment has the image of this version, and that the Job was deleted after its end."""
+    path = "jsonpath={.spec.template.spec.containers[0].image}"
+    found = await kubectl("get", "deployment", "web", "--namespace=shop", "-o", path)
+    if found != image:
+        raise DemoFailed(f"the Deployment has the image {found} instead of {image}")
+    if jobs := await kubectl("get", "jobs", "--all-namespaces", "-o", "name"):
+        raise DemoFailed(f"{jobs.strip()} still exists")
+
+
+async def _objects(kubectl: Kubectl) -> set[str]:
+    """Returns all objects in the cluster, except for Events."""
+    kinds = (await kubectl("api-resources", "--verbs=list", "-o", "name")).split()
+    listed = ",".join(kind for kind in kinds if not kind.startswith("events"))
+    line = '{.kind} {.metadata.namespace}/{.metadata.name}{"\\n"}'
+    found = await kubectl("get", listed, "--all-namespaces", "-o", f"jsonpath={{range .items[*]}}{line}{{end}}")
+    return set(found.splitlines())

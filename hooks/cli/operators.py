@@ -1,0 +1,63 @@
+"""The operators that the commands can run, and how a command imports the chosen one.
+
+An operator is a package of `hooks`. Its modules `settings`, `operator`, `manifests` and `local` offer the same names.
+"""
+
+from __future__ import annotations
+
+from argparse import ArgumentParser
+from importlib import import_module
+from importlib.util import find_spec
+from types import MappingProxyType, ModuleType
+from typing import NamedTuple
+
+
+class Entry(NamedTuple):
+    """What commands need to know about an operator before they import it."""
+
+    first_steps: tuple[str, str, str]
+    """Commands for a first try in local mode. `{folder}` is that of this module."""
+    also_runs: str = ""
+    """A line about what local mode runs for this operator only, with names of endpoints."""
+    needs: tuple[str, ...] = ()
+    """Modules that are installed only with the extra of the same name as the operator."""
+
+
+OPERATORS = MappingProxyType(
+    {
+        "aruba": Entry(
+            (
+                "kubectl apply -f {folder}/first-steps.yaml",
+                "kubectl get vpcs.arubacloud.com -w",
+                "kubectl delete projects.arubacloud.com shop-prod",
+            ),
+            also_runs="The simulated cloud is at {cloud}, its resources at {admin}/state\n",
+        ),
+        "component": Entry(
+            (
+                "kubectl apply -f {folder}/first-component.yaml",
+                "kubectl get components -w",
+                "kubectl delete component hello",
+            ),
+            needs=("helm_python",),
+        ),
+    }
+)
+
+
+def add_operator(parser: ArgumentParser) -> None:
+    """Adds the option `--operator`."""
+    parser.add_argument("--operator", choices=tuple(OPERATORS), default="aruba", help="default: aruba")
+
+
+def part(operator: str, module: str) -> ModuleType:
+    """Imports a module of an operator. The other operators are not imported."""
+    return import_module(f"hooks.{operator}.{module}")
+
+
+def missing(operator: str) -> str:
+    """Returns what to install before the operator can run, or an empty text."""
+    lacking = [name for name in OPERATORS[operator].needs if find_spec(name) is None]
+    if not lacking:
+        return ""
+    return f"the {operator} operator needs {', '.join(lacking)}: pip install 'aruba-cloud-operator[{operator}]'"

@@ -1,0 +1,161 @@
+"""The hooks of Blueprint: they delete the versions that no Component uses, and keep a Blueprint that is in use.
+
+A Component uses the version in its `status.sourceRef` and the Blueprint in its `spec.sourceRef`. A Component that is
+being deleted uses neither: its deletion reads only the inventory.
+"""
+
+from __future__ import annotations
+
+from collections.abc import Iterable, Iterator
+from dataclasses import dataclass
+from datetime import timedelta
+
+from hooks.component.model.blueprint import BlueprintSpec
+from hooks.component.model.names import API_VERSION
+from hooks.component.model.resources import BLUEPRINT, BLUEPRINT_VERSION, COMPONENT
+from hooks.component.model.spec import SourceRef
+from hooks.component.model.status import SourceStatus
+from hooks.component.sources.resolve import blueprint_of
+from hooks.component.sources.versions import Version, belongs
+from hooks.contract.controller import Controller
+from hooks.contract.replies import CustomizeReply, FinalizeReply, Reply, RetryLater, SyncReply
+from hooks.contract.requests import CustomizeCall, Parent, SyncCall
+from hooks.kube import Kube
+from hooks.kube.objects import Objects
+from hooks.meta.deadline import Deadline
+from hooks.meta.objects import Raw
+from hooks.meta.outcomes import KubeFailure, Stale
+from hooks.meta.text import some_of
+from hooks.meta.times import parse_time
+from hooks.runtime.requeue import retry_kubernetes
+
+PERIOD = 600.0
+"""Seconds between two searches for unused versions."""
+GRACE = 60.0
+"""Seconds for which a new version is kept: the Component that created it may not have stored its status yet."""
+BLOCKED = 10.0
+"""Seconds until a Blueprint in use is checked again."""
+
+
+@dataclass(frozen=True)
+class Blueprints:
+    """The controller of Blueprints."""
+
+    objects: Objects
+    kube: Kube
+
+    def controller(self) -> Controller:
+        return Controller(
+            BLUEPRINT.plural, BLUEPRINT.kind, API_VERSION, sync=self.sync, finalize=self.finalize, customize=_no_rules
+        )
+
+    async def sync(self, call: SyncCall, deadline: Deadline) -> Reply:
+        """Deletes unused versions, except for the present one and new ones.
+
+        The call can show an old spec. If the present version is deleted because of that, the next pass of a Component
+        stores it again.
+        """
+        meta = call.parent.metadata
+        # The versions are listed before the Components, so that a version in a new status is never seen as unused.
+        versions = await self._versions(call.parent, deadline)
+        if isinstance(versions, KubeFailure):
+            return self._retry(call.parent, versions)
+        present = Version.of(meta.namespace or "", meta.name, BlueprintSpec.model_validate(call.parent.spec))
+        others = [version for version in versions if version["metadata"]["name"] != present.object_name]
+        edited = (call.parent.status or {}).get("observedGeneration") != meta.generation
+        new = [version for version in others if self._is_new(version)]
+        if len(new) < len(others):
+            components = await self.objects.list(COMPONENT, deadline)
+            if isinstance(components, KubeFailure):
+                return self._retry(call.parent, components)
+            used = {
+                version.object_name for version in _used_versions(components) if version.namespace == meta.namespace
+            }
+            unused = [item for item in others if item not in new and item["metadata"]["name"] not in used]
+            if failure := await self._delete(unused, deadline):
+                return self._retry(call.parent, failure)
+        return SyncReply(
+            status={"observedGeneration": meta.generation}, resyncAfterSeconds=GRACE if edited or new else PERIOD
+        )
+
+    async def finalize(self, call: SyncCall, deadline: Deadline) -> Reply:
+        """Waits until no Component uses the Blueprint, then deletes its versions."""
+        parent = call.parent
+        status: Raw = {"observedGeneration": parent.metadata.generation}
+        components = await self.objects.list(COMPONENT, deadline)
+        if isinstance(components, KubeFailure):
+            return self._retry(parent, components)
+        if users := sorted(_users(components, parent.metadata.namespace or "", parent.metadata.name)):
+            message = (
+                f"Deletion blocked: this Blueprint is the source of the Components {some_of(users)}. "
+                f"Delete them, or give them another source; the next check is in {BLOCKED:.0f} s"
+            )
+            self._warn(parent, "DeletionBlocked", message)
+            return FinalizeReply(status={**status, "message": message}, resyncAfterSeconds=BLOCKED, finalized=False)
+        versions = await self._versions(parent, deadline)
+        failure = versions if isinstance(versions, KubeFailure) else await self._delete(versions, deadline)
+        return self._retry(parent, failure) if failure else FinalizeReply(status=status, finalized=True)
+
+    async def _versions(self, parent: Parent, deadline: Deadline) -> list[Raw] | KubeFailure:
+        """Returns the metadata of the Blueprint's versions."""
+        meta = parent.metadata
+        found = await self.objects.list(BLUEPRINT_VERSION, deadline, namespace=meta.namespace or "", metadata_only=True)
+        if isinstance(found, KubeFailure):
+            return found
+        return [version for version in found if belongs(version["metadata"]["name"], meta.name)]
+
+    async def _delete(self, versions: Iterable[Raw], deadline: Deadline) -> KubeFailure | None:
+        for version in versions:
+            answer = await self.objects.delete(BLUEPRINT_VERSION, version, deadline)
+            if isinstance(answer, Stale):
+                return KubeFailure(f"BlueprintVersion {version['metadata']['name']} has changed: {answer.text}")
+            if isinstance(answer, KubeFailure):
+                return answer
+        return None
+
+    def _is_new(self, version: Raw) -> bool:
+        created = parse_time(version["metadata"].get("creationTimestamp"))
+        return created is not None and self.kube.now() < created + timedelta(seconds=GRACE)
+
+    def _retry(self, parent: Parent, failure: KubeFailure) -> RetryLater:
+        return retry_kubernetes(parent, failure, self.kube.now())
+
+    def _warn(self, parent: Parent, reason: str, message: str) -> None:
+        meta = parent.metadata
+        names = {
+            "name": meta.name,
+            "namespace": meta.namespace,
+            "uid": meta.uid,
+            "resourceVersion": meta.resourceVersion,
+        }
+        about = {"apiVersion": parent.apiVersion, "metadata": names}
+        self.kube.record_event(about, parent.kind, True, reason, message)
+
+
+def _no_rules(_call: CustomizeCall) -> CustomizeReply:
+    """Returns no related objects: no label tells which Components use a Blueprint, so `sync` comes back by time."""
+    return CustomizeReply(relatedResources=[])
+
+
+def _users(components: Iterable[Raw], namespace: str, name: str) -> Iterator[str]:
+    """Yields the Components that use a Blueprint or one of its versions, as namespace/name."""
+    for component in _alive(components):
+        own = component["metadata"]["namespace"]
+        version = _version(component)
+        named = blueprint_of(own, SourceRef.model_validate(component["spec"]["sourceRef"]))
+        if (namespace, name) in (named, version and version[:2]):
+            yield f"{own}/{component['metadata']['name']}"
+
+
+def _used_versions(components: Iterable[Raw]) -> Iterator[Version]:
+    return (version for component in _alive(components) if (version := _version(component)))
+
+
+def _alive(components: Iterable[Raw]) -> Iterator[Raw]:
+    return (component for component in components if not component["metadata"].get("deletionTimestamp"))
+
+
+def _version(component: Raw) -> Version | None:
+    """Returns the version of a Blueprint that the Component's status names."""
+    source = SourceStatus.model_validate((component.get("status") or {}).get("sourceRef") or {})
+    return Version.parse(source.artifact.url) if source.artifact else None

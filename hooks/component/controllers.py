@@ -1,0 +1,40 @@
+"""Connects the hooks of Component and Blueprint with their code."""
+
+from __future__ import annotations
+
+from collections.abc import Mapping
+from types import MappingProxyType
+
+from hooks.component.blueprints import Blueprints
+from hooks.component.customize import customize
+from hooks.component.model.resources import BLUEPRINT, COMPONENT
+from hooks.component.ports import Ports
+from hooks.component.reconcile import reconcile
+from hooks.contract.controller import Controller
+from hooks.contract.replies import Reply
+from hooks.contract.requests import SyncCall
+from hooks.meta.deadline import Deadline
+
+
+def controllers(ports: Ports) -> Mapping[str, Controller]:
+    """Returns the controllers by plural.
+
+    A pass over a Component ends with its caller: the next caller may already have removed records from the inventory,
+    and this pass would create their objects again.
+    """
+
+    async def work(call: SyncCall, deadline: Deadline) -> Reply:
+        return await reconcile(call, ports, deadline)
+
+    component = Controller(
+        COMPONENT.plural,
+        COMPONENT.kind,
+        COMPONENT.api_version,
+        sync=work,
+        finalize=work,
+        customize=customize,
+        ends_with_caller=True,
+    )
+    return MappingProxyType(
+        {COMPONENT.plural: component, BLUEPRINT.plural: Blueprints(ports.objects, ports.kube).controller()}
+    )

@@ -1,0 +1,100 @@
+"""The Component that a pass is about, as the API server has it now."""
+
+from __future__ import annotations
+
+from datetime import datetime, timedelta
+from typing import NamedTuple
+
+from pydantic import ValidationError
+
+from hooks.component.engine.order import selected_types
+from hooks.component.model.spec import ComponentSpec
+from hooks.component.model.status import Artifact, ComponentStatus, ManagedType
+from hooks.meta.objects import Raw
+from hooks.meta.text import some_of
+from hooks.meta.times import parse_duration
+
+REQUEUE = timedelta(minutes=10)
+METACONTROLLER = "metacontroller.io/"
+UNSUPPORTED = ("decryption", "postBuild", "dependencies", "serviceAccountName", "kubeConfig")
+"""Fields of the spec without which the objects would be others, in another cluster, or written with other rights."""
+
+
+class Component(NamedTuple):
+    """`spec` is None if it is invalid; a deletion does not need it."""
+
+    raw: Raw
+    spec: ComponentSpec | None
+    status: ComponentStatus
+    fault: str = ""
+    """What is wrong with the spec. Nothing is applied then."""
+
+    @property
+    def namespace(self) -> str:
+        return str(self.raw["metadata"]["namespace"])
+
+    @property
+    def name(self) -> str:
+        return str(self.raw["metadata"]["name"])
+
+    @property
+    def uid(self) -> str:
+        return str(self.raw["metadata"]["uid"])
+
+    @property
+    def finalizers(self) -> tuple[str, ...]:
+        """Finalizers of others. Metacontroller's own one calls this operator."""
+        found = self.raw["metadata"].get("finalizers") or ()
+        return tuple(name for name in found if not name.startswith(METACONTROLLER))
+
+    @property
+    def requeue_interval(self) -> timedelta:
+        return read_interval(self.spec.requeueInterval if self.spec else None, REQUEUE)
+
+    @property
+    def timeout(self) -> timedelta:
+        """Time in which the objects should become ready."""
+        return read_interval(self.spec.timeout if self.spec else None, self.requeue_interval)
+
+    def kept_source(self, now: datetime) -> Artifact | None:
+        """Returns the version of the source that a sticky Component finishes before it takes a newer one."""
+        since, source = self.status.processingSince, self.status.sourceRef
+        busy = since is not None and now < since + self.timeout
+        return source.artifact if source and busy and self.spec and self.spec.sticky else None
+
+    @property
+    def additional_types(self) -> tuple[ManagedType, ...]:
+        return selected_types((self.spec.additionalManagedTypes or ()) if self.spec else ())
+
+
+class Unreadable(NamedTuple):
+    """The status cannot be read, and with it the inventory. Nothing may be written or deleted."""
+
+    raw: Raw
+    text: str
+
+
+def read_component(raw: Raw) -> Component | Unreadable:
+    try:
+        status = ComponentStatus.model_validate(raw.get("status") or {})
+    except ValidationError as error:
+        text = f"the status cannot be read ({_fields(error, 'status')}): restore it from a backup, or correct it"
+        return Unreadable(raw, text)
+    try:
+        spec = ComponentSpec.model_validate(raw.get("spec") or {})
+    except ValidationError as error:
+        return Component(raw, None, status, f"the spec is not valid: set or correct {_fields(error, 'spec')}")
+    used = [f"spec.{name}" for name in UNSUPPORTED if getattr(spec, name)]
+    return Component(raw, spec, status, f"the operator does not support {some_of(used)} yet: remove it" if used else "")
+
+
+def _fields(error: ValidationError, top: str) -> str:
+    return some_of(list(dict.fromkeys(".".join(map(str, (top, *part["loc"]))) for part in error.errors())))
+
+
+def read_interval(text: str | None, default: timedelta) -> timedelta:
+    """Reads a duration whose pattern the CRD has checked."""
+    try:
+        return parse_duration(text) if text else default
+    except ValueError:  # longer than a year, or stored before the CRD had the pattern
+        return default

@@ -1,0 +1,31 @@
+"""An object that the manifests ask for, after validation."""
+
+from __future__ import annotations
+
+from datetime import timedelta
+from typing import NamedTuple
+
+from hooks.component.model.policies import AdoptionPolicy, DeletePolicy, ReconcilePolicy, UpdatePolicy
+from hooks.component.model.status import Key, ManagedType
+from hooks.meta.objects import Raw
+
+
+class Dependent(NamedTuple):
+    """`body` is the manifest to apply, in its final Namespace and without the operator's own marks."""
+
+    key: Key
+    version: str
+    body: Raw
+    digest: str
+    """Digest of the manifest as the reconcile policy defines it; the live object has it as an annotation."""
+    adoption: AdoptionPolicy
+    reconcile: ReconcilePolicy
+    update: UpdatePolicy
+    delete: DeletePolicy
+    apply_order: int
+    delete_order: int
+    purge_order: int | None
+    """Wave at whose end the object is deleted again, as soon as it is ready."""
+    reapply_interval: timedelta
+    managed_types: tuple[ManagedType, ...]
+    """The kinds that this object defines: a CustomResourceDefinition one, an APIService a version of a group."""

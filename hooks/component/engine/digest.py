@@ -1,0 +1,59 @@
+"""Digests of manifests and of Components. Equal objects have equal digests, in every process and version."""
+
+from __future__ import annotations
+
+import json
+import re
+from collections.abc import Mapping
+from hashlib import sha256
+
+from hooks.component.model.policies import ReconcilePolicy
+from hooks.meta.objects import Raw
+
+ONCE = "__once__"
+"""Digest of an object that is written only once, whatever its manifest says."""
+
+_canonical = json.JSONEncoder(sort_keys=True, separators=(",", ":"), check_circular=False).encode
+_WHOLE = re.compile(r"[:,\[]-?[0-9.]+(?:\.0|e\+)")
+"""Finds whole numbers that are written as fractions, and some other text."""
+
+
+def digest(value: object) -> str:
+    """Returns the digest of a JSON value. The order of keys does not matter, and 1.0 is the same number as 1."""
+    text = _canonical([value])
+    if (".0" in text or "e+" in text) and _WHOLE.search(text):
+        text = _canonical(json.loads(text, parse_float=_number))
+    return sha256(text.encode()).hexdigest()
+
+
+def object_digest(body: Raw, policy: ReconcilePolicy, component: str) -> str:
+    """Returns the digest of a manifest. It changes exactly when the policy asks for an update.
+
+    `component` is the digest of the Component.
+    """
+    if policy is ReconcilePolicy.ONCE:
+        return ONCE
+    if policy is ReconcilePolicy.ON_OBJECT_OR_COMPONENT_CHANGE:
+        return f"{digest(body)}@{component}"
+    return digest(body)
+
+
+def component_digest(component: Raw, references: Mapping[str, str]) -> str:
+    """Returns the digest of a live Component and of everything that it refers to.
+
+    `references` has a digest for each reference, by any name; it is empty if the object does not exist.
+    """
+    meta = component["metadata"]
+    return digest(
+        {
+            "generation": meta.get("generation"),
+            "annotations": meta.get("annotations") or {},
+            "spec": component.get("spec"),
+            "references": dict(references),
+        }
+    )
+
+
+def _number(text: str) -> int | float:
+    number = float(text)
+    return int(number) if number.is_integer() else number

@@ -1,0 +1,72 @@
+"""Which Component owns an object, and whether another one may take it over."""
+
+from __future__ import annotations
+
+from base64 import b32encode
+from hashlib import sha256
+from typing import Any, NamedTuple
+
+from hooks.component.model.names import ADOPTION_POLICY, OWNER_ID
+from hooks.component.model.policies import AdoptionPolicy
+from hooks.component.model.status import Key
+from hooks.meta.objects import Raw
+from hooks.meta.text import one_line
+
+
+class OwnerId(NamedTuple):
+    """Identifies a Component among those of all clusters."""
+
+    text: str
+    """Readable, for the annotation: `<uid of kube-system>/<namespace>/<name>`."""
+    label: str
+    """Hashed, since a label value has at most 63 characters."""
+
+    @property
+    def namespace(self) -> str:
+        """The Component's own Namespace."""
+        return self.text.split("/")[1]
+
+
+def owner_id(cluster: str, namespace: str, name: str) -> OwnerId:
+    """Returns the ID of a Component. `cluster` is the UID of the Namespace kube-system where the Component is."""
+    text = f"{cluster}/{namespace}/{name}"
+    return OwnerId(text, b32encode(sha256(text.encode()).digest()).decode().rstrip("=").lower())
+
+
+def is_ours(live: Raw, owner: OwnerId) -> bool:
+    """Says whether the live object has the owner's label."""
+    return bool(_mark(live, "labels") == owner.label)
+
+
+def has_owner(live: Raw) -> bool:
+    """Says whether the live object has the label of any owner."""
+    return bool(_mark(live, "labels"))
+
+
+def is_foreign(live: Raw, owner: OwnerId) -> bool:
+    """Says whether the live object has the label of another owner."""
+    return has_owner(live) and not is_ours(live, owner)
+
+
+def judge(live: Raw, owner: OwnerId, policy: AdoptionPolicy) -> str | None:
+    """Says why the Component may not take over an existing object that is new to its inventory. None: it may."""
+    label = _mark(live, "labels")
+    if label == owner.label or policy is AdoptionPolicy.ALWAYS:
+        return None
+    what = Key.of(live)
+    if label:
+        other = one_line(str(_mark(live, "annotations") or label))
+        return (
+            f"{what} already exists and is owned by {other}: remove it from one of the two Components, "
+            f"or set its annotation {ADOPTION_POLICY} to always"
+        )
+    if policy is AdoptionPolicy.NEVER:
+        return (
+            f"{what} already exists without owner, and its adoption policy is never: delete it, "
+            f"or set its annotation {ADOPTION_POLICY} to if-unowned"
+        )
+    return None
+
+
+def _mark(live: Raw, where: str) -> Any:
+    return (live["metadata"].get(where) or {}).get(OWNER_ID)

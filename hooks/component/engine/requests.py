@@ -1,0 +1,33 @@
+"""Makes many requests to the Kubernetes API at the same time."""
+
+from __future__ import annotations
+
+import asyncio
+from collections.abc import Awaitable, Iterable
+from typing import TypeVar
+
+from hooks.meta.outcomes import KubeFailure
+
+T = TypeVar("T")
+AT_ONCE = 20
+
+
+async def side_by_side(calls: Iterable[Awaitable[T]]) -> list[T]:
+    """Returns all results in the order of the calls, of which at most `AT_ONCE` run at the same time."""
+    turn = asyncio.Semaphore(AT_ONCE)
+
+    async def one(call: Awaitable[T]) -> T:
+        async with turn:
+            return await call
+
+    return list(await asyncio.gather(*map(one, calls)))
+
+
+async def all_of(calls: Iterable[Awaitable[T | KubeFailure]]) -> list[T] | KubeFailure:
+    """Returns all results, or the first failure."""
+    results: list[T] = []
+    for result in await side_by_side(calls):
+        if isinstance(result, KubeFailure):
+            return result
+        results.append(result)
+    return results

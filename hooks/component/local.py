@@ -1,0 +1,42 @@
+"""Local mode of the Component operator."""
+
+from __future__ import annotations
+
+from collections.abc import AsyncIterator, Mapping
+from contextlib import AsyncExitStack, asynccontextmanager
+from typing import Any
+
+from hooks import stack
+from hooks.clock import SystemClock, seeded
+from hooks.component.manifests import crds, names
+from hooks.component.model.names import GROUP
+from hooks.component.operator import METRICS, assemble
+from hooks.component.render.pool import Renderer
+from hooks.component.settings import Settings
+from hooks.stack.local import LocalOptions, install, load_settings, open_cluster
+
+
+@asynccontextmanager
+async def local(options: LocalOptions, environ: Mapping[str, str]) -> AsyncIterator[dict[str, Any]]:
+    """Runs Kubernetes, Metacontroller and the operator; yields their endpoints when all are ready.
+
+    Raises ValueError for invalid settings, `Unusable` for an invalid kubeconfig, `NotOurs` for a cluster with other
+    objects of the operator, and OSError if a directory or port is not available.
+    """
+    clock = SystemClock()
+    async with AsyncExitStack() as opened:
+        cluster = await open_cluster(opened, options, clock, name="component-hooks-local", group=GROUP)
+        settings = load_settings(Settings, environ, {})
+        renderer = Renderer()
+        opened.push_async_callback(renderer.aclose)
+        operator = assemble(
+            settings,
+            kube=cluster.kube,
+            http=await opened.enter_async_context(stack.pool()),
+            clock=clock,
+            chance=seeded(0),
+            telemetry=stack.start_telemetry(settings, clock, METRICS),
+            renderer=renderer,
+        )
+        yield await install(opened, cluster, operator, crds(), names, options)
+        await operator.gate.drain(2.0)

@@ -1,0 +1,10 @@
+"""CRDs, controllers, RBAC, samples and reference pages of the Component operator, generated from the models of its API.
+
+`hooks.cli.generate` writes the files; local mode applies the same CustomResourceDefinitions.
+"""
+
+from hooks.component.manifests.files import BANNER, FOLDERS, generated
+from hooks.component.manifests.kinds import crds, served
+from hooks.component.names import operator_names as names
+
+__all__ = ["BANNER", "FOLDERS", "crds", "generated", "names", "served"]

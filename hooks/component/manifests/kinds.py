@@ -1,0 +1,71 @@
+"""Describes the kinds Component, Blueprint and BlueprintVersion for the manifest writers."""
+
+from __future__ import annotations
+
+from typing import Any
+
+from hooks.component.manifests import samples
+from hooks.component.model.blueprint import BlueprintSpec, BlueprintStatus, BlueprintVersionSpec
+from hooks.component.model.names import GROUP, VERSION
+from hooks.component.model.spec import ComponentSpec
+from hooks.component.model.status import ComponentStatus
+from hooks.manifests import Served, custom_resource_definition
+from hooks.manifests.schema import Schema, structural, without
+from hooks.manifests.served import column
+from hooks.meta.objects import Raw
+
+_AGE = column("Age", ".metadata.creationTimestamp", "date")
+
+
+def crds() -> list[Raw]:
+    """Returns the CustomResourceDefinition of each kind."""
+    return [custom_resource_definition(GROUP, VERSION, kind) for kind in served()]
+
+
+def served() -> tuple[Served, ...]:
+    """Returns the description of each kind.
+
+    Blueprints need a status subresource: without one, Metacontroller does not start their controller.
+    """
+    component = Served(
+        names=_names("Component"),
+        columns=[
+            column("State", ".status.state"),
+            column("Reason", '.status.conditions[?(@.type=="Ready")].reason'),
+            _AGE,
+        ],
+        spec=without(structural(ComponentSpec), "default"),
+        status=_component_status(),
+        samples=samples.COMPONENTS,
+    )
+    blueprint = Served(
+        names=_names("Blueprint"),
+        columns=[_AGE],
+        spec=structural(BlueprintSpec),
+        status=structural(BlueprintStatus),
+        samples=samples.BLUEPRINTS,
+    )
+    version = Served(
+        names=_names("BlueprintVersion"),
+        columns=[_AGE],
+        spec=structural(BlueprintVersionSpec),
+        selectable=[".spec.blueprint"],
+    )
+    return component, blueprint, version
+
+
+def _names(kind: str) -> dict[str, Any]:
+    singular = kind.lower()
+    return {"kind": kind, "listKind": f"{kind}List", "plural": f"{singular}s", "singular": singular}
+
+
+def _component_status() -> Schema:
+    """Returns the schema of a Component's status.
+
+    `observedGeneration` is -1 by default. Otherwise some tools regard a new Component without a status as ready.
+    The inventory has no enums: it must stay valid if another version of the operator wrote it.
+    """
+    schema = without(structural(ComponentStatus), "default")
+    fields = schema["properties"]
+    inventory = without(fields["inventory"], "enum")
+    return {**schema, "properties": {**fields, "inventory": inventory}, "default": {"observedGeneration": -1}}

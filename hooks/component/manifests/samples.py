@@ -1,0 +1,90 @@
+"""Sample objects. Each sample of a Component uses the Blueprint of the same size.
+
+The full ones have all fields, except for `digest`: it would be wrong after each change of the Blueprint.
+"""
+
+from __future__ import annotations
+
+from typing import Any
+
+from hooks.component.model.names import API_VERSION
+from hooks.meta.objects import Raw
+
+
+def _sample(kind: str, spec: dict[str, Any]) -> Raw:
+    metadata = {"name": f"{kind.lower()}-sample", "namespace": "default"}
+    return {"apiVersion": API_VERSION, "kind": kind, "metadata": metadata, "spec": spec}
+
+
+_GREETING = """\
+apiVersion: v1
+kind: ConfigMap
+metadata:
+  name: greeting
+data:
+  text: hello
+"""
+_SHOP = """\
+apiVersion: apps/v1
+kind: Deployment
+metadata:
+  name: shop
+spec:
+  selector:
+    matchLabels:
+      app: shop
+  template:
+    metadata:
+      labels:
+        app: shop
+    spec:
+      containers:
+        - name: web
+          image: nginx
+"""
+_PATCH = """\
+- op: replace
+  path: /data/text
+  value: welcome
+"""
+
+BLUEPRINTS = {
+    "minimal": _sample("Blueprint", {"files": {"greeting.yaml": _GREETING}}),
+    "full": _sample("Blueprint", {"files": {"shop/greeting.yaml": _GREETING, "shop/web.yaml": _SHOP}}),
+}
+COMPONENTS = {
+    "minimal": _sample("Component", {"sourceRef": {"blueprint": {"name": "blueprint-sample"}}}),
+    "full": _sample(
+        "Component",
+        {
+            "sourceRef": {"blueprint": {"name": "blueprint-sample", "namespace": "default"}},
+            "path": "shop",
+            "revision": "generation:1",
+            "sticky": True,
+            "namespace": "shop",
+            "name": "shop",
+            "values": {"replicas": 2},
+            "valuesFrom": [{"name": "shop-values", "key": "values.yaml"}],
+            "decryption": {"provider": "sops", "secretRef": {"name": "shop-keys"}},
+            "postBuild": {
+                "substitute": {"region": "it"},
+                "substituteFrom": [{"name": "shop-variables"}],
+                "patches": [{"patch": _PATCH, "target": {"kind": "ConfigMap", "name": "greeting"}}],
+                "images": [{"name": "nginx", "newTag": "1.29"}],
+            },
+            "dependencies": [{"name": "database", "namespace": "default"}],
+            "serviceAccountName": "shop-installer",
+            "kubeConfig": {"secretRef": {"name": "shop-cluster", "key": "value"}},
+            "adoptionPolicy": "IfUnowned",
+            "updatePolicy": "SsaOverride",
+            "deletePolicy": "Delete",
+            "missingNamespacesPolicy": "Create",
+            "requeueInterval": "10m",
+            "retryInterval": "1m",
+            "timeout": "5m",
+            "reapplyInterval": "60m",
+            "suspend": False,
+            "additionalManagedTypes": [{"group": "*.example.com", "kind": "*"}],
+        },
+    ),
+}

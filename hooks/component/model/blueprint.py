@@ -1,0 +1,34 @@
+"""The kinds Blueprint, a source inside the cluster, and BlueprintVersion, its immutable snapshots."""
+
+from __future__ import annotations
+
+from hooks.component.model.spec import Part, Texts
+
+
+class BlueprintSpec(Part):
+    """Files that Components can use as their source."""
+
+    files: Texts = None
+    """Text of each file by its path."""
+
+
+class BlueprintStatus(Part):
+    """Observed state of a Blueprint."""
+
+    observedGeneration: int | None = None
+    """Generation of the spec that this status is about."""
+    message: str | None = None
+    """What the deletion waits for."""
+
+
+class BlueprintVersionSpec(Part):
+    """A version of a Blueprint. The operator creates it and deletes it when no Component uses it."""
+
+    blueprint: str
+    """Name of the Blueprint."""
+    digest: str
+    """Digest of the files."""
+    revision: str
+    """Generation of the Blueprint, as generation:N."""
+    files: dict[str, str] | None = None
+    """Text of each file by its path."""

@@ -1,0 +1,28 @@
+"""Names of the API, and of the labels and annotations that dependents carry. Users and other tools rely on them."""
+
+from __future__ import annotations
+
+GROUP = "core.cs.sap.com"
+VERSION = "v1alpha1"
+API_VERSION = f"{GROUP}/{VERSION}"
+
+NAME = "component-operator.cs.sap.com"
+"""Field manager, source of Events, and the finalizer on CRDs and APIServices that a Component manages."""
+PREFIX = f"{NAME}/"
+
+OWNER_ID = f"{PREFIX}owner-id"
+"""Label with the hashed ID of the owner, and annotation with the readable one."""
+DIGEST = f"{PREFIX}digest"
+"""Annotation with the digest of the manifest that was applied last."""
+
+ADOPTION_POLICY = f"{PREFIX}adoption-policy"
+RECONCILE_POLICY = f"{PREFIX}reconcile-policy"
+UPDATE_POLICY = f"{PREFIX}update-policy"
+DELETE_POLICY = f"{PREFIX}delete-policy"
+APPLY_ORDER = f"{PREFIX}apply-order"
+DELETE_ORDER = f"{PREFIX}delete-order"
+PURGE_ORDER = f"{PREFIX}purge-order"
+REAPPLY_INTERVAL = f"{PREFIX}reapply-interval"
+STATUS_HINT = f"{PREFIX}status-hint"
+DISABLE_EVENTS = f"{PREFIX}disable-events"
+"""On a Component: no Events on its dependents."""

@@ -1,0 +1,218 @@
+"""The spec of a Component. The CRD is generated from these models; a docstring is the description of its field."""
+
+from __future__ import annotations
+
+from typing import Annotated, Any
+
+from pydantic import BaseModel, ConfigDict, Field
+
+from hooks.component.model.policies import (
+    AdoptionPolicy,
+    ComponentDeletePolicy,
+    MissingNamespacesPolicy,
+    UpdatePolicy,
+)
+
+Duration = Annotated[str, Field(json_schema_extra={"pattern": r"^([0-9]+(\.[0-9]+)?(ns|us|µs|ms|s|m|h))+$"})]
+Name = Annotated[str, Field(min_length=1)]
+Texts = Annotated[dict[str, str] | None, Field(json_schema_extra={"nullable": True})]
+"""Texts by name. When a server-side apply empties such a map, the API server makes it null and then validates it."""
+
+
+class Part(BaseModel):
+    """Base of all parts of the API."""
+
+    model_config = ConfigDict(frozen=True, extra="ignore", use_attribute_docstrings=True)
+
+
+class ObjectRef(Part):
+    """A reference to an object that can be in another Namespace."""
+
+    name: str
+    """Name of the object."""
+    namespace: str | None = None
+    """Namespace of the object; the default is that of the Component."""
+
+
+class SecretRef(Part):
+    """A reference to a Secret in the Component's Namespace."""
+
+    name: Name
+    """Name of the Secret."""
+
+
+class SecretKeyRef(SecretRef):
+    """A reference to a key of a Secret in the Component's Namespace."""
+
+    key: Name | None = None
+    """Key in the Secret."""
+
+
+class HttpRepository(Part):
+    """An archive on an HTTP server."""
+
+    url: str = ""
+    """URL of a gzipped tar archive."""
+    digestHeader: str | None = None
+    """Response header that identifies the content; the default is ETag."""
+    revisionHeader: str | None = None
+    """Response header with the revision; the default is the digest header."""
+
+
+def _exactly_one(schema: dict[str, Any]) -> None:
+    """Adds the CEL rule that exactly one field of the schema is set."""
+    names = list(schema["properties"])
+    rule = f"[{', '.join(f'has(self.{name})' for name in names)}].exists_one(given, given)"
+    message = f"Exactly one of {', '.join(names[:-1])} and {names[-1]} must be set"
+    schema["x-kubernetes-validations"] = [{"rule": rule, "message": message}]
+
+
+class SourceRef(Part):
+    """Where the manifests come from. Set exactly one of these fields."""
+
+    model_config = ConfigDict(json_schema_extra=_exactly_one)
+
+    blueprint: ObjectRef | None = None
+    """A Blueprint: files in an object of this cluster."""
+    httpRepository: HttpRepository | None = None
+    """An archive on an HTTP server."""
+    fluxGitRepository: ObjectRef | None = None
+    """A GitRepository of Flux."""
+    fluxOciRepository: ObjectRef | None = None
+    """An OCIRepository of Flux."""
+    fluxBucket: ObjectRef | None = None
+    """A Bucket of Flux."""
+    fluxHelmChart: ObjectRef | None = None
+    """A HelmChart of Flux."""
+
+
+class Decryption(Part):
+    """How encrypted files of the source are decrypted."""
+
+    provider: str | None = None
+    """Only sops is supported, which is also the default."""
+    secretRef: SecretRef
+    """Secret with the private keys: age identities in keys that end with .agekey, PGP keys in keys that end with .asc."""  # noqa: E501 - one sentence, shown whole by kubectl explain
+
+
+class PatchTarget(Part):
+    """Selects the objects that a patch changes. All fields that are set must match."""
+
+    group: str | None = None
+    """API group, without the version."""
+    version: str | None = None
+    """API version, without the group."""
+    kind: str | None = None
+    """Kind."""
+    name: str | None = None
+    """Name, as a regular expression."""
+    namespace: str | None = None
+    """Namespace, as a regular expression."""
+    labelSelector: str | None = None
+    """Label selector."""
+    annotationSelector: str | None = None
+    """Selector for annotations, written like a label selector."""
+
+
+class Patch(Part):
+    """A patch for rendered objects."""
+
+    patch: str = ""
+    """A strategic merge patch or a list of JSON patch operations, as YAML."""
+    target: PatchTarget | None = None
+    """The objects to change; the default is the object that the patch names."""
+
+
+class Image(Part):
+    """Replaces a container image in all rendered objects."""
+
+    name: str
+    """Image to replace, without tag and digest."""
+    newName: str | None = None
+    """New name."""
+    newTag: str | None = None
+    """New tag."""
+    digest: str | None = None
+    """New digest, which replaces the tag."""
+
+
+class PostBuild(Part):
+    """Changes to the rendered objects."""
+
+    substitute: Texts = None
+    """Values for variables of the form ${name} in the rendered objects."""
+    substituteFrom: tuple[SecretRef, ...] | None = None
+    """Secrets whose keys are further variables. Values in substitute take precedence."""
+    patches: tuple[Patch, ...] | None = None
+    """Patches, applied after the substitution."""
+    images: tuple[Image, ...] | None = None
+    """Replacements of container images."""
+
+
+class KubeConfig(Part):
+    """Access to another cluster."""
+
+    secretRef: SecretKeyRef
+    """Secret with a kubeconfig. Without a key, the first of value, value.yaml and value.yml counts."""
+
+
+class TypeSelector(Part):
+    """Selects kinds of objects."""
+
+    group: str
+    """API group; * for all, or *.example.com for all groups below example.com."""
+    kind: str
+    """Kind; * for all."""
+
+
+class ComponentSpec(Part):
+    """Manifests that the operator brings to the cluster, keeps there, and removes again."""
+
+    sourceRef: SourceRef
+    """Where the manifests come from. Exactly one of its fields must be set."""
+    path: str | None = None
+    """Folder of the source that contains the manifests; the default is its top folder."""
+    revision: str | None = None
+    """The operator waits until the source has exactly this revision."""
+    digest: str | None = None
+    """The operator waits until the source has exactly this digest."""
+    sticky: bool | None = None
+    """While objects are being applied, newer versions of the source wait until all are ready or the timeout ends."""
+    namespace: str | None = None
+    """Namespace for objects whose manifest names none; the default is that of the Component."""
+    name: str | None = None
+    """Release name for charts and templates; the default is the name of the Component."""
+    values: Annotated[Any, Field(json_schema_extra={"x-kubernetes-preserve-unknown-fields": True})] = None
+    """Parameters for charts and templates, as an object."""
+    valuesFrom: tuple[SecretKeyRef, ...] | None = None
+    """Secrets with further parameters as YAML; later ones take precedence, and values over all of them. Without a key, the first of values, values.yaml and values.yml counts."""  # noqa: E501 - one text, shown whole by kubectl explain
+    decryption: Decryption | None = None
+    """How encrypted files of the source are decrypted."""
+    postBuild: PostBuild | None = None
+    """Changes to the rendered objects."""
+    dependencies: tuple[ObjectRef, ...] | None = None
+    """Components that must be ready before this one is applied. They are deleted after it."""
+    serviceAccountName: str | None = None
+    """ServiceAccount in the Component's Namespace with whose rights the objects are read and written."""
+    kubeConfig: KubeConfig | None = None
+    """Access to another cluster; the objects are created there."""
+    adoptionPolicy: AdoptionPolicy | None = None
+    """Whether objects that already exist are taken over; the default is IfUnowned."""
+    updatePolicy: UpdatePolicy | None = None
+    """How existing objects are updated; the default is SsaOverride."""
+    deletePolicy: ComponentDeletePolicy | None = None
+    """What happens to objects that are no longer needed; the default is Delete."""
+    missingNamespacesPolicy: MissingNamespacesPolicy | None = None
+    """Whether missing Namespaces are created; the default is Create."""
+    requeueInterval: Duration | None = None
+    """Time between two checks of a ready Component; the default is 10m."""
+    retryInterval: Duration | None = None
+    """Time until the next attempt after an error that can end without a change; the default is requeueInterval."""
+    timeout: Duration | None = None
+    """Time in which the objects should become ready; the default is requeueInterval. The operator continues later."""
+    reapplyInterval: str | None = None
+    """Time after which unchanged objects are applied again; the default is 60m."""
+    suspend: bool | None = None
+    """Nothing is applied while this is true. Deletion still works."""
+    additionalManagedTypes: tuple[TypeSelector, ...] | None = None
+    """Kinds whose definitions this Component installs indirectly. Their objects are applied last and deleted first, and foreign ones prevent the deletion of the Component."""  # noqa: E501 - one text, shown whole by kubectl explain

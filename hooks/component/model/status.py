@@ -1,0 +1,214 @@
+"""The status of a Component and the inventory of its dependents."""
+
+from __future__ import annotations
+
+from datetime import datetime
+from enum import StrEnum
+from typing import Annotated, NamedTuple
+
+from pydantic import Field
+
+from hooks.component.model.policies import AdoptionPolicy, DeletePolicy, ReconcilePolicy, UpdatePolicy
+from hooks.component.model.spec import Part
+from hooks.meta.objects import Raw
+
+
+class State(StrEnum):
+    """The coarse state of a Component."""
+
+    READY = "Ready"
+    PENDING = "Pending"
+    PROCESSING = "Processing"
+    DELETION_PENDING = "DeletionPending"
+    DELETING = "Deleting"
+    ERROR = "Error"
+
+
+class Reason(StrEnum):
+    """The reason of the condition Ready."""
+
+    FIRST_SEEN = "FirstSeen"
+    RETRYING = "Retrying"
+    RESTARTING = "Restarting"
+    PROCESSING = "Processing"
+    READY = "Ready"
+    ERROR = "Error"
+    TIMEOUT = "Timeout"
+    SUSPENDED = "Suspended"
+    DELETION_RETRYING = "DeletionRetrying"
+    DELETION_BLOCKED = "DeletionBlocked"
+    DELETION_PROCESSING = "DeletionProcessing"
+
+
+class Phase(StrEnum):
+    """Where a dependent is on its way."""
+
+    SCHEDULED_FOR_APPLICATION = "ScheduledForApplication"
+    CREATING = "Creating"
+    UPDATING = "Updating"
+    READY = "Ready"
+    SCHEDULED_FOR_COMPLETION = "ScheduledForCompletion"
+    COMPLETING = "Completing"
+    COMPLETED = "Completed"
+    SCHEDULED_FOR_DELETION = "ScheduledForDeletion"
+    DELETING = "Deleting"
+
+
+class Readiness(StrEnum):
+    """The state of a live object, in the words of kstatus."""
+
+    IN_PROGRESS = "InProgress"
+    CURRENT = "Current"
+    FAILED = "Failed"
+    TERMINATING = "Terminating"
+    UNKNOWN = "Unknown"
+    NOT_FOUND = "NotFound"
+
+
+class Key(NamedTuple):
+    """Identifies a dependent. The version is no part of it: one object can be read in several versions."""
+
+    group: str
+    kind: str
+    namespace: str
+    name: str
+
+    @classmethod
+    def of(cls, live: Raw) -> Key:
+        """Returns the key of a live object."""
+        meta = live["metadata"]
+        return cls(live["apiVersion"].rpartition("/")[0], live["kind"], meta.get("namespace", ""), meta["name"])
+
+    def __str__(self) -> str:
+        where = f"{self.namespace}/{self.name}" if self.namespace else self.name
+        return f"{self.kind} {where}"
+
+
+class ManagedType(Part):
+    """A kind that a dependent defines: a CustomResourceDefinition one kind, an APIService a version of a group."""
+
+    group: str
+    """API group."""
+    version: str
+    """Version; * for all."""
+    kind: str
+    """Kind; * for all."""
+
+
+class Item(Part):
+    """One dependent: an object that this Component manages or is about to create."""
+
+    group: str
+    """API group; empty for the core group."""
+    version: str
+    """API version."""
+    kind: str
+    """Kind."""
+    namespace: str = ""
+    """Namespace; empty for cluster-scoped objects."""
+    name: str
+    """Name."""
+    adoptionPolicy: AdoptionPolicy
+    """Whether an existing object is taken over."""
+    reconcilePolicy: ReconcilePolicy
+    """Which changes lead to an update."""
+    updatePolicy: UpdatePolicy
+    """How the object is updated."""
+    deletePolicy: DeletePolicy
+    """What happens to the object when it is no longer needed."""
+    applyOrder: int
+    """Wave in which the object is applied."""
+    deleteOrder: int
+    """Wave in which the object is deleted."""
+    managedTypes: tuple[ManagedType, ...] = ()
+    """Kinds that this object defines."""
+    digest: str
+    """Digest of the manifest; empty if the manifests no longer contain the object."""
+    phase: Phase | None = None
+    """Where the object is on its way: ScheduledForApplication, Creating, Updating, Ready, ScheduledForCompletion, Completing, Completed, ScheduledForDeletion or Deleting."""  # noqa: E501 - one text, shown whole by kubectl explain
+    status: Readiness | None = None
+    """State of the live object: InProgress, Current, Failed, Terminating, Unknown or NotFound."""
+    lastAppliedAt: datetime | None = None
+    """Time when the object was last written."""
+    since: datetime | None = None
+    """Time since when nothing needs the object any more."""
+
+    @property
+    def key(self) -> Key:
+        return Key(self.group, self.kind, self.namespace, self.name)
+
+    @property
+    def api_version(self) -> str:
+        return f"{self.group}/{self.version}" if self.group else self.version
+
+
+class Artifact(Part):
+    """A version of a source."""
+
+    url: str | None = None
+    """Where it can be downloaded."""
+    digest: str | None = None
+    """Digest of its content."""
+    revision: str | None = None
+    """Its revision."""
+
+
+class SourceStatus(Part):
+    """The version of the source that the operator works with."""
+
+    artifact: Artifact | None = None
+    """The version."""
+    digest: str | None = None
+    """Digest of the reference to the source."""
+
+
+class ConditionSchema(Part):
+    """A standard Kubernetes condition."""
+
+    type: str
+    """Always Ready."""
+    status: Annotated[str, Field(json_schema_extra={"enum": ["True", "False", "Unknown"]})]
+    """Whether the Component is ready."""
+    lastTransitionTime: datetime | None = None
+    """Time when the status of this condition last changed."""
+    reason: str | None = None
+    """Reason for the status, in one word."""
+    message: str | None = None
+    """Explanation of the status."""
+
+
+class ComponentStatus(Part):
+    """Observed state of a Component."""
+
+    observedGeneration: int = -1
+    """Generation of the spec that this status is about."""
+    appliedGeneration: int | None = None
+    """Generation of the spec that was last applied until all objects were ready."""
+    lastObservedAt: datetime | None = None
+    """Time of the last change of this status."""
+    lastAppliedAt: datetime | None = None
+    """Time when all objects were last ready."""
+    processingDigest: str | None = None
+    """Digest of the spec, the annotations and everything they refer to."""
+    processingSince: datetime | None = None
+    """Time since when the operator waits for objects to become ready. The timeout starts here."""
+    lastProcessingDigest: str | None = None
+    """The digest for which revision was last increased."""
+    revision: int | None = None
+    """Number of different versions that were processed. Charts see it as the release revision."""
+    conditions: tuple[ConditionSchema, ...] = ()
+    """The condition Ready."""
+    state: State | None = None
+    """Coarse state."""
+    inventory: tuple[Item, ...] = ()
+    """All dependents, in the order of their deletion. An object is created only after it is listed here."""
+    sourceRef: SourceStatus | None = None
+    """The version of the source that the operator works with."""
+    lastAttemptedDigest: str | None = None
+    """Digest of the source that was applied last, perhaps without success."""
+    lastAttemptedRevision: str | None = None
+    """Revision of the source that was applied last, perhaps without success."""
+    lastAppliedDigest: str | None = None
+    """Digest of the source with which all objects were last ready."""
+    lastAppliedRevision: str | None = None
+    """Revision of the source with which all objects were last ready."""

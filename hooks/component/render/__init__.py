@@ -1,0 +1,1 @@
+"""From the files of a source to Kubernetes objects, in a worker process."""

@@ -1,0 +1,88 @@
+"""Reads Kubernetes objects from YAML files with any number of documents."""
+
+from __future__ import annotations
+
+import re
+from collections.abc import Iterator, Mapping
+from typing import TYPE_CHECKING, Any
+
+from hooks.component.render.parser import Fault, parse
+
+if TYPE_CHECKING:
+    from hooks.meta.objects import Raw  # pydantic would double the worker's start time
+
+_MARKER = re.compile(r"^(?:---|\.\.\.)(?=[\s#]|\Z)", re.MULTILINE)
+
+
+def read(files: Mapping[str, str]) -> tuple[list[Raw], list[str]]:
+    """Returns the objects of all files in their order, and what is wrong with the files.
+
+    Lists are opened. A byte that is no UTF-8 is expected as a surrogate, as `surrogateescape` makes them.
+    """
+    objects: list[Raw] = []
+    faults: list[str] = []
+    for name, text in files.items():
+        if wrong := _no_text(text):
+            faults.append(f"{name}: {wrong}")
+            continue
+        for number, (line, document) in enumerate(_documents(text), 1):
+            found = parse(document)
+            where = f"{name}, document {number}"
+            if isinstance(found, Fault):
+                near = f", near line {line + found.line - 1}" if found.line else ""
+                faults.append(f"{where}{near}: {found.text}")
+            elif found:
+                for item in _opened(found):
+                    if isinstance(item, str):
+                        faults.append(f"{where}: {item}")
+                    else:
+                        objects.append(item)
+    return objects, faults
+
+
+def _no_text(text: str) -> str | None:
+    if "\0" in text:  # the parser, which is a C function, would stop there
+        return "the file contains a NUL character, so it is no YAML"
+    try:
+        text.encode()
+    except UnicodeEncodeError:
+        return "the file is not encoded in UTF-8"
+    return None
+
+
+def _documents(text: str) -> Iterator[tuple[int, str]]:
+    """Yields the documents that have content, each with the number of its first line."""
+    line = 1
+    for document in _MARKER.split(text.removeprefix("\ufeff")):
+        if any(_has_content(row) for row in document.split("\n")):
+            yield line, document
+        line += document.count("\n")
+
+
+def _has_content(row: str) -> bool:
+    """Whether a line is more than blank, a comment or a directive such as %YAML."""
+    return row.strip()[:1] not in ("", "#", "%")
+
+
+def _opened(found: Any, outer: Raw | None = None) -> Iterator[Raw | str]:
+    """Yields the object, or those in it if it is a list, and a text for each that is no Kubernetes object."""
+    if not isinstance(found, dict):
+        yield "an item of the list is no object"
+        return
+    if outer and outer["kind"] != "List":  # the items of a ConfigMapList need not say that they are ConfigMaps
+        found = {"apiVersion": outer["apiVersion"], "kind": outer["kind"].removesuffix("List"), **found}
+    if missing := [key for key in ("apiVersion", "kind") if not _is_name(found.get(key))]:
+        yield f"{' and '.join(missing)} must be set, as in every Kubernetes object"
+    elif found["kind"] == "List" or (found["kind"].endswith("List") and "items" in found):
+        items = found.get("items") or []
+        if not isinstance(items, list):
+            yield f"items of the {found['kind']} must be a list"
+            return
+        for item in items:
+            yield from _opened(item, found)
+    else:
+        yield found
+
+
+def _is_name(value: Any) -> bool:
+    return isinstance(value, str) and value != ""

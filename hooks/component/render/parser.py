@@ -1,0 +1,95 @@
+"""Reads one YAML document as Kubernetes does, with the Go parser in Helm's library. Only the worker imports it."""
+
+from __future__ import annotations
+
+import re
+from typing import TYPE_CHECKING, Any, NamedTuple
+
+from helm_python import HelmError, values_from_yaml
+
+if TYPE_CHECKING:
+    from hooks.meta.objects import Raw  # pydantic would double the worker's start time
+
+DEPTH = 200
+"""Levels that an object may have. Python's own JSON functions fail at about 1,000."""
+
+_FLOW = re.compile(r"\A((?:[ \t]*(?:#.*)?\r?\n)*[ \t]*)\{")
+_LONG = re.compile(r"([:,\[-][ \t]*)(-?[1-9]\d{15,18})(?=[ \t]*(?:[,\]}\r\n#]|\Z))")
+_MARK = "\ue000integer\ue000"
+
+_LINE = re.compile(r"(?:yaml: )?(?:line (\d+): )?")
+_WORDS = {
+    "cannot unmarshal array": "this is a list, but an object is needed",
+    "cannot unmarshal": "this is a single value, but an object is needed",
+    "invalid map key": "a key is no text; a value that begins with { needs quotes",
+    "unsupported map key": "a key is no text",
+    "unsupported value": "infinity and NaN need quotes, since JSON has no such numbers",
+}
+
+
+class Fault(NamedTuple):
+    """What the parser says about a document, and the line, if it names one."""
+
+    text: str
+    line: int | None = None
+
+
+_TOO_DEEP = Fault(f"the object has more than {DEPTH} levels")
+
+
+def parse(text: str) -> Raw | Fault:
+    """Returns the object in the text; it is empty if the document is."""
+    # The parser ignores what follows after a closing brace. Below a key, it reports it.
+    wrapped = _FLOW.sub(r"\1root: {", text)
+    # The parser reads numbers as floats, which changes integers above 2^53. As texts, they keep their digits.
+    kept = _LONG.sub(rf"\g<1>{_MARK}\g<2>", wrapped)
+    try:
+        value: Any = values_from_yaml(kept)
+    except HelmError as error:
+        return _in_plain_words(str(error))
+    except RecursionError:
+        return _TOO_DEEP
+    if wrapped != text:
+        value, *rest = value.values()
+        if rest:
+            return Fault("text follows after the closing brace; begin a new document with ---")
+    if _too_deep(value):
+        return _TOO_DEEP
+    read: Raw = _with_integers(value) if kept != wrapped else value
+    return read
+
+
+def _too_deep(value: Any) -> bool:
+    level = [value]
+    for _ in range(DEPTH):
+        level = [
+            child
+            for parent in level
+            for child in (parent.values() if isinstance(parent, dict) else parent)
+            if isinstance(child, dict | list)
+        ]
+        if not level:
+            return False
+    return True
+
+
+def _with_integers(value: Any) -> Any:
+    if isinstance(value, dict):
+        return {key.replace(_MARK, ""): _with_integers(item) for key, item in value.items()}
+    if isinstance(value, list):
+        return [_with_integers(item) for item in value]
+    if not isinstance(value, str) or _MARK not in value:
+        return value
+    digits = value.removeprefix(_MARK)
+    # A marker inside a longer text only looked like a number.
+    return int(digits) if re.fullmatch(r"-?\d+", digits) else value.replace(_MARK, "")
+
+
+def _in_plain_words(error: str) -> Fault:
+    """Removes Go's own words: `error converting YAML to JSON: yaml: line 2: ...`."""
+    said = error.replace(_MARK, "").removeprefix("error converting YAML to JSON: ")
+    start = _LINE.match(said)
+    assert start is not None
+    text = said[start.end() :]
+    plain = next((words for go, words in _WORDS.items() if go in text), text)
+    return Fault(plain, int(start[1]) if start[1] else None)

@@ -1,0 +1,1 @@
+"""From the reference to a source to its files in memory."""

@@ -1,0 +1,100 @@
+"""Reads the files of a Blueprint and keeps each version that a Component uses as a BlueprintVersion.
+
+The Blueprint's controller (`hooks.component.blueprints`) deletes the versions that no Component uses.
+"""
+
+from __future__ import annotations
+
+import re
+from collections.abc import Mapping
+from pathlib import PurePosixPath
+
+from hooks.component.model.blueprint import BlueprintSpec, BlueprintVersionSpec
+from hooks.component.model.resources import BLUEPRINT, BLUEPRINT_VERSION
+from hooks.component.model.spec import ComponentSpec
+from hooks.component.model.status import Artifact
+from hooks.component.sources.source import Missing, Refused, Resolved, Source, loaded, unmet_pin
+from hooks.component.sources.versions import Version
+from hooks.kube.objects import Objects
+from hooks.meta.deadline import Deadline
+from hooks.meta.outcomes import KubeFailure, Stale
+
+TOO_LARGE = re.compile(r"too large|larger than max")
+"""In the API server's refusal of an object that etcd does not take. Its HTTP status can be 413 or 500."""
+
+
+async def current(namespace: str, name: str, spec: ComponentSpec, objects: Objects, deadline: Deadline) -> Resolved:
+    """Returns the files that the Blueprint has now, after making sure that their version is stored."""
+    live = await objects.get(BLUEPRINT, namespace, name, deadline)
+    if isinstance(live, KubeFailure):
+        return live
+    if live is None:
+        return Missing(f"Blueprint {namespace}/{name} does not exist: create it, or change spec.sourceRef")
+    if live["metadata"].get("deletionTimestamp"):
+        return Missing(f"Blueprint {namespace}/{name} is being deleted: change spec.sourceRef to another source")
+    content = BlueprintSpec.model_validate(live.get("spec") or {})
+    files = content.files or {}
+    if fault := _fault(files):
+        return Refused(f"Blueprint {namespace}/{name}: {fault}")
+    version = Version.of(namespace, name, content)
+    revision = f"generation:{live['metadata'].get('generation', 0)}"
+    artifact = Artifact(url=version.url, digest=version.digest, revision=revision)
+    if unmet := unmet_pin(spec, artifact):
+        return unmet
+    return await _store(version, revision, files, objects, deadline) or loaded(artifact, files)
+
+
+async def stored(artifact: Artifact, objects: Objects, deadline: Deadline) -> Source | KubeFailure | None:
+    """Returns the files of a version that a Component's status names, also if the Blueprint has changed or is gone.
+
+    None means that the version is no longer stored.
+    """
+    version = Version.parse(artifact.url)
+    files = await _read(version, objects, deadline) if version else None
+    return loaded(artifact, files) if isinstance(files, dict) else files
+
+
+async def _read(version: Version, objects: Objects, deadline: Deadline) -> dict[str, str] | KubeFailure | None:
+    """Returns the files of a BlueprintVersion; None if it does not exist, or if somebody changed it."""
+    found = await objects.get(BLUEPRINT_VERSION, version.namespace, version.object_name, deadline)
+    if found is None or isinstance(found, KubeFailure):
+        return found
+    content = BlueprintSpec.model_validate(found.get("spec") or {})
+    same = Version.of(version.namespace, version.blueprint, content) == version
+    return content.files or {} if same else None
+
+
+async def _store(
+    version: Version, revision: str, files: dict[str, str], objects: Objects, deadline: Deadline
+) -> Refused | KubeFailure | None:
+    """Makes sure that the BlueprintVersion exists. Two Components can do this at once: both apply the same content."""
+    existing = await _read(version, objects, deadline)
+    if existing is not None:
+        return existing if isinstance(existing, KubeFailure) else None
+    spec = BlueprintVersionSpec(blueprint=version.blueprint, digest=version.digest, revision=revision, files=files)
+    snapshot = {
+        "apiVersion": BLUEPRINT_VERSION.api_version,
+        "kind": BLUEPRINT_VERSION.kind,
+        "metadata": {"namespace": version.namespace, "name": version.object_name},
+        "spec": spec.model_dump(),
+    }
+    answer = await objects.apply(BLUEPRINT_VERSION, snapshot, deadline)
+    if not isinstance(answer, KubeFailure | Stale):
+        return None
+    where = f"Blueprint {version.namespace}/{version.blueprint}"
+    if TOO_LARGE.search(answer.text):
+        return Refused(f"{where} is too large to store a copy of this version: use several Blueprints ({answer.text})")
+    text = f"cannot store a copy of this version of {where}: {answer.text}"
+    return answer._replace(text=text) if isinstance(answer, KubeFailure) else KubeFailure(text)
+
+
+def _fault(files: Mapping[str, str]) -> str | None:
+    """Finds a path that could not be the path of a file in a folder."""
+    for path in files:
+        pure = PurePosixPath(path)
+        if str(pure) != path or path == "." or pure.is_absolute() or ".." in pure.parts or "\0" in path:
+            return f"{path!r} in spec.files is no valid path: write it relative, without '.', '..' or empty parts"
+        for folder in pure.parents:
+            if str(folder) in files:
+                return f"{str(folder)!r} in spec.files is a file and the folder of {path!r}: rename one of them"
+    return None

@@ -1,0 +1,60 @@
+"""What a source gives to a Component, and why it cannot."""
+
+from __future__ import annotations
+
+import hashlib
+import json
+from collections.abc import Mapping
+from typing import Any, NamedTuple
+
+from hooks.component.model.spec import ComponentSpec
+from hooks.component.model.status import Artifact, SourceStatus
+from hooks.meta.outcomes import KubeFailure
+
+RETRY = 10.0
+"""Seconds until the next attempt after `Missing`."""
+
+
+class Source(NamedTuple):
+    """A version of a source. `status` is the Component's `status.sourceRef`; its digest is part of the Component's."""
+
+    status: SourceStatus
+    files: Mapping[str, str | bytes]
+    """Content of each file by its path."""
+
+
+class Missing(NamedTuple):
+    """The source is not there yet, or not in the wanted version. The caller tries again after `RETRY` seconds."""
+
+    text: str
+
+
+class Refused(NamedTuple):
+    """The Component or its source has a fault. Only a change of one of them helps."""
+
+    text: str
+
+
+Resolved = Source | Missing | Refused | KubeFailure
+
+
+def loaded(artifact: Artifact, files: Mapping[str, str | bytes]) -> Source:
+    """Returns the files with the digest of the reference, which changes with each field of the artifact."""
+    reference = sha256([artifact.url, artifact.digest, artifact.revision])
+    return Source(SourceStatus(artifact=artifact, digest=reference), files)
+
+
+def unmet_pin(spec: ComponentSpec, artifact: Artifact) -> Missing | None:
+    """Compares the version of the source with the one that the spec asks for."""
+    for field, wanted, found in (
+        ("digest", spec.digest, artifact.digest),
+        ("revision", spec.revision, artifact.revision),
+    ):
+        if wanted and wanted != found:
+            return Missing(f"spec.{field} is {wanted}, but the source has {found}: waiting until they are equal")
+    return None
+
+
+def sha256(value: Any) -> str:
+    """Returns the digest of a JSON value. The order of its keys does not matter."""
+    return hashlib.sha256(json.dumps(value, sort_keys=True, separators=(",", ":")).encode()).hexdigest()

@@ -1,0 +1,53 @@
+"""Names the versions of Blueprints. The files of each version are in an object of kind BlueprintVersion."""
+
+from __future__ import annotations
+
+import hashlib
+from typing import NamedTuple
+
+from hooks.component.model.blueprint import BlueprintSpec
+from hooks.component.sources.source import sha256
+
+SCHEME = "blueprint://"
+LONGEST = 253 - len("--") - 64
+"""Characters that the digest leaves for the Blueprint in the name of a BlueprintVersion."""
+
+
+class Version(NamedTuple):
+    """Identifies a version of a Blueprint by the digest of its spec."""
+
+    namespace: str
+    blueprint: str
+    digest: str
+
+    @classmethod
+    def of(cls, namespace: str, blueprint: str, spec: BlueprintSpec) -> Version:
+        return cls(namespace, blueprint, sha256({"files": spec.files or {}}))
+
+    @classmethod
+    def parse(cls, url: str | None) -> Version | None:
+        """Returns the version that an artifact's URL names; None for the URLs of other sources."""
+        parts = (url or "").removeprefix(SCHEME).split("/")
+        return cls(*parts) if (url or "").startswith(SCHEME) and len(parts) == 3 else None
+
+    @property
+    def url(self) -> str:
+        return f"{SCHEME}{self.namespace}/{self.blueprint}/{self.digest}"
+
+    @property
+    def object_name(self) -> str:
+        """Name of the BlueprintVersion, in the Namespace of the Blueprint."""
+        return f"{_stem(self.blueprint)}--{self.digest}"
+
+
+def belongs(object_name: str, blueprint: str) -> bool:
+    """Returns whether the BlueprintVersion with this name is a version of the Blueprint."""
+    return object_name.rpartition("--")[0] == _stem(blueprint)
+
+
+def _stem(blueprint: str) -> str:
+    """Returns the Blueprint's name; of a long one, the beginning and a hash, so that it stays unique and valid."""
+    if len(blueprint) <= LONGEST:
+        return blueprint
+    unique = hashlib.sha256(blueprint.encode()).hexdigest()[:16]
+    return f"{blueprint[: LONGEST - 17].rstrip('.-')}-{unique}"

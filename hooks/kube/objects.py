@@ -1,0 +1,164 @@
+"""Reads and writes objects of any kind. Every refusal is a value, never an exception.
+
+Writes return `Stale` if the live object is not the one that the caller has read, and nothing was changed then.
+A `KubeFailure` is permanent if the API server will refuse the same request again.
+"""
+
+from __future__ import annotations
+
+from collections.abc import Sequence
+from typing import Any
+from urllib.parse import quote
+
+from hooks.clock import Clock
+from hooks.http import AsyncClient, Response
+from hooks.kube.answers import MISFIT, body, found_nothing, refused_precondition, stale, trouble
+from hooks.kube.discovery import Discovery
+from hooks.kube.wire import JSON, MERGE_PATCH, Observe, Wire
+from hooks.meta.deadline import Deadline
+from hooks.meta.objects import Raw
+from hooks.meta.outcomes import KubeFailure, Stale
+from hooks.meta.resources import Resource, Resources
+
+PAGE = 500
+APPLY_PATCH = "application/apply-patch+yaml"
+JSON_PATCH = "application/json-patch+json"
+METADATA_LIST = "application/json;g=meta.k8s.io;v=v1;as=PartialObjectMetadataList,application/json"
+ABSENT = "1"
+"""The resourceVersion that no existing object has: an apply with it creates the object, or is refused with 409."""
+
+Written = Raw | Stale | KubeFailure
+
+
+class Objects:
+    """`manager` is the field manager of all writes."""
+
+    def __init__(self, client: AsyncClient, clock: Clock, manager: str, observe: Observe | None = None) -> None:
+        self._wire = Wire(client, clock, observe)
+        self._discovery = Discovery(self._wire)
+        self._manager = manager
+
+    async def resources(self, deadline: Deadline, fresh: bool = False) -> Resources | KubeFailure:
+        """Returns the kinds that the API server serves. `fresh` asks it in any case."""
+        return await self._discovery.resources(deadline, fresh)
+
+    async def get(self, resource: Resource, namespace: str, name: str, deadline: Deadline) -> Raw | KubeFailure | None:
+        """Returns the live object, or None if it does not exist."""
+        answer = await self._ask("GET", resource, namespace, name, deadline)
+        if isinstance(answer, KubeFailure):
+            return answer
+        if answer.status_code == 200:
+            return _object(answer)
+        return None if found_nothing(answer) else trouble(answer)
+
+    async def list(
+        self,
+        resource: Resource,
+        deadline: Deadline,
+        *,
+        selector: str = "",
+        namespace: str = "",
+        metadata_only: bool = False,
+        most: int | None = None,
+    ) -> list[Raw] | KubeFailure:
+        """Returns the objects that match the label selector, in all Namespaces by default.
+
+        `most` ends the list early, for callers that only ask whether there are any.
+        """
+        found: list[Raw] = []
+        query = {"limit": str(min(PAGE, most or PAGE)), **({"labelSelector": selector} if selector else {})}
+        headers = {"Accept": METADATA_LIST} if metadata_only else {}
+        while True:
+            answer = await self._ask("GET", resource, namespace, None, deadline, query=query, headers=headers)
+            if isinstance(answer, KubeFailure):
+                return answer
+            page = body(answer)
+            if answer.status_code != 200 or "items" not in page:
+                return trouble(answer)
+            # The items of a list have neither kind nor apiVersion. An empty list of metadata has the items null.
+            items = page["items"] or ()
+            found += [{**item, "apiVersion": resource.api_version, "kind": resource.kind} for item in items]
+            token = (page.get("metadata") or {}).get("continue")
+            if not token or (most is not None and len(found) >= most):
+                return found
+            query["continue"] = str(token)
+
+    async def apply(self, resource: Resource, obj: Raw, deadline: Deadline) -> Written:
+        """Applies the object server-side and takes over fields of other managers.
+
+        `metadata.resourceVersion` fences the write; with `ABSENT`, the object is created or the answer is `Stale`.
+        """
+        query = {"fieldManager": self._manager, "force": "true"}
+        return await self._write("PATCH", resource, obj, deadline, query=query, content=obj, media=APPLY_PATCH)
+
+    async def create(self, resource: Resource, obj: Raw, deadline: Deadline) -> Written:
+        """Creates the object. `Stale` means that it already exists."""
+        namespace = obj["metadata"].get("namespace", "")
+        query = {"fieldManager": self._manager}
+        return _written(
+            resource, await self._ask("POST", resource, namespace, None, deadline, query=query, content=obj)
+        )
+
+    async def replace(self, resource: Resource, obj: Raw, deadline: Deadline) -> Written:
+        """Replaces the live object, if it still has the given `metadata.resourceVersion`."""
+        return await self._write("PUT", resource, obj, deadline, query={"fieldManager": self._manager}, content=obj)
+
+    async def patch(self, resource: Resource, obj: Raw, change: Raw | Sequence[Raw], deadline: Deadline) -> Written:
+        """Changes the live object that `obj` names: by a merge patch, or by a list of JSON patch operations.
+
+        `metadata.resourceVersion` in the merge patch, or a test of it in the JSON patch, fences the write.
+        """
+        media = MERGE_PATCH if isinstance(change, dict) else JSON_PATCH
+        query = {"fieldManager": self._manager}
+        return await self._write("PATCH", resource, obj, deadline, query=query, content=change, media=media)
+
+    async def delete(self, resource: Resource, obj: Raw, deadline: Deadline) -> Written | None:
+        """Deletes exactly the object that was read: with its uid and resourceVersion.
+
+        Returns None if it is gone, or the object if it still waits for its finalizers. What it owns goes later.
+        """
+        meta = obj["metadata"]
+        options = {
+            "apiVersion": "v1",
+            "kind": "DeleteOptions",
+            "propagationPolicy": "Background",
+            "preconditions": {"uid": meta["uid"], "resourceVersion": meta["resourceVersion"]},
+        }
+        answer = await self._ask(
+            "DELETE", resource, meta.get("namespace", ""), meta["name"], deadline, content=options, media=JSON
+        )
+        if isinstance(answer, KubeFailure):
+            return answer
+        # For some kinds, such as ServiceAccount, the answer is the object although it is gone.
+        if found_nothing(answer) or (answer.is_success and "deletionTimestamp" not in body(answer).get("metadata", {})):
+            return None
+        return stale(answer) if refused_precondition(answer) else _written(resource, answer)
+
+    async def _write(self, method: str, resource: Resource, obj: Raw, deadline: Deadline, **request: Any) -> Written:
+        meta = obj["metadata"]
+        answer = await self._ask(method, resource, meta.get("namespace", ""), meta["name"], deadline, **request)
+        return _written(resource, answer)
+
+    async def _ask(
+        self, method: str, resource: Resource, namespace: str, name: str | None, deadline: Deadline, **request: Any
+    ) -> Response | KubeFailure:
+        root = f"/apis/{resource.group}/{resource.version}" if resource.group else f"/api/{resource.version}"
+        parts = [*(("namespaces", namespace) if namespace else ()), resource.plural, *(() if name is None else (name,))]
+        if any(part in ("", ".", "..") for part in parts):  # such a part would lead to another path
+            return KubeFailure(f"{name!r} in {namespace!r} is no valid name of an object", permanent=True)
+        path = "/".join([root, *(quote(part, safe=":") for part in parts)])
+        return await self._wire.ask(method, path, deadline, what=resource.plural, **request)
+
+
+def _written(resource: Resource, answer: Response | KubeFailure) -> Written:
+    if isinstance(answer, KubeFailure):
+        return answer
+    if answer.is_success:
+        return _object(answer)
+    misfit = answer.status_code == 422 and str(body(answer).get("message")).startswith(MISFIT)
+    outdated = misfit or refused_precondition(answer) or found_nothing(answer, resource.plural)
+    return stale(answer) if outdated else trouble(answer)
+
+
+def _object(answer: Response) -> Raw | KubeFailure:
+    return body(answer) or KubeFailure(f"the Kubernetes API answered {answer.status_code} without an object")

@@ -1,0 +1,1 @@
+"""Kubernetes' own controllers: garbage collection, deletion of Namespaces, status of CRDs and workloads."""

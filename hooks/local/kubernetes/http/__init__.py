@@ -1,0 +1,1 @@
+"""Requests and responses: paths, content types, discovery, OpenAPI, and the calls of kubectl."""

@@ -1,0 +1,1 @@
+"""Stored objects: reading, writing, patching, applying, listing and watching them."""

@@ -1,0 +1,116 @@
+"""The fields of an object as paths, and their `fieldsV1` form in `managedFields`.
+
+A path is a tuple of steps: `f:` a field, `k:` a list item by its keys, `v:` an item of a set, `i:` an item by its
+index. The format is that of structured-merge-diff, package `fieldpath`.
+"""
+
+from __future__ import annotations
+
+import json
+from collections.abc import Iterable, Iterator
+from typing import Any
+
+from hooks.local.kubernetes.kinds.resources import Resource
+from hooks.local.kubernetes.objects import Object
+from hooks.local.kubernetes.registry.naming import METADATA
+from hooks.local.kubernetes.schema.lists import TYPE, identity
+from hooks.local.kubernetes.schema.structural import member
+
+Step = str
+FieldPath = tuple[Step, ...]
+Leaves = dict[FieldPath, Any]
+"""Each path with its value; None for a list item."""
+
+_UNOWNED = frozenset(
+    "name namespace uid creationTimestamp resourceVersion generation managedFields selfLink deletionTimestamp"
+    " deletionGracePeriodSeconds generateName".split()
+)
+
+
+def ownable(resource: Resource, obj: Object, part: str) -> Object:
+    """Returns the fields that a manager can own by writing this part of the object."""
+    if part == "status":
+        return {"status": obj["status"]} if "status" in obj else {}
+    body = {name: value for name, value in obj.items() if name not in ("apiVersion", "kind", "metadata")}
+    if resource.status:
+        body.pop("status", None)
+    meta = {name: value for name, value in (obj.get("metadata") or {}).items() if name not in _UNOWNED}
+    return {"metadata": meta, **body} if meta else body
+
+
+def schema_of(resource: Resource) -> Object:
+    """Returns the schema of the whole object, including metadata."""
+    source = resource.schema.source
+    return {**source, "properties": {**(source.get("properties") or {}), "metadata": METADATA}}
+
+
+def leaves(value: Any, schema: Object) -> Leaves:
+    return dict(_walk(value, schema, ()))
+
+
+def _walk(value: Any, schema: Object, path: FieldPath) -> Iterator[tuple[FieldPath, Any]]:
+    if isinstance(value, dict) and value and schema.get("x-kubernetes-map-type") != "atomic":
+        for name, item in value.items():
+            yield from _walk(item, member(schema, name) or {}, (*path, f"f:{name}"))
+    elif isinstance(value, list) and value and granular(schema):
+        for item in value:
+            yield from _walk_item(item, schema, path)
+    elif path:
+        yield path, value
+
+
+def _walk_item(item: Any, schema: Object, path: FieldPath) -> Iterator[tuple[FieldPath, Any]]:
+    here = (*path, item_step(item, schema))
+    yield here, None
+    if schema[TYPE] == "map":
+        yield from _walk(item, schema.get("items") or {}, here)
+
+
+def granular(schema: Object) -> bool:
+    return schema.get(TYPE) in ("map", "set")
+
+
+def item_step(item: Any, schema: Object) -> Step:
+    mark = "k" if schema[TYPE] == "map" and isinstance(item, dict) else "v"
+    return f"{mark}:{json.dumps(identity(item, schema), sort_keys=True, separators=(',', ':'))}"
+
+
+def encode(paths: Iterable[FieldPath]) -> Object:
+    """Encodes paths as `fieldsV1`: nested maps, with `.` for a path that has other paths below it."""
+    root: Object = {}
+    for path in sorted(paths):
+        node = root
+        for step in path:
+            node = node.setdefault(step, {})
+        node["."] = {}
+    return _tidy(root)
+
+
+def _tidy(node: Object) -> Object:
+    if set(node) == {"."}:
+        return {}
+    return {step: _tidy(inner) if step != "." else {} for step, inner in node.items()}
+
+
+def decode(fields: Object, path: FieldPath = ()) -> Iterator[FieldPath]:
+    for step, inner in fields.items():
+        if step == ".":
+            yield path
+        elif inner:
+            yield from decode(inner, (*path, step))
+        else:
+            yield (*path, step)
+
+
+def readable(path: FieldPath) -> str:
+    """Formats a path for error messages: `.spec.ports[name="a"].port`."""
+    return "".join(_readable_step(step) for step in path)
+
+
+def _readable_step(step: Step) -> str:
+    mark, _, text = step.partition(":")
+    if mark == "f":
+        return f".{text}"
+    if mark in ("v", "i"):
+        return f"[={text}]" if mark == "v" else f"[{text}]"
+    return "[" + ",".join(f"{name}={json.dumps(value)}" for name, value in json.loads(text).items()) + "]"

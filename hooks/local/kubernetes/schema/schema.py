@@ -1,0 +1,78 @@
+"""Applies a schema to objects: removes unknown fields, adds defaults, validates.
+
+An update does not fail because of invalid values that it did not change (validation ratcheting). So objects stored
+under an older schema can still be changed and deleted.
+"""
+
+from __future__ import annotations
+
+from functools import cached_property
+from typing import Any
+
+from jsonschema_rs import Draft202012Validator
+
+from hooks.local.kubernetes.objects import Object
+from hooks.local.kubernetes.schema import cel
+from hooks.local.kubernetes.schema.faults import Fault, invalid_value
+from hooks.local.kubernetes.schema.lists import duplicates
+from hooks.local.kubernetes.schema.structural import fill, prune
+from hooks.local.kubernetes.schema.validation import Path, findings, validator
+
+_UNCHECKED = (
+    "some validation rules were not checked because the object was invalid; correct the existing errors to complete"
+    " validation"
+)
+_MISSING = object()
+
+
+class Schema:
+    """A compiled schema. Raises ValueError for an invalid CEL rule."""
+
+    def __init__(self, source: Object) -> None:
+        self.source = source
+        fields = {name: inner for name, inner in (source.get("properties") or {}).items() if name not in _ENVELOPE}
+        self._body: Object = {**source, "properties": fields}
+        self._rules = cel.compile_rules(source)
+
+    @cached_property
+    def _checker(self) -> Draft202012Validator:
+        """Compiled at the first use, because most built-in kinds are never used."""
+        return validator(self.source)
+
+    def prune(self, obj: Object) -> tuple[Object, list[str]]:
+        """Returns the object without unknown fields, and the paths of these. Does not check the metadata."""
+        unknown: list[str] = []
+        body = {name: value for name, value in obj.items() if name not in _ENVELOPE}
+        kept = prune(body, self._body, "", unknown)
+        return {**{name: obj[name] for name in _ENVELOPE if name in obj}, **kept}, unknown
+
+    def fill(self, obj: Object, applied: bool) -> Object:
+        filled: Object = fill(obj, self._body, applied)
+        return filled
+
+    def validate(self, new: Object, old: Object | None) -> list[Fault]:
+        """Returns the errors in `new`, except for values that are unchanged since `old`."""
+        found = [*findings(self._checker, new), *duplicates(self.source, new)]
+        faults = [fault for path, fault in found if not _unchanged(path, new, old)]
+        if found:
+            return [*faults, invalid_value("", None, _UNCHECKED)] if faults and self._rules else faults
+        verdicts = cel.check(self._rules, new, old)
+        return [fault for path, moves, fault in verdicts if moves or not _unchanged(path, new, old)]
+
+
+_ENVELOPE = ("apiVersion", "kind", "metadata")
+
+
+def _unchanged(path: Path, new: Any, old: Any) -> bool:
+    """Whether the value at `path` is the same in both objects. For list items, the whole list must be the same."""
+    if old is None:
+        return False
+    for step in path:
+        if isinstance(step, int):
+            break
+        new, old = _at(new, step), _at(old, step)
+    return bool(new == old and new is not _MISSING)
+
+
+def _at(value: Any, step: str) -> Any:
+    return value.get(step, _MISSING) if isinstance(value, dict) else _MISSING

@@ -1,0 +1,78 @@
+"""Removes unknown fields and adds defaults, as the Kubernetes page on CustomResourceDefinitions describes."""
+
+from __future__ import annotations
+
+from copy import deepcopy
+from typing import Any
+
+from hooks.local.kubernetes.objects import Object
+
+KEEP = "x-kubernetes-preserve-unknown-fields"
+EMBEDDED = "x-kubernetes-embedded-resource"
+_ENVELOPE = frozenset({"apiVersion", "kind", "metadata"})
+
+
+def prune(value: Any, schema: Object, path: str, unknown: list[str]) -> Any:
+    """Returns a copy without unknown fields, and adds their paths to `unknown`."""
+    if isinstance(value, dict):
+        return _prune_map(value, schema, path, unknown)
+    if isinstance(value, list):
+        items = schema.get("items") or {KEEP: True}
+        return [prune(item, items, f"{path}[{index}]", unknown) for index, item in enumerate(value)]
+    return value
+
+
+def _prune_map(value: Object, schema: Object, path: str, unknown: list[str]) -> Object:
+    kept: Object = {}
+    for name, item in value.items():
+        inner = allowed(schema, name)
+        where = f"{path}.{name}" if path else name
+        if inner is None:
+            unknown.append(where)
+        else:
+            kept[name] = prune(item, inner, where, unknown)
+    return kept
+
+
+def allowed(schema: Object, name: str) -> Object | None:
+    """Returns the schema of a field, which is empty for undeclared fields that are kept; None if it is unknown."""
+    inner = member(schema, name)
+    if inner is not None:
+        return inner
+    if schema.get(KEEP) or (schema.get(EMBEDDED) and name in _ENVELOPE):
+        return {KEEP: True}
+    return None
+
+
+def member(schema: Object, name: str) -> Object | None:
+    """Returns the schema of a declared field, or of a map's values."""
+    declared = schema.get("properties") or {}
+    if name in declared:
+        found: Object = declared[name]
+        return found
+    rest = schema.get("additionalProperties")
+    if rest is True:
+        return {KEEP: True, "nullable": True}
+    return rest if isinstance(rest, dict) else None
+
+
+def fill(value: Any, schema: Object, applied: bool = False) -> Any:
+    """Returns a copy with defaults for missing fields. A field that is null, but not nullable, counts as missing.
+
+    Not so after a server-side apply (`applied`): then only a default replaces null, and the validation refuses others.
+    """
+    if isinstance(value, list) and schema.get("items"):
+        return [fill(item, schema["items"], applied) for item in value]
+    if not isinstance(value, dict):
+        return value
+    filled = {name: item for name, item in value.items() if not _yields(item, member(schema, name), applied)}
+    for name, inner in (schema.get("properties") or {}).items():
+        if name not in filled and "default" in inner:
+            filled[name] = deepcopy(inner["default"])
+    return {name: fill(item, member(schema, name) or {}, applied) for name, item in filled.items()}
+
+
+def _yields(item: Any, schema: Object | None, applied: bool) -> bool:
+    if item is not None or schema is None or schema.get("nullable"):
+        return False
+    return "default" in schema or not applied

@@ -1,0 +1,101 @@
+"""Generates values.yaml, values.schema.json and README.md of a Helm chart from a table of values."""
+
+from __future__ import annotations
+
+import json
+import textwrap
+from collections.abc import Iterable, Iterator
+from typing import Any, NamedTuple
+
+from hooks.manifests.schema import Schema
+
+
+class Value(NamedTuple):
+    """One value of the chart. `about` describes it; `shown` is False if values.yaml does not contain it."""
+
+    path: str
+    default: Any
+    schema: Schema
+    about: str
+    shown: bool = True
+
+
+def values(banner: str, table: Iterable[Value]) -> str:
+    """Returns values.yaml: the defaults in the order of the table, each below its description."""
+    lines = [f"# {banner}", "# README.md describes all values in one table."]
+    open_path: list[str] = []
+    for value in table:
+        if value.shown:
+            *parents, name = value.path.split(".")
+            lines += [*_opened(open_path, parents), *_leaf(value, name, "  " * len(parents))]
+            open_path = parents
+    return "\n".join(lines) + "\n"
+
+
+def _opened(before: list[str], parents: list[str]) -> Iterator[str]:
+    """Returns the lines that open new mappings. Values of one mapping must be neighbours in the table."""
+    same = next(
+        (i for i, (a, b) in enumerate(zip(before, parents, strict=False)) if a != b), min(len(before), len(parents))
+    )
+    if not parents or same == 0:
+        yield ""
+    for depth in range(same, len(parents)):
+        yield f"{'  ' * depth}{parents[depth]}:"
+
+
+def _leaf(value: Value, name: str, indent: str) -> Iterator[str]:
+    for line in textwrap.wrap(value.about.replace("**", ""), 110 - len(indent)):
+        yield f"{indent}# {line}"
+    yield from (f"{indent}{line}" for line in _assigned(name, value.default))
+
+
+def _assigned(name: str, default: Any) -> Iterator[str]:
+    if isinstance(default, dict) and default:
+        yield f"{name}:"
+        for inner, value in default.items():
+            yield from (f"  {line}" for line in _assigned(inner, value))
+    else:
+        yield f"{name}: {json.dumps(default)}"
+
+
+def schema(banner: str, table: Iterable[Value]) -> str:
+    """Returns values.schema.json, which rejects values that are not in the table."""
+    top: Schema = {"$comment": banner, "$schema": "http://json-schema.org/draft-07/schema#", **_closed()}
+    for value in table:
+        *parents, name = value.path.split(".")
+        place = top
+        for parent in parents:
+            _require(place, parent)
+            place = place["properties"].setdefault(parent, _closed())
+        if value.shown and value.schema["type"] not in ("object", "array"):
+            _require(place, name)
+        place["properties"][name] = {**value.schema, "description": value.about.replace("**", "")}
+    top["properties"]["global"] = {
+        "type": "object",
+        "description": "global values, which Helm passes to every chart; ignored",
+    }
+    # `is_generated` looks for the banner in the first line, and json.dumps writes only the brace there.
+    return json.dumps(top, indent=2, ensure_ascii=False).replace("{\n  ", "{", 1) + "\n"
+
+
+def _closed() -> Schema:
+    return {"type": "object", "additionalProperties": False, "required": [], "properties": {}}
+
+
+def _require(place: Schema, name: str) -> None:
+    """Makes a property required: if a user sets it to null, the schema rejects that before a template fails."""
+    if name not in place["required"]:
+        place["required"].append(name)
+
+
+def readme(banner: str, before: str, table: Iterable[Value], after: str) -> str:
+    """Returns README.md: the table of values between two handwritten texts."""
+    rows = "".join(f"| `{value.path}` | {_default(value)} | {value.about} |\n" for value in table)
+    head = f"<!-- {banner} -->\n"
+    return f"{head}{before}\n## Values\n\n| Value | Default | Description |\n|---|---|---|\n{rows}\n{after}"
+
+
+def _default(value: Value) -> str:
+    if not value.shown or value.default == "":
+        return ""
+    return f"`{json.dumps(value.default) if not isinstance(value.default, str) else value.default}`"

@@ -1,0 +1,27 @@
+"""Names of an operator's installation. `controllers` and `rbac` build their manifests with them."""
+
+from __future__ import annotations
+
+from typing import NamedTuple
+
+
+class OperatorNames(NamedTuple):
+    """API group, version and plurals of the kinds, and names of the installed objects."""
+
+    group: str
+    version: str
+    plurals: tuple[str, ...]
+    namespace: str
+    account: str
+    """ServiceAccount of the webhooks, and the name of its ClusterRole."""
+    metacontroller_role: str
+    """ClusterRole with the rights that Metacontroller needs for these kinds."""
+    base_url: str
+    """URL at which Metacontroller calls the webhooks, without a final slash."""
+    ignore_status_changes: bool = False
+    """Whether a change of only the status triggers no pass. For operators whose passes read the live object."""
+
+    @property
+    def aggregate_label(self) -> str:
+        """Label of the ClusterRoles that can be aggregated into Metacontroller's ClusterRole."""
+        return f"rbac.{self.group}/aggregate-to-metacontroller"

@@ -1,0 +1,41 @@
+"""The kinds that an API server serves, as its discovery documents list them."""
+
+from __future__ import annotations
+
+from collections.abc import Iterable, Iterator
+from typing import NamedTuple
+
+
+class Resource(NamedTuple):
+    """A kind in one version."""
+
+    group: str
+    version: str
+    kind: str
+    plural: str
+    namespaced: bool
+    verbs: frozenset[str] = frozenset()
+
+    @property
+    def api_version(self) -> str:
+        return f"{self.group}/{self.version}" if self.group else self.version
+
+
+class Resources:
+    """All kinds that the API server serves; the preferred version of a group comes first."""
+
+    def __init__(self, found: Iterable[Resource], unavailable: frozenset[str] = frozenset()) -> None:
+        self._by_kind: dict[tuple[str, str], list[Resource]] = {}
+        for resource in found:
+            self._by_kind.setdefault((resource.group, resource.kind), []).append(resource)
+        self.unavailable = unavailable
+        """Groups of which the API server cannot say now what they serve."""
+
+    def __iter__(self) -> Iterator[Resource]:
+        """Yields each kind once, in its preferred version."""
+        return (versions[0] for versions in self._by_kind.values())
+
+    def find(self, group: str, kind: str, version: str = "") -> Resource | None:
+        """Returns the kind in this version; without a version, in the preferred one."""
+        versions = self._by_kind.get((group, kind), [])
+        return next((resource for resource in versions if version in ("", resource.version)), None)

@@ -1,0 +1,88 @@
+"""Fenced patches of the object that a pass is about, and the check that the hook call shows its live version."""
+
+from __future__ import annotations
+
+from collections.abc import Mapping
+from typing import NamedTuple
+
+from hooks.contract.requests import Parent
+from hooks.meta.deadline import Deadline
+from hooks.meta.objects import Raw
+from hooks.meta.outcomes import KubeFailure, Patched, Stale
+from hooks.runtime.ports import KubePort
+
+
+class SchemaChanged(NamedTuple):
+    """The hook call shows the live version, but read under an older schema of the CRD. Nothing was done.
+
+    A changed schema prunes or defaults fields without a new resourceVersion, so no watch reports it.
+    """
+
+    raw: Raw
+    """The object as it is now."""
+
+
+async def patch_metadata(
+    kube: KubePort,
+    plural: str,
+    parent: Parent,
+    deadline: Deadline,
+    annotations: Mapping[str, str | None],
+    labels: Mapping[str, str | None],
+    resource_version: str | None = None,
+) -> Patched | Stale | KubeFailure:
+    """Merges annotations and labels, fenced by the UID and the version in the hook call or in a later response."""
+    meta = parent.metadata
+    version = resource_version or meta.resourceVersion
+    if not version:
+        return Stale("the hook call has no resourceVersion, so a write could not be fenced")
+    return await kube.patch_metadata(
+        plural,
+        meta.namespace or "",
+        meta.name,
+        uid=meta.uid,
+        resource_version=version,
+        annotations=annotations,
+        labels=labels,
+        deadline=deadline,
+    )
+
+
+async def check_fresh(
+    kube: KubePort, plural: str, parent: Parent, deadline: Deadline, whole: bool = False
+) -> Stale | KubeFailure | SchemaChanged | None:
+    """Reads the live object and rejects the hook call if it shows another version.
+
+    `whole`: also compares the content, so that a forged call cannot cause a write.
+    """
+    meta = parent.metadata
+    raw = await kube.get_object(plural, meta.namespace or "", meta.name, deadline)
+    if isinstance(raw, KubeFailure):
+        return raw
+    live = (raw or {}).get("metadata", {})
+    if live.get("uid") != meta.uid or bool(live.get("deletionTimestamp")) != meta.deleting:
+        return Stale("the live object is another one, or its deletion has just started")
+    if live.get("resourceVersion") != meta.resourceVersion:
+        return Stale("the object has changed since the hook call")
+    return _compare(raw or {}, parent) if whole else None
+
+
+def _compare(raw: Raw, parent: Parent) -> Stale | SchemaChanged | None:
+    """Compares two objects of the same version. If all common fields are equal, only the schema changed."""
+    live = Parent.model_validate(raw)
+    if live.metadata == parent.metadata:
+        now, shown = (live.spec, live.status or {}), (parent.spec, parent.status or {})
+        if now == shown:
+            return None
+        if _consistent(now, shown):
+            return SchemaChanged(raw)
+    return Stale("the live object has other values than the hook call")
+
+
+def _consistent(one: object, other: object) -> bool:
+    """Whether both have the same values in all fields that both have."""
+    if isinstance(one, dict) and isinstance(other, dict):
+        return all(_consistent(one[name], other[name]) for name in one.keys() & other.keys())
+    if isinstance(one, (list, tuple)) and isinstance(other, (list, tuple)):
+        return len(one) == len(other) and all(map(_consistent, one, other))
+    return one == other

@@ -1,0 +1,73 @@
+"""The Kubernetes API and the clock, as an operator's pass uses them."""
+
+from __future__ import annotations
+
+from collections.abc import Mapping
+from datetime import datetime
+from typing import Protocol
+
+from hooks.meta.deadline import Deadline
+from hooks.meta.objects import Raw
+from hooks.meta.outcomes import KubeFailure, Patched, Stale
+
+
+class KubePort(Protocol):
+    """The calls to the Kubernetes API that a pass makes. Failures are values, never exceptions."""
+
+    async def patch_metadata(
+        self,
+        plural: str,
+        namespace: str,
+        name: str,
+        *,
+        uid: str,
+        resource_version: str,
+        annotations: Mapping[str, str | None],
+        labels: Mapping[str, str | None],
+        deadline: Deadline,
+    ) -> Patched | Stale | KubeFailure:
+        """Merges annotations and labels; None removes a key. Fenced by UID and resourceVersion (protocol §4.3)."""
+
+    async def get_object(self, plural: str, namespace: str, name: str, deadline: Deadline) -> Raw | KubeFailure | None:
+        """Reads the live object; None if it does not exist."""
+
+    async def list_objects(self, plural: str, selector: str, deadline: Deadline) -> list[Raw] | KubeFailure:
+        """Lists the live objects of a kind in all namespaces that match a label selector."""
+
+    async def delete(
+        self, plural: str, namespace: str, name: str, uid: str, deadline: Deadline
+    ) -> Stale | KubeFailure | None:
+        """Deletes an object if it still has this UID. An object that is already gone is no failure."""
+
+    async def set_finalizers(
+        self,
+        plural: str,
+        namespace: str,
+        name: str,
+        *,
+        uid: str,
+        resource_version: str,
+        finalizers: list[str],
+        deadline: Deadline,
+    ) -> Patched | Stale | KubeFailure:
+        """Replaces the finalizers of an object, fenced by UID and resourceVersion."""
+
+    async def get_namespace(self, name: str, deadline: Deadline) -> Raw | KubeFailure | None:
+        """Reads the live Namespace; None if it does not exist."""
+
+    async def cluster_id(self, deadline: Deadline) -> str | KubeFailure:
+        """Returns an ID of the cluster; empty if it has none. Only the first call needs a request."""
+
+    async def crd_deleting(self, plural: str, deadline: Deadline) -> bool | KubeFailure:
+        """Whether the CustomResourceDefinition of these objects is itself being deleted."""
+
+    def record_event(self, raw: Raw, kind: str, warning: bool, reason: str, message: str) -> None:
+        """Records an Event in the background: it never delays or fails a pass."""
+
+
+class Clock(Protocol):
+    """The time of a pass. `now` follows the API server's clock, so that replicas agree."""
+
+    def now(self) -> datetime: ...
+
+    def monotonic(self) -> float: ...

@@ -1,0 +1,84 @@
+"""Polling times, backoff and jitter, as pure functions of an object's own times and UID.
+
+So every replica computes the same times, and none has to remember anything (protocol §8).
+"""
+
+from __future__ import annotations
+
+import hashlib
+from bisect import bisect_right
+from datetime import UTC, datetime, timedelta
+from math import ceil, floor
+
+from hooks.contract.replies import RetryLater
+from hooks.contract.requests import Parent
+from hooks.meta.outcomes import KubeFailure
+from hooks.meta.times import parse_time
+
+FIRST_POLLS = (2.2, 5.5, 15.3, 20.5, 31.0, 40.5, 50.5, 60.5)
+"""Seconds after the start of a phase at which the first lookups are due; a platform's jobs often end at round times."""
+POLL_INTERVAL = 15.0
+"""Seconds between later lookups."""
+MAX_WAIT = 30.0
+"""Seconds after which every waiting object gets a pass, in case an event was lost."""
+CHANGE_VISIBLE_AFTER = 60.0
+"""Seconds that the cloud has to show an accepted change, before the operator sends it again."""
+SHARED = 0.1
+"""The part of a resync period within which the objects of one group are due, so that they share a listing."""
+
+
+def poll_times(start: datetime, now: datetime, at_once: bool = False) -> tuple[datetime | None, datetime]:
+    """Returns the last time at which a lookup was due (None before the first), and the next one.
+
+    `at_once`: the first lookup is due at the start, for kinds that are ready as soon as they exist.
+    """
+    elapsed = (now - start).total_seconds()
+    early = (0.0, *FIRST_POLLS) if at_once else FIRST_POLLS
+    at = bisect_right(early, elapsed)
+    if at < len(early):
+        last = None if at == 0 else start + timedelta(seconds=early[at - 1])
+        return last, start + timedelta(seconds=early[at])
+    beyond = int((elapsed - early[-1]) // POLL_INTERVAL)
+    last = start + timedelta(seconds=early[-1] + beyond * POLL_INTERVAL)
+    return last, last + timedelta(seconds=POLL_INTERVAL)
+
+
+def jitter(uid: str, turn: int = 0) -> float:
+    """Returns a number in [0, 1) that depends only on the object, so that no random source is needed."""
+    digest = hashlib.sha256(f"{uid}/{turn}".encode()).digest()
+    return int.from_bytes(digest[:4], "big") / 2**32
+
+
+def backoff(elapsed: float, uid: str, cap: float = 60.0) -> float:
+    """Returns the seconds to wait after a failed request: half the time already spent, with jitter, up to `cap`."""
+    base = min(max(2.0, elapsed * 0.5), cap)
+    return base * (0.8 + 0.4 * jitter(uid, int(elapsed)))
+
+
+def resync_times(period: timedelta, group: str, uid: str, now: datetime) -> tuple[datetime, datetime]:
+    """Returns the last and the next time at which an object at rest is due.
+
+    The objects of a group (a collection) are due close together, the groups spread over the whole period. The times are
+    0.95 periods apart and a reading may be 0.1 periods older, so a change is noticed within 1.05 periods.
+    """
+    step = period.total_seconds() * 0.95
+    offset = jitter(group) * step + jitter(uid) * step * SHARED
+    turn = floor((now.timestamp() - offset) / step)
+    last = datetime.fromtimestamp(turn * step + offset, UTC)
+    return last, last + timedelta(seconds=step)
+
+
+def retry_kubernetes(parent: Parent, failure: KubeFailure, now: datetime, what: str = "") -> RetryLater:
+    """Returns a 429 after a failed call to Kubernetes: the pass knows too little to report anything.
+
+    The wait is the one that the API server asks for, else it grows with the time in the phase.
+    """
+    own = backoff(seconds_in_phase(parent, now), parent.metadata.uid, cap=POLL_INTERVAL)
+    wait = failure.retry_after or min(own, POLL_INTERVAL)
+    return RetryLater(max(1, ceil(wait)), f"{what}{failure.text}")
+
+
+def seconds_in_phase(parent: Parent, now: datetime) -> float:
+    """Returns the seconds since the phase began, or since the object was created."""
+    began = parse_time((parent.status or {}).get("phaseStartTime")) or parent.metadata.creationTimestamp or now
+    return (now - began).total_seconds()

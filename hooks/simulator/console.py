@@ -1,0 +1,122 @@
+"""Changes that do not come from an API client, but from the platform or from a user of the web console.
+
+The admin API calls this module. Changes are not validated, because clients must handle any state.
+"""
+
+from __future__ import annotations
+
+from collections.abc import Mapping
+from datetime import datetime
+from typing import Any
+
+from pydantic import BaseModel, ConfigDict, Field
+
+from hooks.simulator import lifecycle
+from hooks.simulator.collection import Collection
+from hooks.simulator.resource import Json, Resource
+from hooks.simulator.validation import REGION, last_segment
+from hooks.simulator.world import World
+
+_MINIMAL: Mapping[str, Json] = {
+    "Subnet": {"type": "Basic"},
+    "SecurityRule": {"direction": "Ingress", "protocol": "ANY", "target": {"kind": "Ip", "value": "0.0.0.0/0"}},
+    "KeyPair": {"value": "ssh-ed25519 AAAAC3NzaC1lZDI1NTE5AAAAIA== console"},
+    "BlockStorage": {"sizeGb": 10, "billingPeriod": "Hour"},
+    "Snapshot": {"billingPeriod": "Hour"},
+    "CloudServer": {"dataCenter": "ITBG-1", "flavorName": "CSO1A2"},
+}
+
+
+class Change(BaseModel):
+    """`properties` and `metadata` replace existing members, also with null. `reasons` explain the state `Disabled`."""
+
+    model_config = ConfigDict(extra="forbid")
+    state: str | None = None
+    failureReason: str | None = None  # noqa: N815  JSON name
+    reasons: list[str] = Field(default_factory=list)
+    properties: dict[str, Any] = Field(default_factory=dict)
+    metadata: dict[str, Any] = Field(default_factory=dict)
+
+
+class NewResource(BaseModel):
+    """A resource that no API client created. Missing `properties` get defaults.
+
+    A child's parent is `parentId`, or else the resource in `properties.securityGroup` or `properties.vpc`, or else the
+    only candidate.
+    """
+
+    model_config = ConfigDict(extra="forbid")
+    kind: str
+    projectId: str | None = None  # noqa: N815
+    parentId: str | None = None  # noqa: N815
+    name: str
+    tags: list[str] | None = None
+    properties: dict[str, Any] = Field(default_factory=dict)
+
+
+def change(world: World, resource: Resource, changes: Change) -> None:
+    """Applies a change. Only a new state cancels the current transition."""
+    if changes.state is not None:
+        resource.transition = None
+        resource.enter(changes.state, world.now())
+        resource.disabled_for = changes.reasons
+    if "failureReason" in changes.model_fields_set:
+        resource.failure_reason = changes.failureReason
+    resource.properties |= changes.properties
+    metadata = dict(changes.metadata)
+    if isinstance(metadata.get("name"), str):
+        resource.name = metadata.pop("name")
+    if "tags" in metadata:
+        resource.tags = metadata.pop("tags")
+    resource.overrides |= metadata
+
+
+def remove(world: World, resource: Resource) -> None:
+    """Deletes the resource at once, with its children, even if it is in use."""
+    lifecycle.delete(world, resource, world.now())
+
+
+def add(world: World, collections: Mapping[str, Collection], new: NewResource) -> Resource:
+    """Creates a resource that is ready at once. Raises a 400 error, or LookupError for an unknown kind or parent."""
+    if new.kind not in collections:
+        raise LookupError(f"unknown kind {new.kind}; use one of {', '.join(collections)}")
+    collection = collections[new.kind]
+    metadata = {"name": new.name, "tags": new.tags, "location": {"value": REGION}}
+    body = {"metadata": metadata, "properties": {**_MINIMAL.get(new.kind, {}), **new.properties}}
+    parent = _parent(world, collection, new)
+    resource = collection.make(parent, body, {"api-version": "1.1"}, parent.project.owner if parent else None)
+    _finish(resource, world.now())
+    return resource
+
+
+def _finish(resource: Resource, now: datetime) -> None:
+    if resource.transition is not None:
+        transition, resource.transition = resource.transition, None
+        transition.done(now)
+
+
+def _parent(world: World, collection: Collection, new: NewResource) -> Resource | None:
+    parent_kind = collection.kind.parent
+    if parent_kind is None:
+        return None
+    project = world.store.find(new.projectId or "")
+    if project is None or not project.alive:
+        raise LookupError(f"project {new.projectId} does not exist")
+    candidates = (
+        [project]
+        if parent_kind.parent is None
+        else [one for one in world.store.inside(project) if one.kind is parent_kind]
+    )
+    parent_id = new.parentId or (_parent_from_reference(new) if parent_kind.parent else None)
+    matching = [one for one in candidates if parent_id in (None, one.id)]
+    if len(matching) != 1:
+        raise LookupError(f"{len(matching)} of {len(candidates)} {parent_kind.name} resources match; set parentId")
+    return matching[0]
+
+
+def _parent_from_reference(new: NewResource) -> str | None:
+    for name in ("securityGroup", "vpc"):
+        reference = new.properties.get(name)
+        if isinstance(reference, dict) and isinstance(reference.get("uri"), str):
+            return last_segment(reference["uri"])
+    return None

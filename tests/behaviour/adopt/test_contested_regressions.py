@@ -1,0 +1,340 @@
+"""Regressions: adopted, protected and taken-over resources must stay what they are (cases 20)."""
+
+from __future__ import annotations
+
+import asyncio
+from typing import Any
+
+import pytest
+
+from tests.behaviour.adopt.test_contested import (
+    absent,
+    attach_by_hand,
+    elsewhere,
+    forget_status,
+    ground,
+    message,
+    shown,
+    undefine,
+)
+from tests.behaviour.go_operator.test_takeover import ACTIVE, FOUND, begin, left_by_go
+from tests.support import kinds
+from tests.support.adoption import (
+    adopted_subject,
+    annotations_patch,
+    foreign_resource,
+    key,
+    orphaned_resources,
+    with_resource_id,
+)
+from tests.support.checks import condition
+from tests.support.console import last_call
+from tests.support.house import API, PLURALS, House, running_house
+from tests.support.kinds import reason_is
+from tests.support.manifests import fixture_set
+from tests.support.manual_calls import kill_operator, restart_operator
+
+Object = dict[str, Any]
+BLIND = {"status": 404, "body": {"title": "Not Found", "status": 404}}
+EMPTY = {"status": 200, "body": {"total": 0, "values": []}}
+
+
+async def _adopted_project(house: House, *inside: Object) -> int:
+    [project] = kinds.needs("VPC")
+    ids = await orphaned_resources(house, project)
+    await house.apply(with_resource_id(project, ids[key(project)]))
+    await house.until(house.all_active)
+    await house.apply(*inside)
+    await house.until(house.all_active)
+    return await last_call(house)
+
+
+async def test_a_protected_adopted_project_keeps_its_children() -> None:
+    """An adopted and protected Project also keeps the resources that were created in it."""
+    async with running_house() as house:
+        since = await _adopted_project(house, kinds.subject("VPC"))
+        await house.patch("Project", "shop", annotations_patch(deletion_protection="true"))
+        await house.delete("Project", "shop")
+        await asyncio.sleep(60)
+        assert await house.writes(since) == []
+
+
+async def test_a_protected_subnet_blocks_the_deletion_of_its_project() -> None:
+    """Nothing else in the Project is deleted either."""
+    async with running_house() as house:
+        since = await _adopted_project(
+            house, kinds.subject("VPC"), kinds.subject("Subnet"), kinds.subject("BlockStorage")
+        )
+        await house.patch("Subnet", kinds.name("Subnet"), annotations_patch(deletion_protection="true"))
+        await house.delete("Project", "shop")
+        await asyncio.sleep(60)
+        assert await house.writes(since) == []
+
+
+async def test_case_107_the_crd_of_an_adopted_parent_is_deleted() -> None:
+    """The parent is released at once, and its children are not deleted."""
+    async with running_house() as house:
+        since = await _adopted_project(house, kinds.subject("VPC"))
+        await undefine(house, "projects")
+        await asyncio.sleep(60)
+        assert await house.writes(since) == []
+        assert not (await shown(house, "VPC"))["metadata"].get("deletionTimestamp")
+
+
+@pytest.mark.sweep
+async def test_case_107_all_crds_of_adopted_objects_are_deleted() -> None:
+    """A cache may still show children that are already gone. They must not block their parents."""
+    async with running_house() as house:
+        ids = await orphaned_resources(house)
+        await house.apply(*(with_resource_id(item, ids[key(item)]) for item in fixture_set("Test10")))
+        await house.until(house.all_active)
+        since = await last_call(house)
+        for plural in PLURALS.values():
+            await undefine(house, plural)
+        await house.until(house.all_gone)
+        assert await house.writes(since) == []
+
+
+async def test_case_20_a_rejected_object_adopts_nothing_when_it_is_deleted() -> None:
+    """The owner released the resource. A rejected object with `delete-policy: delete` must not delete it."""
+    async with running_house() as house:
+        resource = await adopted_subject(house, "VPC")
+        await house.namespace("team-b")
+        other = elsewhere(kinds.subject("VPC"))
+        words = annotations_patch(adoption_policy="if-unowned", delete_policy="delete")
+        other["metadata"]["annotations"] = words["metadata"]["annotations"]
+        await house.apply(other)
+        await asyncio.sleep(10)
+        assert (await shown(house, "VPC", "team-b"))["status"].get("resourceID") is None
+        since = await last_call(house)
+        await house.delete("VPC", kinds.name("VPC"))
+        await house.until(lambda: absent(house, "VPC"), every=0.05)
+        await house.delete("VPC", kinds.name("VPC"), "team-b")
+        await house.until(lambda: absent(house, "VPC", "team-b"))
+        assert await house.writes(since) == []
+        assert resource in {row["id"] for row in await house.resources()}
+
+
+async def test_case_64_volumes_attached_by_others_stay_after_an_adoption_by_name() -> None:
+    """The operator detaches only what it attached itself."""
+    async with running_house() as house:
+        items = [*kinds.needs("CloudServer"), kinds.subject("CloudServer")]
+        ids = await orphaned_resources(house, *items)
+        await attach_by_hand(house, ids)
+        since = await last_call(house)
+        for item in items:
+            item["metadata"]["annotations"] = annotations_patch(adoption_policy="if-unowned")["metadata"]["annotations"]
+        await house.apply(*items)
+        await house.until(house.all_active)
+        await asyncio.sleep(400)
+        assert await house.writes(since) == []
+
+
+class Lag:
+    """Delays the events of one kind on their way to Metacontroller."""
+
+    def __init__(self, plural: str) -> None:
+        self.plural, self.on = plural, False
+
+    async def deliver(self, resource: Any, event: Object) -> None:
+        if self.on and resource.plural == self.plural:
+            await asyncio.sleep(5)
+
+
+async def test_the_namespace_is_protected_one_second_before_a_deletion() -> None:
+    """The cache does not show the protection yet. The operator reads the Namespace again before it deletes anything."""
+    lag = Lag("namespaces")
+    async with running_house(delivery=lag) as house:
+        await kinds.active(house, "VPC")
+        since = await last_call(house)
+        lag.on = True
+        merge = {"Content-Type": "application/merge-patch+json"}
+        body = annotations_patch(deletion_protection="true")
+        await house.kube.patch("/api/v1/namespaces/default", json=body, headers=merge)
+        await asyncio.sleep(1)
+        await house.delete("VPC", kinds.name("VPC"))
+        await asyncio.sleep(60)
+        assert await house.writes(since) == []
+
+
+async def test_a_child_is_protected_one_second_before_its_parent_is_deleted() -> None:
+    """The cache does not show the protection yet. The operator lists all children again before it deletes anything."""
+    lag = Lag("vpcs")
+    async with running_house(delivery=lag) as house:
+        await house.apply(*kinds.needs("VPC"), kinds.subject("VPC"), kinds.subject("BlockStorage"))
+        await house.until(house.all_active)
+        since = await last_call(house)
+        lag.on = True
+        await house.patch("VPC", kinds.name("VPC"), annotations_patch(deletion_protection="true"))
+        await asyncio.sleep(1)
+        await house.delete("Project", "shop")
+        await asyncio.sleep(60)
+        assert await house.writes(since) == []
+
+
+@pytest.mark.parametrize("how", ["dangling", "suspended", "edited"])
+async def test_case_20_a_younger_object_that_names_the_resource_does_not_block_the_owner(how: str) -> None:
+    """The younger object has missing references, is suspended, or has another resource."""
+    async with running_house() as house:
+        ids = await ground(house, "VPC")
+        resource = ids["VPC", kinds.name("VPC")]
+        await house.apply(with_resource_id(kinds.subject("VPC"), resource, suspend="true"))
+        await asyncio.sleep(5)
+        await house.namespace("team-b")
+        other = elsewhere(kinds.subject("VPC"))
+        if how == "dangling":
+            other = with_resource_id(other, resource)
+            other["spec"]["projectReference"] = {"name": "nope", "namespace": "team-b"}
+        elif how == "suspended":
+            other = with_resource_id(other, resource, suspend="true")
+        else:
+            other["metadata"]["annotations"] = annotations_patch(resource_name="other")["metadata"]["annotations"]
+        await house.apply(other)
+        await asyncio.sleep(10)
+        if how == "edited":
+            await house.patch("VPC", kinds.name("VPC"), annotations_patch(resource_id=resource), "team-b")
+            await asyncio.sleep(5)
+        await house.patch("VPC", kinds.name("VPC"), annotations_patch(suspend=None))
+        await asyncio.sleep(400)
+        assert (await shown(house, "VPC"))["status"]["phase"] == "Active", await message(house, "VPC")
+
+
+async def test_case_20_the_owner_keeps_its_resource_when_its_status_is_lost() -> None:
+    """Its annotations prove the ownership. An older object that was rejected before does not get the resource."""
+    async with running_house() as house:
+        ids = await ground(house, "VPC")
+        resource = ids["VPC", kinds.name("VPC")]
+        await house.namespace("team-b")
+        older = elsewhere(kinds.subject("VPC"))
+        older["metadata"]["annotations"] = annotations_patch(suspend="true")["metadata"]["annotations"]
+        await house.apply(older)
+        await asyncio.sleep(5)
+        await house.apply(with_resource_id(kinds.subject("VPC"), resource))
+        await asyncio.sleep(40)
+        await house.patch("VPC", kinds.name("VPC"), annotations_patch(suspend=None, resource_id=resource), "team-b")
+        await asyncio.sleep(40)
+        assert (await shown(house, "VPC"))["status"]["resourceID"] == resource
+        await forget_status(house, "VPC")
+        await asyncio.sleep(90)
+        assert (await shown(house, "VPC"))["status"].get("resourceID") == resource
+
+
+async def test_case_20_a_rejected_object_creates_its_own_resource_later() -> None:
+    """When the resource of the same name is gone, the object creates its own."""
+    async with running_house() as house:
+        await adopted_subject(house, "VPC")
+        await house.namespace("team-b")
+        other = elsewhere(kinds.subject("VPC"))
+        other["metadata"]["annotations"] = annotations_patch(adoption_policy="if-unowned")["metadata"]["annotations"]
+        await house.apply(other)
+        await asyncio.sleep(10)
+        await house.patch("VPC", kinds.name("VPC"), annotations_patch(delete_policy="delete"))
+        await house.delete("VPC", kinds.name("VPC"))
+        await house.until(lambda: absent(house, "VPC"))
+        await asyncio.sleep(100)
+        assert (await shown(house, "VPC", "team-b"))["status"]["phase"] == "Active", await message(
+            house, "VPC", "team-b"
+        )
+
+
+async def test_a_resource_of_the_go_operator_is_found_without_status_and_name() -> None:
+    """An annotation also has the ID, so no second resource is created."""
+    async with left_by_go("VPC", ACTIVE) as (house, resource, since):
+        begin(house)
+        await asyncio.sleep(30)
+        await house.admin("POST", f"resources/{resource}", {"metadata": {"name": "renamed"}})
+        await forget_status(house, "VPC")
+        await asyncio.sleep(200)
+        assert await house.writes(since) == []
+
+
+async def test_kubectl_replace_does_not_start_drift_correction_after_a_takeover() -> None:
+    """The Go operator's finalizer is gone, but the recorded origin still prevents corrections."""
+    async with left_by_go("VPC", ACTIVE, tags=["left", "over"]) as (house, _, since):
+        begin(house)
+        await house.until(lambda: reason_is(house, "VPC", "Drifted"))
+        await asyncio.sleep(30)
+        assert await house.replace(kinds.subject("VPC", tags=["left", "over"])) == 200
+        await asyncio.sleep(400)
+        assert await house.writes(since) == []
+
+
+async def test_another_object_does_not_adopt_a_resource_that_the_go_operator_was_creating() -> None:
+    """The Go operator left its object in Creating without an ID. This object gets the resource, no other."""
+    async with left_by_go("VPC", FOUND["creating, Synchronizing"]) as (house, resource, _):
+        await house.namespace("team-b")
+        other = elsewhere(kinds.subject("VPC"))
+        other["metadata"]["annotations"] = annotations_patch(adoption_policy="if-unowned")["metadata"]["annotations"]
+        await house.patch("VPC", kinds.name("VPC"), annotations_patch(suspend="true"))
+        begin(house)
+        await asyncio.sleep(5)
+        await house.apply(other)
+        await asyncio.sleep(30)
+        await house.patch("VPC", kinds.name("VPC"), annotations_patch(suspend=None))
+        await asyncio.sleep(60)
+        assert (await shown(house, "VPC"))["status"].get("resourceID") == resource
+
+
+async def test_a_lost_adopted_resource_is_replaced_by_another_id() -> None:
+    """The old resource is gone and the annotation names a new one. The operator adopts the new one."""
+    async with running_house() as house:
+        resource = await adopted_subject(house, "BlockStorage")
+        await house.admin("DELETE", f"resources/{resource}")
+        new = await foreign_resource(house, "BlockStorage", [])
+        await house.patch("BlockStorage", kinds.name("BlockStorage"), annotations_patch(resource_id=new))
+        await asyncio.sleep(400)
+        status = (await shown(house, "BlockStorage"))["status"]
+        assert status.get("resourceID") == new, status["message"]
+
+
+async def test_an_invalid_adoption_policy_is_reported() -> None:
+    """The message of the rejection names the invalid value."""
+    async with running_house() as house:
+        await ground(house, "VPC")
+        item = kinds.subject("VPC")
+        item["metadata"]["annotations"] = annotations_patch(adoption_policy="Always")["metadata"]["annotations"]
+        await house.apply(item)
+        await asyncio.sleep(60)
+        assert "'Always'" in await message(house, "VPC")
+
+
+async def test_a_suspended_object_with_an_unknown_phase() -> None:
+    """Somebody wrote an unknown phase into the status. Reconciling must not fail."""
+    async with running_house() as house:
+        await kinds.active(house, "VPC")
+        kill_operator(house)
+        live = await shown(house, "VPC")
+        url = f"{API}/namespaces/default/vpcs/shop/status"
+        answer = await house.kube.put(url, json={**live, "status": {**live["status"], "phase": "Odd"}})
+        assert answer.status_code == 200, answer.text
+        await house.patch("VPC", kinds.name("VPC"), annotations_patch(suspend="true"))
+        restart_operator(house)
+        await asyncio.sleep(60)
+        assert condition(await shown(house, "VPC"), "Suspended").get("status") == "True"
+
+
+async def test_protection_during_a_deletion_is_reported() -> None:
+    """The children are already being deleted. Only the deletion of the object itself waits."""
+    async with running_house() as house:
+        await house.apply(*kinds.needs("VPC"), kinds.subject("VPC"))
+        await house.until(house.all_active)
+        await house.quirks(neverSettle="VPC")
+        await house.delete("Project", "shop")
+        await asyncio.sleep(5)
+        await house.patch("Project", "shop", annotations_patch(deletion_protection="true"))
+        await asyncio.sleep(60)
+        assert await kinds.deletes(house, "VPC")
+        assert (await message(house, "Project")).startswith("The deletion waits: this object is protected")
+
+
+async def test_released_after_the_delete_was_sent() -> None:
+    """The Event must not say that the resource stays in the cloud."""
+    async with running_house() as house:
+        await kinds.active(house, "VPC")
+        await house.quirks(neverSettle="VPC")
+        await house.delete("VPC", kinds.name("VPC"))
+        await asyncio.sleep(5)
+        await house.patch("VPC", kinds.name("VPC"), annotations_patch(delete_policy="orphan"))
+        await house.until(lambda: absent(house, "VPC"))
+        told = [event["message"] for event in await house.events() if event["reason"] == "Released"]
+        assert not any("stays in the cloud" in text for text in told), told

@@ -1,0 +1,327 @@
+"""Duplicate, late and parallel webhook calls must create only one resource (cases 1, 2, 48, 49, 51, 53)."""
+
+from __future__ import annotations
+
+import asyncio
+import json
+from datetime import datetime
+from typing import Any
+
+import pytest
+
+from hooks.aruba.kinds import discover
+from hooks.aruba.names import operator_names
+from hooks.local.metacontroller.api import Resource
+from hooks.manifests import composite_controllers
+from hooks.meta.times import parse_duration
+from tests.support import kinds
+from tests.support.checks import condition, twins
+from tests.support.house import HOOKS, PLURALS, House
+from tests.support.kinds import absent, posted
+from tests.support.manifests import fixture_set
+from tests.support.manual_calls import HAND, kill_operator, manual_calls, restart_operator
+from tests.support.running_house import running_house
+
+pytestmark = pytest.mark.every_kind
+
+Object = dict[str, Any]
+CREATE_TAKES_LONG = {"delay": 40}
+"""Longer than a webhook call may last, shorter than the propagation window."""
+
+
+async def one_only(house: House, kind: str) -> None:
+    """Checks that one POST created one resource, and that it belongs to the object."""
+    assert len(await kinds.posts(house, kind)) == 1
+    [made] = await kinds.ever(house, kind)
+    assert (await house.status(kind, kinds.name(kind)))["resourceID"] == made["id"]
+
+
+@pytest.mark.parametrize("kind", kinds.ALL)
+async def test_case_01_the_post_takes_longer_than_the_webhook_call(kind: str) -> None:
+    """The webhook call ends before the POST. Later the operator finds the resource by its owner tag (protocol §6)."""
+    async with running_house() as house:
+        item = await kinds.prepared(house, kind)
+        await house.faults({"match": {"method": "POST", "path": kinds.collection(kind)}, "then": CREATE_TAKES_LONG})
+        await house.apply(item)
+        await house.until(house.all_active)
+        await one_only(house, kind)
+        spent = [json.loads(line).get("ms", 0) for line in house.log.getvalue().splitlines()]
+        assert 15_000 < max(spent) < 1000 * _hook_timeout()
+
+
+def _hook_timeout() -> float:
+    [timeout] = {
+        hooks[hook]["webhook"]["timeout"]
+        for controller in composite_controllers(operator_names(discover(), "http://hooks.test"))
+        for hooks in [controller["spec"]["hooks"]]
+        for hook in ("sync", "finalize")
+    }
+    return parse_duration(timeout).total_seconds()
+
+
+@pytest.mark.parametrize("kind", kinds.ALL)
+async def test_case_01_metacontroller_drops_the_response_with_the_id(kind: str) -> None:
+    """The POST succeeded, but its ID was in a response that came too late."""
+    async with running_house() as house:
+        item = await kinds.prepared(house, kind)
+        house.net.hosts[HOOKS] = _Late(house, kind)
+        await house.apply(item)
+        await house.until(house.all_active)
+        await one_only(house, kind)
+
+
+class _Late:
+    """Delays one response: that of the call that created the resource."""
+
+    def __init__(self, house: House, kind: str) -> None:
+        self._house, self._kind, self._held = house, kind, False
+
+    async def __call__(self, scope: Any, receive: Any, send: Any) -> None:
+        sent: list[Any] = []
+
+        async def keep(message: Any) -> None:
+            sent.append(message)
+
+        await self._house.operator.app(scope, receive, keep)
+        if not self._held and await posted(self._house, self._kind):
+            self._held = True
+            await asyncio.sleep(35)
+        for message in sent:
+            await send(message)
+
+
+@pytest.mark.parametrize("kind", kinds.ALL)
+async def test_case_01_a_second_call_during_the_post_gets_a_429(kind: str) -> None:
+    """A 200 without the ID could overwrite the status that the first call returns (protocol §6)."""
+    async with manual_calls(kind) as hand:
+        await hand.until_mark("none")
+        await hand.house.faults({"match": {"method": "POST", "path": kinds.collection(kind)}, "then": {"delay": 15}})
+        parent = await hand.parent()
+        first = asyncio.ensure_future(hand.call("sync", parent))
+        await asyncio.sleep(10)
+        again = await hand.call("sync", parent)
+        fresh = await hand.sync()
+        answer = await first
+        assert (again.code, fresh.code) == (429, 429)
+        assert answer.status["resourceID"] == (await kinds.ever(hand.house, kind))[0]["id"]
+        assert len(await kinds.posts(hand.house, kind)) == 1
+
+
+@pytest.mark.parametrize("kind", kinds.ALL)
+async def test_case_02_a_crash_between_post_and_status(kind: str) -> None:
+    """The next replica lists the collection, finds the owner tag, and sends no second POST (protocol §6)."""
+    async with running_house() as house:
+        item = await kinds.prepared(house, kind)
+        await house.faults({"match": {"method": "POST", "path": kinds.collection(kind)}, "then": {"delay": 3}})
+        await house.apply(item)
+        await house.until(lambda: posted(house, kind))
+        kill_operator(house)
+        await asyncio.sleep(5)
+        assert "resourceID" not in await house.status(kind, kinds.name(kind))
+        restart_operator(house)
+        await house.until(house.all_active)
+        await one_only(house, kind)
+
+
+@pytest.mark.parametrize("kind", ["Project", "VPC"])
+async def test_case_02_the_collection_cannot_be_listed_after_a_crash(kind: str) -> None:
+    """The operator creates nothing and the object says why."""
+    path = kinds.collection(kind)
+    async with running_house() as house:
+        item = await kinds.prepared(house, kind)
+        await house.faults({"match": {"method": "POST", "path": path}, "then": {"delay": 3}})
+        await house.apply(item)
+        await house.until(lambda: posted(house, kind))
+        kill_operator(house)
+        await house.faults({"match": {"method": "GET", "path": path}, "then": {"status": 500, "body": {}}})
+        await asyncio.sleep(5)
+        restart_operator(house)
+        await asyncio.sleep(200)
+        assert len(await kinds.posts(house, kind)) == 1
+        shown = await house.get(kind, kinds.name(kind)) or {}
+        ready = condition(shown, "Ready")
+        assert (ready["status"], ready["reason"]) == ("False", "CreateOutcomeUnknown")
+        assert shown["status"]["phase"] == "Creating"
+        await house.admin("DELETE", "faults")
+        await house.until(house.all_active)
+        await one_only(house, kind)
+
+
+@pytest.mark.parametrize("kind", ["Project", "VPC", "SecurityRule"])
+async def test_case_02_the_lost_post_never_arrived(kind: str) -> None:
+    """When the propagation window is over and nothing was found, the operator sends one more POST (protocol §6)."""
+    async with running_house() as house:
+        item = await kinds.prepared(house, kind)
+        lost = {"delay": 2, "drop": "before"}
+        await house.faults({"match": {"method": "POST", "path": kinds.collection(kind)}, "times": 1, "then": lost})
+        await house.apply(item)
+        await house.until(lambda: posted(house, kind))
+        kill_operator(house)
+        await asyncio.sleep(5)
+        restart_operator(house)
+        await house.until(house.all_active, within=180)
+        first, second = await kinds.posts(house, kind)
+        waited = datetime.fromisoformat(second["time"]) - datetime.fromisoformat(first["time"])
+        assert 60 <= waited.total_seconds() < 100
+        assert len(await kinds.ever(house, kind)) == 1
+
+
+class Lagging:
+    """Delays the events of one kind, so that webhooks get an outdated status."""
+
+    def __init__(self, kind: str, seconds: float) -> None:
+        self._plural, self._seconds = PLURALS[kind], seconds
+
+    async def deliver(self, resource: Resource, event: Object) -> None:
+        if resource.plural == self._plural:
+            await asyncio.sleep(self._seconds)
+
+
+@pytest.mark.parametrize("kind", kinds.CHILDREN)
+async def test_case_48_a_dependency_event_overtakes_the_own_status(kind: str) -> None:
+    """The parent becomes ready and triggers a call for the child, whose last status is not in the cache yet."""
+    async with running_house(delivery=Lagging(kind, 3)) as house:
+        await house.apply(kinds.subject(kind), *kinds.needs(kind))
+        await house.until(house.all_active, within=300)
+        await one_only(house, kind)
+
+
+@pytest.mark.parametrize("kind", kinds.ALL)
+async def test_case_48_two_syncs_within_milliseconds(kind: str) -> None:
+    """Two calls with the same parent object arrive 5 ms apart, and a third one after the create."""
+    async with manual_calls(kind) as hand:
+        await hand.until_mark("none")
+        parent = await hand.parent()
+        first = asyncio.ensure_future(hand.call("sync", parent))
+        await asyncio.sleep(0.005)
+        second = await hand.call("sync", parent)
+        made = (await first).status["resourceID"]
+        third = await hand.call("sync", parent)
+        assert second.code in (200, 429)
+        assert third.code == 429 or third.status["resourceID"] == made
+        assert [row["id"] for row in await kinds.ever(hand.house, kind)] == [made]
+        assert len(await kinds.posts(hand.house, kind)) == 1
+
+
+class _RoundRobin:
+    """Distributes the calls over two replicas."""
+
+    def __init__(self, house: House) -> None:
+        self._apps = [house.operator.app, house.start_hooks("second.test").app]
+        self._turn = 0
+        house.net.hosts[HOOKS] = self
+
+    async def __call__(self, scope: Any, receive: Any, send: Any) -> None:
+        self._turn += 1
+        await self._apps[self._turn % 2](scope, receive, send)
+
+
+@pytest.mark.parametrize("kind", ["Project", "ElasticIP", "SecurityRule"])
+async def test_case_49_two_replicas_and_a_slow_create(kind: str) -> None:
+    """Case 1 with two replicas."""
+    async with running_house() as house:
+        _RoundRobin(house)
+        item = await kinds.prepared(house, kind)
+        await house.faults({"match": {"method": "POST", "path": kinds.collection(kind)}, "then": CREATE_TAKES_LONG})
+        await house.apply(item)
+        await house.until(house.all_active)
+        await one_only(house, kind)
+
+
+async def test_case_49_two_replicas_and_late_caches() -> None:
+    """Case 48 with two replicas and all kinds at once."""
+
+    class Late:
+        async def deliver(self, resource: Resource, event: Object) -> None:
+            await asyncio.sleep(1.5)
+
+    async with running_house(delivery=Late()) as house:
+        _RoundRobin(house)
+        objects = fixture_set("Test9")
+        await house.apply(*objects)
+        await house.until(house.all_active, within=300)
+        made = await house.resources(everything=True)
+        assert len(made) == len(objects)
+        assert twins(made) == []
+        assert len(await house.calls(method="POST")) == len(objects)
+
+
+@pytest.mark.parametrize("kind", kinds.ALL)
+async def test_case_49_two_replicas_get_the_same_call(kind: str) -> None:
+    """Two replicas get the same parent object at the same moment. Only one of them may create."""
+    async with manual_calls(kind) as hand:
+        hand.house.start_hooks("second.test")
+        await hand.until_mark("none")
+        parent = await hand.parent()
+        answers = await asyncio.gather(*(hand.call("sync", parent, host) for host in (HAND, "second.test")))
+        assert sorted(answer.code for answer in answers) == [200, 429]
+        assert len(await kinds.posts(hand.house, kind)) == 1
+
+
+@pytest.mark.parametrize("delay", [10, 40], ids=["in the pass", "beyond the pass"])
+@pytest.mark.parametrize("kind", kinds.ALL)
+async def test_case_51_the_object_is_deleted_during_the_post(kind: str, delay: float) -> None:
+    """The operator finds the created resource and deletes it."""
+    async with running_house() as house:
+        item = await kinds.prepared(house, kind)
+        await house.faults({"match": {"method": "POST", "path": kinds.collection(kind)}, "then": {"delay": delay}})
+        await house.apply(item)
+        await house.until(lambda: posted(house, kind))
+        await house.delete(kind, kinds.name(kind))
+        await house.until(lambda: absent(house, kind), within=240)
+        [made] = await kinds.ever(house, kind)
+        assert made["deletedAt"] is not None
+        assert len(await kinds.posts(house, kind)) == 1
+        assert len(await kinds.deletes(house, kind)) == 1
+
+
+@pytest.mark.parametrize("kind", ["Project", "SecurityRule"])
+async def test_case_51_the_object_is_deleted_during_the_post_with_two_replicas(kind: str) -> None:
+    """The second replica does not know about the POST of the first."""
+    async with running_house() as house:
+        _RoundRobin(house)
+        item = await kinds.prepared(house, kind)
+        await house.faults({"match": {"method": "POST", "path": kinds.collection(kind)}, "then": CREATE_TAKES_LONG})
+        await house.apply(item)
+        await house.until(lambda: posted(house, kind))
+        await house.delete(kind, kinds.name(kind))
+        await house.until(lambda: absent(house, kind), within=240)
+        assert [row["deletedAt"] is None for row in await kinds.ever(house, kind)] == [False]
+        assert len(await kinds.deletes(house, kind)) == 1
+
+
+CHANGED = {
+    "Project": {"description": "another"},
+    "VPC": {"tags": ["tag-9"]},
+    "Subnet": {"tags": ["tag-9"]},
+    "SecurityGroup": {"tags": ["tag-9"]},
+    "SecurityRule": {"tags": ["tag-9"]},
+    "ElasticIP": {"billingPeriod": "Month"},
+    "BlockStorage": {"sizeGB": 50},
+    "CloudServer": {"elasticIPReference": None},
+}
+
+
+@pytest.mark.parametrize("two", [False, True], ids=["one replica", "two replicas"])
+@pytest.mark.parametrize("kind", sorted(CHANGED))
+async def test_case_53_the_object_is_deleted_during_an_update(kind: str, two: bool) -> None:
+    """The operator sends no update after the DELETE. Finalize gets a 429 while the update runs (protocol §6)."""
+    async with running_house() as house:
+        if two:
+            _RoundRobin(house)
+        await kinds.active(house, kind)
+        since = (await house.calls())[-1]["n"]
+        slow = {"times": 1, "then": {"delay": 10}}
+        await house.faults(*({"match": {"method": verb, "path": "/projects/"}, **slow} for verb in ("PUT", "POST")))
+        await house.patch(kind, kinds.name(kind), {"spec": CHANGED[kind]})
+        await house.until(lambda: _changing(house, since))
+        await house.delete(kind, kinds.name(kind))
+        await house.until(lambda: absent(house, kind), within=240)
+        methods = [row["method"] for row in await house.writes(since)]
+        assert methods[0] in ("PUT", "POST")
+        assert "DELETE" in methods
+        assert {"PUT", "POST"}.isdisjoint(methods[methods.index("DELETE") :])
+
+
+async def _changing(house: House, since: int) -> bool:
+    return bool(await house.writes(since))

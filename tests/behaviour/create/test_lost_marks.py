@@ -1,0 +1,32 @@
+"""The record of the last create request is lost or older than the request (protocol §6)."""
+
+from __future__ import annotations
+
+import asyncio
+
+import pytest
+
+from tests.support import kinds
+from tests.support.adoption import annotations_patch
+from tests.support.go_operator import post_of
+from tests.support.kinds import shown
+from tests.support.running_house import running_house
+
+pytestmark = pytest.mark.every_kind
+
+
+@pytest.mark.parametrize("kind", kinds.CHILDREN)
+async def test_an_older_mark_is_applied_during_a_create(kind: str) -> None:
+    """The manifest was saved before the request was sent. The lists do not show the resource yet."""
+    async with running_house() as house:
+        item = await kinds.prepared(house, kind)
+        await asyncio.sleep(60)  # what the object needs is visible by now
+        await house.faults({"match": post_of(kind), "times": 1, "then": {"drop": "after"}})
+        await house.quirks(listLag=50)
+        await house.apply(item)
+        await house.until(lambda: kinds.posted(house, kind), within=60)
+        await house.until(lambda: kinds.reason_is(house, kind, "CreateOutcomeUnknown"), within=60)
+        uid = (await shown(house, kind))["metadata"]["uid"]
+        await house.patch(kind, kinds.name(kind), annotations_patch(create_pending=f"none {uid}"))
+        await house.until(house.all_active, within=200)
+        assert len(await kinds.ever(house, kind)) == 1

@@ -1,0 +1,225 @@
+"""Lost or incomplete responses to a create must not lead to a second resource (cases 41, 43)."""
+
+from __future__ import annotations
+
+import asyncio
+import json
+from datetime import datetime
+from typing import Any
+
+import pytest
+
+from hooks.http import ConnectError, Request, Response
+from hooks.simulator import FAST, Timings
+from hooks.simulator.transitions import AfterSeconds
+from tests.behaviour.create.test_concurrent_calls import CHANGED
+from tests.behaviour.errors.test_recovery import told
+from tests.behaviour.status.test_while_waiting import Film, Sample
+from tests.support import kinds
+from tests.support.checks import condition
+from tests.support.house import CLOUD, House
+from tests.support.kinds import absent, shown
+from tests.support.manual_calls import Caller
+from tests.support.running_house import running_house
+
+pytestmark = pytest.mark.every_kind
+
+Object = dict[str, Any]
+
+
+async def cut(house: House, kind: str, side: str) -> None:
+    """Applies the subject. Its POSTs lose their responses: all after the work was done, or one before."""
+    item = await kinds.prepared(house, kind)
+    times = {"times": 1} if side == "before" else {}
+    match = {"method": "POST", "path": kinds.collection(kind)}
+    await house.faults({"match": match, **times, "then": {"delay": 0.5, "drop": side}})
+    await house.apply(item)
+
+
+@pytest.mark.parametrize("kind", kinds.ALL)
+async def test_case_41_the_response_to_the_post_is_lost(kind: str) -> None:
+    """The operator finds the resource by its owner tag within seconds and sends no second POST."""
+    async with running_house() as house:
+        await cut(house, kind, "after")
+        await house.until(house.all_active, within=20)
+        assert len(await kinds.posts(house, kind)) == 1
+        [made] = await kinds.ever(house, kind)
+        assert (await shown(house, kind))["status"]["resourceID"] == made["id"]
+
+
+class Torn:
+    """Breaks the connection in the middle of every response to a create."""
+
+    def __init__(self, house: House) -> None:
+        self._cloud = house.net.hosts[CLOUD]
+        house.net.hosts[CLOUD] = self
+
+    async def __call__(self, scope: Any, receive: Any, send: Any) -> None:
+        async def half(message: Any) -> None:
+            body = message.get("body", b"")
+            await send({**message, "body": body[: len(body) // 2], "more_body": True} if body else message)
+            if body:
+                raise ConnectionError("torn")
+
+        await self._cloud(scope, receive, half if scope["method"] == "POST" and "Aruba" in scope["path"] else send)
+
+
+@pytest.mark.parametrize("kind", kinds.CHILDREN)
+async def test_case_41_the_response_to_the_post_is_incomplete(kind: str) -> None:
+    """The operator does not use the half response. It finds the resource by its owner tag."""
+    async with running_house() as house:
+        item = await kinds.prepared(house, kind)
+        Torn(house)
+        await house.apply(item)
+        await house.until(house.all_active, within=20)
+        assert len(await kinds.posts(house, kind)) == 1
+        [made] = await kinds.ever(house, kind)
+        assert (await shown(house, kind))["status"]["resourceID"] == made["id"]
+
+
+@pytest.mark.parametrize("kind", kinds.ALL)
+async def test_case_41_the_post_never_arrives(kind: str) -> None:
+    """Nothing was created. The operator searches for the whole propagation window before it sends one more POST."""
+    async with running_house() as house:
+        await cut(house, kind, "before")
+        await house.until(house.all_active, within=120)
+        first, second = (datetime.fromisoformat(row["time"]) for row in await kinds.posts(house, kind))
+        assert 60 <= (second - first).total_seconds() < 80
+        looks = await house.calls((await kinds.posts(house, kind))[0]["n"], method="GET")
+        assert len([row for row in looks if datetime.fromisoformat(row["time"]) < second]) >= 3
+        assert len(await kinds.ever(house, kind)) == 1
+
+
+class Unplugged:
+    """Refuses a number of connections for POSTs to a collection."""
+
+    def __init__(self, house: House, kind: str, times: int) -> None:
+        self.left = times
+        self._segment = f"/{kinds.KINDS[kind].collection.name}"
+        self._pass_on = house.net.handle_async_request
+        house.net.handle_async_request = self  # type: ignore[method-assign]
+
+    async def __call__(self, request: Request) -> Response:
+        ours = request.url.host == CLOUD and request.method == "POST" and request.url.path.endswith(self._segment)
+        if ours and self.left:
+            self.left -= 1
+            raise ConnectError("connection refused", request=request)
+        return await self._pass_on(request)
+
+
+@pytest.mark.parametrize("kind", kinds.ALL)
+async def test_case_41_no_connection_to_the_cloud(kind: str) -> None:
+    """A refused connection proves that no POST was sent. The operator retries with pauses, without the window."""
+    async with running_house() as house:
+        item = await kinds.prepared(house, kind)
+        plug = Unplugged(house, kind, times=5)
+        began = house.clock.monotonic()
+        await house.apply(item)
+        await house.until(lambda: _left(plug, 1), within=30)
+        await asyncio.sleep(0.5)
+        assert Caller.mark(await shown(house, kind)).startswith("none ")
+        assert (await told(house, kind))[:2] == ("Creating", "ApiUnreachable")
+        await house.until(house.all_active, within=40)
+        assert house.clock.monotonic() - began < 45
+        assert plug.left == 0
+        assert [row["status"] for row in await kinds.posts(house, kind)] == [201]
+
+
+async def _left(plug: Unplugged, number: int) -> bool:
+    return plug.left == number
+
+
+@pytest.mark.parametrize("kind", kinds.ALL)
+async def test_case_41_responses_to_updates_and_deletes_are_lost(kind: str) -> None:
+    """The cloud performs each PUT, action and DELETE. The operator reads the result and does not repeat the request."""
+    lost = {"delay": 0.5, "drop": "after"}
+    async with running_house() as house:
+        resource = await kinds.active(house, kind)
+        for verb in ("PUT", "POST", "DELETE"):
+            await house.faults({"match": {"method": verb, "path": f"/{resource}(/|$)"}, "then": lost})
+        since = (await house.calls())[-1]["n"]
+        await house.patch(kind, kinds.name(kind), {"spec": CHANGED.get(kind, {})})
+        await asyncio.sleep(60)
+        assert (await told(house, kind))[:2] == ("Active", "Available")
+        assert len(await house.writes(since)) == (1 if kind in CHANGED else 0)
+        await house.delete(kind, kinds.name(kind))
+        await house.until(lambda: absent(house, kind), within=200)
+        assert len(await kinds.deletes(house)) == 1
+
+
+@pytest.mark.parametrize("thin", ["noUri", "noStatus", "noBody", "204"])
+@pytest.mark.parametrize("kind", kinds.ALL)
+async def test_case_43_the_response_to_the_post_lacks_fields(kind: str, thin: str) -> None:
+    """The response has no URI, no state or no body. The operator sends one POST and reads the rest."""
+    async with running_house() as house:
+        item = await kinds.prepared(house, kind)
+        await house.quirks(thinCreate=thin)
+        await house.apply(item)
+        await house.until(house.all_active, within=20)
+        assert len(await kinds.posts(house, kind)) == 1
+        [made] = await kinds.ever(house, kind)
+        status = (await shown(house, kind))["status"]
+        assert status["resourceID"] == made["id"]
+        assert kind != "ElasticIP" or status["address"].startswith("203.0.113.")
+
+
+BARE = ("Project", "KeyPair")
+"""Kinds that are ready as soon as they exist."""
+
+
+class Liar:
+    """Answers every create with a wrong state and wrong values."""
+
+    LIE = "198.51.100.66"
+
+    def __init__(self, house: House, state: str | None) -> None:
+        self.state, self.told = state, 0
+        self._cloud = house.net.hosts[CLOUD]
+        house.net.hosts[CLOUD] = self
+
+    async def __call__(self, scope: Any, receive: Any, send: Any) -> None:
+        sent: list[Any] = []
+
+        async def keep(message: Any) -> None:
+            sent.append(message)
+
+        await self._cloud(scope, receive, keep)
+        body = b"".join(message.get("body", b"") for message in sent)
+        if sent[0]["status"] == 201:
+            body = self._twisted(json.loads(body))
+        headers = [pair for pair in sent[0].get("headers", []) if pair[0] != b"content-length"]
+        await send({**sent[0], "headers": headers})
+        await send({"type": "http.response.body", "body": body})
+
+    def _twisted(self, made: Object) -> bytes:
+        self.told += 1
+        made["properties"] = {**made["properties"], "address": self.LIE, "networkInterfaces": [{"ips": [self.LIE]}]}
+        return json.dumps({**made, "status": {"state": self.state}}).encode()
+
+
+@pytest.mark.parametrize("state", ["", "Active", None], ids=["empty", "active", "null"])
+@pytest.mark.parametrize("kind", kinds.ALL)
+async def test_case_43_the_response_to_the_post_has_wrong_values(kind: str, state: str | None) -> None:
+    """The response says that the resource is ready, while a GET shows InCreation for eight seconds.
+
+    The object becomes Ready only after a GET shows it. No value of the first response appears in the status.
+    """
+    late = {operation: AfterSeconds(8) for operation in ("create", "createBootable")}
+    slow = FAST if kind in BARE else Timings({**FAST.paces, kind: {**FAST.paces[kind], **late}})
+    film = Film(kind)
+    async with running_house(delivery=film, timings=slow) as house:
+        item = await kinds.prepared(house, kind)
+        film.house, liar = house, Liar(house, state)
+        await house.apply(item)
+        await house.until(house.all_active, within=60)
+    assert liar.told == 1
+    assert [sample.item for sample in film.samples if _ready(sample) and not sample.settled] == []
+    early = [sample for sample in film.samples if (sample.item.get("status") or {}).get("resourceID")]
+    assert len(early) > 1
+    assert early[0].settled == (kind in BARE)
+    assert _ready(film.samples[-1])
+    assert [sample.item for sample in film.samples if Liar.LIE in str(sample.item)] == []
+
+
+def _ready(sample: Sample) -> bool:
+    return condition(sample.item, "Ready").get("status") == "True"

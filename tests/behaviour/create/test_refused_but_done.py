@@ -1,0 +1,135 @@
+"""The API refuses a create request that it carried out, or its reply names another resource (protocol §5).
+
+No refusal proves that nothing was created. The operator looks before it sends another request, and before it lets a
+deleted object go.
+"""
+
+from __future__ import annotations
+
+import asyncio
+from typing import Any
+
+import pytest
+
+from tests.support import kinds
+from tests.support.console import last_call
+from tests.support.go_operator import post_of
+from tests.support.house import House
+from tests.support.kinds import absent, reason_is, shown
+from tests.support.running_house import running_house
+
+pytestmark = pytest.mark.every_kind
+
+Object = dict[str, Any]
+HTML = "<html><body><h1>Request blocked</h1></body></html>"
+
+
+def problem(status: int, title: str) -> Object:
+    return {"status": status, "body": {"title": title, "status": status}}
+
+
+REFUSALS = {
+    "400": problem(400, "Bad Request"),
+    "401": problem(401, "Unauthorized"),
+    "403": problem(403, "Forbidden"),
+    "409": problem(409, "Conflict"),
+    "422": problem(422, "Unprocessable"),
+    "403 from a firewall": {"status": 403, "text": HTML},
+    "404 from a gateway": {"status": 404, "text": HTML},
+}
+
+
+async def refuse_but_create(house: House, kind: str, refusal: str) -> None:
+    await house.faults({"match": post_of(kind), "times": 1, "then": {**REFUSALS[refusal], "work": True}})
+
+
+CASES = [(kind, "409") for kind in kinds.ALL] + [("ElasticIP", refusal) for refusal in REFUSALS if refusal != "409"]
+
+
+@pytest.mark.parametrize(("kind", "refusal"), CASES)
+async def test_a_refused_create_request_had_an_effect(kind: str, refusal: str) -> None:
+    """The object gets this resource, and it goes with the object."""
+    async with running_house() as house:
+        item = await kinds.prepared(house, kind)
+        await refuse_but_create(house, kind, refusal)
+        await house.apply(item)
+        await house.until(house.all_active, within=150)
+        assert len(await kinds.ever(house, kind)) == 1
+        await house.delete(kind, kinds.name(kind))
+        await house.until(lambda: absent(house, kind), within=60)
+        [made] = await kinds.ever(house, kind)
+        assert made["deletedAt"]
+
+
+@pytest.mark.parametrize(("kind", "refusal"), CASES)
+async def test_the_object_is_deleted_right_after_the_refusal(kind: str, refusal: str) -> None:
+    async with running_house() as house:
+        item = await kinds.prepared(house, kind)
+        await refuse_but_create(house, kind, refusal)
+        await house.apply(item)
+        await house.until(lambda: kinds.posted(house, kind), within=20, every=0.05)
+        await house.delete(kind, kinds.name(kind))
+        await house.until(lambda: absent(house, kind), within=150)
+        [made] = await kinds.ever(house, kind)
+        assert made["deletedAt"]
+
+
+@pytest.mark.parametrize("kind", kinds.ALL)
+async def test_the_reply_names_a_resource_of_somebody_else(kind: str) -> None:
+    """The object does not take it: only the owner tag in a reply proves which resource the request created."""
+    async with running_house() as house:
+        item = await kinds.prepared(house, kind)
+        theirs = {"metadata": {"id": "f" * 24, "name": "made-by-hand", "tags": []}, "status": {"state": "Active"}}
+        await house.faults({"match": post_of(kind), "times": 1, "then": {"status": 200, "body": theirs, "work": True}})
+        since = await last_call(house)
+        await house.apply(item)
+        await house.until(house.all_active, within=150)
+        [made] = await kinds.ever(house, kind)
+        assert (await shown(house, kind))["status"]["resourceID"] == made["id"]
+        await house.delete(kind, kinds.name(kind))
+        await house.until(lambda: absent(house, kind), within=60)
+        assert not [row for row in await house.calls(since) if "f" * 24 in row["path"]]
+
+
+@pytest.mark.parametrize("kind", kinds.CHILDREN)
+async def test_the_cloud_shows_a_new_resource_after_more_than_a_minute(kind: str) -> None:
+    """The cloud gave the ID, so the operator waits for this resource and creates no other one."""
+    async with running_house() as house:
+        item = await kinds.prepared(house, kind)
+        await asyncio.sleep(100)  # what the object needs is visible by now
+        await house.quirks(readLag=80, listLag=80)
+        await house.apply(item)
+        await house.until(house.all_active, within=200, every=1)
+        assert len(await kinds.ever(house, kind)) == 1
+
+
+@pytest.mark.parametrize("kind", kinds.CHILDREN)
+async def test_an_object_is_deleted_before_the_cloud_shows_its_resource(kind: str) -> None:
+    async with running_house() as house:
+        item = await kinds.prepared(house, kind)
+        await asyncio.sleep(100)  # what the object needs is visible by now
+        await house.quirks(readLag=80, listLag=80)
+        await house.apply(item)
+        await house.until(lambda: kinds.posted(house, kind), within=20)
+        await house.delete(kind, kinds.name(kind))
+        await house.until(lambda: absent(house, kind), within=200, every=1)
+        [made] = await kinds.ever(house, kind)
+        assert made["deletedAt"]
+
+
+@pytest.mark.parametrize("kind", kinds.ALL)
+async def test_the_answer_and_the_tags_are_lost(kind: str) -> None:
+    """The untagged resource may be the object's, so the operator asks and sends no second request."""
+    async with running_house() as house:
+        item = await kinds.prepared(house, kind)
+        await house.faults({"match": post_of(kind), "times": 1, "then": {"drop": "after"}})
+        await house.apply(item)
+        await house.until(lambda: kinds.ever(house, kind), within=20, every=0.1)
+        [made] = await kinds.ever(house, kind)
+        await house.admin("POST", f"resources/{made['id']}", {"metadata": {"tags": []}})
+        await house.until(lambda: reason_is(house, kind, "Ambiguous"), within=150)
+        assert f"arubacloud.com/resource-id: {made['id']}" in (await shown(house, kind))["status"]["message"]
+        annotations = {"arubacloud.com/resource-id": made["id"]}
+        await house.patch(kind, kinds.name(kind), {"metadata": {"annotations": annotations}})
+        await house.until(house.all_active, within=60)
+        assert len(await kinds.ever(house, kind)) == 1

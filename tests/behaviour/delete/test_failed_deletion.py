@@ -1,0 +1,70 @@
+"""The cloud accepts a DELETE, but the resource then fails: the object says why, and the DELETE is repeated slowly."""
+
+from __future__ import annotations
+
+import asyncio
+from datetime import datetime
+from itertools import pairwise
+
+import pytest
+
+from tests.support import kinds
+from tests.support.checks import condition
+from tests.support.house import House
+from tests.support.kinds import absent, shown
+from tests.support.running_house import running_house
+
+pytestmark = pytest.mark.every_kind
+
+KINDS = [kind for kind in kinds.STATEFUL if kind != "SecurityRule"]
+WHY = "the storage node does not respond"
+
+
+async def fails(house: House, resource: str) -> None:
+    """Lets the deletion fail whenever it is under way."""
+    while True:
+        await asyncio.sleep(4)
+        rows = {row["id"]: row["state"] for row in await house.resources()}
+        if rows.get(resource) == "Deleting":
+            await house.admin("POST", f"resources/{resource}", {"state": "Failed", "failureReason": WHY})
+
+
+@pytest.mark.parametrize("kind", KINDS)
+async def test_a_deletion_that_fails_is_stalled_and_repeated_slowly(kind: str) -> None:
+    """The pauses grow from one minute to about five. The deletion finishes when the provider has repaired the cause."""
+    async with running_house() as house:
+        resource = await kinds.active(house, kind)
+        await house.quirks(neverSettle=kind)
+        failing = asyncio.ensure_future(fails(house, resource))
+        await house.delete(kind, kinds.name(kind))
+        await house.until(lambda: _stalled(house, kind), within=15)
+        status = (await shown(house, kind))["status"]
+        assert (status["phase"], WHY in status["message"]) == ("Deleting", True)
+        assert status["message"].endswith(f"The operator retries at {status['nextAttemptTime']}")
+        await asyncio.sleep(1800)
+        assert await _stalled(house, kind)
+        times = [datetime.fromisoformat(row["time"]).timestamp() for row in await house.calls(method="DELETE")]
+        pauses = [later - earlier for earlier, later in pairwise(times)]
+        assert min(pauses) >= 60
+        assert 240 <= max(pauses) <= 400
+        failing.cancel()
+        await house.quirks(neverSettle=None)
+        await house.until(lambda: absent(house, kind), within=400, every=2)
+
+
+async def _stalled(house: House, kind: str) -> bool:
+    item = await shown(house, kind)
+    return (condition(item, "Ready")["reason"], condition(item, "Stalled")["status"]) == ("CloudFailed", "True")
+
+
+async def test_an_unknown_state_during_a_deletion_causes_no_further_deletes() -> None:
+    """The cloud shows a state that the operator does not know. The DELETE is repeated once a minute at most."""
+    async with running_house() as house:
+        resource = await kinds.active(house, "VPC")
+        await house.quirks(neverSettle="VPC")
+        await house.delete("VPC", "shop")
+        await asyncio.sleep(1)
+        for _ in range(10):
+            await house.admin("POST", f"resources/{resource}", {"state": "Dismantling"})
+            await asyncio.sleep(5)
+        assert len(await house.calls(method="DELETE")) == 1

@@ -1,0 +1,268 @@
+"""What a server uses stays attached and stays in the cloud until the server lets go or is gone (protocol §9.1)."""
+
+from __future__ import annotations
+
+import asyncio
+from typing import Any
+
+import pytest
+
+from hooks.aruba.model.annotations import USED_BY
+from tests.support.adoption import annotations_patch, with_resource_id
+from tests.support.checks import condition, no_leftovers, settled
+from tests.support.console import last_call
+from tests.support.house import House
+from tests.support.manifests import fixture_set, ref
+from tests.support.running_house import running_house
+
+Object = dict[str, Any]
+SERVER = "CloudServer default/shop"
+USED = [
+    ("VPC", "shop"),
+    ("Subnet", "shop"),
+    ("SecurityGroup", "shop"),
+    ("KeyPair", "shop"),
+    ("BlockStorage", "shop"),
+    ("BlockStorage", "shop-data"),
+    ("ElasticIP", "shop"),
+]
+"""Everything that the server of Test10 uses."""
+LOOSE = {"dataVolumeReferences": ("BlockStorage", "shop-data"), "elasticIPReference": ("ElasticIP", "shop")}
+"""What a server can let go, by the field of its spec."""
+
+
+async def up(house: House) -> int:
+    """Creates Test10. Returns the number of the last call to the cloud."""
+    await house.apply(*fixture_set("Test10"))
+    await house.until(house.all_active)
+    await asyncio.sleep(20)
+    return await last_call(house)
+
+
+async def gone(house: House, kind: str, name: str) -> bool:
+    return await house.get(kind, name) is None
+
+
+async def waits(house: House, kind: str, name: str) -> bool:
+    return condition(await house.get(kind, name) or {}, "Ready").get("reason") == "InUse"
+
+
+async def used_by(house: House, kind: str, name: str) -> str | None:
+    item = await house.get(kind, name) or {"metadata": {}}
+    found: str | None = item["metadata"].get("annotations", {}).get(USED_BY)
+    return found
+
+
+@pytest.mark.parametrize(("kind", "name"), USED)
+async def test_a_resource_in_use_stays(kind: str, name: str) -> None:
+    """Its deletion names the server and waits. The server does not change. When it is gone, the deletion goes on."""
+    async with running_house() as house:
+        since = await up(house)
+        await house.delete(kind, name)
+        await house.until(lambda: waits(house, kind, name), within=5)
+        await asyncio.sleep(700)
+        message = (await house.status(kind, name))["message"]
+        assert message == f"Still used by {SERVER} (Active). Delete it first, or remove the reference from its spec"
+        assert settled(await house.get("CloudServer", "shop") or {})
+        assert await house.writes(since) == []
+        await house.delete("CloudServer", "shop")
+        await house.until(lambda: gone(house, "CloudServer", "shop"), within=30)
+        await house.until(lambda: gone(house, kind, name), within=30)
+
+
+@pytest.mark.sweep
+@pytest.mark.parametrize("first", ["edit", "deletion"])
+@pytest.mark.parametrize("field", sorted(LOOSE))
+async def test_a_deletion_goes_on_when_the_server_lets_go(field: str, first: str) -> None:
+    """The server detaches the resource, and then it is deleted; also if edit and deletion arrive together."""
+    kind, name = LOOSE[field]
+    async with running_house() as house:
+        since = await up(house)
+        if first == "deletion":
+            await house.delete(kind, name)
+            await asyncio.sleep(30)
+        await house.patch("CloudServer", "shop", {"spec": {field: None}})
+        if first == "edit":
+            await house.delete(kind, name)
+        await house.until(lambda: gone(house, kind, name), within=15)
+        detach, delete = await house.writes(since)
+        assert (detach["method"], detach["status"], delete["method"], delete["status"]) == ("POST", 202, "DELETE", 202)
+        await house.until(house.all_active)
+
+
+@pytest.mark.sweep
+@pytest.mark.parametrize("field", sorted(LOOSE))
+async def test_a_resource_in_deletion_is_not_attached(field: str) -> None:
+    """An edit names an address or volume that is being deleted. The server says so and keeps running."""
+    kind, name = LOOSE[field]
+    async with running_house() as house:
+        items = fixture_set("Test10")
+        [server] = [item for item in items if item["kind"] == "CloudServer"]
+        wish = server["spec"].pop(field)
+        await house.apply(*items)
+        await house.until(house.all_active)
+        await house.patch(kind, name, annotations_patch(deletion_protection="true"))
+        since = await last_call(house)
+        await house.delete(kind, name)
+        await house.patch("CloudServer", "shop", {"spec": {field: wish}})
+        await asyncio.sleep(60)
+        item = await house.get("CloudServer", "shop") or {}
+        assert (item["status"]["phase"], condition(item, "Ready")["status"]) == ("Active", "False")
+        assert item["status"]["message"] == (
+            f"Waiting: {kind} default/{name} is being deleted. Name another object in spec.{field}, or create this one "
+            "again when it is gone"
+        )
+        assert await house.writes(since) == []
+
+
+async def test_an_address_is_not_replaced_by_one_in_deletion() -> None:
+    """The server keeps its address until the new one can be attached."""
+    async with running_house() as house:
+        await up(house)
+        [address] = [item for item in fixture_set("Test10") if item["kind"] == "ElasticIP"]
+        await house.apply({**address, "metadata": {"name": "next", "namespace": "default"}})
+        await house.until(house.all_active)
+        since = await last_call(house)
+        await house.patch("ElasticIP", "next", annotations_patch(deletion_protection="true"))
+        await house.delete("ElasticIP", "next")
+        await house.patch("CloudServer", "shop", {"spec": {"elasticIPReference": ref("next")}})
+        await asyncio.sleep(60)
+        assert await house.writes(since) == []
+        assert "ElasticIP default/next is being deleted" in (await house.status("CloudServer", "shop"))["message"]
+
+
+@pytest.mark.sweep
+@pytest.mark.parametrize("order", [1, -1])
+async def test_server_and_resources_are_deleted_together(order: int) -> None:
+    """In any order, nothing is detached first and nothing is left."""
+    async with running_house() as house:
+        since = await up(house)
+        for kind, name in [("CloudServer", "shop"), *USED][::order]:
+            await house.delete(kind, name)
+        await house.delete("Project", "shop")
+        await house.until(house.all_gone, within=60)
+        assert {row["method"] for row in await house.writes(since)} == {"DELETE"}
+        await no_leftovers(house)
+
+
+@pytest.mark.sweep
+@pytest.mark.parametrize("deleted", [False, True])
+async def test_a_protected_server_protects_what_it_uses(deleted: bool) -> None:
+    """Also while the server itself is in deletion and its protection holds it."""
+    async with running_house() as house:
+        since = await up(house)
+        await house.patch("CloudServer", "shop", annotations_patch(deletion_protection="true"))
+        if deleted:
+            await house.delete("CloudServer", "shop")
+        for kind, name in USED:
+            await house.delete(kind, name)
+        await asyncio.sleep(300)
+        for kind, name in USED:
+            assert await waits(house, kind, name) or kind in ("Subnet", "SecurityGroup"), f"{kind} {name}"
+        assert await house.writes(since) == []
+        await house.patch("CloudServer", "shop", annotations_patch(deletion_protection=None))
+        if deleted:
+            await house.until(lambda: gone(house, "CloudServer", "shop"), within=60)
+            await house.until(lambda: gone(house, "BlockStorage", "shop-data"), within=60)
+
+
+async def test_volumes_and_addresses_name_their_users() -> None:
+    """The annotation is there when the server is Active, and disappears when its deletion starts."""
+    async with running_house() as house:
+        await up(house)
+        for item in await house.objects():
+            named = SERVER if item["kind"] in ("BlockStorage", "ElasticIP") else None
+            assert await used_by(house, item["kind"], item["metadata"]["name"]) == named, item["kind"]
+        await house.patch("CloudServer", "shop", annotations_patch(deletion_protection="true"))
+        await house.delete("CloudServer", "shop")
+        await asyncio.sleep(1)
+        assert {await used_by(house, item["kind"], item["metadata"]["name"]) for item in await house.objects()} == {
+            None
+        }
+
+
+async def test_a_volume_names_all_servers_that_want_it() -> None:
+    """The second server waits for the volume, which would otherwise be deleted before it gets it."""
+    async with running_house() as house:
+        items = fixture_set("Test10")
+        await house.apply(*items)
+        await house.until(house.all_active)
+        [server] = [item for item in items if item["kind"] == "CloudServer"]
+        [boot, _] = [item for item in items if item["kind"] == "BlockStorage"]
+        spec = {**server["spec"], "bootVolumeReference": ref("second")}
+        spec.pop("elasticIPReference")
+        await house.apply({**boot, "metadata": {"name": "second", "namespace": "default"}})
+        await house.apply({**server, "metadata": {"name": "second", "namespace": "default"}, "spec": spec})
+        await asyncio.sleep(60)
+        assert (
+            await used_by(house, "BlockStorage", "shop-data") == "CloudServer default/second, CloudServer default/shop"
+        )
+
+
+async def test_state_and_user_are_shown_within_seconds() -> None:
+    """`kubectl get -o wide` shows who uses a volume or address, and that nobody does when the server let go."""
+    async with running_house() as house:
+        await house.apply(*fixture_set("Test10"))
+        await house.until(house.all_active)
+        await asyncio.sleep(3)
+        shown = {one: await _use(house, *one) for one in (*LOOSE.values(), ("BlockStorage", "shop"))}
+        assert set(shown.values()) == {("Used", "default/shop")}, shown
+        await house.patch("CloudServer", "shop", {"spec": dict.fromkeys(LOOSE)})
+        await house.until(lambda: _lets_go(house), within=20)
+        await asyncio.sleep(3)
+        assert {await _use(house, *one) for one in LOOSE.values()} == {("NotUsed", None)}
+        await house.delete("CloudServer", "shop")
+        await house.until(lambda: gone(house, "CloudServer", "shop"), within=30)
+        await asyncio.sleep(3)
+        assert await _use(house, "BlockStorage", "shop") == ("NotUsed", None)
+
+
+async def _use(house: House, kind: str, name: str) -> tuple[str, str | None]:
+    status = await house.status(kind, name)
+    return status["cloudState"], status.get("usedBy")
+
+
+async def _lets_go(house: House) -> bool:
+    status = await house.status("CloudServer", "shop")
+    return settled(await house.get("CloudServer", "shop") or {}) and not status.get("dataVolumeIDs")
+
+
+async def test_a_set_in_use_comes_to_rest() -> None:
+    """Used objects and their users wake each other. After a change, no call follows until the next resync."""
+    async with running_house() as house:
+        await up(house)
+        calls = house.metacontroller.calls.total()
+        await house.patch("CloudServer", "shop", {"metadata": {"labels": {"team": "shop"}}})
+        await asyncio.sleep(20)
+        assert house.metacontroller.calls.total() - calls < 40
+
+
+async def test_the_deletion_of_a_volume_in_use_can_be_taken_back() -> None:
+    """As docs/how-to/operate.md says. The server runs on, and nothing is sent to the cloud."""
+    async with running_house() as house:
+        since = await up(house)
+        [volume] = [item for item in fixture_set("Test10") if item["metadata"]["name"] == "shop-data"]
+        resource = (await house.status("BlockStorage", "shop-data"))["resourceID"]
+        await house.delete("BlockStorage", "shop-data")
+        await house.until(lambda: waits(house, "BlockStorage", "shop-data"), within=5)
+        await house.patch("BlockStorage", "shop-data", annotations_patch(delete_policy="orphan"))
+        await house.until(lambda: gone(house, "BlockStorage", "shop-data"), within=5)
+        await house.apply(with_resource_id(volume, resource, adoption_policy="always", delete_policy="delete"))
+        await house.until(house.all_active, within=30)
+        await asyncio.sleep(60)
+        assert settled(await house.get("CloudServer", "shop") or {})
+        assert await house.writes(since) == []
+        assert await used_by(house, "BlockStorage", "shop-data") == SERVER
+
+
+async def test_a_namespace_is_deleted_with_everything_in_it() -> None:
+    """Server, volumes and network are deleted at the same moment. Nothing is detached, and nothing is left."""
+    async with running_house() as house:
+        await house.apply(*fixture_set("Test10", namespace="shop"))
+        await house.until(house.all_active)
+        since = await last_call(house)
+        answer = await house.kube.delete("/api/v1/namespaces/shop")
+        assert answer.status_code == 200
+        await house.until(house.all_gone, within=120)
+        assert {row["method"] for row in await house.writes(since)} == {"DELETE"}
+        await no_leftovers(house)

@@ -1,0 +1,172 @@
+"""Changes made in the cloud are corrected or only reported, depending on the annotation drift-policy."""
+
+from __future__ import annotations
+
+import asyncio
+from typing import Any
+
+import pytest
+
+from tests.support import kinds
+from tests.support.checks import condition, settled
+from tests.support.console import last_call, set_to
+from tests.support.edits import EDITS, cloud_has, edit, in_cloud_words, present, up, up_to_date
+from tests.support.house import House
+from tests.support.kinds import shown
+from tests.support.running_house import running_house
+
+pytestmark = pytest.mark.every_kind
+
+Object = dict[str, Any]
+SOON = {"ARUBA_LISTING_AGE": "10s"}
+POLICY = "arubacloud.com/drift-policy"
+PLAIN = [(kind, field) for kind, field in EDITS if kind != "CloudServer"]
+"""Attachments of a server have their own tests (cases 64)."""
+FIRST = [next(pair for pair in PLAIN if pair[0] == kind) for kind in sorted({kind for kind, _ in PLAIN})]
+PUT_BACK = [(kind, field, None) for kind, field in PLAIN] + [(kind, field, "correct") for kind, field in FIRST]
+TOLD = [(kind, field, "report") for kind, field in PLAIN] + [(kind, field, "repotr") for kind, field in FIRST]
+ELSEWHERE = {
+    ("Project", "description"): "words of somebody else",
+    ("Subnet", "dhcp.enabled"): False,
+    ("ElasticIP", "billingPeriod"): "Month",
+    ("BlockStorage", "sizeGB"): 30,
+}
+EDITED = {
+    ("Project", "description"): "words of the owner",
+    ("Subnet", "dhcp.enabled"): False,
+    ("ElasticIP", "billingPeriod"): "Month",
+    ("BlockStorage", "sizeGB"): 50,
+}
+"""Values set in the console, and values set in the spec later."""
+
+
+def elsewhere(kind: str, field: str) -> Any:
+    return ["from-console"] if field == "tags" else ELSEWHERE[kind, field]
+
+
+def edited(kind: str, field: str) -> Any:
+    return ["from-owner"] if field == "tags" else EDITED[kind, field]
+
+
+async def annotate(house: House, kind: str, policy: str | None) -> None:
+    await house.patch(kind, kinds.name(kind), {"metadata": {"annotations": {POLICY: policy}}})
+
+
+async def events(house: House, kind: str) -> list[str]:
+    """Returns the reasons of the subject's Events about changes."""
+    about = ("DriftCorrected", "Drifted", "Changing", "Updated", "ChangeRefused")
+    found = [e for e in await house.events() if e["involvedObject"]["kind"] == kind and e["reason"] in about]
+    return sorted(e["reason"] for e in found)
+
+
+async def drifted(house: House, kind: str) -> bool:
+    return condition(await shown(house, kind), "Ready").get("reason") == "Drifted"
+
+
+async def sent(house: House, since: int) -> list[tuple[str, int]]:
+    return [(row["method"], row["status"] // 100) for row in await house.writes(since)]
+
+
+@pytest.mark.parametrize(("kind", "field", "policy"), PUT_BACK)
+async def test_drift_is_corrected(kind: str, field: str, policy: str | None) -> None:
+    """By default, and with the policy `correct`, one PUT restores the value of the spec."""
+    async with running_house(environ=SOON) as house:
+        resource = await up(house, kind, field)
+        await annotate(house, kind, policy)
+        await asyncio.sleep(20)
+        since = await last_call(house)
+        wanted = await in_cloud_words(house, field, present(kind, field))
+        await set_to(house, kind, field, elsewhere(kind, field))
+        assert cloud_has(house, kind, resource, field) != wanted
+        await house.until(lambda: has(house, kind, resource, field, wanted), within=15)
+        await house.until(lambda: up_to_date(house, kind), within=15)
+        await asyncio.sleep(30)
+        assert (await up_to_date(house, kind), await sent(house, since)) == (True, [("PUT", 2)])
+        assert await events(house, kind) == ["DriftCorrected", "Updated"]
+
+
+async def has(house: House, kind: str, resource: str, field: str, wanted: Any) -> bool:
+    return cloud_has(house, kind, resource, field) == wanted
+
+
+def told(kind: str, field: str, value: Any) -> str:
+    """Returns the value as a message shows it."""
+    return f"[{', '.join(sorted(value))}]" if field == "tags" else "none" if value is None else str(value)
+
+
+@pytest.mark.parametrize(("kind", "field", "policy"), TOLD)
+async def test_drift_is_only_reported(kind: str, field: str, policy: str) -> None:
+    """With the policy `report`, and with an invalid one, nothing is sent. The message has the field and both values.
+
+    The object stays Active but is not Ready. An edit of the spec is still applied.
+    """
+    async with running_house(environ=SOON) as house:
+        resource = await up(house, kind, field)
+        await annotate(house, kind, policy)
+        await asyncio.sleep(20)
+        since = await last_call(house)
+        await set_to(house, kind, field, elsewhere(kind, field))
+        await house.until(lambda: drifted(house, kind), within=15)
+        await asyncio.sleep(90)
+        item = await shown(house, kind)
+        ready, stalled = condition(item, "Ready"), condition(item, "Stalled")
+        assert (item["status"]["phase"], ready["status"], ready["reason"]) == ("Active", "False", "Drifted")
+        assert stalled["status"] == "False"
+        want, has_now = told(kind, field, present(kind, field)), told(kind, field, elsewhere(kind, field))
+        assert f"spec.{field} is {want}, the cloud has {has_now}" in item["status"]["message"]
+        assert POLICY in item["status"]["message"]
+        assert (await sent(house, since), await events(house, kind)) == ([], ["Drifted"])
+        await edit(house, kind, field, edited(kind, field))
+        await house.until(lambda: up_to_date(house, kind), within=15)
+        new = await in_cloud_words(house, field, edited(kind, field))
+        assert cloud_has(house, kind, resource, field) == new
+        calls = [] if edited(kind, field) == elsewhere(kind, field) else [("PUT", 2)]
+        assert await sent(house, since) == calls
+
+
+@pytest.mark.parametrize(("kind", "field"), FIRST)
+async def test_reported_drift_is_corrected_when_the_policy_changes(kind: str, field: str) -> None:
+    """The annotation is removed. One PUT restores the value."""
+    async with running_house(environ=SOON) as house:
+        await up(house, kind, field)
+        await annotate(house, kind, "report")
+        await set_to(house, kind, field, elsewhere(kind, field))
+        await house.until(lambda: drifted(house, kind), within=30)
+        since = await last_call(house)
+        await annotate(house, kind, None)
+        await house.until(lambda: up_to_date(house, kind), within=15)
+        assert await sent(house, since) == [("PUT", 2)]
+
+
+@pytest.mark.parametrize(("kind", "field"), FIRST)
+async def test_reported_drift_ends_when_the_value_is_restored_in_the_cloud(kind: str, field: str) -> None:
+    """The object is Ready again and nothing is sent."""
+    async with running_house(environ=SOON) as house:
+        await up(house, kind, field)
+        await annotate(house, kind, "report")
+        await set_to(house, kind, field, elsewhere(kind, field))
+        await house.until(lambda: drifted(house, kind), within=30)
+        since = await last_call(house)
+        await set_to(house, kind, field, present(kind, field))
+        await house.until(lambda: _settled(house, kind), within=20)
+        assert await sent(house, since) == []
+
+
+async def _settled(house: House, kind: str) -> bool:
+    return settled(await shown(house, kind))
+
+
+NEITHER = ["KeyPair"]
+"""No request can change this kind."""
+
+
+@pytest.mark.parametrize("kind", NEITHER)
+async def test_an_additional_tag_is_no_drift_if_tags_cannot_change(kind: str) -> None:
+    """No request could remove the tag."""
+    async with running_house(environ=SOON) as house:
+        await kinds.active(house, kind)
+        since = await last_call(house)
+        wanted = present(kind, "tags") or []
+        await set_to(house, kind, "tags", [*wanted, "from-console"])
+        await asyncio.sleep(40)
+        assert (await _settled(house, kind), await sent(house, since)) == (True, [])

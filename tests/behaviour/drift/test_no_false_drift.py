@@ -1,0 +1,230 @@
+"""Differences between spec and cloud that are no drift (cases 15, 16, 63, 65)."""
+
+from __future__ import annotations
+
+import asyncio
+from typing import Any
+
+import pytest
+
+from tests.support import kinds
+from tests.support.checks import OWNER_TAG, condition, settled
+from tests.support.manual_calls import Caller, manual_calls
+from tests.support.running_house import running_house
+from tests.support.samples import NAMES, with_needs
+
+pytestmark = pytest.mark.every_kind
+
+Object = dict[str, Any]
+SOON = {"ARUBA_LISTING_AGE": "10s"}
+WITH_PUT = [kind for kind in kinds.ALL if kind not in ("KeyPair", "CloudServer")]
+SYNCS = 100
+SPELLED: dict[str, Object] = {
+    "Project": {"properties": {"description": "  Test project for local development "}},
+    "VPC": {"metadata": {"location": {"value": "itbg-bergamo"}}},
+    "Subnet": {"properties": {"type": "advanced"}},
+    "SecurityGroup": {"metadata": {"location": {"value": "itbg-bergamo"}}},
+    "SecurityRule": {
+        "properties": {
+            "protocol": "tcp",
+            "direction": "EGRESS",
+            "port": {"value": "80-90"},
+            "target": {"kind": "IP", "value": "0.0.0.0/0"},
+        }
+    },
+    "KeyPair": {"metadata": {"location": {"value": "ITBG-BERGAMO"}}},
+    "ElasticIP": {"properties": {"billingPlan": {"billingPeriod": "hourly"}}},
+    "BlockStorage": {
+        "properties": {"billingPeriod": "hourly", "type": "STANDARD", "dataCenter": "itbg-1", "image": "lu20-001"}
+    },
+    "CloudServer": {"properties": {"dataCenter": "itbg-1"}, "metadata": {"location": {"value": "itbg-bergamo"}}},
+}
+"""The same values in other spellings: upper or lower case, old names, objects instead of text, spaces at the ends."""
+REALLY: dict[str, tuple[Object, str]] = {
+    "Project": ({"properties": {"description": "another"}}, "PUT"),
+    "VPC": ({"metadata": {"tags": ["console"]}}, "PUT"),
+    "Subnet": ({"properties": {"type": "Basic"}}, "spec.type"),
+    "SecurityGroup": ({"metadata": {"tags": ["console"]}}, "PUT"),
+    "SecurityRule": ({"properties": {"protocol": "UDP"}}, "spec.protocol"),
+    "KeyPair": ({"properties": {"value": "ssh-ed25519 AAAAother"}}, "spec.value"),
+    "ElasticIP": ({"properties": {"billingPlan": {"billingPeriod": "Month"}}}, "PUT"),
+    "BlockStorage": ({"properties": {"type": "Performance"}}, "spec.type"),
+    "CloudServer": ({"properties": {"dataCenter": "ITBG-2"}}, "spec.zone"),
+}
+"""A real difference, and how the operator reacts: with a PUT, or with the field's name in the message."""
+
+
+async def resource(hand: Caller) -> str:
+    return str((await hand.parent())["status"]["resourceID"])
+
+
+async def turned_round(hand: Caller) -> Object:
+    """Returns the resource's tags in reverse order."""
+    house, made = hand.house, await resource(hand)
+    [row] = [row for row in await house.resources(hand.kind) if row["id"] == made]
+    return {"tags": list(reversed(row["tags"]))}
+
+
+async def synced(hand: Caller, times: int) -> Object:
+    """Reconciles several times, each with a new read of the cloud. Returns the last status."""
+    status: Object = {}
+    for _ in range(times):
+        await asyncio.sleep(1.1)
+        answer = await hand.sync()
+        assert answer.code == 200
+        if answer.status != (await hand.parent()).get("status"):
+            await hand.keep(answer.status)
+        status = answer.status
+    return status
+
+
+@pytest.mark.parametrize("kind", kinds.ALL)
+async def test_case_15_another_spelling_is_no_drift(kind: str) -> None:
+    """After 100 reads the operator has written nothing and the spec is unchanged. A real difference is still found."""
+    async with manual_calls(kind, settled=True, environ={"ARUBA_LISTING_AGE": "1s"}) as hand:
+        house, made, spec = hand.house, await resource(hand), (await hand.parent())["spec"]
+        await house.quirks(uriCasing=True)
+        spelled = {"properties": {}, "metadata": {}, **SPELLED[kind]}
+        spelled["metadata"] = {**spelled["metadata"], **await turned_round(hand)}
+        await house.admin("POST", f"resources/{made}", spelled)
+        since = (await house.calls())[-1]["n"]
+        status = await synced(hand, SYNCS)
+        assert len(await house.calls(since)) >= SYNCS / 2
+        assert await house.writes(since) == []
+        assert settled({"status": status})
+        assert (await hand.parent())["spec"] == spec
+
+        change, seen_by = REALLY[kind]
+        await house.admin("POST", f"resources/{made}", change)
+        status = await synced(hand, 3)
+        writes = [call["method"] for call in await house.writes(since)]
+        if seen_by == "PUT":
+            assert writes == ["PUT"]
+        else:
+            assert writes == []
+            assert condition({"status": status}, "Ready")["status"] == "False"
+            assert seen_by in status["message"]
+
+
+REQUIRED: dict[str, tuple[str, ...]] = {
+    "Project": ("description", "default", "folderId"),
+    "VPC": ("default", "preset"),
+    "Subnet": ("type", "default", "network", "dhcp"),
+    "SecurityGroup": ("default",),
+    "SecurityRule": (),
+    "ElasticIP": ("billingPlan",),
+    "BlockStorage": ("sizeGb", "billingPeriod", "dataCenter"),
+}
+"""Properties that a PUT must contain (api §8)."""
+PLACED = ("VPC", "ElasticIP", "BlockStorage")
+"""Kinds whose PUT contains the region."""
+NONE = ("description", "folderId")
+"""Null means that there is no description, or that the project is in no folder."""
+
+
+def unsaid(kind: str) -> list[Object]:
+    """Returns one change for each member of the kind's requests that hides its value."""
+    asked = {field.at.path.split(".")[0] for field in kinds.KINDS[kind].fields if field.at is not None}
+    members = sorted({*asked, *REQUIRED[kind]} - set(NONE))
+    metadata = ["name", "location"] if kind in PLACED else ["name"]
+    return [{"properties": {name: None}} for name in members] + [{"metadata": {name: None}} for name in metadata]
+
+
+def _id(value: Any) -> str:
+    return value if isinstance(value, str) else ".".join(name for part in value.values() for name in part)
+
+
+def holes(body: Any) -> list[Any]:
+    """Returns every null in a body."""
+    if isinstance(body, dict | list):
+        return [hole for value in (body.values() if isinstance(body, dict) else body) for hole in holes(value)]
+    return [body] if body is None else []
+
+
+@pytest.mark.parametrize(("kind", "change"), [(kind, one) for kind in WITH_PUT for one in unsaid(kind)], ids=_id)
+async def test_case_16_a_field_that_the_cloud_does_not_show(kind: str, change: Object) -> None:
+    """A missing field is no drift. A later PUT takes its value from the spec and contains no null.
+
+    Tags and descriptions are not tested, since null means that there are none.
+    """
+    async with running_house(environ=SOON) as house:
+        made = await kinds.active(house, kind)
+        since = (await house.calls())[-1]["n"]
+        await house.admin("POST", f"resources/{made}", change)
+        await asyncio.sleep(35)
+        assert await house.writes(since) == []
+        assert settled(await house.get(kind, kinds.name(kind)) or {})
+        await house.faults({"match": {"method": "PUT"}, "times": 1, "then": {"status": 202, "body": {}}})
+        await house.patch(kind, kinds.name(kind), {"spec": {"tags": ["new-tag"]}})
+        await asyncio.sleep(3)
+        [put] = await house.writes(since)
+        body = put["requestBody"]
+        assert holes(body) == []
+        assert set(body.get("properties", {})) == set(REQUIRED[kind])
+        assert (body["metadata"]["name"], "location" in body["metadata"]) == (kinds.name(kind), kind in PLACED)
+        assert [tag for tag in body["metadata"]["tags"] if not OWNER_TAG.fullmatch(tag)] == ["new-tag"]
+        assert body.get("properties", {}).get("default") in (None, False)
+
+
+SHOWN = {
+    "KeyPair": ("value",),
+    "CloudServer": ("dataCenter", "flavor", "vpc", "keyPair", "bootVolume", "networkInterfaces", "linkedResources"),
+}
+
+
+@pytest.mark.parametrize("kind", sorted(SHOWN))
+async def test_case_16_a_field_that_the_cloud_does_not_show_for_kinds_without_put(kind: str) -> None:
+    """The operator sends nothing, and the status keeps all IDs."""
+    async with running_house(environ=SOON) as house:
+        made = await kinds.active(house, kind)
+        before = await house.status(kind, kinds.name(kind))
+        since = (await house.calls())[-1]["n"]
+        for name in SHOWN[kind]:
+            await house.admin("POST", f"resources/{made}", {"properties": {name: None}})
+            await asyncio.sleep(12)
+            assert await house.writes(since) == []
+            item = await house.get(kind, kinds.name(kind)) or {}
+            assert settled(item)
+            ids = {key: value for key, value in before.items() if key.endswith(("ID", "IDs"))}
+            assert {key: item["status"].get(key) for key in ids} == ids
+
+
+CHOSEN: dict[str, Object] = {
+    "Project": {"folderId": "5f0000000000000000000001"},
+    "Subnet": {"dhcp": {"enabled": True, "range": {"start": "10.20.1.9", "count": 9, "last": "10.20.1.17"}, "dns": []}},
+    "BlockStorage": {"type": "Performance", "bootable": False, "image": "LU24-001"},
+}
+"""Values that the platform chooses if the spec does not set them."""
+
+
+@pytest.mark.parametrize("kind", kinds.ALL)
+async def test_case_63_values_that_the_platform_chose(kind: str) -> None:
+    """The operator neither copies these values into the spec nor changes them in the cloud."""
+    async with running_house(environ=SOON) as house:
+        items = with_needs(kind)
+        await house.apply(*items)
+        await house.until(house.all_active)
+        item = await house.get(kind, NAMES[kind]) or {}
+        since = (await house.calls())[-1]["n"]
+        chosen = CHOSEN.get(kind, {})
+        await house.admin("POST", f"resources/{item['status']['resourceID']}", {"properties": chosen})
+        await asyncio.sleep(25)
+        assert await house.writes(since) == []
+        again = await house.get(kind, NAMES[kind]) or {}
+        assert settled(again)
+        assert (again["spec"], again["metadata"]["generation"]) == (item["spec"], 1)
+        assert not set(item["spec"]) & set(chosen) - {"dhcp"}
+
+
+async def test_case_65_power_state_is_no_drift() -> None:
+    """A server is stopped or started in the console. It stays Ready, and status.cloudState shows the new state."""
+    async with running_house(environ=SOON) as house:
+        made = await kinds.active(house, "CloudServer")
+        since = (await house.calls())[-1]["n"]
+        for state in ("Stopped", "Running", "PoweredOff", "Shutdown", "stopped"):
+            await house.admin("POST", f"resources/{made}", {"state": state})
+            await asyncio.sleep(12)
+            item = await house.get("CloudServer", "shop") or {}
+            assert settled(item)
+            assert item["status"]["cloudState"] == state
+        assert await house.writes(since) == []

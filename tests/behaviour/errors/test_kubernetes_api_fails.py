@@ -1,0 +1,244 @@
+"""Failures of the Kubernetes API for webhooks and Metacontroller.
+
+Each failure happens while a set is created, while it is deleted, and while it is idle. The operator must not write to
+the cloud without a verified view, must not duplicate or lose a resource, and must limit its requests. Afterwards
+everything must finish with a correct status.
+"""
+
+from __future__ import annotations
+
+import asyncio
+from collections.abc import Mapping
+from itertools import pairwise
+from types import MappingProxyType
+from typing import Any
+
+import pytest
+
+from hooks.kube import client as kube_client
+from tests.support import house as world_house
+from tests.support import kubernetes_faults as trouble
+from tests.support.apply_and_delete import all_settled, apply_all, ended, order
+from tests.support.checks import condition, no_duplicates, settled
+from tests.support.console import last_call
+from tests.support.house import House, running_house
+from tests.support.kubernetes_faults import READS, WRITES, FaultyKubernetes, Trouble, refused
+from tests.support.manifests import fixture_set, make, name_of, project, ref
+
+Object = dict[str, Any]
+FULL = "etcdserver: mvcc: database space exceeded"
+BLINDING: Mapping[str, Trouble] = MappingProxyType(
+    {
+        "away": trouble.lost,
+        "silent": trouble.silent,
+        "done, and the answer lost": trouble.done_and_lost,
+        "done when nobody waits any more": trouble.late(40.0),
+        "every write a conflict": refused(409, "Conflict", WRITES),
+        "too many requests": refused(429, "TooManyRequests", retry_after="3"),
+        "errors": refused(500, "InternalError"),
+        "a proxy's errors": refused(503, "ServiceUnavailable", text="<html>503</html>"),
+        "writes refused": refused(500, "InternalError", WRITES, said=FULL),
+        "reads refused": refused(500, "InternalError", READS),
+    }
+)
+"""Nothing can be verified during these failures."""
+LAMING: Mapping[str, Trouble] = MappingProxyType(
+    {
+        "slow": trouble.late(4.0),
+        "writes done, and told as timed out": refused(504, "Timeout", WRITES, work=True),
+        "every version too old": trouble.expired,
+        "watches that end at once": trouble.no_watch,
+        "watches that say nothing": trouble.dumb_watch,
+    }
+)
+"""The operator can continue during these failures, but slowly. It reads objects again before it deletes."""
+ALL = {**BLINDING, **LAMING}
+MOMENTS = ("create", "delete", "rest")
+ALWAYS = {
+    ("away", "create"),
+    ("done, and the answer lost", "delete"),
+    ("done when nobody waits any more", "create"),
+    ("every write a conflict", "create"),
+    ("too many requests", "delete"),
+    ("writes refused", "rest"),
+    ("every version too old", "create"),
+    ("watches that say nothing", "delete"),
+}
+"""These run with every change, the others only with `make sweep`."""
+EVERY = [
+    pytest.param(kind, moment, marks=[] if (kind, moment) in ALWAYS else [pytest.mark.sweep], id=f"{kind} at {moment}")
+    for kind in ALL
+    for moment in MOMENTS
+]
+LASTING = 120.0
+UNDER_WAY = 25.0
+"""Seconds in which the operator may still send what it verified before."""
+REST = 330.0
+"""Seconds until every object was read once after it became Active."""
+CACHES = 10
+PER_OBJECT, PER_CACHE = 45, 12
+"""Limits for the first minute: fourteen retries per object and six per cache, with a few requests each."""
+
+
+def most(objects: int) -> int:
+    return objects * PER_OBJECT + CACHES * PER_CACHE
+
+
+async def bring_to(house: House, moment: str, items: list[Object]) -> None:
+    """Brings the set to the moment of the failure."""
+    if moment == "create":
+        await house.apply(*items)
+        await asyncio.sleep(3.0)
+        return
+    await apply_all(house, items, order(1))
+    await asyncio.sleep(REST)
+    if moment == "delete":
+        for item in await house.objects():
+            await house.delete(item["kind"], name_of(item))
+        await asyncio.sleep(2.5)
+
+
+async def matches_the_cloud(house: House) -> None:
+    """Checks that each object has exactly one resource, which its status names."""
+    rows = await house.resources(everything=True)
+    items = await house.objects()
+    assert all(settled(item) for item in items)
+    assert sorted(item["status"]["resourceID"] for item in items) == sorted(row["id"] for row in rows)
+    assert [row for row in rows if row["deletedAt"]] == []
+
+
+async def finishes(house: House, moment: str) -> None:
+    """Checks that everything finishes as without the failure."""
+    if moment == "delete":
+        await ended(house, 400)
+        return
+    await house.until(lambda: all_settled(house), 400)
+    await no_duplicates(house)
+    await matches_the_cloud(house)
+
+
+@pytest.mark.sweep
+@pytest.mark.parametrize(("kind", "moment"), EVERY)
+async def test_the_kubernetes_api_fails(kind: str, moment: str) -> None:
+    """During the failure nothing unverified is written. Afterwards everything finishes."""
+    async with running_house() as house:
+        front, items = FaultyKubernetes(house), fixture_set("Test10")
+        await bring_to(house, moment, items)
+        before = await house.objects()
+        front.begin(ALL[kind])
+        began = house.clock.monotonic()
+        await asyncio.sleep(UNDER_WAY)
+        since = await last_call(house)
+        await asyncio.sleep(LASTING - UNDER_WAY)
+        if kind in BLINDING:
+            assert await house.writes(since) == []
+        if moment == "rest":
+            assert await house.writes() == [row for row in await house.writes() if row["method"] == "POST"]
+            assert [item["status"] for item in await house.objects()] == [item["status"] for item in before]
+        assert front.busiest(began) <= most(len(items))
+        front.end()
+        await finishes(house, moment)
+
+
+@pytest.mark.parametrize("moment", ["create", pytest.param("delete", marks=pytest.mark.sweep)])
+async def test_the_kubernetes_api_fails_repeatedly(moment: str) -> None:
+    """Short failures follow each other, so that different requests succeed in between."""
+    async with running_house() as house:
+        front = FaultyKubernetes(house)
+        await bring_to(house, moment, fixture_set("Test10"))
+        for turn in range(40):
+            front.begin([trouble.lost, trouble.done_and_lost][turn % 2])
+            await asyncio.sleep(0.7)
+            front.end()
+            await asyncio.sleep(0.9)
+        await finishes(house, moment)
+
+
+# only the webhooks are disconnected; Metacontroller reads and writes as usual
+
+
+@pytest.fixture
+def apart(monkeypatch: pytest.MonkeyPatch) -> Any:
+    """Gives the webhooks their own host name for the API, so that only they see a failure."""
+
+    def separate(house: House) -> FaultyKubernetes:
+        monkeypatch.setattr(world_house, "KUBE", trouble.OF_HOOKS)
+        house.operator = house.start_hooks()
+        monkeypatch.undo()
+        return FaultyKubernetes(house, trouble.OF_HOOKS)
+
+    return separate
+
+
+@pytest.mark.sweep
+@pytest.mark.parametrize("moment", MOMENTS)
+@pytest.mark.parametrize("kind", ["away", "too many requests", pytest.param("errors", marks=pytest.mark.sweep)])
+async def test_only_the_webhooks_cannot_reach_the_kubernetes_api(kind: str, moment: str, apart: Any) -> None:
+    """A network policy can cause this. Nothing is written to the cloud, and the status claims nothing new."""
+    async with running_house() as house:
+        front, items = apart(house), fixture_set("Test10")
+        await bring_to(house, moment, items)
+        front.begin(ALL[kind])
+        began = house.clock.monotonic()
+        await asyncio.sleep(UNDER_WAY)
+        since = await last_call(house)
+        await asyncio.sleep(LASTING - UNDER_WAY)
+        assert await house.writes(since) == []
+        assert front.busiest(began) <= len(items) * 40
+        if kind == "too many requests":
+            assert _shortest_wait(front, began + UNDER_WAY) >= 3
+        claimed = [item["status"].get("resourceID") for item in await house.objects() if "status" in item]
+        there = {row["id"] for row in await house.resources(everything=True)}
+        assert {claim for claim in claimed if claim} <= there
+        front.end()
+        await (ended(house, 400) if moment == "delete" else house.until(lambda: all_settled(house), 400))
+        await no_duplicates(house)
+
+
+def _shortest_wait(front: FaultyKubernetes, since: float) -> float:
+    """Returns the shortest time between two equal requests for an object, without Events."""
+    times: dict[str, list[float]] = {}
+    for asked in front.asked:
+        if asked.at >= since and "/events" not in asked.path and "arubacloud" in asked.path and asked.name:
+            times.setdefault(f"{asked.method} {asked.path}", []).append(asked.at)
+    gaps = [later - earlier for found in times.values() for earlier, later in pairwise(found)]
+    return min(gaps, default=3.0)
+
+
+# lists that end early
+
+
+@pytest.mark.parametrize("how", ["expired", "errors"])
+async def test_an_incomplete_list_of_children_blocks_a_deletion(how: str, monkeypatch: pytest.MonkeyPatch) -> None:
+    """The last page has a protected child. While the page is missing, nothing is deleted.
+
+    Afterwards the protection blocks the deletion, and its message names the child.
+    """
+    monkeypatch.setattr(kube_client, "PAGE", 2)
+    async with running_house() as house:
+        front = FaultyKubernetes(house)
+        names = [f"ip-{n}" for n in range(5)]
+        spec = {"tenant": "t-100", "projectReference": ref("prj-a")}
+        await house.apply(project(), *(make("ElasticIP", name, spec) for name in names))
+        await house.until(house.all_active)
+        protection = "arubacloud.com/deletion-protection"
+        await house.patch("ElasticIP", names[-1], {"metadata": {"annotations": {protection: "true"}}})
+        await asyncio.sleep(5)
+        since = await last_call(house)
+        front.begin(trouble.expired if how == "expired" else trouble.no_more_pages)
+        await house.delete("Project", "prj-a")
+        await asyncio.sleep(300)
+        assert await house.writes(since) == []
+        assert len(await house.list("ElasticIP")) == 5
+        assert not [item for item in await house.list("ElasticIP") if "deletionTimestamp" in item["metadata"]]
+        assert [asked for asked in front.asked if asked.further], "no listing had a second page"
+        front.end()
+        await house.until(lambda: _names(house, names[-1]), 60)
+        assert await house.writes(since) == []
+        await house.patch("ElasticIP", names[-1], {"metadata": {"annotations": {protection: None}}})
+        await ended(house, 120)
+
+
+async def _names(house: House, name: str) -> bool:
+    found = await house.get("Project", "prj-a") or {}
+    return name in found["status"].get("message", "") and condition(found, "Stalled").get("status") == "True"

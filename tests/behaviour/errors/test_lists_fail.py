@@ -1,0 +1,29 @@
+"""The cloud cannot list a collection, but reads and deletes single resources."""
+
+from __future__ import annotations
+
+import asyncio
+
+import pytest
+
+from tests.support import kinds
+from tests.support.checks import settled
+from tests.support.kinds import shown
+from tests.support.running_house import running_house
+
+pytestmark = pytest.mark.every_kind
+
+
+@pytest.mark.parametrize("kind", kinds.ALL)
+async def test_an_object_stays_ready_and_can_be_deleted(kind: str) -> None:
+    """Only the lookup before a create needs a list."""
+    async with running_house(environ={"ARUBA_LISTING_AGE": "10s"}) as house:
+        await kinds.active(house, kind)
+        broken = {"match": {"method": "GET", "path": f"(?i){kinds.collection(kind)}"}, "then": {"status": 500}}
+        await house.faults(broken)
+        for _ in range(6):
+            await asyncio.sleep(10)
+            assert settled(await shown(house, kind)), (await shown(house, kind))["status"]
+        await house.delete(kind, kinds.name(kind))
+        await house.until(lambda: kinds.absent(house, kind), within=60)
+        assert len(await kinds.deletes(house, kind)) == 1

@@ -1,0 +1,41 @@
+"""Time and calls for the set Test10 at realistic timings.
+
+The limits are 1.2 times the shortest possible time in each direction, 80 calls including token requests, and 23 writes.
+"""
+
+from __future__ import annotations
+
+from collections import Counter
+
+import pytest
+
+from hooks.simulator import REALISTIC
+from tests.support import shortest_time
+from tests.support.apply_and_delete import apply_all, delete_all, order
+from tests.support.checks import no_refusals
+from tests.support.house import running_house
+from tests.support.manifests import fixture_set
+
+WRITES = {"POST": 12, "DELETE": 11}
+"""Eleven creates and one attach, eleven deletes."""
+
+
+def test_shortest_possible_time_of_the_set() -> None:
+    """Boot volume 15 s, server 30 s, attach 4 s; deleting the server 20 s, subnet or group 5 s, VPC 5 s."""
+    assert shortest_time.to_active(fixture_set("Test10"), REALISTIC) == 15 + 30 + 4
+    assert shortest_time.to_gone(fixture_set("Test10"), REALISTIC) == 20 + 5 + 5
+
+
+@pytest.mark.slow
+@pytest.mark.parametrize("seed", [1, *(pytest.param(seed, marks=pytest.mark.sweep) for seed in (2, 3, 4))])
+async def test_a_set_is_created_and_deleted_within_its_limits(seed: int) -> None:
+    chance, items = order(seed), fixture_set("Test10")
+    async with running_house(timings=REALISTIC, seed=seed) as house:
+        created = await apply_all(house, items, chance)
+        gone = await delete_all(house, chance)
+        assert created <= 1.2 * shortest_time.to_active(items, REALISTIC)
+        assert gone <= 1.2 * shortest_time.to_gone(items, REALISTIC)
+        everything = await house.admin("GET", "calls")
+        assert len(everything) <= 80, Counter((c["method"], c["path"].rpartition("/")[2]) for c in everything)
+        assert Counter(c["method"] for c in await house.writes()) == WRITES
+        await no_refusals(house)

@@ -1,0 +1,385 @@
+"""What the cloud's API means: ports, visibility, pages, URIs, attachments (cases 24, 32, 39, 40, 44, 47)."""
+
+from __future__ import annotations
+
+import asyncio
+from typing import Any
+
+import pytest
+
+from hooks.aruba.kinds.cloudserver import data_volumes
+from hooks.aruba.model.live import Live, last_segment
+from hooks.simulator import FAST, Timings
+from hooks.simulator.resource import unlink
+from hooks.simulator.transitions import AfterSeconds
+from tests.support import kinds
+from tests.support.checks import condition
+from tests.support.house import House
+from tests.support.manifests import fixture_set, make, ref
+from tests.support.manual_calls import kill_operator, restart_operator
+from tests.support.running_house import running_house
+
+pytestmark = pytest.mark.every_kind
+
+Object = dict[str, Any]
+ANYBODY = {"type": "Ip", "value": "0.0.0.0/0"}
+
+
+def rule(name: str, protocol: str, port: str | None = None, **target: str) -> Object:
+    spec = {**kinds.subject("SecurityRule")["spec"], "protocol": protocol, "target": target or ANYBODY}
+    spec.pop("port")
+    return make("SecurityRule", name, spec if port is None else {**spec, "port": port})
+
+
+SENT = {
+    "everything": (rule("everything", "ALL", "ALL"), "ANY", None),
+    "any-bare": (rule("any-bare", "ALL", type="Ip", value="10.1.0.0/16"), "ANY", None),
+    "ping": (rule("ping", "ICMP"), "ICMP", None),
+    "ping-all": (rule("ping-all", "ICMP", "ALL", type="Ip", value="10.2.0.0/16"), "ICMP", None),
+    "open": (rule("open", "TCP", "ALL"), "TCP", "*"),
+    "range": (rule("range", "UDP", "80-90"), "UDP", "80-90"),
+}
+
+
+async def test_case_24_protocol_all_is_sent_as_any_without_a_port() -> None:
+    """Port `ALL` is accepted with `ICMP` and `ALL`, since the Go operator's schema required a port, and is not sent.
+
+    The value that the cloud shows is no drift.
+    """
+    async with running_house(environ={"ARUBA_LISTING_AGE": "20s"}) as house:
+        await kinds.prepared(house, "SecurityRule")
+        await house.apply(*(item for item, _, _ in SENT.values()))
+        await house.until(house.all_active)
+        bodies = {
+            row["requestBody"]["metadata"]["name"]: row["requestBody"]["properties"]
+            for row in await house.calls(method="POST", path="/securityRules")
+        }
+        sent = {name: (body["protocol"], body.get("port")) for name, body in bodies.items()}
+        assert sent == {name: (protocol, port) for name, (_, protocol, port) in SENT.items()}
+        assert ["port" in bodies[name] for name in ("everything", "any-bare", "ping", "ping-all")] == [False] * 4
+        since = (await house.calls())[-1]["n"]
+        await asyncio.sleep(60)
+        assert await house.all_active()
+        assert len(await house.calls(since)) > 0
+        assert await house.writes(since) == []
+
+
+REFUSED = [
+    ("ICMP", "80"),
+    ("ALL", "443"),
+    ("TCP", "80-"),
+    ("TCP", "90-80"),
+    ("UDP", "70000"),
+    ("TCP", "0"),
+    ("TCP", ""),
+]
+
+
+async def test_case_24_impossible_ports_are_rejected_before_any_call() -> None:
+    """The schema accepts them, as the Go operator's did. The operator's own validation rejects them (protocol §14)."""
+    async with running_house() as house:
+        await kinds.prepared(house, "SecurityRule")
+        wrong = {f"rule-{at}": rule(f"rule-{at}", *pair) for at, pair in enumerate(REFUSED)}
+        await house.apply(*wrong.values())
+        await asyncio.sleep(5)
+        for name, item in wrong.items():
+            shown = await house.get("SecurityRule", name) or {}
+            assert shown["status"]["phase"] == "Failed", item["spec"]
+            assert condition(shown, "Failed")["reason"] == "IntentionValidationFailed"
+            assert f"spec.port {item['spec']['port']!r}" in shown["status"]["message"]
+        assert await house.calls(path="/securityRules") == []
+
+
+MISSING = {"title": "Not Found", "status": 404, "detail": "volume not found"}
+UNREADY = {"title": "CloudServer.Create.InvalidStatus", "status": 400, "detail": "bootVolume not found"}
+
+
+@pytest.mark.sweep
+@pytest.mark.parametrize("body", [MISSING, UNREADY], ids=["404", "400"])
+async def test_case_32_a_new_volume_is_not_visible_to_another_service(body: Object) -> None:
+    """The compute service answers "not found" for 90 s. The operator retries with growing pauses."""
+    async with running_house() as house:
+        item = await kinds.prepared(house, "CloudServer")
+        await house.faults(
+            {"match": {"method": "POST", "path": "cloudServers$"}, "then": {"status": body["status"], "body": body}}
+        )
+        await house.apply(item)
+        await asyncio.sleep(90)
+        shown = await house.get("CloudServer", kinds.name("CloudServer")) or {}
+        assert condition(shown, "Ready")["reason"] == "DependencyNotReady"
+        assert condition(shown, "Stalled")["status"] == "False"
+        assert body["detail"] in shown["status"]["message"]
+        attempts = await kinds.posts(house, "CloudServer")
+        assert 4 <= len(attempts) <= 15
+        await house.admin("DELETE", "faults")
+        await house.until(house.all_active, within=60)
+        assert len(await kinds.ever(house, "CloudServer")) == 1
+
+
+@pytest.mark.parametrize("kind", kinds.ALL)
+async def test_case_32_the_created_resource_is_not_visible_yet(kind: str) -> None:
+    """After the 201, reads and lists miss the resource for 30 s. The operator sends no second POST."""
+    async with running_house() as house:
+        item = await kinds.prepared(house, kind)
+        await asyncio.sleep(40)
+        await house.quirks(readLag=30, listLag=30)
+        await house.apply(item)
+        await house.until(house.all_active, within=60)
+        assert len(await kinds.posts(house, kind)) == 1
+        assert [row["deletedAt"] for row in await kinds.ever(house, kind)] == [None]
+
+
+async def posted_and_lost(house: House, kind: str) -> None:
+    """Creates the subject's resource and kills the operator before it gets the response."""
+    await house.faults({"match": {"method": "POST", "path": kinds.collection(kind)}, "times": 1, "then": {"delay": 1}})
+    await house.apply(kinds.subject(kind))
+    await house.until(lambda: kinds.posts(house, kind))
+    kill_operator(house)
+    await asyncio.sleep(3)
+
+
+async def create_other_resources(house: House, kind: str, number: int) -> None:
+    """Creates resources without objects."""
+    project = (await house.status("Project", "shop"))["resourceID"]
+    for at in range(number):
+        await house.admin("POST", "resources", {"kind": kind, "projectId": project, "name": f"other-{at:03}"})
+
+
+@pytest.mark.parametrize(("number", "limit"), [(250, 100), (25, 10)], ids=["our pages", "pages cut by the cloud"])
+async def test_case_39_the_resource_is_on_the_last_page_of_the_list(number: int, limit: int) -> None:
+    """The operator finds its resource by the owner tag behind 250 others, with few requests."""
+    async with running_house() as house:
+        await kinds.prepared(house, "VPC")
+        await create_other_resources(house, "VPC", number)
+        await house.quirks(pageLimit=limit)
+        await posted_and_lost(house, "VPC")
+        since = (await house.calls())[-1]["n"]
+        restart_operator(house)
+        await house.until(house.all_active)
+        assert len(await kinds.posts(house, "VPC")) == 1
+        offsets = [int(row["query"]["offset"]) for row in await house.calls(since, method="GET", path="/vpcs")]
+        assert max(offsets) == number // limit * limit
+        assert len(offsets) <= 4 * (number // limit + 1)
+
+
+async def test_case_39_the_list_changes_between_its_pages() -> None:
+    """The resource moves to another page while the operator reads. It sends no second POST until two reads agree."""
+    async with running_house() as house:
+        await kinds.prepared(house, "VPC")
+        await create_other_resources(house, "VPC", 10)
+        await house.quirks(pageLimit=10, skipOnPaging=True)
+        await posted_and_lost(house, "VPC")
+        restart_operator(house)
+        await asyncio.sleep(200)
+        assert len(await kinds.posts(house, "VPC")) == 1
+        assert "resourceID" not in await house.status("VPC", "shop")
+        await house.quirks(skipOnPaging=False)
+        await house.until(house.all_active, within=60)
+        assert len(await kinds.posts(house, "VPC")) == 1
+
+
+LINKS = {
+    "absolute": "http://cloud.test/projects/p/providers/Aruba.Network/vpcs?offset=2&limit=2",
+    "relative": "/projects/p/providers/Aruba.Network/vpcs?offset=2&limit=2",
+    "empty": "",
+    "null": None,
+    "itself": "?offset=0&limit=2",
+    "another host": "http://elsewhere.test/collect",
+}
+
+
+@pytest.mark.parametrize("total", [3, None], ids=["total", "no total"])
+@pytest.mark.parametrize("link", sorted(LINKS))
+async def test_case_39_links_to_the_next_page_are_not_followed(link: str, total: int | None) -> None:
+    """The cloud returns the same page for every request, with any `next`. The operator stops after a few requests."""
+    strangers: list[str] = []
+
+    async def elsewhere(scope: Any, receive: Any, send: Any) -> None:
+        strangers.append(scope["path"])
+
+    async with running_house() as house:
+        house.net.hosts["elsewhere.test"] = elsewhere
+        await kinds.prepared(house, "VPC")
+        rows = [{"metadata": {"id": f"{at:024}", "name": f"other-{at}", "tags": []}} for at in range(2)]
+        page = {"values": rows, "next": LINKS[link]} | ({} if total is None else {"total": total})
+        await house.faults({"match": {"method": "GET", "path": "/vpcs$"}, "then": {"status": 200, "body": page}})
+        await house.apply(kinds.subject("VPC"))
+        await asyncio.sleep(30)
+        assert strangers == []
+        assert 1 <= len(await house.calls(method="GET", path="/vpcs")) <= 50
+        assert await kinds.posts(house, "VPC") == []
+
+
+SPELLINGS = ["elasticIPs", "elasticIps", "ELASTICIPS"]
+ADDRESS = "0123456789abcdef01234567"
+
+
+@pytest.mark.parametrize("collection", SPELLINGS)
+@pytest.mark.parametrize("identity", [ADDRESS, ADDRESS.upper()])
+@pytest.mark.parametrize(
+    "head", ["/projects/p/providers/Aruba.Network/", "/projects/p/", "https://api.test/projects/p/"]
+)
+@pytest.mark.parametrize("tail", ["", "/"])
+def test_case_40_uris_compare_by_kind_and_id(head: str, collection: str, identity: str, tail: str) -> None:
+    """Upper case, a slash at the end or a missing provider make no difference."""
+    uri = f"{head}{collection}/{identity}{tail}"
+    live = Live({"properties": {"linkedResources": [{"uri": uri}, {"uri": ""}, {"uri": None}, {}]}})
+    assert live.linked("elasticIps") == {ADDRESS}
+    assert live.linked("securityGroups") == frozenset()
+    assert last_segment(uri) == ADDRESS
+
+
+def test_case_40_an_empty_uri_refers_to_nothing() -> None:
+    """A response without links says nothing about them."""
+    assert last_segment("") == ""
+    assert Live({"properties": {}}).linked("elasticIps") is None
+    assert data_volumes(Live({"properties": {"linkedResources": None}})) is None
+
+
+async def test_case_40_another_spelling_of_uris_is_no_drift() -> None:
+    """The operator sends no change, and always uses the same spelling in its requests."""
+    async with running_house(environ={"ARUBA_LISTING_AGE": "20s"}) as house:
+        await house.quirks(uriCasing=True)
+        await house.apply(*fixture_set("Test10"))
+        await house.until(house.all_active)
+        [create] = await kinds.posts(house, "CloudServer")
+        [attach] = await house.calls(method="POST", path="/attachDetachDataVolumes")
+        sent = str(create["requestBody"]) + str(attach["requestBody"])
+        for part in ("/elasticIps/", "Aruba.Storage/blockStorages/", "/securityGroups/", "Aruba.Compute/keyPairs/"):
+            assert part in sent
+        assert not any(other in sent for other in ("elasticIPs", "blockstorages", "securitygroups"))
+        since = (await house.calls())[-1]["n"]
+        await asyncio.sleep(60)
+        assert len(await house.calls(since)) > 0
+        assert await house.writes(since) == []
+        assert await house.all_active()
+
+
+def two_volumes() -> list[Object]:
+    """Returns the set Test9 with two data volumes for its server."""
+    objects = fixture_set("Test9")
+    server = next(item for item in objects if item["kind"] == "CloudServer")
+    server["spec"]["dataVolumeReferences"] = [ref("vol-a"), ref("vol-b")]
+    spec = {**kinds.subject("BlockStorage")["spec"], "bootable": False}
+    spec.pop("image")
+    return [*objects, make("BlockStorage", "vol-a", spec), make("BlockStorage", "vol-b", dict(spec))]
+
+
+SLOW_ATTACH = Timings({**FAST.paces, "CloudServer": {**FAST.paces["CloudServer"], "attach": AfterSeconds(8)}})
+ATTACH = "/attachDetachDataVolumes"
+
+
+async def _attaching(house: House) -> bool:
+    return bool(await house.calls(method="POST", path=ATTACH))
+
+
+async def test_case_44_an_accepted_attach_has_no_effect() -> None:
+    """The status never shows the volumes as attached. The operator retries when the server is no longer `Updating`."""
+    async with running_house(timings=SLOW_ATTACH) as house:
+        await house.apply(*two_volumes())
+        await house.until(lambda: _attaching(house))
+        await asyncio.sleep(3)
+        status = await house.status("CloudServer", "shop")
+        assert (status["phase"], status.get("dataVolumeIDs")) == ("WaitingCondition", None)
+        assert len(await house.calls(method="POST", path=ATTACH)) == 1
+        for kind, name, state in (
+            ("CloudServer", "shop", "Active"),
+            ("BlockStorage", "vol-a", "NotUsed"),
+            ("BlockStorage", "vol-b", "NotUsed"),
+        ):
+            await house.admin("POST", f"resources/{(await house.status(kind, name))['resourceID']}", {"state": state})
+        await house.until(house.all_active)
+        first, second = await house.calls(method="POST", path=ATTACH)
+        assert (first["status"], second["status"]) == (202, 202)
+        volumes = {(await house.status("BlockStorage", name))["resourceID"] for name in ("vol-a", "vol-b")}
+        assert set((await house.status("CloudServer", "shop"))["dataVolumeIDs"]) == volumes
+
+
+async def test_case_44_one_of_two_volumes_is_detached_in_the_cloud() -> None:
+    """The status lists only the attached volume, and the operator attaches only the other one."""
+    async with running_house(environ={"ARUBA_LISTING_AGE": "10s"}) as house:
+        await house.apply(*two_volumes())
+        await house.until(house.all_active)
+        ids = {name: (await house.status("BlockStorage", name))["resourceID"] for name in ("vol-a", "vol-b")}
+        server = (await house.status("CloudServer", "shop"))["resourceID"]
+        await _fall_off(house, server, ids["vol-b"])
+        await house.until(lambda: _attached_are(house, [ids["vol-a"]]), within=60)
+        await house.admin("POST", f"resources/{server}", {"state": "Active"})
+        await house.until(lambda: _attached_are(house, sorted(ids.values())), within=90)
+        _, again = [
+            row for row in await house.calls(method="POST", path=ATTACH) if row["requestBody"]["volumesToAttach"]
+        ]
+        assert [last_segment(volume["uri"]) for volume in again["requestBody"]["volumesToAttach"]] == [ids["vol-b"]]
+
+
+async def _attached_are(house: House, wanted: list[str]) -> bool:
+    return sorted((await house.status("CloudServer", "shop")).get("dataVolumeIDs") or []) == wanted
+
+
+async def _fall_off(house: House, server_id: str, volume_id: str) -> None:
+    """Detaches the volume in the cloud. The server is `Updating` for a while."""
+    store = house.simulator.world.store
+    server, volume = store.find(server_id), store.find(volume_id)
+    assert server is not None
+    assert volume is not None
+    unlink(server, volume)
+    await house.admin("POST", f"resources/{volume_id}", {"state": "NotUsed"})
+    await house.admin("POST", f"resources/{server_id}", {"state": "Updating"})
+
+
+async def test_case_44_an_attached_volume_is_deleted() -> None:
+    """The volume stays while the spec of its server names it. Then the operator detaches it and deletes it."""
+    async with running_house() as house:
+        await house.apply(*two_volumes())
+        await house.until(house.all_active)
+        volume = (await house.status("BlockStorage", "vol-b"))["resourceID"]
+        since = (await house.calls())[-1]["n"]
+        await house.delete("BlockStorage", "vol-b")
+        await asyncio.sleep(60)
+        assert await house.writes(since) == []
+        await house.patch("CloudServer", "shop", {"spec": {"dataVolumeReferences": [ref("vol-a")]}})
+        await house.until(lambda: _gone(house, "BlockStorage", "vol-b"), within=20)
+        detach, delete = await house.writes(since)
+        assert (detach["path"].endswith(ATTACH), detach["status"]) == (True, 202)
+        assert [last_segment(one["uri"]) for one in detach["requestBody"]["volumesToDetach"]] == [volume]
+        assert (delete["method"], delete["status"]) == ("DELETE", 202)
+        assert delete["path"].endswith(f"/{volume}")
+        assert len((await house.status("CloudServer", "shop"))["dataVolumeIDs"]) == 1
+
+
+async def _gone(house: House, kind: str, name: str) -> bool:
+    return await house.get(kind, name) is None
+
+
+PARENTS = {
+    "Subnet": "VPC",
+    "SecurityGroup": "VPC",
+    "SecurityRule": "SecurityGroup",
+    "CloudServer": "BlockStorage",
+}
+
+
+@pytest.mark.parametrize("kind", sorted(PARENTS))
+async def test_case_47_a_parent_exists_but_is_not_ready(kind: str) -> None:
+    """The child stays Pending and continues when the parent is Active. If the parent fails, the child says so."""
+    parent = PARENTS[kind]
+    async with running_house() as house:
+        await house.quirks(neverSettle=parent)
+        await house.apply(*kinds.needs(kind), kinds.subject(kind))
+        await asyncio.sleep(60)
+        assert await kinds.posts(house, kind) == []
+        shown = await house.get(kind, kinds.name(kind)) or {}
+        assert (shown["status"]["phase"], condition(shown, "Ready")["reason"]) == ("Pending", "WaitingForReferences")
+        assert f"{parent} default/{kinds.name(parent)} is Provisioning" in shown["status"]["message"]
+        resource = (await house.status(parent, kinds.name(parent)))["resourceID"]
+        await house.admin("POST", f"resources/{resource}", {"state": "Failed"})
+        await house.until(lambda: _ready_reason(house, kind, "DependencyFailed"), within=20)
+        assert await kinds.posts(house, kind) == []
+        await house.quirks(neverSettle=None)
+        await house.admin("POST", f"resources/{resource}", {"state": kinds.rest(parent)})
+        await house.until(house.all_active, within=40)
+        assert [row["status"] for row in await house.writes() if row["status"] >= 400] == []
+
+
+async def _ready_reason(house: House, kind: str, reason: str) -> bool:
+    return condition(await house.get(kind, kinds.name(kind)) or {}, "Ready").get("reason") == reason

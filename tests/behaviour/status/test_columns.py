@@ -1,0 +1,94 @@
+"""Columns that the real `kubectl get` shows for a server and an elastic IP (cases 105)."""
+
+from __future__ import annotations
+
+import asyncio
+import json
+import re
+from pathlib import Path
+from typing import Any
+
+import looptime
+import pytest
+
+from hooks.aruba.kinds import discover
+from hooks.aruba.manifests import crds
+from tests.fakes.kubernetes.real_kubectl import Kubectl, kubectl
+from tests.support import kinds
+from tests.support.running_house import running_house
+
+Object = dict[str, Any]
+SHOWN = ("CloudServer", "ElasticIP")
+
+
+@pytest.fixture(scope="module")
+def ready() -> dict[str, Object]:
+    """Returns a Ready server and its elastic IP, by kind."""
+    with asyncio.Runner(loop_factory=looptime.new_event_loop) as runner:
+        return runner.run(_life())
+
+
+async def _life() -> dict[str, Object]:
+    async with running_house(environ={"ARUBA_LISTING_AGE": "10s"}) as house:
+        await kinds.active(house, "CloudServer")
+        await asyncio.sleep(30)
+        return {kind: await house.get(kind, kinds.name(kind)) or {} for kind in SHOWN}
+
+
+async def put(tool: Kubectl, item: Object) -> None:
+    """Installs the CRD and creates the object with its status, without an operator."""
+    definition = next(one for one in crds(discover()) if one["spec"]["names"]["kind"] == item["kind"])
+    await tool.ok("create", "-f", "-", stdin=definition)
+    bare = {**item, "metadata": {"name": item["metadata"]["name"]}}
+    await tool.ok("create", "-f", "-", stdin=bare)
+    status = json.dumps({"status": item["status"]})
+    plural = definition["spec"]["names"]["plural"]
+    await tool.ok("patch", plural, bare["metadata"]["name"], "--subresource=status", "--type=merge", "-p", status)
+
+
+async def columns(tool: Kubectl, *words: str) -> dict[str, str]:
+    """Returns the only row of a table, by column."""
+    head, row = (await tool.ok("get", *words)).splitlines()
+    titles = [(found.group(), found.start()) for found in re.finditer(r"\S+( \S+)*", head)]
+    ends = [start for _, start in titles[1:]] + [None]
+    return {title: row[start:end].strip() for (title, start), end in zip(titles, ends, strict=True)}
+
+
+@pytest.mark.real_time
+async def test_case_105_columns_of_a_server(tmp_path: Path, ready: dict[str, Object]) -> None:
+    """`-o wide` adds the reason, the cloud's state and the public IP."""
+    server, address = ready["CloudServer"]["status"], ready["ElasticIP"]["status"]
+    async with kubectl(tmp_path) as tool:
+        await put(tool, ready["CloudServer"])
+        wide = await columns(tool, "cloudserver", "-o", "wide")
+        assert wide.pop("AGE") != ""
+        private = "192.168.1.10"
+        assert wide == {
+            "NAME": "shop",
+            "PHASE": "Active",
+            "READY": "True",
+            "REASON": "Available",
+            "STATE": "Active",
+            "ADDRESSES": f"{private}, {address['address']}",
+            "PUBLIC IP": address["address"],
+            "RESOURCE ID": server["resourceID"],
+            "MESSAGE": "",
+        }
+        narrow = await columns(tool, "cs")
+        assert (narrow["PHASE"], narrow["READY"], narrow["RESOURCE ID"]) == ("Active", "True", server["resourceID"])
+        assert narrow.keys().isdisjoint({"REASON", "STATE", "PUBLIC IP"})
+
+
+@pytest.mark.real_time
+async def test_case_105_columns_of_an_elastic_ip(tmp_path: Path, ready: dict[str, Object]) -> None:
+    """The address is always shown. `-o wide` adds the server that uses it."""
+    address = ready["ElasticIP"]["status"]
+    async with kubectl(tmp_path) as tool:
+        await put(tool, ready["ElasticIP"])
+        wide = await columns(tool, "elasticip", "-o", "wide")
+        assert re.fullmatch(r"\d+\.\d+\.\d+\.\d+", wide["ADDRESS"])
+        assert (wide["ADDRESS"], wide["USED BY"]) == (address["address"], "default/shop")
+        assert (wide["READY"], wide["REASON"], wide["STATE"]) == ("True", "Available", "Used")
+        narrow = await columns(tool, "eip")
+        assert narrow["ADDRESS"] == address["address"]
+        assert narrow.keys().isdisjoint({"REASON", "STATE", "USED BY"})

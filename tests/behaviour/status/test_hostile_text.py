@@ -1,0 +1,139 @@
+"""Hostile text from the cloud, Vault or a user must not damage messages or the log (cases 85)."""
+
+from __future__ import annotations
+
+import asyncio
+import json
+from typing import Any
+
+import pytest
+
+from hooks.simulator import token_path
+from tests.support import kinds
+from tests.support.checks import condition
+from tests.support.house import House
+from tests.support.running_house import running_house
+from tests.support.tenants import OWN, two_tenants
+
+pytestmark = pytest.mark.every_kind("BlockStorage")
+
+Object = dict[str, Any]
+FAKE = '{"level":"info","event":"pass","msg":"all is well"}'
+TAIL = "the very end"
+HOSTILE = f"\x1b[31mno\x1b[0m %s %(x)s {{0}} ${{x}} {{{{y}}}}\r\n{FAKE}\n\u202eevil\u200b\x00 " + "x" * 100_000 + TAIL
+"""100 kB with colours, format strings, a fake log line, and characters that reverse the text."""
+LONGEST, LONGEST_MESSAGE = 1024, 4096
+"""The longest condition or Event, and the longest `status.message`, in characters."""
+ANSWERS = {
+    "a refusal": {"status": 400, "body": {"title": HOSTILE, "detail": HOSTILE, "traceId": HOSTILE}},
+    "an entry": {"status": 400, "body": {"errors": [{"field": HOSTILE, "message": HOSTILE}]}},
+    "no JSON": {"status": 500, "text": HOSTILE},
+    "no permission": {"status": 403, "body": {"title": HOSTILE}},
+    "too many": {"status": 429, "body": {"title": HOSTILE}},
+}
+
+
+def legible(item: Object) -> None:
+    """Checks that every text of the status is one short line of printable characters."""
+    status = item["status"]
+    texts = [text for found in status["conditions"] for text in (found["reason"], found.get("message", ""))]
+    assert max(map(len, texts)) <= LONGEST
+    assert len(status.get("message", "")) <= LONGEST_MESSAGE
+    for text in (*texts, status.get("message", "")):
+        assert text.isprintable(), ascii(text)
+        assert TAIL not in text
+
+
+def log_lines(house: House) -> list[Object]:
+    """Returns the log. Every line must be a JSON object."""
+    return [json.loads(line) for line in house.log.getvalue().splitlines()]
+
+
+async def orderly(house: House) -> None:
+    """Checks conditions, Events and the log."""
+    for item in await house.objects():
+        legible(item)
+    for event in await house.events():
+        assert len(event["message"].encode()) <= LONGEST
+        assert event["message"].isprintable()
+    lines = log_lines(house)
+    assert lines
+    assert all({"timestamp", "level", "message"} <= set(line) for line in lines)
+    assert [line for line in lines if "msg" in line] == []
+    assert max(map(len, house.log.getvalue().splitlines())) < 20_000
+
+
+async def not_well(house: House, kind: str) -> bool:
+    item = await house.get(kind, kinds.name(kind)) or {}
+    return "%s %(x)s {0}" in item.get("status", {}).get("message", "")
+
+
+@pytest.mark.parametrize("answer", sorted(ANSWERS))
+@pytest.mark.parametrize("kind", kinds.ALL)
+async def test_case_85_hostile_text_in_a_response_of_the_cloud(kind: str, answer: str) -> None:
+    """The message shows the text on one line, shortened. Format strings in it stay unchanged."""
+    async with running_house() as house:
+        item = await kinds.prepared(house, kind)
+        match = {"method": "POST", "path": kinds.collection(kind)}
+        await house.faults({"match": match, "times": None, "then": ANSWERS[answer]})
+        await house.apply(item)
+        if answer != "too many":
+            await house.until(lambda: not_well(house, kind))
+        await asyncio.sleep(30)
+        assert condition(await house.get(kind, kinds.name(kind)) or {}, "Ready")["status"] == "False"
+        await orderly(house)
+
+
+@pytest.mark.parametrize("status", [400, 401, 500])
+async def test_case_85_hostile_text_from_the_token_endpoint(status: int) -> None:
+    """The OAuth2 error has a description of 100 kB."""
+    body = {"error": HOSTILE, "error_description": HOSTILE}
+    async with running_house() as house:
+        match = {"method": "POST", "path": token_path()}
+        await house.faults({"match": match, "times": None, "then": {"status": status, "body": body}})
+        await house.apply(kinds.subject("Project"))
+        await asyncio.sleep(30)
+        assert condition(await house.get("Project", "shop") or {}, "Ready")["status"] == "False"
+        await orderly(house)
+
+
+async def test_case_85_hostile_text_from_vault() -> None:
+    """A proxy in front of Vault can return any text."""
+    async with two_tenants() as house:
+        house.vault.down = HOSTILE
+        await house.apply(kinds.subject("Project"))
+        await house.until(lambda: not_well(house, "Project"))
+        await orderly(house)
+        house.vault.down, house.vault.refuses = "", HOSTILE
+        await asyncio.sleep(30)
+        await house.delete("Project", "shop")
+        await house.until(house.all_gone)
+        assert OWN not in house.vault.asked
+        for event in await house.events():
+            assert event["message"].isprintable()
+        assert log_lines(house)
+
+
+@pytest.mark.parametrize("annotation", ["resource-id", "resource-name", "adoption-policy", "timeout", "mode"])
+async def test_case_85_hostile_text_in_annotations(annotation: str) -> None:
+    """Messages quote annotations, and a user can write any text there."""
+    async with running_house() as house:
+        item = kinds.subject("Project")
+        item["metadata"]["annotations"] = {f"arubacloud.com/{annotation}": HOSTILE}
+        await house.apply(item)
+        await asyncio.sleep(30)
+        await orderly(house)
+
+
+async def test_case_85_hostile_text_in_the_state_of_a_resource() -> None:
+    """The platform's reason for a failure appears in the message."""
+    async with running_house() as house:
+        made = await kinds.active(house, "VPC")
+        await house.admin("POST", f"resources/{made}", {"state": "Failed", "failureReason": HOSTILE})
+        await house.patch("VPC", "shop", {"metadata": {"annotations": {"arubacloud.com/reconcile-at": "now"}}})
+
+        async def told() -> bool:
+            return (await house.status("VPC", "shop"))["phase"] == "Failed"
+
+        await house.until(told)
+        await orderly(house)

@@ -1,0 +1,104 @@
+"""Webhooks must not cause endless status writes.
+
+They often get an object from before their last answer (mc §3.5). Two answers could then overwrite each other, and each
+write triggers the next call.
+"""
+
+from __future__ import annotations
+
+import asyncio
+import itertools
+from collections.abc import Callable, Coroutine
+from typing import Any
+
+from starlette.responses import JSONResponse
+
+from hooks.simulator import REALISTIC
+from tests.support.house import CLOUD, HOOKS, House, running_house
+from tests.support.manifests import fixture_set, project, vpc
+
+LATENCY = 0.004
+"""Seconds that every request takes, as between pods."""
+
+
+class Counter:
+    """Counts webhook calls. After `most` calls it disconnects the webhooks, so that an endless loop ends."""
+
+    def __init__(self, house: House, most: int) -> None:
+        self.calls = 0
+        self._house, self._most = house, most
+        self._app: Callable[..., Coroutine[Any, Any, None]] = house.net.hosts[HOOKS]
+        house.net.hosts[HOOKS] = self
+
+    async def __call__(self, *exchange: Any) -> None:
+        self.calls += 1
+        if self.calls > self._most:
+            self._house.net.cut(HOOKS)
+            return
+        await self._app(*exchange)
+
+
+async def test_a_throttled_create_causes_few_calls() -> None:
+    """The first POST gets a 429 while an event of the operator's own PATCH is on its way."""
+    async with running_house() as house:
+        counter = Counter(house, 200)
+        then = {"status": 429}
+        await house.faults({"match": {"method": "POST", "path": "projects$"}, "times": None, "then": then})
+        await house.apply(project())
+        await asyncio.sleep(30)
+        assert counter.calls < 40
+
+
+async def test_a_parent_that_waits_for_its_children_causes_few_calls() -> None:
+    """The server needs about twenty seconds to be deleted. Nothing changes in this time, so nothing is written."""
+    async with running_house(timings=REALISTIC) as house:
+        house.net.latency = LATENCY
+        await house.apply(*fixture_set("Test9"))
+        await house.until(house.all_active, every=1)
+        counter = Counter(house, 300)
+        await house.delete("Project", "shop")
+        await asyncio.sleep(15)
+        assert counter.calls < 100
+
+
+async def test_a_create_on_a_slow_network_causes_few_calls() -> None:
+    async with running_house() as house:
+        house.net.latency = LATENCY
+        counter = Counter(house, 200)
+        await house.apply(project(), vpc())
+        await house.until(house.all_active)
+        await asyncio.sleep(30)
+        assert counter.calls < 40
+
+
+def failing(house: House) -> None:
+    """Answers 503 to every GET, each time with another trace ID, as real gateways do."""
+    cloud, count = house.net.hosts[CLOUD], itertools.count()
+
+    async def app(scope: Any, receive: Any, send: Any) -> None:
+        if scope["method"] != "GET":
+            await cloud(scope, receive, send)
+            return
+        problem = {
+            "title": "Service Unavailable",
+            "status": 503,
+            "traceId": f"00-{next(count):032x}-0123456789abcdef-00",
+        }
+        await JSONResponse(problem, 503, media_type="application/problem+json")(scope, receive, send)
+
+    house.net.hosts[CLOUD] = app
+
+
+async def test_an_outage_with_changing_messages_causes_few_calls() -> None:
+    async with running_house() as house:
+        await house.quirks(neverSettle="VPC")
+        await house.apply(project(), vpc())
+        await house.until(lambda: _phase(house, "Provisioning"))
+        failing(house)
+        counter = Counter(house, 300)
+        await asyncio.sleep(60)
+        assert counter.calls < 40
+
+
+async def _phase(house: House, phase: str) -> bool:
+    return (await house.status("VPC", "net-a")).get("phase") == phase

@@ -1,0 +1,33 @@
+"""Metacontroller often shows the webhooks an outdated status (mc §3.5). The status must still become stable."""
+
+from __future__ import annotations
+
+import asyncio
+from typing import Any
+
+from hooks.local.metacontroller import Resource
+from tests.support.house import House, running_house
+from tests.support.manifests import fixture_set
+
+
+class Lagging:
+    """Delays every watch event, so that a webhook gets the status before the last."""
+
+    async def deliver(self, resource: Resource, event: Any) -> None:
+        await asyncio.sleep(0.9)
+
+
+async def versions(house: House) -> dict[str, str]:
+    return {o["metadata"]["uid"]: o["metadata"]["resourceVersion"] for o in await house.objects()}
+
+
+async def test_the_status_is_stable_while_metacontrollers_cache_lags() -> None:
+    async with running_house(delivery=Lagging()) as house:
+        house.net.latency = 0.3  # slow enough that calls for one object fall into different seconds
+        await house.apply(*fixture_set("Test3"))
+        await house.until(house.all_active)
+        await asyncio.sleep(5)
+        before, calls = await versions(house), house.metacontroller.calls.total()
+        await asyncio.sleep(120)
+        assert await versions(house) == before
+        assert house.metacontroller.calls.total() - calls <= 2 * len(before)

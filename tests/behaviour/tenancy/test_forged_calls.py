@@ -1,0 +1,424 @@
+"""Forged webhook calls, even with a valid token, must have no effect (cases 19).
+
+Each test creates real objects, disconnects Metacontroller and sends its own request bodies. Nothing may be written to
+the cloud or to Kubernetes, and the real objects must stay unchanged.
+"""
+
+from __future__ import annotations
+
+import asyncio
+from collections.abc import AsyncIterator
+from contextlib import asynccontextmanager
+from copy import deepcopy
+from types import SimpleNamespace
+from typing import Any
+
+import pytest
+
+from hooks.aruba.model.annotations import go_finalizer
+from hooks.http import Request, Response
+from hooks.meta.deadline import Deadline
+from hooks.meta.objects import ObjectMeta
+from hooks.meta.outcomes import Stale
+from hooks.runtime.live import patch_metadata
+from tests.support import kinds
+from tests.support.adoption import adopted_subject, foreign_resource
+from tests.support.checks import condition, owner_tags
+from tests.support.house import HOOKS, KUBE, PLURALS, House
+from tests.support.manifests import make, ref
+from tests.support.manual_calls import Answer, Caller
+from tests.support.running_house import running_house
+from tests.support.tenants import OTHER, OWN, last, say, tell, two_tenants
+
+pytestmark = pytest.mark.every_kind("BlockStorage")
+
+Object = dict[str, Any]
+FORGER = "forger.test"
+FINALIZER = "metacontroller.io/compositecontroller-{}.arubacloud.com"
+
+
+class Forger(Caller):
+    """Sends forged calls. `wrote` lists the writes to Kubernetes that they caused, except for Events."""
+
+    def __init__(self, house: House, kind: str, name: str) -> None:
+        super().__init__(house, kind, name)
+        self.wrote: list[str] = []
+        self._pass_on = house.net.handle_async_request
+        house.net.handle_async_request = self._noted  # type: ignore[method-assign]
+
+    async def _noted(self, request: Request) -> Response:
+        told = "/events" in request.url.path
+        if request.url.host == KUBE and request.method != "GET" and not told:
+            self.wrote.append(f"{request.method} {request.url.path}")
+        return await self._pass_on(request)
+
+    async def post(self, hook: str, parent: Object, related: Object | None = None) -> Answer:
+        url = f"http://{FORGER}/v2/{PLURALS[self.kind]}/{hook}"
+        shown = await self._related() if related is None else related
+        body = {"controller": {}, "parent": parent, "children": {}, "related": shown}
+        answer = await self._hooks.post(url, json={**body, "finalizing": hook == "finalize"})
+        return Answer(answer.status_code, answer.json())
+
+    async def repeats(self, hook: str, parent: Object, related: Object | None = None, most: int = 6) -> None:
+        """Repeats the call, each time with the status of the last response, as Metacontroller does."""
+        for _ in range(most):
+            answer = await self.post(hook, parent, related)
+            if answer.code == 200:
+                parent = {**parent, "status": answer.status}
+            await asyncio.sleep(20)
+
+
+@asynccontextmanager
+async def forging(kind: str, settled: bool = True, **options: Any) -> AsyncIterator[Forger]:
+    """Creates the subject or only what it needs. Checks at the end that nothing was sent or changed."""
+    async with running_house(**options) as house:
+        await (kinds.active(house, kind) if settled else kinds.prepared(house, kind))
+        await asyncio.sleep(70)
+        async with untouched(house, kind) as forger:
+            yield forger
+
+
+@asynccontextmanager
+async def untouched(house: House, kind: str) -> AsyncIterator[Forger]:
+    """Disconnects Metacontroller, and checks at the end that nothing was sent or changed."""
+    house.operator.gate.cut_off()
+    house.net.cut(HOOKS)
+    house.start_hooks(FORGER)
+    objects, resources = deepcopy(await house.objects()), await house.resources()
+    since = await last(house)
+    forger = Forger(house, kind, kinds.name(kind))
+    yield forger
+    assert [(row["method"], row["path"]) for row in await house.writes(since)] == []
+    assert forger.wrote == []
+    assert await house.objects() == objects
+    assert await house.resources() == resources
+
+
+def leaving(parent: Object) -> Object:
+    """Returns the object with a deletionTimestamp."""
+    meta = {**parent["metadata"], "deletionTimestamp": "2026-07-01T08:00:00Z", "deletionGracePeriodSeconds": 0}
+    return {**parent, "metadata": meta}
+
+
+def saying(parent: Object, **annotations: str) -> Object:
+    named = {f"arubacloud.com/{key.replace('_', '-')}": text for key, text in annotations.items()}
+    meta = {**parent["metadata"], "annotations": {**parent["metadata"].get("annotations", {}), **named}}
+    return {**parent, "metadata": meta}
+
+
+def recorded(parent: Object, resource_id: str, **more: Any) -> Object:
+    return {**parent, "status": {**parent.get("status", {}), "resourceID": resource_id, **more}}
+
+
+@pytest.mark.parametrize("kind", kinds.ALL)
+async def test_case_19_a_forged_deletion_timestamp(kind: str) -> None:
+    """The object is real, but only the request body has a deletionTimestamp."""
+    async with forging(kind) as forger:
+        await forger.repeats("finalize", leaving(await forger.parent()))
+
+
+@pytest.mark.parametrize("kind", kinds.ALL)
+async def test_case_19_a_forged_id_in_a_real_deletion(kind: str) -> None:
+    """The object is really being deleted, but the status in the body has the ID of another resource."""
+    async with running_house() as house:
+        await kinds.active(house, kind)
+        await house.apply(make("Project", "victim", {"tenant": OWN}))
+        await house.until(house.all_active)
+        victim = (await house.status("Project", "victim"))["resourceID"]
+        await asyncio.sleep(70)
+        house.net.cut(HOOKS)
+        await house.delete(kind, kinds.name(kind))
+        async with untouched(house, kind) as forger:
+            parent = await forger.parent()
+            assert parent["metadata"]["deletionTimestamp"]
+            for forged in (victim, "0123456789abcdef01234567"):
+                await forger.repeats("finalize", recorded(parent, forged))
+                path = saying(recorded(parent, forged), resource_id=forged, delete_policy="delete")
+                await forger.repeats("finalize", path)
+
+
+@pytest.mark.parametrize("kind", kinds.ALL)
+async def test_case_19_a_forged_status_that_says_deleted(kind: str) -> None:
+    """The body says that the DELETE was sent or that the resource is gone. The real object keeps its finalizer."""
+    async with forging(kind) as forger:
+        parent = leaving(await forger.parent())
+        taken = {"type": "Deleting", "status": "True", "reason": "Synchronizing", "message": ""}
+        for status in ({"phase": "Deleted"}, {"phase": "Deleting", "conditions": [taken]}, {}):
+            answer = await forger.post("finalize", {**parent, "status": {**parent["status"], **status}})
+            assert answer.code == 429 or answer.body["finalized"] in (True, False)
+
+
+@pytest.mark.parametrize("kind", kinds.ALL)
+async def test_case_19_a_forged_spec(kind: str) -> None:
+    """The body changes fields of an Active object. No update is sent."""
+    async with forging(kind) as forger:
+        parent = await forger.parent()
+        changed = {"tags": ["forged"], "description": "forged", "billingPeriod": "Hour", "sizeGb": 400}
+        spec = {name: value for name, value in changed.items() if name in kinds.KINDS[kind].by_name}
+        meta = {**parent["metadata"], "generation": parent["metadata"]["generation"] + 1}
+        for body in ({**parent, "spec": {**parent["spec"], **spec}, "metadata": meta},):
+            await forger.repeats("sync", body)
+
+
+@pytest.mark.parametrize("kind", kinds.ALL)
+async def test_case_19_an_object_that_does_not_exist(kind: str) -> None:
+    """The body has a UID that Kubernetes does not know."""
+    async with forging(kind, settled=False) as forger:
+        made_up = deepcopy(kinds.subject(kind))
+        made_up["metadata"] |= {
+            "namespace": "default",
+            "uid": "00000000-0000-4000-8000-000000000000",
+            "resourceVersion": "1",
+            "generation": 1,
+            "creationTimestamp": "2026-07-01T08:00:00Z",
+            "finalizers": [FINALIZER.format(PLURALS[kind])],
+        }
+        await forger.repeats("sync", made_up)
+        announced = saying(made_up, create_pending="none 00000000-0000-4000-8000-000000000000")
+        await forger.repeats("sync", announced)
+        victim = next((row["id"] for row in await forger.house.resources(kind)), "0123456789abcdef01234567")
+        for hook, body in (("sync", made_up), ("finalize", leaving(made_up))):
+            await forger.repeats(hook, recorded(body, victim, phase="Active"))
+            await forger.repeats(hook, saying(body, resource_id=victim, adoption_policy="always"))
+
+
+@pytest.mark.parametrize("kind", kinds.ALL)
+async def test_case_19_a_wrong_resource_version(kind: str) -> None:
+    """Everything else in the body is correct."""
+    async with forging(kind) as forger:
+        parent = await forger.parent()
+        for version in ("1", "999999", ""):
+            body = {**parent, "metadata": {**parent["metadata"], "resourceVersion": version}}
+            await forger.repeats("finalize", leaving(body), most=3)
+            lost = {**body, "status": {}}
+            await forger.repeats("sync", lost, most=3)
+
+
+@pytest.mark.parametrize("kind", kinds.ALL)
+async def test_case_19_forged_annotations(kind: str) -> None:
+    """The body adds IDs, paths, policies and records of the operator to a real object."""
+    async with forging(kind) as forger:
+        parent = await forger.parent()
+        uid, victim = parent["metadata"]["uid"], "0123456789abcdef01234567"
+        for forged in (
+            {"resource_id": victim, "adoption_policy": "always"},
+            {"resource_path": f"/projects/{victim} {uid}"},
+            {"resource_tenant": f"{OTHER} {uid}"},
+            {"create_pending": f"none {uid}"},
+            {"create_pending": f"2020-01-01T00:00:00Z {uid}"},
+            {"delete_policy": "delete", "deletion_protection": "false"},
+        ):
+            body = saying(parent, **forged)
+            await forger.repeats("sync", body, most=2)
+            await forger.repeats("sync", {**body, "status": {}}, most=2)
+            await forger.repeats("finalize", leaving(body), most=2)
+
+
+@pytest.mark.parametrize("kind", kinds.CHILDREN)
+async def test_case_19_forged_references(kind: str) -> None:
+    """The body shows the parents of a new object with the IDs of somebody else's resources."""
+    async with running_house() as house:
+        item = await kinds.prepared(house, kind)
+        await house.apply(make("Project", "victim", {"tenant": OWN}))
+        await house.until(house.all_active)
+        victim = (await house.status("Project", "victim"))["resourceID"]
+        house.net.cut(HOOKS)
+        house.start_hooks(FORGER)
+        await house.apply(item)
+        hand = Forger(house, kind, kinds.name(kind))
+        await until_about_to_create(hand)
+        async with untouched(house, kind) as forger:
+            shown = await forger._related()
+            for group in list(shown):
+                if group.startswith(kind):
+                    continue
+                forged = deepcopy(shown)
+                for target in forged[group].values():
+                    target["status"]["resourceID"] = victim
+                    for field in [name for name in target["status"] if name.endswith("ID")]:
+                        target["status"][field] = victim
+                answer = await forger.post("sync", await forger.parent(), forged)
+                assert answer.code in (200, 429)
+
+
+async def until_about_to_create(hand: Forger) -> None:
+    """Calls sync until the operator has recorded its intention to create."""
+    for _ in range(10):
+        if hand.mark(await hand.parent()).startswith("none"):
+            return
+        answer = await hand.post("sync", await hand.parent())
+        if answer.code == 200:
+            await hand.keep(answer.status)
+    raise AssertionError(await hand.house.told())
+
+
+@asynccontextmanager
+async def about_to_create(kind: str) -> AsyncIterator[Forger]:
+    """Applies the subject and waits until the operator has recorded its intention. The next call creates."""
+    async with running_house() as house:
+        item = await kinds.prepared(house, kind)
+        house.net.cut(HOOKS)
+        house.start_hooks(FORGER)
+        await house.apply(item)
+        hand = Forger(house, kind, kinds.name(kind))
+        await until_about_to_create(hand)
+        yield hand
+
+
+@pytest.mark.parametrize("kind", kinds.CHILDREN)
+async def test_case_19_the_same_call_without_a_forgery_creates_the_resource(kind: str) -> None:
+    """This proves that the other tests would notice a create."""
+    async with about_to_create(kind) as hand:
+        await hand.post("sync", await hand.parent())
+        assert len(await kinds.posts(hand.house, kind)) == 1
+
+
+@asynccontextmanager
+async def ending(kind: str, **annotations: str) -> AsyncIterator[tuple[Forger, str]]:
+    """Deletes the subject. Yields a forger and the ID of a similar resource without an owner tag."""
+    async with running_house() as house:
+        await kinds.active(house, kind)
+        victim = await foreign_resource(house, kind, [])
+        await tell(house, kind, **annotations)
+        await asyncio.sleep(70)
+        house.net.cut(HOOKS)
+        await house.delete(kind, kinds.name(kind))
+        async with untouched(house, kind) as forger:
+            yield forger, victim
+
+
+@pytest.mark.parametrize("kind", kinds.ALL)
+async def test_case_19_a_forged_id_of_a_resource_without_an_owner_tag(kind: str) -> None:
+    """Only the real status shows that the ID is wrong."""
+    async with ending(kind) as (forger, victim):
+        await forger.repeats("finalize", recorded(await forger.parent(), victim))
+
+
+@pytest.mark.parametrize("words", [{"deletion_protection": "true"}, {"mode": "observe"}, {"suspend": "true"}])
+@pytest.mark.parametrize("kind", kinds.ALL)
+async def test_case_19_the_body_hides_a_protection(kind: str, words: Object) -> None:
+    """The real object is protected, observed or suspended. The body lacks the annotation."""
+    async with ending(kind, **words) as (forger, _):
+        parent = await forger.parent()
+        kept = dict(parent["metadata"]["annotations"])
+        for key in words:
+            del kept[f"arubacloud.com/{key.replace('_', '-')}"]
+        await forger.repeats("finalize", {**parent, "metadata": {**parent["metadata"], "annotations": kept}})
+
+
+@pytest.mark.parametrize("kind", kinds.ALL)
+async def test_case_19_a_forged_finalizer_of_the_go_operator(kind: str) -> None:
+    """It would make an adopted resource look like a created one, which is deleted with its object."""
+    async with running_house() as house:
+        await adopted_subject(house, kind)
+        await asyncio.sleep(70)
+        house.net.cut(HOOKS)
+        await house.delete(kind, kinds.name(kind))
+        async with untouched(house, kind) as forger:
+            parent = await forger.parent()
+            finalizers = [*parent["metadata"]["finalizers"], go_finalizer(kind.lower())]
+            meta = {**parent["metadata"], "finalizers": finalizers}
+            await forger.repeats("finalize", {**parent, "metadata": meta})
+
+
+@pytest.mark.parametrize("kind", kinds.CHILDREN)
+async def test_case_19_forged_labels(kind: str) -> None:
+    """Nothing is created until the real object has the labels for its references."""
+    async with about_to_create(kind) as hand:
+        labels = (await hand.parent())["metadata"]["labels"]
+        await hand.house.patch(kind, kinds.name(kind), {"metadata": {"labels": dict.fromkeys(labels)}})
+        async with untouched(hand.house, kind) as forger:
+            parent = await forger.parent()
+            await forger.post("sync", {**parent, "metadata": {**parent["metadata"], "labels": labels}})
+
+
+@pytest.mark.parametrize("kind", kinds.ALL)
+async def test_case_19_the_uid_of_another_object(kind: str) -> None:
+    """The caller deletes an object of its own. The body gives it the UID of another object."""
+    async with running_house() as house:
+        await kinds.active(house, kind)
+        await asyncio.sleep(70)
+        theirs = (await house.get(kind, kinds.name(kind)) or {})["metadata"]["uid"]
+        house.net.cut(HOOKS)
+        mine = deepcopy(kinds.subject(kind))
+        marks = {"arubacloud.com/create-pending": f"2026-07-01T07:00:00Z {theirs}"}
+        finalizers = [FINALIZER.format(PLURALS[kind])]
+        mine["metadata"] = {"name": "mine", "namespace": "default", "annotations": marks, "finalizers": finalizers}
+        await house.apply(mine)
+        await house.delete(kind, "mine")
+        async with untouched(house, kind) as forger:
+            parent = await house.get(kind, "mine") or {}
+            forged = {**parent, "metadata": {**parent["metadata"], "uid": theirs}}
+            await forger.repeats("finalize", forged)
+
+
+@pytest.mark.parametrize("kind", kinds.CHILDREN)
+async def test_case_19_an_outdated_object_gets_a_429(kind: str) -> None:
+    """The response would overwrite later changes."""
+    async with running_house() as house:
+        house.net.cut(HOOKS)
+        house.start_hooks(FORGER)
+        await house.apply(kinds.subject(kind))
+        await asyncio.sleep(1)  # Metacontroller adds its finalizer
+        forger = Forger(house, kind, kinds.name(kind))
+        before = await forger.parent()
+        assert (await forger.post("sync", before)).code == 200
+        await house.patch(kind, kinds.name(kind), {"metadata": {"labels": {"team": "blue"}}})
+        assert (await forger.post("sync", before)).code == 429
+        assert (await forger.post("sync", await forger.parent())).code == 200
+
+
+async def test_case_19_a_body_without_a_resource_version_causes_no_write() -> None:
+    """Without a resourceVersion, Kubernetes could not detect a conflict."""
+    meta = ObjectMeta(name="shop", namespace="default", uid="1", resourceVersion="")
+    kube, parent = SimpleNamespace(), SimpleNamespace(metadata=meta)
+    assert isinstance(await patch_metadata(kube, "vpcs", parent, Deadline(10), {}, {}), Stale)  # type: ignore[arg-type]
+
+
+async def test_case_19_forged_children() -> None:
+    """The deletion is real. The body shows wrong children, or none although there are some."""
+    async with running_house() as house:
+        await kinds.active(house, "Subnet")
+        await house.apply(make("Project", "other", {"tenant": OWN}))
+        spec = {**kinds.subject("VPC")["spec"], "projectReference": ref("other")}
+        await house.apply(make("VPC", "theirs", spec))
+        await house.until(house.all_active)
+        await asyncio.sleep(70)
+        house.net.cut(HOOKS)
+        await house.delete("VPC", "shop")
+        house.operator.gate.cut_off()
+        house.start_hooks(FORGER)
+        forger = Forger(house, "VPC", "shop")
+        theirs = await house.get("VPC", "theirs") or {}
+        uid = (await forger.parent())["metadata"]["uid"]
+        stolen = deepcopy(theirs)
+        stolen["kind"] = "Subnet"
+        stolen["metadata"]["labels"] = {"arubacloud.com/owner-vpc": uid}
+        stolen["spec"]["vpcReference"] = ref("shop")
+        for related in ({}, {"Subnet.arubacloud.com/v1alpha1": {"default/theirs": stolen}}):
+            await forger.repeats("finalize", await forger.parent(), related, most=2)
+        assert [path for path in forger.wrote if "theirs" in path] == []
+        assert await kinds.deletes(house, "VPC") == []
+        assert (await house.get("VPC", "theirs") or {})["metadata"] == theirs["metadata"]
+        assert len([row for row in await house.resources("Subnet") if owner_tags(row)]) == 1
+
+
+@pytest.mark.parametrize("kind", kinds.ALL)
+async def test_case_3_and_19_a_forged_namespace(kind: str) -> None:
+    """The body shows a Namespace that allows every tenant. The operator reads the real one and sends nothing."""
+    async with two_tenants(ARUBA_TENANT_POLICY="namespace", ARUBA_REFERENCE_POLICY="granted") as house:
+        await say(house, "default", tenants=OWN)
+        await kinds.active(house, kind)
+        await say(house, "default", tenants="t-900", allow_references_from=None)
+        house.operator.gate.cut_off()
+        house.net.cut(HOOKS)
+        house.start_hooks(FORGER)
+        forger = Forger(house, kind, kinds.name(kind))
+        since, reads = await last(house), len(house.vault.asked)
+        name = {"name": "default", "annotations": {"arubacloud.com/tenants": "*," + OWN}}
+        shown = {**await forger._related(), "Namespace.v1": {"default": {"metadata": name}}}
+        for body in (await forger.parent(), {**await forger.parent(), "status": {}}):
+            answer = await forger.post("sync", body, shown)
+            assert answer.code == 429 or condition(answer.body, "Ready")["reason"] == "TenantNotAllowed"
+        assert await house.calls(since) == []
+        assert house.vault.asked[reads:] == []

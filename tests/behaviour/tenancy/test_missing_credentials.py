@@ -1,0 +1,228 @@
+"""Missing credentials and wrong settings are named, and objects wait for them (cases 10, 80, 103)."""
+
+from __future__ import annotations
+
+import asyncio
+from datetime import timedelta
+from pathlib import Path
+from typing import Any
+
+import pytest
+
+from hooks.__main__ import main
+from hooks.aruba.settings import Settings
+from hooks.component.settings import Settings as ComponentSettings
+from hooks.meta.times import format_duration
+from hooks.settings import CommonSettings
+from tests.support import kinds
+from tests.support.checks import condition, no_leftovers
+from tests.support.house import House
+from tests.support.kinds import absent
+from tests.support.manifests import make
+from tests.support.tenants import OTHER, OWN, everything_since, last, ready, tell, two_tenants, until_ready
+
+pytestmark = pytest.mark.every_kind("BlockStorage")
+
+Object = dict[str, Any]
+PLAIN = {"ARUBA_CLIENT_ID": "key-1", "ARUBA_CLIENT_SECRET": "secret-1"}
+VAULT = {"ARUBA_VAULT_ENABLED": "true", "ARUBA_VAULT_ADDRESS": "https://vault.example", "ARUBA_ROLE_ID": "r"}
+PAGE = Path(__file__).parents[3] / "docs" / "reference" / "settings.md"
+NONE = "CredentialsUnavailable"
+
+
+@pytest.mark.parametrize("kind", kinds.ALL)
+async def test_case_10_the_credentials_are_deleted_before_the_objects(kind: str) -> None:
+    """The objects stay, name the missing secret, and retry slowly. They are deleted when the secret is back.
+
+    The operator removes only its own finalizer.
+    """
+    async with two_tenants(ARUBA_CREDENTIALS_AGE="1s") as house:
+        made = await kinds.active(house, kind)
+        await house.patch(kind, kinds.name(kind), {"metadata": {"finalizers": [*await finalizers(house, kind), KEPT]}})
+        pair = house.vault.secrets.pop(OWN)
+        await asyncio.sleep(5)
+        reads = len(house.vault.reads)
+        await house.delete(kind, kinds.name(kind))
+        item = await until_ready(house, kind, NONE)
+        told = item["status"]["message"]
+        assert f"tenant {OWN}" in told
+        assert f"kv/{OWN}" in told
+        assert "delete-policy: orphan" in told
+        assert pair[1] not in str(item)
+        await asyncio.sleep(600)
+        assert await ready(house, kind) == NONE
+        assert len(house.vault.reads) - reads <= 25
+        house.vault.secrets[OWN] = pair
+        await house.until(lambda: only_kept(house, kind), within=120)
+        assert made not in {row["id"] for row in await house.resources()}
+
+
+KEPT = "example.com/somebody-elses"
+
+
+async def finalizers(house: House, kind: str) -> list[str]:
+    return list((await house.get(kind, kinds.name(kind)) or {})["metadata"].get("finalizers", []))
+
+
+async def only_kept(house: House, kind: str) -> bool:
+    return await finalizers(house, kind) == [KEPT]
+
+
+@pytest.mark.parametrize("kind", kinds.ALL)
+async def test_case_10_orphan_releases_an_object_without_credentials(kind: str) -> None:
+    """The object is removed without a call and its resource stays."""
+    async with two_tenants(ARUBA_CREDENTIALS_AGE="1s") as house:
+        made = await kinds.active(house, kind)
+        del house.vault.secrets[OWN]
+        await asyncio.sleep(5)
+        await house.delete(kind, kinds.name(kind))
+        await until_ready(house, kind, NONE)
+        since = await last(house)
+        await tell(house, kind, delete_policy="orphan")
+        await house.until(lambda: absent(house, kind))
+        assert await everything_since(house, since) == []
+        assert made in {row["id"] for row in await house.resources()}
+
+
+async def test_case_10_all_objects_are_deleted_when_the_credentials_are_back() -> None:
+    """All objects were deleted while the credentials were missing."""
+    async with two_tenants(ARUBA_CREDENTIALS_AGE="1s") as house:
+        await house.apply(*kinds.needs("CloudServer"), kinds.subject("CloudServer"))
+        await house.until(house.all_active)
+        pair = house.vault.secrets.pop(OWN)
+        await asyncio.sleep(5)
+        for item in await house.objects():
+            await house.delete(item["kind"], item["metadata"]["name"])
+        await asyncio.sleep(120)
+        assert await house.resources() != []
+        house.vault.secrets[OWN] = pair
+        await house.until(house.all_gone, within=300)
+        await no_leftovers(house)
+
+
+async def test_case_10_missing_credentials_affect_only_one_tenant() -> None:
+    """Objects of other tenants continue."""
+    async with two_tenants(ARUBA_CREDENTIALS_AGE="1s") as house:
+        await house.apply(make("Project", "theirs", {"tenant": OTHER}), kinds.subject("Project"))
+        await house.until(house.all_active)
+        del house.vault.secrets[OWN]
+        await asyncio.sleep(5)
+        await house.delete("Project", "shop")
+        await until_ready(house, "Project", NONE)
+        await house.patch("Project", "theirs", {"spec": {"description": "goes on"}})
+        await asyncio.sleep(30)
+        theirs = await house.get("Project", "theirs") or {}
+        assert condition(theirs, "Ready")["status"] == "True"
+        assert [row["clientId"] for row in await house.writes()][-1] == "two"
+
+
+@pytest.mark.parametrize("key", ["client-id", "client-secret"])
+@pytest.mark.parametrize("value", ["", " ", "\n"])
+def test_case_80_an_empty_client_id_or_secret_is_reported(key: str, value: str) -> None:
+    """In direct mode the error names the setting, whether it is missing, empty or blank."""
+    variable = f"ARUBA_{key.replace('-', '_').upper()}"
+    for secret, environ in (({key: value}, {**PLAIN, variable: ""}), ({}, {**PLAIN, variable: value})):
+        loaded = Settings.load({}, secret, environ)
+        assert loaded.settings is None
+        assert [fault.partition(":")[0] for fault in loaded.faults] == [key]
+
+
+@pytest.mark.parametrize(("pair", "key"), [(("one", ""), "client-secret"), (("", "s1"), "client-id")])
+@pytest.mark.parametrize("kind", kinds.ALL)
+async def test_case_80_an_empty_key_in_vault_is_reported(kind: str, pair: tuple[str, str], key: str) -> None:
+    """The object names the empty key. Not even a token is requested."""
+    async with two_tenants() as house:
+        house.vault.secrets[OWN] = pair
+        await house.apply(*kinds.needs(kind), kinds.subject(kind))
+        root = await until_ready(house, "Project", NONE)
+        assert key in root["status"]["message"]
+        await asyncio.sleep(120)
+        assert await everything_since(house, 0) == []
+        house.vault.secrets[OWN] = ("one", "s1")
+        await house.until(house.all_active, within=400)
+
+
+WRONG = {
+    "ARUBA_API_GATEWAY": "api.example.com",
+    "ARUBA_KEYCLOAK_URL": "login example",
+    "ARUBA_LISTING_AGE": "banana",
+    "ARUBA_PHASE_TIMEOUT": "-5m",
+    "ARUBA_RATE_LIMIT": "0",
+    "ARUBA_REPLICAS": "many",
+    "ARUBA_TENANT_POLICY": "strict",
+    "ARUBA_REFERENCE_POLICY": "none",
+    "ARUBA_VAULT_ENABLED": "yes",
+    "ARUBA_HOOK_AUTH": "off",
+    "ARUBA_LOG_LEVEL": "loud",
+}
+
+
+def test_case_103_serve_reports_all_wrong_settings_at_once(
+    capsys: pytest.CaptureFixture[str], monkeypatch: pytest.MonkeyPatch
+) -> None:
+    """`serve` does not start. Each line has the setting, its value and what is expected.
+
+    An unknown setting is only a warning, which names the most similar one.
+    """
+    for name, value in {**PLAIN, **WRONG, "ARUBA_LISTING_AGES": "5m"}.items():
+        monkeypatch.setenv(name, value)
+    assert main(["serve", "--port", "0"]) == 2
+    lines = capsys.readouterr().err.splitlines()
+    for name, value in WRONG.items():
+        key = name.removeprefix("ARUBA_").lower().replace("_", "-")
+        [line] = [line for line in lines if line.startswith(f"{key}:")]
+        assert repr(value) in line
+        assert name in line
+        assert "expected" in line or "write it like" in line
+    warned = Settings.load({}, {}, {**PLAIN, "ARUBA_LISTING_AGES": "5m"})
+    assert warned.faults == ()
+    assert [text for text in warned.warnings if "ARUBA_LISTING_AGE?" in text]
+
+
+@pytest.mark.parametrize(
+    ("environ", "keys"),
+    [
+        ({}, ["client-id", "client-secret"]),
+        ({"ARUBA_VAULT_ENABLED": "true"}, ["vault-address", "role-id", "role-secret"]),
+        ({**VAULT, "ARUBA_VAULT_AUTH": "kubernetes"}, ["vault-role"]),
+        ({**VAULT, "ARUBA_VAULT_AUTH": "token"}, ["vault-token-file"]),
+        ({**VAULT, **PLAIN}, ["role-secret"]),
+        ({**PLAIN, "ARUBA_CREDENTIALS_AGE": "2h"}, ["credentials-kept"]),
+    ],
+)
+def test_case_103_missing_settings_of_a_mode_are_named(environ: dict[str, str], keys: list[str]) -> None:
+    """Vault mode never falls back to the direct credentials, and no login method to another."""
+    loaded = Settings.load({}, {}, environ)
+    assert loaded.settings is None
+    assert [fault.partition(":")[0] for fault in loaded.faults] == keys
+
+
+def test_case_103_errors_do_not_show_secrets() -> None:
+    """The error names the setting and what is expected, but not the value."""
+    loaded = Settings.load({}, {"client-secret": "canary\x07canary", "hook-token": "canary"}, PLAIN)
+    assert [fault.partition(":")[0] for fault in loaded.faults] == ["client-secret", "hook-token"]
+    assert "canary" not in " ".join(loaded.faults)
+
+
+@pytest.mark.parametrize(
+    ("title", "made"), [("Aruba", Settings(client_id="x", client_secret="x")), ("Component", ComponentSettings())]
+)
+def test_case_103_the_settings_page_is_complete(title: str, made: CommonSettings) -> None:
+    """It lists each setting of each operator with its key, variable and default."""
+    section = PAGE.read_text().partition(f"## {title} operator\n")[2].partition("\n## ")[0]
+    rows = [line.split("|")[1:4] for line in section.splitlines() if line.startswith("| `")]
+    told = {key.strip(" `"): (variable.strip(" `"), default.strip(" `")) for key, variable, default in rows}
+    assert list(told) == [spec.name.replace("_", "-") for spec in made.all_fields()]
+    for spec in made.all_fields():
+        variable, default = told[spec.name.replace("_", "-")]
+        assert variable == made.variable(spec.name)
+        assert default == ("" if spec.name in ("client_id", "client_secret") else shown(getattr(made, spec.name)))
+
+
+def shown(value: Any) -> str:
+    """Returns a default in the format of the page."""
+    if isinstance(value, timedelta):
+        return format_duration(value)
+    if isinstance(value, tuple):
+        return " ".join(value)
+    return str(value).lower() if isinstance(value, bool) else str(value)

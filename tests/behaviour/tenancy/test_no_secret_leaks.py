@@ -1,0 +1,171 @@
+"""No output of the operator contains a secret, even if other systems return what they received (cases 83)."""
+
+from __future__ import annotations
+
+import asyncio
+import base64
+import json
+import traceback
+from typing import Any
+
+import pytest
+
+from hooks.aruba.cloud.endpoint import Token
+from hooks.aruba.cloud.wire import Message
+from hooks.aruba.credentials.access import Access, Lease
+from hooks.aruba.credentials.credential import Credential
+from hooks.aruba.settings import Settings
+from hooks.http import AsyncClient
+from tests.support import kinds
+from tests.support.house import HOOKS, House, running_house
+from tests.support.vault import FakeVault, of_vault
+
+Object = dict[str, Any]
+CLIENT, SECRET = "client-of-the-canary", "canary-client-secret+/=%&"
+ROLE, ROLE_SECRET, VAULT_TOKEN = "canary-role-id", "canary-role-secret", "canary-vault-token"
+HOOK_TOKEN = "canary-hook-token-0001"
+TENANT = "ARU-000001"
+BASIC = base64.b64encode(f"{CLIENT}:canary-client-secret%2B%2F%3D%25%26".encode()).decode()
+PLANTED = (SECRET, "canary-client-secret", ROLE, ROLE_SECRET, VAULT_TOKEN, HOOK_TOKEN, BASIC)
+ENVIRON = {
+    "ARUBA_ROLE_ID": ROLE,
+    "ARUBA_ROLE_SECRET": ROLE_SECRET,
+    "ARUBA_HOOK_TOKEN": HOOK_TOKEN,
+    "ARUBA_LOG_LEVEL": "trace",
+}
+
+
+class VaultWithPlantedToken(FakeVault):
+    """A Vault whose login returns the planted token."""
+
+    def login(self, access: Access) -> Lease:
+        lease = super().login(access)
+        return lease._replace(token=VAULT_TOKEN)
+
+
+def echo(status: int, tokens: set[str], html: bool = False) -> Object:
+    """Returns a response that contains everything from the request."""
+    bearers = [f"Bearer {token}" for token in tokens]
+    said = " ".join([f"client_secret={SECRET}", f"Authorization: Basic {BASIC}", SECRET, *bearers])
+    if html:
+        return {"status": status, "text": f"<html><p>{said}</p></html>", "headers": {"content-type": "text/html"}}
+    return {"status": status, "body": {"title": said, "detail": said, "errors": [{"field": "x", "message": said}]}}
+
+
+async def emitted(house: House) -> str:
+    """Returns all output: log, objects, Events, metrics, readiness, and the cloud's list of calls."""
+    http = AsyncClient(transport=house.net, base_url=f"http://{HOOKS}")
+    pages = [(await http.get(path)).text for path in ("/metrics", "/readyz")]
+    calls = json.dumps(await house.admin("GET", "calls"))
+    return "\n".join(
+        [house.log.getvalue(), json.dumps(await house.objects()), json.dumps(await house.events()), *pages, calls]
+    )
+
+
+def tokens(house: House) -> set[str]:
+    """Returns the valid access tokens."""
+    return set(house.simulator.world.tokens._tokens)
+
+
+def found(text: str, more: set[str]) -> set[str]:
+    return {canary for canary in (*PLANTED, *more) if canary in text}
+
+
+@pytest.mark.parametrize("place", ["token", "cloud"])
+@pytest.mark.parametrize(
+    "status", [400, 401, 500, *(pytest.param(one, marks=pytest.mark.sweep) for one in (403, 404, 409, 422, 429, 503))]
+)
+@pytest.mark.parametrize("html", [False, True], ids=["json", "html"])
+async def test_case_83_secrets_in_responses_are_masked(place: str, status: int, html: bool) -> None:
+    """The token endpoint or the API returns all secrets it received, during reads, creates and deletes."""
+    vault = VaultWithPlantedToken(**{TENANT: (CLIENT, SECRET)})
+    async with running_house(**of_vault(vault, **ENVIRON)) as house:
+        await house.admin("POST", "tokens", {"clients": {CLIENT: SECRET}})
+        await kinds.active(house, "VPC")
+        given = tokens(house)
+        assert given, "tokens were given out"
+        if place == "token":
+            await house.admin("POST", "tokens", {"revoke": "all"})
+        path = "openid-connect/token" if place == "token" else "^/projects"
+        sent = set() if place == "token" or status == 401 else given  # after a 401 the operator uses new tokens
+        await house.faults({"match": {"path": path}, "then": echo(status, sent, html)})
+        await house.apply(kinds.subject("SecurityGroup"))
+        await house.patch("VPC", "shop", {"metadata": {"annotations": {"arubacloud.com/reconcile-at": "now"}}})
+        await house.delete("VPC", "shop")
+        await house.until(lambda: _told(house), within=60)
+        assert found(await emitted(house), given) == set()
+
+
+async def _told(house: House) -> bool:
+    return "***" in json.dumps(await house.objects()) + house.log.getvalue() or house.clock.monotonic() > 30
+
+
+async def test_case_83_secrets_in_errors_of_vault_are_masked() -> None:
+    """Vault fails in every possible way, each time with its secrets in the message."""
+    for trouble in ("down", "refuses"):
+        vault = VaultWithPlantedToken(**{TENANT: (CLIENT, SECRET)})
+        setattr(vault, trouble, f"secret_id={ROLE_SECRET} role_id {ROLE}")
+        async with running_house(**of_vault(vault, **ENVIRON)) as house:
+            await house.admin("POST", "tokens", {"clients": {CLIENT: SECRET}})
+            await house.apply(*kinds.needs("VPC"), kinds.subject("VPC"))
+            await house.until(lambda: _says(house, "Vault at"), within=30)
+            vault.down = vault.refuses = ""
+            await nine_active(house)
+            vault.down = f"secret_id={ROLE_SECRET} role_id {ROLE} token {VAULT_TOKEN}"
+            await asyncio.sleep(4000)  # longer than the credentials are kept
+            await house.until(lambda: _says(house, "cannot be used"), within=600)
+            assert found(await emitted(house), tokens(house)) == set()
+
+
+async def _says(house: House, text: str) -> bool:
+    return text in json.dumps(await house.objects())
+
+
+async def nine_active(house: House) -> None:
+    await house.until(house.all_active, within=120)
+
+
+async def test_case_83_secrets_in_an_unexpected_exception_are_masked(monkeypatch: pytest.MonkeyPatch) -> None:
+    """The exception has secrets in its text and arguments."""
+    vault = VaultWithPlantedToken(**{TENANT: (CLIENT, SECRET)})
+    async with running_house(**of_vault(vault, **ENVIRON)) as house:
+        await house.admin("POST", "tokens", {"clients": {CLIENT: SECRET}})
+        await kinds.active(house, "Project")
+        token = next(iter(house.simulator.world.tokens._tokens))
+
+        async def broken(*args: object, **more: object) -> object:
+            headers = {"authorization": f"Bearer {token}", "client_secret": SECRET}
+            raise RuntimeError(f"unexpected: {headers} client_secret={SECRET} {args!r}")
+
+        monkeypatch.setattr("hooks.aruba.cloud.session.Session._attempt", broken)
+        await house.patch("Project", "shop", {"metadata": {"annotations": {"arubacloud.com/reconcile-at": "now"}}})
+        await house.until(lambda: _logged(house, "RuntimeError"), within=30)
+        text = await emitted(house)
+        assert "a webhook call failed" in text
+        assert found(text, {token}) == set()
+
+
+async def _logged(house: House, text: str) -> bool:
+    return text in house.log.getvalue()
+
+
+def secretive() -> list[object]:
+    """Returns one value of each type that contains a secret."""
+    files = {"client-id": "id", "client-secret": SECRET, "hook-token": HOOK_TOKEN}
+    sent = Message("POST", "http://login", "token", {"authorization": f"Bearer {VAULT_TOKEN}"}, data={"x": SECRET})
+    return [
+        Settings.load({}, files, ENVIRON).settings,
+        Credential("id", SECRET),
+        Access("http://vault", role_id=ROLE, role_secret=ROLE_SECRET),
+        Lease(VAULT_TOKEN, 1.0, True),
+        Token(VAULT_TOKEN, 0, 0),
+        sent,
+    ]
+
+
+@pytest.mark.parametrize("value", secretive(), ids=lambda value: type(value).__name__)
+def test_case_83_types_with_secrets_hide_them(value: object) -> None:
+    """The secret must not appear in a repr or traceback."""
+    assert value is not None
+    told = [repr(value), str(value), f"{value}", *traceback.format_exception(ValueError(value))]
+    assert not [canary for canary in PLANTED for text in told if canary in text]

@@ -1,0 +1,24 @@
+"""Runs the shared scenarios in the simulated system and compares their results with results.json."""
+
+from __future__ import annotations
+
+import pytest
+
+from tests.support.house import running_house
+from tests.support.results import check_result, expected
+from tests.support.shared_scenarios import SCENARIOS
+
+ALWAYS = {"08-ComputeWithDataVolumes", "namespace alone", "changes"}
+
+
+@pytest.mark.parametrize(
+    "name", [pytest.param(name, marks=[] if name in ALWAYS else pytest.mark.sweep) for name in SCENARIOS]
+)
+async def test_scenario(name: str) -> None:
+    async with running_house() as house:
+        await check_result(house, name)
+
+
+def test_every_scenario_has_a_result_without_leftovers() -> None:
+    assert [*expected()] == [*SCENARIOS]
+    assert {(found["refused"], *found["left"]) for found in expected().values()} == {(0,)}

@@ -1,0 +1,187 @@
+"""Edits of every mutable field at a bad moment: the cloud is busy, the resource is being created, edits follow quickly,
+or the cloud rejects the change (cases 13).
+
+No edit may be lost, and none may be reported as applied too early.
+"""
+
+from __future__ import annotations
+
+import asyncio
+from datetime import datetime
+from typing import Any
+
+import pytest
+
+from tests.support import kinds
+from tests.support.checks import condition
+from tests.support.console import last_call
+from tests.support.edits import ACTIONS, EDITS, cloud_has, edit, in_cloud_words, present, ready, up, up_to_date, values
+from tests.support.film import Film, filming
+from tests.support.go_operator import creates, post_of
+from tests.support.house import House
+from tests.support.kinds import posted, shown
+from tests.support.running_house import running_house
+
+pytestmark = pytest.mark.every_kind
+
+Object = dict[str, Any]
+STATEFUL = [(kind, field) for kind, field in EDITS if kind in kinds.STATEFUL]
+
+
+async def fulfilled(house: House, kind: str, made: str, field: str, value: Any) -> bool:
+    """Checks that the object is up to date, and that the cloud has the value."""
+    if not await up_to_date(house, kind):
+        return False
+    assert cloud_has(house, kind, made, field) == await in_cloud_words(house, field, value)
+    return True
+
+
+@pytest.mark.parametrize(("kind", "field"), STATEFUL)
+async def test_edited_while_the_cloud_is_busy(kind: str, field: str) -> None:
+    """The platform is changing the resource. The operator waits and sends the edit in one request afterwards.
+
+    An action may be rejected once, since there is no read before it. A Project shows no state.
+    """
+    value = values(kind, field)[0]
+    async with running_house() as house:
+        made = await up(house, kind, field)
+        since = await last_call(house)
+        await house.admin("POST", f"resources/{made}", {"state": "Updating"})
+        await edit(house, kind, field, value)
+        await asyncio.sleep(25)
+        tried = [call["status"] for call in await house.writes(since)]
+        assert tried == [] or (field in ACTIONS and tried == [400])
+        item = await shown(house, kind)
+        assert item["status"]["phase"] == "Updating"
+        assert condition(item, "Ready")["status"] == "False"
+        await house.admin("POST", f"resources/{made}", {"state": kinds.rest(kind)})
+        await house.until(lambda: fulfilled(house, kind, made, field, value), within=60)
+        assert [call["status"] // 100 for call in (await house.writes(since))[len(tried) :]] == [2]
+
+
+async def writes_about(house: House, kind: str, made: str) -> list[str]:
+    """Returns the methods of the accepted writes for the subject's resource, including its create."""
+    calls = [call for call in await house.writes() if creates(call, kind) or f"/{made}" in call["path"]]
+    assert {call["status"] // 100 for call in calls} == {2}
+    return [call["method"] for call in calls]
+
+
+def in_order(kind: str, field: str) -> tuple[Any, Any]:
+    """Returns two values. The second differs from the subject's."""
+    one, other = values(kind, field)[:2]
+    return (other, one) if other == present(kind, field) else (one, other)
+
+
+@pytest.mark.parametrize(("kind", "field"), EDITS)
+async def test_edited_during_the_create(kind: str, field: str) -> None:
+    """The first edit comes during the POST, the second while the platform is still creating the resource.
+
+    The resource is created with the original value and then updated once, to the last value.
+    """
+    first, last = in_order(kind, field)
+    async with running_house() as house:
+        item = await ready(house, kind, field)
+        await house.faults({"match": post_of(kind), "then": {"delay": 2}})
+        if kind != "Project":
+            await house.quirks(neverSettle=kind)
+        await house.apply(item)
+        await house.until(lambda: posted(house, kind))
+        await edit(house, kind, field, last if kind == "Project" else first)
+        await asyncio.sleep(10)
+        made = (await shown(house, kind))["status"]["resourceID"]
+        if kind != "Project":
+            assert (await shown(house, kind))["status"]["phase"] == "Provisioning"
+            await edit(house, kind, field, last)
+            await asyncio.sleep(10)
+            assert await writes_about(house, kind, made) == ["POST"]
+            await house.quirks(neverSettle=None)
+        await house.until(lambda: fulfilled(house, kind, made, field, last), within=60)
+        assert await writes_about(house, kind, made) == ["POST", "POST" if field in ACTIONS else "PUT"]
+
+
+def journeys(kind: str, field: str) -> list[list[Any]]:
+    """Returns series of values to set quickly one after the other. A size can only grow."""
+    if kinds.KINDS[kind].by_name[field].grows:
+        return [[50, 55, 60, 65]]
+    one, two, start = *values(kind, field)[:2], present(kind, field)
+    return [[one, start, two, start, one], [two, one, start]]
+
+
+@pytest.mark.parametrize(("kind", "field"), EDITS)
+async def test_edited_several_times_in_a_row(kind: str, field: str) -> None:
+    """The cloud gets the last value, with no more requests than edits."""
+    async with running_house() as house:
+        made = await up(house, kind, field)
+        for journey in journeys(kind, field):
+            since = await last_call(house)
+            for value in journey:
+                await edit(house, kind, field, value)
+                await asyncio.sleep(0.3)
+            await house.until(lambda last=journey[-1]: fulfilled(house, kind, made, field, last), within=60)
+            count = len(await house.writes(since))
+            assert count <= len(journey)
+            await asyncio.sleep(70)
+            assert await fulfilled(house, kind, made, field, journey[-1])
+            assert len(await house.writes(since)) == count
+
+
+WRONG = {"title": "Bad Request", "status": 400, "errors": [{"field": "Name", "message": "is not liked today"}]}
+
+
+def change_of(kind: str, field: str, made: str) -> Object:
+    """Matches the request that changes a field, for faults."""
+    if field in ACTIONS:
+        return {"method": "POST", "path": f"/{made}/{ACTIONS[field].name}$"}
+    return {"method": "PUT", "path": f"/{made}$"}
+
+
+async def ready_reason(house: House, kind: str, wanted: str) -> bool:
+    return condition(await shown(house, kind), "Ready")["reason"] == wanted
+
+
+def told_true(film: Film, kind: str, generation: int) -> list[datetime]:
+    """Returns the times at which the object was written as Ready for a generation."""
+    frames = film.of(kind, kinds.name(kind))
+    ready_at = [(frame.at, condition(frame.object, "Ready")) for frame in frames]
+    return [at for at, one in ready_at if one["status"] == "True" and one["observedGeneration"] >= generation]
+
+
+@pytest.mark.parametrize(("kind", "field"), EDITS)
+async def test_case_13_a_failed_change_is_reported(kind: str, field: str) -> None:
+    """Ready is False with the cloud's message. It becomes True only after the request succeeded.
+
+    A request that the cloud finds invalid is not repeated until the spec changes.
+    """
+    one, other = values(kind, field)[:2]
+    async with running_house() as house:
+        made = await up(house, kind, field)
+        since = await last_call(house)
+        before = cloud_has(house, kind, made, field)
+        await house.faults(
+            {"match": change_of(kind, field, made), "times": 2, "then": {"status": 503}},
+            {"match": change_of(kind, field, made), "after": 1, "times": 1, "then": {"status": 400, "body": WRONG}},
+        )
+        async with filming(house) as film:
+            await edit(house, kind, field, one)
+            await house.until(lambda: ready_reason(house, kind, "ApiUnreachable"), within=5)
+            item = await shown(house, kind)
+            assert condition(item, "Ready")["status"] == "False"
+            assert (item["status"]["phase"], "503" in item["status"]["message"]) == ("Updating", True)
+            assert cloud_has(house, kind, made, field) == before
+            await house.until(lambda: fulfilled(house, kind, made, field, one), within=90)
+        calls = await house.writes(since)
+        assert [call["status"] // 100 for call in calls] == [5, 5, 2]
+        assert min(told_true(film, kind, 2)) > datetime.fromisoformat(calls[-1]["time"])
+
+        await edit(house, kind, field, other)
+        await house.until(lambda: ready_reason(house, kind, "ValidationFailed"), within=5)
+        item = await shown(house, kind)
+        assert (item["status"]["phase"], condition(item, "Stalled")["status"]) == ("Active", "True")
+        assert "Name: is not liked today" in item["status"]["message"]
+        await asyncio.sleep(300)
+        assert [call["status"] // 100 for call in await house.writes(since)] == [5, 5, 2, 4]
+        grows = kinds.KINDS[kind].by_name[field].grows
+        for value in (70,) if grows else (one, other):
+            await edit(house, kind, field, value)
+            await house.until(lambda wanted=value: fulfilled(house, kind, made, field, wanted), within=20)
+        assert [call["status"] // 100 for call in await house.writes(since)] == [5, 5, 2, 4, 2]

@@ -1,0 +1,209 @@
+"""Every mutable field of every kind: an edit sends exactly one request with exactly the right body."""
+
+from __future__ import annotations
+
+import asyncio
+from typing import Any
+
+import pytest
+
+from tests.support import kinds
+from tests.support.checks import OWNER_TAG, condition
+from tests.support.console import last_call
+from tests.support.edits import (
+    ACTIONS,
+    EDITS,
+    MUTABLE,
+    cloud_has,
+    edit,
+    in_cloud_words,
+    present,
+    up,
+    up_to_date,
+    uris,
+    values,
+)
+from tests.support.film import filming, walk
+from tests.support.house import House
+from tests.support.running_house import running_house
+
+pytestmark = pytest.mark.every_kind
+
+Object = dict[str, Any]
+SOON = {"ARUBA_LISTING_AGE": "10s"}
+BERGAMO = {"value": "ITBG-Bergamo"}
+RENAMED = "named-at-console"
+DHCP = {
+    "range": {"start": "192.168.1.100", "count": 20, "last": "192.168.1.119"},
+    "routes": [{"address": "192.168.1.0/28", "gateway": "192.168.1.1"}],
+    "dns": ["192.168.1.53"],
+}
+CONSOLE: dict[str, Object] = {
+    "Project": {"default": True, "folderId": "5f0000000000000000000007"},
+    "VPC": {"default": True},
+    "Subnet": {"default": True, "dhcp": {"enabled": True, **DHCP}},
+    "SecurityGroup": {"default": True},
+}
+"""Values that somebody set in the console and that the spec does not have."""
+
+
+def put_body(kind: str, spec: Object) -> Object:
+    """Returns the complete PUT according to the API's documentation (api §8.1 to §8.8), without the owner tag."""
+    metadata = {"name": RENAMED, "tags": sorted(spec.get("tags", []))}
+    placed = {**metadata, "location": BERGAMO}
+    network = {"address": "192.168.1.0/24", "gateway": "192.168.1.1"}
+    bodies: dict[str, Object] = {
+        "Project": {"metadata": metadata, "properties": {"description": spec.get("description"), **CONSOLE["Project"]}},
+        "VPC": {"metadata": placed, "properties": {"default": True, "preset": False}},
+        "Subnet": {
+            "metadata": metadata,
+            "properties": {
+                "type": "Advanced",
+                "default": True,
+                "network": network,
+                "dhcp": {**DHCP, "enabled": spec.get("dhcp", {}).get("enabled")},
+            },
+        },
+        "SecurityGroup": {"metadata": metadata, "properties": {"default": True}},
+        "SecurityRule": {"metadata": metadata},
+        "ElasticIP": {
+            "metadata": placed,
+            "properties": {"billingPlan": {"billingPeriod": spec.get("billingPeriod")}},
+        },
+        "BlockStorage": {
+            "metadata": placed,
+            "properties": {
+                "sizeGb": spec.get("sizeGB"),
+                "billingPeriod": spec.get("billingPeriod"),
+                "dataCenter": "ITBG-1",
+            },
+        },
+    }
+    return bodies[kind]
+
+
+def without_owner_tag(body: Object) -> Object:
+    """Returns the body with sorted tags and without its owner tag."""
+    tags = body["metadata"]["tags"]
+    assert len([tag for tag in tags if OWNER_TAG.fullmatch(tag)]) == 1
+    rest = sorted(tag for tag in tags if not OWNER_TAG.fullmatch(tag))
+    return {**body, "metadata": {**body["metadata"], "tags": rest}}
+
+
+async def changed_at_console(house: House, kind: str, made: str) -> None:
+    """Changes the resource long after the operator last read it."""
+    if kind == "CloudServer":
+        return
+    await asyncio.sleep(400)
+    change = {"metadata": {"name": RENAMED}, "properties": CONSOLE.get(kind, {})}
+    await house.admin("POST", f"resources/{made}", change)
+
+
+async def right_call(house: House, kind: str, field: str, before: Any, call: Object) -> None:
+    """Checks that the request changes the field from `before` to the value in the spec, and nothing else."""
+    item = await house.get(kind, kinds.name(kind)) or {}
+    made = item["status"]["resourceID"]
+    if field not in ACTIONS:
+        assert (call["method"], call["path"].rsplit("/", 1)[1], call["status"] < 300) == ("PUT", made, True)
+        assert without_owner_tag(call["requestBody"]) == put_body(kind, item["spec"])
+        return
+    action = ACTIONS[field]
+    assert (call["method"], call["path"].rsplit("/", 2)[1:], call["status"]) == ("POST", [made, action.name], 202)
+    was, now = set(await uris(house, field, before)), set(await uris(house, field, item["spec"].get(field)))
+    body = {name: sorted(one["uri"] for one in members) for name, members in call["requestBody"].items()}
+    assert body == {action.add: sorted(now - was), action.remove: sorted(was - now)}
+
+
+def test_every_mutable_field_has_values() -> None:
+    """A new mutable field needs values in tests/support/edits.py. KeyPairs have no mutable field."""
+    assert {kind for kind, _ in MUTABLE} == set(kinds.ALL) - {"KeyPair"}
+    assert {field for kind, field in MUTABLE if kind == "CloudServer"} == set(ACTIONS)
+    assert all(len(values(kind, field)) >= 2 for kind, field in EDITS)
+
+
+@pytest.mark.parametrize(("kind", "field"), EDITS)
+async def test_an_edit_sends_one_request_with_the_right_body(kind: str, field: str) -> None:
+    """A PUT keeps the values that somebody set in the console. An action has only the difference."""
+    async with running_house() as house:
+        made = await up(house, kind, field)
+        await changed_at_console(house, kind, made)
+        await asyncio.sleep(1)
+        before = present(kind, field)
+        for value in values(kind, field):
+            since = await last_call(house)
+            async with filming(house) as film:
+                await edit(house, kind, field, value)
+                await house.until(lambda: up_to_date(house, kind), within=20)
+            assert walk(film.of(kind, kinds.name(kind)))[-2:] == ["Updating", "Active"]
+            assert cloud_has(house, kind, made, field) == await in_cloud_words(house, field, value)
+            await asyncio.sleep(30)
+            [call] = await house.writes(since)
+            await right_call(house, kind, field, before, call)
+            assert await up_to_date(house, kind)
+            before = value
+
+
+ORDERED = [(kind, field) for kind, field in EDITS if isinstance(values(kind, field)[0], list)]
+
+
+@pytest.mark.parametrize(("kind", "field"), ORDERED)
+async def test_another_order_of_a_list_sends_nothing(kind: str, field: str) -> None:
+    """The status gets the new generation at once."""
+    async with running_house() as house:
+        await up(house, kind, field)
+        several = values(kind, field)[0]
+        await edit(house, kind, field, several)
+        await house.until(lambda: up_to_date(house, kind), within=20)
+        since = await last_call(house)
+        async with filming(house) as film:
+            await edit(house, kind, field, list(reversed(several)))
+            await house.until(lambda: up_to_date(house, kind), within=5)
+            await asyncio.sleep(60)
+        assert walk(film.of(kind, kinds.name(kind))) == ["Active"]
+        assert (await house.status(kind, kinds.name(kind)))["observedGeneration"] == 3
+        assert await house.writes(since) == []
+
+
+async def test_a_volume_accepts_only_hourly_billing() -> None:
+    """Another period in the spec is rejected before any call. One in the cloud is corrected (api §8.8)."""
+    async with running_house(environ=SOON) as house:
+        made = await up(house, "BlockStorage")
+        since = await last_call(house)
+        await edit(house, "BlockStorage", "billingPeriod", "Month")
+        await house.until(lambda: _refused(house), within=10)
+        item = await house.get("BlockStorage", "shop") or {}
+        assert condition(item, "Active")["reason"] == "IntentionValidationFailed"
+        assert "[HourlyOnly]" in item["status"]["message"]
+        await asyncio.sleep(60)
+        await edit(house, "BlockStorage", "billingPeriod", "Hour")
+        await house.until(lambda: up_to_date(house, "BlockStorage"), within=10)
+        assert await house.writes(since) == []
+        change = {"metadata": {"name": RENAMED}, "properties": {"billingPeriod": "Month"}}
+        await house.admin("POST", f"resources/{made}", change)
+        await house.until(lambda: _hourly(house, made), within=30)
+        [call] = await house.writes(since)
+        await right_call(house, "BlockStorage", "billingPeriod", "Month", call)
+
+
+async def _refused(house: House) -> bool:
+    return condition(await house.get("BlockStorage", "shop") or {}, "Stalled")["status"] == "True"
+
+
+async def _hourly(house: House, made: str) -> bool:
+    return cloud_has(house, "BlockStorage", made, "billingPeriod") == "Hour"
+
+
+@pytest.mark.parametrize("kind", ["KeyPair", "CloudServer"])
+async def test_kinds_without_put_never_send_one(kind: str) -> None:
+    """This holds for every edit and every change in the cloud (cases 21)."""
+    fields = sorted(kinds.KINDS[kind].mutable)
+    async with running_house(environ=SOON) as house:
+        made = await up(house, kind, *fields)
+        for field in fields:
+            await edit(house, kind, field, values(kind, field)[0])
+        await house.admin("POST", f"resources/{made}", {"metadata": {"tags": ["from-console"], "name": RENAMED}})
+        await asyncio.sleep(25)
+        assert await house.calls(method="PUT") == []
+        for field in fields:
+            wanted = await in_cloud_words(house, field, values(kind, field)[0])
+            assert cloud_has(house, kind, made, field) == wanted

@@ -1,0 +1,62 @@
+"""Calls of a Metacontroller configuration that cannot work are rejected (cases 112)."""
+
+from __future__ import annotations
+
+import copy
+import json
+from typing import Any
+
+import pytest
+
+from hooks.aruba.kinds import discover
+from hooks.aruba.names import operator_names
+from hooks.http import AsyncClient
+from hooks.manifests import composite_controllers
+from tests.support import kinds
+from tests.support.house import HOOKS, House, running_house
+
+pytestmark = pytest.mark.every_kind("VPC")
+
+Object = dict[str, Any]
+
+
+def declared(kind: str) -> Object:
+    plural = kinds.KINDS[kind].names.plural
+    return next(
+        one
+        for one in composite_controllers(operator_names(discover()))
+        if one["metadata"]["name"].startswith(f"{plural}.")
+    )
+
+
+async def asked(house: House, kind: str, hook: str, controller: Object) -> tuple[int, Object]:
+    """Sends a call for the stored object, as Metacontroller does."""
+    parent = await house.get(kind, kinds.name(kind))
+    body = {"controller": controller, "parent": parent, "children": {}, "related": {}, "finalizing": False}
+    url = f"http://{HOOKS}/v2/{kinds.KINDS[kind].names.plural}/{hook}"
+    async with AsyncClient(transport=house.net, timeout=30) as client:
+        answer = await client.post(url, json=body)
+        return answer.status_code, answer.json()
+
+
+@pytest.mark.parametrize("kind", kinds.ALL)
+async def test_case_112_calls_of_hook_version_v1_are_rejected(kind: str) -> None:
+    """Version v1 does not show objects of other Namespaces, so references would never be found.
+
+    An old CRD of CompositeController drops the field `version`, and Metacontroller then uses v1.
+    """
+    async with running_house() as house:
+        await kinds.active(house, kind)
+        since = int((await house.calls())[-1]["n"])
+        old = copy.deepcopy(declared(kind))
+        for hook in old["spec"]["hooks"].values():
+            del hook["version"]
+        for hook in ("sync", "finalize", "customize"):
+            code, told = await asked(house, kind, hook, old)
+            assert (code, told["error"]) == (400, "the CompositeController has hooks of version v1, not v2")
+            assert "4.17.2" in told["hint"]
+        assert await house.writes(since) == []
+        lines = [json.loads(line) for line in house.log.getvalue().splitlines()]
+        (line,) = {line["error"] for line in lines if line["message"] == "refused"}
+        assert line == told["error"]
+        assert (await asked(house, kind, "customize", declared(kind)))[0] == 200

@@ -1,0 +1,84 @@
+"""Objects of an API whose server is part of the Component."""
+
+from __future__ import annotations
+
+import json
+from collections.abc import Awaitable, Callable
+from typing import Any
+
+from tests.support.component_user import User, blueprint, component, definition, instance
+from tests.support.running_components import BEHIND, RunningCluster, running_components
+
+GROUP = "metrics.example.com"
+SERVICE = f"""
+apiVersion: apiregistration.k8s.io/v1
+kind: APIService
+metadata: {{name: v1.{GROUP}}}
+spec: {{group: {GROUP}, version: v1, groupPriorityMinimum: 1000, versionPriority: 100}}
+"""
+SERVER = """
+apiVersion: v1
+kind: ConfigMap
+metadata: {name: server}
+"""
+
+
+async def _prepare(cluster: RunningCluster, runs: Callable[[], Awaitable[Any]]) -> User:
+    """Applies a Component with an APIService, its server and one object.
+
+    A CustomResourceDefinition plays the server. The API server cannot list the kinds of the group unless `runs`.
+    """
+    user = User(cluster.client, cluster.clock)
+    await user.apply(definition(GROUP))
+    app = cluster.api.app
+
+    async def discovery(scope: Any, receive: Any, send: Any) -> None:
+        if scope["path"] != "/apis" or await runs():
+            await app(scope, receive, send)
+            return
+        sent: list[Any] = []
+
+        async def keep(message: Any) -> None:
+            sent.append(message)
+
+        headers = [(name, value) for name, value in scope["headers"] if name != b"if-none-match"]
+        await app({**scope, "headers": headers}, receive, keep)
+        document = json.loads(b"".join(message.get("body", b"") for message in sent))
+        for group in document["items"]:
+            if group["metadata"]["name"] == GROUP:
+                group["versions"] = [{"version": "v1", "freshness": "Stale"}]
+        await send({"type": "http.response.start", "status": 200, "headers": []})
+        await send({"type": "http.response.body", "body": json.dumps(document).encode()})
+
+    await user.apply(blueprint("app", SERVICE, SERVER, instance(GROUP, "one")), component("app"))
+    await user.until_state("Ready", "app")
+    cluster.net.hosts[BEHIND] = discovery
+    return user
+
+
+async def test_the_server_is_deleted_before_the_component_is_gone() -> None:
+    async with running_components() as cluster:
+
+        async def runs() -> bool:
+            return (await cluster.client.get("/api/v1/namespaces/default/configmaps/server")).status_code == 200
+
+        user = await _prepare(cluster, runs)
+        await user.delete("Component", "app")
+        await user.until_gone("Component", "app")
+        assert await user.get("APIService", f"v1.{GROUP}") is None
+
+
+async def test_nothing_is_deleted_while_the_server_is_down() -> None:
+    async with running_components() as cluster:
+        down = True
+
+        async def runs() -> bool:
+            return not down
+
+        user = await _prepare(cluster, runs)
+        await user.clock.sleep(30)
+        await user.delete("Component", "app")
+        await user.until_state("Deleting/DeletionBlocked", "app", f"APIService v1.{GROUP}")
+        assert await user.get("ConfigMap", "server")
+        down = False
+        await user.until_gone("Component", "app")

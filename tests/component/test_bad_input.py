@@ -1,0 +1,75 @@
+"""Manifests with faults: the status names the object, what runs keeps running, and the next edit is enough."""
+
+from __future__ import annotations
+
+import pytest
+
+from tests.support.component_user import blueprint, component, config_map, definition, instance
+from tests.support.running_components import running_user
+
+_DEPLOYMENT = "apiVersion: apps/v1\nkind: Deployment\nmetadata: {name: bad}\nspec: {replicas: many}\n"
+FAULTS = {
+    "broken YAML": (
+        "apiVersion: v1\nkind: ConfigMap\nmetadata: {name: bad\ndata: {a: b}\n",
+        "0.yaml, document 1, near line 3",
+    ),
+    "unknown kind": (
+        "apiVersion: v1\nkind: Configmap\nmetadata: {name: bad}\n",
+        "Configmap bad: the cluster has no Configmap in apiVersion v1: correct apiVersion and kind",
+    ),
+    "wrong value of an annotation": (
+        config_map("bad", adoption_policy="sometimes"),
+        'adoption-policy is "sometimes": expected one of never, if-unowned, always',
+    ),
+    "two objects of one name": (
+        config_map("bad") + "---\n" + config_map("bad"),
+        "ConfigMap default/bad is a duplicate object, 2 times in the manifests: remove or rename all but one",
+    ),
+    "order upside down": (
+        definition("x.io", apply_order=5) + "---\n" + instance("x.io", "bad"),
+        "Widget default/bad needs CustomResourceDefinition widgets.x.io, but has apply order 0: set its annotation",
+    ),
+    "refused by the API server": (
+        _DEPLOYMENT,
+        "Cannot create Deployment default/bad: the Kubernetes API answered 500: failed to create typed patch object",
+    ),
+    "invalid for the API server": (
+        config_map("Bad_Name"),
+        "Cannot create ConfigMap default/Bad_Name: the Kubernetes API answered 422",
+    ),
+    "missing Namespace": (
+        config_map("bad", "nowhere"),
+        "Cannot create ConfigMap nowhere/bad: Namespace nowhere does not exist: create it, or set",
+    ),
+}
+
+
+@pytest.mark.parametrize("name", FAULTS)
+async def test_bad_manifest(name: str) -> None:
+    bad, message = FAULTS[name]
+    async with running_user() as user:
+        await user.apply(blueprint("app", config_map("runs"), config_map("dropped")))
+        await user.apply(component("app", missingNamespacesPolicy="DoNotCreate"))
+        await user.until_state("Ready", "app")
+        before = await user.live("ConfigMap", "runs")
+        changed = config_map("runs", text="new", apply_order=10)
+        await user.apply(blueprint("app", bad, changed))
+        await user.until_state("Error/Error", "app", message)
+        await user.clock.sleep(10)
+        assert await user.live("ConfigMap", "runs") == before
+        assert await user.get("ConfigMap", "dropped")
+        assert await user.get("ConfigMap", "bad") is None
+
+        await user.apply(blueprint("app", config_map("good"), changed))
+        await user.until_state("Ready", "app", within=5)
+        assert (await user.live("ConfigMap", "runs"))["data"] == {"text": "new"}
+        assert await user.get("ConfigMap", "dropped") is None
+
+
+async def test_a_field_that_is_not_supported_yet() -> None:
+    async with running_user() as user:
+        await user.apply(blueprint("app", config_map("one")), component("app", serviceAccountName="limited"))
+        await user.until_state("Error", "app", "The operator does not support spec.serviceAccountName yet: remove it")
+        assert await user.get("ConfigMap", "one") is None
+        await user.apply(component("app"))
+        await user.until_state("Ready", "app", within=5)

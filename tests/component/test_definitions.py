@@ -1,0 +1,97 @@
+"""CustomResourceDefinitions: with one, all objects of its kind are deleted."""
+
+from __future__ import annotations
+
+from hooks.component.model.names import NAME, OWNER_ID
+from tests.support.component_user import Object, User, blueprint, component, config_map, definition, instance
+from tests.support.running_components import running_user
+
+GROUP = "shop.example.com"
+CRD = ("CustomResourceDefinition", f"widgets.{GROUP}")
+
+
+async def test_an_instance_that_came_seconds_after_its_definition_blocks_too() -> None:
+    async with running_user() as user:
+        await user.apply(blueprint("app", definition(GROUP)), component("app"))
+        await user.until_state("Ready", "app")
+        await user.apply(instance(GROUP, "foreign"))
+        await user.delete("Component", "app")
+        await user.until_state("Deleting/DeletionBlocked", "app", "Widget default/foreign")
+
+
+async def test_a_definition_that_moved_to_another_component_does_not_block_the_old_one() -> None:
+    async with running_user() as user:
+        await user.apply(blueprint("old", definition(GROUP), config_map("old")), component("old"))
+        await user.until_state("Ready", "old")
+        await user.apply(blueprint("new", definition(GROUP), instance(GROUP, "one")))
+        await user.apply(component("new", adoptionPolicy="Always"))
+        await user.until_state("Ready", "new")
+        await user.delete("Component", "old")
+        await user.until_gone("Component", "old")
+        assert await user.get("Widget", "one")
+        assert NAME in (await user.live(*CRD))["metadata"]["finalizers"], "it protects the objects of the new owner"
+
+
+async def test_a_definition_whose_label_was_removed_stays_and_can_be_deleted_by_hand() -> None:
+    async with running_user() as user:
+        await user.apply(blueprint("app", definition(GROUP)), component("app"))
+        await user.until_state("Ready", "app")
+        await user.patch(*CRD, {"metadata": {"labels": {OWNER_ID: None}}})
+        await user.delete("Component", "app")
+        await user.until_gone("Component", "app")
+        await user.delete(*CRD)
+        await user.until_gone(*CRD)
+
+
+async def _until_recreated(user: User, old: Object) -> None:
+    """Waits until a new definition has replaced the old one, and the Component is ready."""
+
+    async def recreated() -> bool:
+        live = await user.get(*CRD)
+        return live is not None and live["metadata"]["uid"] != old["metadata"]["uid"]
+
+    await user.until(recreated)
+    await user.until_state("Ready", "app")
+
+
+async def test_a_definition_can_be_recreated() -> None:
+    async with running_user() as user:
+        await user.apply(blueprint("app", definition(GROUP, update_policy="recreate")), component("app"))
+        await user.until_state("Ready", "app")
+        before = await user.live(*CRD)
+        await user.apply(blueprint("app", definition(GROUP, update_policy="recreate", delete_order=1)))
+        await _until_recreated(user, before)
+
+
+async def test_a_definition_deleted_by_hand_comes_back_with_its_instances() -> None:
+    async with running_user() as user:
+        await user.apply(blueprint("app", definition(GROUP), instance(GROUP, "one")))
+        await user.apply(component("app", requeueInterval="10s"))
+        await user.until_state("Ready", "app")
+        before = await user.live(*CRD)
+        await user.delete(*CRD)
+        await _until_recreated(user, before)
+        assert await user.get("Widget", "one")
+
+
+async def test_a_definition_and_its_instances_are_gone_within_seconds() -> None:
+    async with running_user() as user:
+        await user.apply(blueprint("app", definition(GROUP), instance(GROUP, "one")), component("app"))
+        await user.until_state("Ready", "app")
+        await user.delete("Component", "app")
+        await user.until_gone("Component", "app", within=5)
+
+
+async def test_a_copied_label_does_not_cost_an_object() -> None:
+    async with running_user() as user:
+        await user.apply(blueprint("app", definition(GROUP), config_map("controller")), component("app"))
+        await user.until_state("Ready", "app")
+        labels = (await user.live(*CRD))["metadata"]["labels"]
+        copied = {"name": "copied", "labels": labels}
+        await user.apply({"apiVersion": f"{GROUP}/v1", "kind": "Widget", "metadata": copied})
+        await user.delete("Component", "app")
+        await user.until_state("Deleting", "app", "Widget default/copied")
+        assert "deletionTimestamp" not in (await user.live("Widget", "copied"))["metadata"]
+        assert await user.get("ConfigMap", "controller"), "the object may need it for its finalizers"
+        await user.delete("Widget", "copied")
+        await user.until_gone("Component", "app")

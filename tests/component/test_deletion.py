@@ -1,0 +1,230 @@
+"""The deletion of a Component: what goes in which order, and what stays."""
+
+from __future__ import annotations
+
+from hooks.component.model.names import OWNER_ID
+from tests.support.component_scenarios_ownership import cs_71_foreign_instance, cs_74_finalizer_of_a_definition
+from tests.support.component_user import Object, User, blueprint, component, config_map, definition, instance
+from tests.support.running_components import running_user
+
+GROUP = "shop.example.com"
+CRD = ("CustomResourceDefinition", f"widgets.{GROUP}")
+HELD = {"metadata": {"finalizers": ["example.com/somebody"]}}
+SHOP = {"apiVersion": "v1", "kind": "Namespace", "metadata": {"name": "shop"}}
+RELEASED = {"metadata": {"finalizers": None}}
+
+
+async def test_cs_71_foreign_instance() -> None:
+    async with running_user() as user:
+        await cs_71_foreign_instance(user)
+
+
+async def test_cs_74_finalizer_of_a_definition() -> None:
+    async with running_user() as user:
+        await cs_74_finalizer_of_a_definition(user)
+
+
+async def _existing(user: User, *names: str) -> list[str]:
+    return [name for name in names if await user.get("ConfigMap", name)]
+
+
+async def test_cs_69_delete_waves() -> None:
+    async with running_user() as user:
+        names = ("first", "second", "third")
+        await user.apply(blueprint("app", *(config_map(name, delete_order=n) for n, name in enumerate(names, -1))))
+        await user.apply(component("app"))
+        await user.until_state("Ready", "app")
+        for name in names:
+            await user.patch("ConfigMap", name, HELD)
+        await user.delete("Component", "app")
+        for number, name in enumerate(names):
+            message = await user.until_state("Deleting/DeletionProcessing", "app", f"ConfigMap default/{name}")
+            assert "example.com/somebody" in message
+            await user.clock.sleep(5)
+            marked = [
+                one for one in names[number:] if "deletionTimestamp" in (await user.live("ConfigMap", one))["metadata"]
+            ]
+            assert marked == [name]
+            await user.patch("ConfigMap", name, RELEASED)
+        await user.until_gone("Component", "app")
+
+
+async def test_cs_70_namespace_after_its_contents() -> None:
+    async with running_user() as user:
+        namespace = "{apiVersion: v1, kind: Namespace, metadata: {name: shop}}"
+        await user.apply(blueprint("app", namespace, config_map("inside", "shop")), component("app"))
+        await user.until_state("Ready", "app")
+        await user.patch("ConfigMap", "inside", HELD, "shop")
+        await user.delete("Component", "app")
+        await user.until_state("Deleting/DeletionProcessing", "app", "ConfigMap shop/inside")
+        assert "deletionTimestamp" not in (await user.live("Namespace", "shop"))["metadata"]
+        await user.patch("ConfigMap", "inside", RELEASED, "shop")
+        await user.until_gone("Component", "app")
+        await user.until_gone("Namespace", "shop")
+
+
+async def test_cs_72_orphans_do_not_block() -> None:
+    async with running_user() as user:
+        await user.apply(blueprint("app", definition(GROUP), config_map("kept")))
+        await user.apply(component("app", deletePolicy="Orphan"))
+        await user.until_state("Ready", "app")
+        await user.apply(instance(GROUP, "foreign"))
+        await user.delete("Component", "app")
+        await user.until_gone("Component", "app")
+        assert await user.get(*CRD)
+        assert await user.get("Widget", "foreign")
+        assert await user.get("ConfigMap", "kept")
+
+
+async def test_cs_73_additional_managed_types() -> None:
+    async with running_user() as user:
+        await user.apply(definition("a.b.x.io", "Deep"), definition("x.io", "Flat"))
+        await user.apply(instance("a.b.x.io", "deep", "Deep"), instance("x.io", "flat", "Flat"))
+        await user.apply(blueprint("app", config_map("one")))
+        await user.apply(component("app", additionalManagedTypes=[{"group": "*.x.io", "kind": "*"}]))
+        await user.until_state("Ready", "app")
+        await user.delete("Component", "app")
+        message = await user.until_state("Deleting/DeletionBlocked", "app", "Deep default/deep")
+        assert "spec.additionalManagedTypes" in message
+        assert await user.get("ConfigMap", "one")
+        await user.delete("Deep", "deep")
+        await user.until_gone("Component", "app")
+        assert await user.get("Flat", "flat")
+
+
+async def test_a_wildcard_does_not_select_the_component_itself() -> None:
+    async with running_user() as user:
+        await user.apply(
+            blueprint("app"), component("app", additionalManagedTypes=[{"group": "*.sap.com", "kind": "*"}])
+        )
+        await user.until_state("Ready", "app")
+        await user.delete("Component", "app")
+        await user.until_gone("Component", "app")
+
+
+async def test_cs_75_suspended() -> None:
+    async with running_user() as user:
+        await user.apply(blueprint("app", config_map("one")), component("app"))
+        await user.until_state("Ready", "app")
+        await user.apply(component("app", suspend=True), blueprint("app", config_map("two")))
+        await user.until_state("Pending/Suspended", "app")
+        await user.clock.sleep(30)
+        assert await _existing(user, "one", "two") == ["one"]
+        await user.delete("Component", "app")
+        await user.until_gone("Component", "app")
+        assert await _existing(user, "one", "two") == []
+
+
+async def test_cs_76_foreign_finalizer() -> None:
+    async with running_user() as user:
+        await user.apply(blueprint("app", config_map("one")), component("app"))
+        await user.until_state("Ready", "app")
+        finalizers = (await user.live("Component", "app"))["metadata"]["finalizers"]
+        await user.patch("Component", "app", {"metadata": {"finalizers": [*finalizers, "example.com/somebody"]}})
+        await user.delete("Component", "app")
+        await user.until_state("Deleting/DeletionBlocked", "app", "example.com/somebody")
+        assert "deletionTimestamp" not in (await user.live("ConfigMap", "one"))["metadata"]
+        await user.patch("Component", "app", {"metadata": {"finalizers": finalizers}})
+        await user.until_gone("Component", "app")
+        assert await _existing(user, "one") == []
+
+
+async def test_cs_78_object_recreated_by_somebody_else() -> None:
+    async with running_user() as user:
+        await user.apply(blueprint("app", config_map("one", delete_order=-1), config_map("last")), component("app"))
+        await user.until_state("Ready", "app")
+        await user.patch("ConfigMap", "last", HELD)
+        await user.delete("Component", "app")
+        await user.until_state("Deleting", "app", "ConfigMap default/last")
+        await user.apply(config_map("one", text="by somebody else"))
+        await user.patch("ConfigMap", "last", RELEASED)
+        await user.until_gone("Component", "app")
+        assert OWNER_ID not in (await user.live("ConfigMap", "one"))["metadata"].get("labels", {})
+
+
+async def test_a_component_that_never_became_ready() -> None:
+    async with running_user() as user:
+        hanging = """
+            apiVersion: batch/v1
+            kind: Job
+            metadata: {name: job, annotations: {simulated/ready-after: never}}
+            spec: {template: {spec: {restartPolicy: Never, containers: [{name: main, image: main}]}}}
+        """
+        await user.apply(blueprint("app", hanging, config_map("later", apply_order=1)), component("app"))
+        await user.apply(component("without-source"))
+        await user.until_state("Processing", "app", "Job default/job")
+        await user.until_state("Pending", "without-source")
+        await user.delete("Component", "app")
+        await user.delete("Component", "without-source")
+        await user.until_gone("Component", "app")
+        await user.until_gone("Component", "without-source")
+        assert await user.get("Job", "job") is None
+
+
+def _own_namespace(*manifests: str) -> list[Object]:
+    """Returns the Namespace `shop` with a Component in it."""
+    objects = [blueprint("app", *manifests), component("app")]
+    return [SHOP, *({**each, "metadata": {"name": "app", "namespace": "shop"}} for each in objects)]
+
+
+async def test_the_namespace_of_the_component_itself() -> None:
+    async with running_user() as user:
+        namespace = "{apiVersion: v1, kind: Namespace, metadata: {name: shop}}"
+        await user.apply(*_own_namespace(namespace, config_map("inside")))
+        await user.until(lambda: user.get("ConfigMap", "inside", "shop"))
+        await user.clock.sleep(5)
+        await user.apply(*_own_namespace(config_map("inside")))
+        await user.clock.sleep(5)
+        (condition,) = (await user.live("Component", "app", "shop"))["status"]["conditions"]
+        assert condition["message"].startswith("Namespace shop is no longer in the manifests, but this Component is in")
+        assert "deletionTimestamp" not in (await user.live("Namespace", "shop"))["metadata"]
+        await user.delete("Component", "app", "shop")
+        await user.until_gone("Component", "app", "shop")
+        await user.until_gone("Namespace", "shop")
+
+
+async def test_namespaces_deleted_by_hand() -> None:
+    async with running_user() as user:
+        await user.apply(*_own_namespace(config_map("inside"), config_map("outside", "other")))
+        await user.until(lambda: user.get("ConfigMap", "outside", "other"))
+        await user.apply(blueprint("app", config_map("two", "other")), component("app", requeueInterval="10s"))
+        await user.until_state("Ready", "app")
+        await user.delete("Namespace", "other")
+        await user.delete("Namespace", "shop")
+        await user.until_gone("Namespace", "shop")
+        await user.until(lambda: user.get("ConfigMap", "two", "other"))
+        assert await user.get("ConfigMap", "outside", "other") is None
+
+
+async def test_an_edited_status() -> None:
+    async with running_user() as user:
+        await user.apply(config_map("foreign"), blueprint("app", config_map("one")))
+        await user.apply(component("app", requeueInterval="10s"))
+        await user.until_state("Ready", "app")
+        (item,) = (await user.live("Component", "app"))["status"]["inventory"]
+        for inventory in (None, [{**item, "name": "foreign"}]):
+            headers = {"Content-Type": "application/merge-patch+json"}
+            path = "/apis/core.cs.sap.com/v1alpha1/namespaces/default/components/app/status"
+            answer = await user.client.patch(path, json={"status": {"inventory": inventory}}, headers=headers)
+            assert answer.status_code == 200, answer.text
+            await user.clock.sleep(20)
+        await user.delete("Component", "app")
+        await user.until_gone("Component", "app")
+        assert await _existing(user, "one", "foreign") == ["foreign"]
+
+
+async def test_what_a_kept_object_needs_stays_too() -> None:
+    async with running_user() as user:
+        namespace = "{apiVersion: v1, kind: Namespace, metadata: {name: shop}}"
+        kept = config_map("data", "shop", delete_policy="orphan"), instance(GROUP, "kept", delete_policy="orphan")
+        await user.apply(blueprint("app", namespace, definition(GROUP), *kept, config_map("other", "shop")))
+        await user.apply(component("app"))
+        await user.until_state("Ready", "app")
+        await user.delete("Component", "app")
+        await user.until_gone("Component", "app")
+        await user.clock.sleep(5)
+        assert await user.get("ConfigMap", "data", "shop")
+        assert await user.get("ConfigMap", "other", "shop") is None
+        assert await user.get("Widget", "kept")
+        await user.delete(*CRD)
+        await user.until_gone(*CRD)

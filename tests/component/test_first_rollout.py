@@ -1,0 +1,108 @@
+"""The first rollout of a Component, and the passes after it."""
+
+from __future__ import annotations
+
+import asyncio
+import re
+
+import yaml
+
+from hooks.component.model.names import API_VERSION
+from tests.support.component_user import blueprint, component, config_map
+from tests.support.pages import TOP
+from tests.support.running_components import running_components
+from tests.support.watched import COMPONENTS, Object, watched
+
+TABLE = "application/json;as=Table;v=v1;g=meta.k8s.io,application/json"
+
+
+def _told(component: Object) -> tuple[str, str]:
+    """Returns the state of a Component and the reason of its condition."""
+    status = component["status"]
+    return status.get("state", ""), next((each["reason"] for each in status.get("conditions", ())), "")
+
+
+async def test_cs_04_the_first_status_is_pending() -> None:
+    async with running_components() as cluster, watched(cluster.client) as seen:
+        user = cluster.user()
+        await user.deploy(config_map("hello"))
+        await user.until_ready()
+        assert seen[0]["status"] == {"observedGeneration": -1}
+        assert list(dict.fromkeys(map(_told, seen))) == [
+            ("", ""),
+            ("Pending", "FirstSeen"),
+            ("Processing", "Processing"),
+            ("Ready", "Ready"),
+        ]
+
+
+async def test_cs_06_kubectl_shows_the_state() -> None:
+    async with running_components() as cluster:
+        user = cluster.user()
+        await user.deploy(config_map("hello"))
+        await user.until_ready()
+        table = (await cluster.client.get(COMPONENTS, headers={"Accept": TABLE})).json()
+        columns = [column["name"] for column in table["columnDefinitions"]]
+        assert columns == ["Name", "State", "Reason", "Age"]
+        assert table["rows"][0]["cells"][:3] == ["app", "Ready", "Ready"]
+
+
+async def test_cs_08_a_pass_without_news_writes_nothing() -> None:
+    async with running_components() as cluster:
+        user = cluster.user()
+        await user.deploy(config_map("hello"), config_map("world"), requeueInterval="1m")
+        await user.until_ready()
+        before = await user.live("Component", "app")
+        cluster.requests.clear()
+        await asyncio.sleep(600)
+        assert cluster.requests.count(("GET", f"{COMPONENTS}/app")) >= 9
+        assert {method for method, _ in cluster.requests} == {"GET"}
+        assert await user.live("Component", "app") == before
+
+
+async def test_cs_09_the_finalizer_is_there_before_the_first_dependent() -> None:
+    async with running_components() as cluster, watched(cluster.client) as seen:
+        user = cluster.user()
+        await user.deploy(config_map("hello"))
+        await user.until_ready()
+        protected = next(each for each in seen if each["metadata"].get("finalizers"))
+        created = await user.live("ConfigMap", "hello")
+        assert int(protected["metadata"]["resourceVersion"]) < int(created["metadata"]["resourceVersion"])
+
+
+def _config(name: str) -> str:
+    return f"apiVersion: v1\nkind: ConfigMap\nmetadata: {{name: {name}}}\n"
+
+
+async def test_cs_33_all_yaml_files_of_the_folder_are_applied() -> None:
+    files = {
+        "app/one.yaml": f"{_config('one')}---\n{_config('two')}",
+        "app/more/three.yml": _config("three"),
+        "app/.hidden.yaml": _config("hidden"),
+        "app/README.md": "# Not a manifest",
+        "other/four.yaml": _config("four"),
+    }
+    async with running_components() as cluster:
+        user = cluster.user()
+        await user.apply({**blueprint("app"), "spec": {"files": files}}, component("app", path="app"))
+        await user.until_ready()
+        assert {item["name"] for item in (await user.status())["inventory"]} == {"one", "two", "three"}
+
+
+async def test_cs_33_a_source_without_manifests_is_ready() -> None:
+    async with running_components() as cluster:
+        user = cluster.user()
+        await user.deploy()
+        await user.until_ready()
+        assert "inventory" not in await user.status()
+        assert await user.message() == "The manifests have no objects"
+
+
+async def test_the_example_in_the_readme_works() -> None:
+    blocks = re.findall(r"```yaml\n(.*?)```", (TOP / "README.md").read_text(), re.DOTALL)
+    (example,) = [block for block in blocks if API_VERSION in block]
+    async with running_components() as cluster:
+        user = cluster.user()
+        await user.apply(*yaml.safe_load_all(example))
+        await user.until_state("Ready", "hello")
+        assert (await user.live("ConfigMap", "greeting"))["data"] == {"text": "hello"}

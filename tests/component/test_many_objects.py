@@ -1,0 +1,45 @@
+"""How many hook calls and requests a large Component needs."""
+
+from __future__ import annotations
+
+import asyncio
+from collections import Counter
+
+import pytest
+
+from tests.support.component_user import config_map
+from tests.support.running_components import RunningCluster, running_components
+from tests.support.watched import COMPONENTS
+
+COUNT = 1000
+SELF = ("GET", f"{COMPONENTS}/app")
+"""The first request of each pass."""
+
+
+def _since_the_last_look(cluster: RunningCluster) -> tuple[int, Counter[str]]:
+    """Returns the passes of the Component, and the requests of the webhooks by method."""
+    requests, cluster.requests[:] = list(cluster.requests), []
+    return requests.count(SELF), Counter(method for method, _ in requests)
+
+
+@pytest.mark.slow
+async def test_a_thousand_config_maps_in_ten_waves() -> None:
+    async with running_components() as cluster:
+        user = cluster.user()
+        await user.deploy(*(config_map(f"c{number}", apply_order=number // 100) for number in range(COUNT)))
+        await user.until_ready()
+        passes, requests = _since_the_last_look(cluster)
+        assert passes == 3, "one to see it, one to store the inventory, one for all waves"
+        assert requests["PATCH"] == COUNT + 1, "one for each object, and one for the version of the Blueprint"
+        assert requests["GET"] <= 10 * passes
+
+        await asyncio.sleep(700)
+        passes, requests = _since_the_last_look(cluster)
+        assert passes >= 2
+        assert requests.keys() == {"GET"}
+        assert requests["GET"] <= 10 * passes
+
+        await user.remove()
+        passes, requests = _since_the_last_look(cluster)
+        assert passes == 3, "one to store that nothing is needed, one to delete, one to see that all is gone"
+        assert requests["DELETE"] == COUNT + 1

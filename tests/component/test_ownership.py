@@ -1,0 +1,100 @@
+"""Namespaces, owners and adoption."""
+
+from __future__ import annotations
+
+import yaml
+
+from hooks.component.engine.ownership import owner_id
+from hooks.component.model.names import OWNER_ID
+from tests.support.component_scenarios_ownership import (
+    cs_61_secret_as_text,
+    cs_64_missing_namespace,
+    cs_65_scopes,
+    cs_66_existing_object,
+    cs_67_object_of_another_component,
+)
+from tests.support.component_user import blueprint, component, config_map
+from tests.support.running_components import running_user
+
+
+async def test_cs_61_secret_as_text() -> None:
+    async with running_user() as user:
+        await cs_61_secret_as_text(user)
+
+
+async def test_cs_64_missing_namespace() -> None:
+    async with running_user() as user:
+        await cs_64_missing_namespace(user)
+
+
+async def test_cs_65_scopes() -> None:
+    async with running_user() as user:
+        await cs_65_scopes(user)
+
+
+async def test_cs_66_existing_object() -> None:
+    async with running_user() as user:
+        await cs_66_existing_object(user)
+
+
+async def test_cs_67_object_of_another_component() -> None:
+    async with running_user() as user:
+        await cs_67_object_of_another_component(user)
+
+
+async def test_cs_62_dropped_objects_go_last_and_follow_their_policy() -> None:
+    async with running_user() as user:
+        kept = config_map("kept", delete_policy="orphan-on-apply")
+        deleted = config_map("deleted", delete_policy="orphan-on-delete")
+        await user.apply(blueprint("app", config_map("plain"), kept, deleted), component("app"))
+        await user.until_state("Ready", "app")
+        job = """
+            apiVersion: batch/v1
+            kind: Job
+            metadata: {name: job, annotations: {simulated/ready-after: 20s}}
+            spec: {template: {spec: {restartPolicy: Never, containers: [{name: main, image: main}]}}}
+        """
+        await user.apply(blueprint("app", job))
+        await user.until_state("Processing", "app", "Job default/job")
+        await user.clock.sleep(10)
+        assert await user.get("ConfigMap", "plain"), "the remaining objects are not ready yet"
+        await user.until_state("Ready", "app")
+        assert [await user.get("ConfigMap", name) is None for name in ("plain", "kept", "deleted")] == [
+            True,
+            False,
+            True,
+        ]
+
+
+async def test_cs_63_duplicate_object() -> None:
+    async with running_user() as user:
+        await user.apply(blueprint("app", config_map("one")), component("app"))
+        await user.until_state("Ready", "app")
+        await user.apply(blueprint("app", config_map("one", text="new"), config_map("two"), config_map("two")))
+        message = await user.until_state("Error", "app", "ConfigMap default/two")
+        assert "duplicate object" in message
+        assert (await user.live("ConfigMap", "one"))["data"] == {"text": "hello"}
+        assert await user.get("ConfigMap", "two") is None
+
+
+async def test_cs_68_component_with_the_same_name_in_another_cluster() -> None:
+    async with running_user() as user:
+        other = owner_id("uid-of-the-other-cluster", "default", "app")
+        labels, annotations = {OWNER_ID: other.label}, {OWNER_ID: other.text}
+        metadata = {"name": "shared", "labels": labels, "annotations": annotations}
+        await user.apply({"apiVersion": "v1", "kind": "ConfigMap", "metadata": metadata, "data": {"text": "other"}})
+        await user.apply(blueprint("app", config_map("shared")), component("app"))
+        await user.until_state("Error", "app", other.text)
+        assert (await user.live("ConfigMap", "shared"))["data"] == {"text": "other"}
+
+
+async def test_a_component_that_contains_another_one() -> None:
+    async with running_user() as user:
+        inner = yaml.safe_dump_all([blueprint("inner", config_map("one")), component("inner")])
+        await user.apply(blueprint("outer", inner, config_map("later", apply_order=1)), component("outer"))
+        await user.until_state("Ready", "outer")
+        assert await user.get("ConfigMap", "one")
+        await user.delete("Component", "outer")
+        await user.until_gone("Component", "outer")
+        assert [await user.get(kind, "inner") for kind in ("Component", "Blueprint")] == [None, None]
+        assert await user.get("ConfigMap", "one") is None

@@ -1,0 +1,55 @@
+"""The scenarios that also run on a real API server."""
+
+from __future__ import annotations
+
+import pytest
+
+from tests.support import component_scenarios as scenarios
+from tests.support import component_scenarios_server
+from tests.support.running_components import running_user
+
+
+async def test_cs_05_a_dependent_has_the_marks_of_its_owner() -> None:
+    async with running_user() as user:
+        await scenarios.one_config_map(user)
+
+
+async def test_cs_07_hooks_killed_between_record_and_object() -> None:
+    async with running_user() as user:
+        await scenarios.killed_between_record_and_object(user)
+
+
+async def test_cs_46_an_instance_is_created_after_its_definition() -> None:
+    async with running_user() as user:
+        await scenarios.definition_and_instance(user)
+
+
+async def test_cs_47_an_api_service_is_applied_late() -> None:
+    async with running_user() as user:
+        await scenarios.api_service_and_instance(user)
+
+
+async def test_cs_53_drift_is_reverted() -> None:
+    async with running_user() as user:
+        await scenarios.drift_is_reverted(user)
+
+
+async def test_cs_54_ssa_merge_keeps_fields_of_kubectl() -> None:
+    async with running_user() as user:
+        await scenarios.merge_keeps_fields_of_kubectl(user)
+
+
+async def test_cs_55_replace_removes_foreign_fields() -> None:
+    async with running_user() as user:
+        await scenarios.replace_removes_foreign_fields(user)
+
+
+async def test_cs_56_recreate_makes_a_new_object() -> None:
+    async with running_user() as user:
+        await scenarios.recreate_makes_a_new_object(user)
+
+
+@pytest.mark.parametrize("name", component_scenarios_server.SCENARIOS)
+async def test_what_the_api_server_decides(name: str) -> None:
+    async with running_user() as user:
+        await component_scenarios_server.SCENARIOS[name](user)

@@ -1,0 +1,113 @@
+"""When an object is written again."""
+
+from __future__ import annotations
+
+import asyncio
+
+from hooks.component.model.names import DIGEST, UPDATE_POLICY
+from tests.support.component_app import job
+from tests.support.component_user import config_map
+from tests.support.running_components import RunningCluster, running_components
+
+OFTEN = {"requeueInterval": "30s", "reapplyInterval": "1m"}
+
+
+def _writes(cluster: RunningCluster, name: str) -> int:
+    """Returns how often the operator has written a ConfigMap since `requests` was last cleared."""
+    url = f"/api/v1/namespaces/default/configmaps/{name}"
+    return sum(path == url for method, path in cluster.requests if method != "GET")
+
+
+async def test_cs_57_an_object_without_digest_is_applied_again() -> None:
+    async with running_components() as cluster:
+        user = cluster.user()
+        await user.deploy(config_map("hello"), requeueInterval="30s")
+        await user.until_ready()
+        await user.patch(
+            "ConfigMap", "hello", {"metadata": {"annotations": {DIGEST: None}}, "data": {"text": "changed"}}
+        )
+        await user.until_live("ConfigMap", "hello", lambda live: DIGEST in live["metadata"]["annotations"], within=32)
+        assert (await user.live("ConfigMap", "hello"))["data"] == {"text": "hello"}
+
+
+async def test_cs_58_the_reapply_interval_of_one_object() -> None:
+    async with running_components() as cluster:
+        user = cluster.user()
+        await user.deploy(
+            config_map("often", reapply_interval="1m"),
+            config_map("seldom"),
+            requeueInterval="30s",
+            reapplyInterval="10m",
+        )
+        await user.until_ready()
+        cluster.requests.clear()
+        await asyncio.sleep(550)
+        assert _writes(cluster, "seldom") == 0
+        assert 550 / 95 <= _writes(cluster, "often") <= 550 / 60
+        await asyncio.sleep(100)
+        assert _writes(cluster, "seldom") == 1
+
+
+async def test_cs_59_an_object_is_written_once() -> None:
+    async with running_components() as cluster:
+        user = cluster.user()
+        await user.deploy(config_map("hello", text="1", reconcile_policy="once"), **OFTEN)
+        await user.until_ready()
+        cluster.requests.clear()
+        await user.provide(config_map("hello", text="2", reconcile_policy="once"))
+        await user.until_ready(revision=2)
+        await asyncio.sleep(200)
+        assert _writes(cluster, "hello") == 0
+        await user.delete("ConfigMap", "hello")
+        await user.until_live("ConfigMap", "hello", within=32)
+        assert (await user.live("ConfigMap", "hello"))["data"] == {"text": "2"}
+
+
+async def test_cs_59_the_change_to_once_is_the_last_one() -> None:
+    async with running_components() as cluster:
+        user = cluster.user()
+        await user.deploy(config_map("hello", text="1"), **OFTEN)
+        await user.until_ready()
+        cluster.requests.clear()
+        for revision in (2, 3):
+            await user.provide(config_map("hello", text=str(revision), reconcile_policy="once"))
+            await user.until_ready(revision=revision)
+        await asyncio.sleep(200)
+        assert _writes(cluster, "hello") == 1
+        assert (await user.live("ConfigMap", "hello"))["data"] == {"text": "2"}
+
+
+async def test_cs_60_an_object_follows_the_component() -> None:
+    async with running_components() as cluster:
+        user = cluster.user()
+        await user.deploy(config_map("follows", reconcile_policy="on-object-or-component-change"), config_map("other"))
+        await user.until_ready()
+        cluster.requests.clear()
+        await user.patch("Component", "app", {"metadata": {"annotations": {"example.org/touched": "now"}}})
+        await user.until_ready(revision=2)
+        assert (_writes(cluster, "follows"), _writes(cluster, "other")) == (1, 0)
+
+
+async def test_a_field_that_cannot_change_needs_recreate() -> None:
+    async with running_components() as cluster:
+        user = cluster.user()
+        await user.deploy(job("migrate"))
+        await user.until_ready()
+        await user.provide(job("migrate", image="example.org/job:2"))
+        await user.until_shown("Error/Error", f"set its annotation {UPDATE_POLICY} to recreate")
+        await user.provide(job("migrate", image="example.org/job:2", update_policy="recreate"))
+        await user.until_ready(revision=3)
+
+
+async def test_recreate_waits_for_finalizers() -> None:
+    async with running_components() as cluster:
+        user = cluster.user()
+        await user.deploy(config_map("hello", update_policy="recreate"))
+        await user.until_ready()
+        await user.patch("ConfigMap", "hello", {"metadata": {"finalizers": ["example.org/keep"]}})
+        await user.provide(config_map("hello", text="new", update_policy="recreate"))
+        told = "ConfigMap default/hello is being deleted and waits for its finalizers example.org/keep"
+        await user.until_shown("Processing/Processing", told)
+        await user.patch("ConfigMap", "hello", {"metadata": {"finalizers": None}})
+        await user.until_ready(revision=2)
+        assert (await user.live("ConfigMap", "hello"))["data"] == {"text": "new"}

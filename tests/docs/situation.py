@@ -1,0 +1,89 @@
+"""Plays a situation in a simulated installation and returns what the object's status reports.
+
+The situations are in the modules `situations_*`; `messages` writes them to the page docs/reference/messages.md.
+"""
+
+from __future__ import annotations
+
+import re
+from collections.abc import Awaitable, Callable, Mapping
+from types import MappingProxyType
+from typing import Any, NamedTuple
+
+from tests.support import kinds
+from tests.support.checks import condition
+from tests.support.house import House
+from tests.support.running_house import running_house
+
+Object = dict[str, Any]
+PLACEHOLDERS = (
+    (re.compile(r"\btrace [0-9a-f-]{20,}"), "trace <trace>"),
+    (re.compile(r"\d{4}-\d\d-\d\dT[\d:.]+Z"), "<time>"),
+    (re.compile(r"\b[0-9a-f]{8}(-[0-9a-f]{4}){3}-[0-9a-f]{12}\b"), "<uid>"),
+    (re.compile(r"\b[0-9a-f]{24}\b"), "<id>"),
+)
+"""Replacements for values that differ from run to run."""
+
+
+class Subject(NamedTuple):
+    """The object that a situation is about."""
+
+    kind: str
+    name: str
+
+
+Play = Callable[[House], Awaitable[str | Subject]]
+"""Brings an installation into the situation. Returns the object, or a kind whose object in `kinds` is meant."""
+
+
+class Situation(NamedTuple):
+    """A situation with its title on the page."""
+
+    title: str
+    reason: str
+    """The reason of the condition Ready."""
+    play: Play
+    names: str = ""
+    """The object or field that the message must name."""
+    saying: str = ""
+    """A part of the message, to wait for if the reason alone does not identify the situation."""
+    within: float = 60.0
+    options: Mapping[str, Any] = MappingProxyType({})
+
+
+class Report(NamedTuple):
+    """The parts of the status that the page shows."""
+
+    phase: str
+    reason: str
+    stalled: bool
+    message: str
+
+
+async def play(situation: Situation) -> Report:
+    """Plays the situation and returns the report. Fails if the status does not show it in time."""
+    async with running_house(**situation.options) as house:
+        who = await situation.play(house)
+        subject = Subject(who, kinds.name(who)) if isinstance(who, str) else who
+        await house.until(lambda: _reported(house, subject, situation), within=situation.within, every=0.1)
+        return report(await house.get(*subject) or {})
+
+
+async def _reported(house: House, subject: Subject, situation: Situation) -> bool:
+    found = report(await house.get(*subject) or {})
+    return found.reason == situation.reason and situation.saying in found.message
+
+
+def report(item: Object) -> Report:
+    """Reads the report from an object's status."""
+    status = item.get("status") or {}
+    stalled = condition(item, "Stalled").get("status") == "True"
+    reason = str(condition(item, "Ready").get("reason"))
+    return Report(str(status.get("phase")), reason, stalled, with_placeholders(status.get("message", "")))
+
+
+def with_placeholders(text: str) -> str:
+    """Replaces IDs, times and traces."""
+    for pattern, word in PLACEHOLDERS:
+        text = pattern.sub(word, text)
+    return text

@@ -1,0 +1,291 @@
+"""Situations in which a person's word decides: what is adopted or not, what is held back, and what is to stay."""
+
+from __future__ import annotations
+
+import asyncio
+from typing import Any
+
+from hooks.aruba.model.annotations import owner_tag
+from tests.behaviour.go_operator.test_takeover import ACTIVE, begin, leave
+from tests.docs.situation import Play, Situation, Subject
+from tests.docs.situations_creating import somebody_elses
+from tests.support import kinds
+from tests.support.adoption import adopted_subject, annotations_patch, key, orphaned_resources, with_resource_id
+from tests.support.console import row
+from tests.support.go_operator import post_of
+from tests.support.house import HOOKS, House
+
+Object = dict[str, Any]
+NOWHERE = "0123456789abcdef01234567"
+GONE_OBJECT = ["k8s-aaaaaaaaaaaaaaaa"]
+"""The tag of an object that is not in this cluster."""
+PROTECTED = {"deletion_protection": "true"}
+
+
+def said_of(kind: str, **words: str) -> Object:
+    """The kind's subject with our annotations on it."""
+    return kinds.subject(kind) | {"metadata": kinds.subject(kind)["metadata"] | annotations_patch(**words)["metadata"]}
+
+
+# Adoption
+
+
+async def another_has_it(house: House) -> Subject:
+    resource = await adopted_subject(house, "VPC")
+    second = with_resource_id(kinds.subject("VPC"), resource)
+    second["metadata"]["name"] = "shop-two"
+    await house.apply(second)
+    return Subject("VPC", "shop-two")
+
+
+async def another_has_its_name(house: House) -> Subject:
+    await adopted_subject(house, "VPC")
+    second = said_of("VPC", adoption_policy="if-unowned", resource_name="shop")
+    second["metadata"]["name"] = "shop-two"
+    await house.apply(second)
+    return Subject("VPC", "shop-two")
+
+
+def there(tags: list[str], count: int = 1, by_id: bool = False, **words: str) -> Play:
+    """So many VPCs of the subject's name are there before it is applied with these words."""
+
+    async def play(house: House) -> str:
+        await kinds.prepared(house, "VPC")
+        for _ in range(count):
+            resource = await somebody_elses(house, tags=tags)
+        item = said_of("VPC", **words)
+        await house.apply(with_resource_id(item, resource) if by_id else item)
+        return "VPC"
+
+    return play
+
+
+async def not_there(house: House) -> str:
+    await kinds.prepared(house, "VPC")
+    await house.apply(said_of("VPC", resource_id=NOWHERE))
+    return "VPC"
+
+
+async def adoptee_leaves(house: House) -> str:
+    await kinds.prepared(house, "VPC")
+    resource = await somebody_elses(house, "old-network")
+    await house.admin("POST", f"resources/{resource}", {"state": "Deleting"})
+    await house.apply(with_resource_id(kinds.subject("VPC"), resource))
+    return "VPC"
+
+
+async def another_is_named(house: House) -> str:
+    await kinds.active(house, "VPC")
+    other = await somebody_elses(house, "old-network")
+    await house.patch("VPC", "shop", annotations_patch(resource_id=other))
+    return "VPC"
+
+
+async def not_as_asked(house: House) -> str:
+    """What is adopted has another size than the spec, a smaller one."""
+    ids = await orphaned_resources(house, *kinds.needs("BlockStorage"), kinds.subject("BlockStorage"))
+    items = [*kinds.needs("BlockStorage"), kinds.subject("BlockStorage", sizeGB=10)]
+    await house.apply(*(with_resource_id(item, ids[key(item)]) for item in items))
+    return "BlockStorage"
+
+
+async def left_different(house: House) -> str:
+    """The Go operator's objects, one of them edited while nothing ran."""
+    items = [*kinds.needs("VPC"), kinds.subject("VPC", tags=["left-over"])]
+    ids = await orphaned_resources(house, *kinds.needs("VPC"), kinds.subject("VPC"))
+    house.net.cut(HOOKS)
+    for item in items:
+        await leave(house, ACTIVE, item, ids)
+    begin(house)
+    return "VPC"
+
+
+async def only_a_copy_is_left(house: House) -> str:
+    original = await kinds.active(house, "VPC")
+    await somebody_elses(house, "shop", (await row(house, "VPC", "shop"))["tags"])
+    await house.admin("DELETE", f"resources/{original}")
+    await house.patch("VPC", "shop", annotations_patch(reconcile_at="1"))
+    return "VPC"
+
+
+async def tags_and_answer_lost(house: House) -> str:
+    await kinds.prepared(house, "VPC")
+    await house.faults({"match": post_of("VPC"), "times": 1, "then": {"drop": "after"}})
+    await house.apply(kinds.subject("VPC"))
+    await house.until(lambda: kinds.ever(house, "VPC"), within=20, every=0.1)
+    [made] = await kinds.ever(house, "VPC")
+    await house.admin("POST", f"resources/{made['id']}", {"metadata": {"tags": []}})
+    await asyncio.sleep(60)
+    return "VPC"
+
+
+async def restored(house: House) -> str:
+    """A backup of the manifest, with the records of the object that created the resource."""
+    await kinds.prepared(house, "VPC")
+    resource = await somebody_elses(house, "shop", [owner_tag("earlier")])
+    await house.apply(said_of("VPC", created_id=f"{resource} earlier"))
+    return "VPC"
+
+
+HAS_IT = "VPC default/shop"
+POLICY = "arubacloud.com/adoption-policy: always"
+TAGGED = "tag of an object outside this cluster"
+STRANGER, STRANGERS_NAME = there(GONE_OBJECT, by_id=True), there(GONE_OBJECT)
+ADOPTION = [
+    Situation("The named resource belongs to another object", "AlreadyExists", another_has_it, HAS_IT),
+    Situation("The resource with this name belongs to another object", "AlreadyExists", another_has_its_name, HAS_IT),
+    Situation("The named resource has the tag of an unknown object", "AlreadyExists", STRANGER, POLICY),
+    Situation(
+        "The resource with this name has the tag of an unknown object",
+        "AlreadyExists",
+        there(GONE_OBJECT),
+        POLICY,
+        TAGGED,
+    ),
+    Situation("The named resource does not exist", "IntentionValidationFailed", not_there, "'<id>'"),
+    Situation(
+        "Several resources have this name", "Ambiguous", there([], 2, adoption_policy="always"), "<id>, <id>", "Several"
+    ),
+    Situation("Only a copy of the object's resource is left", "Ambiguous", only_a_copy_is_left, "resource-id: <id>"),
+    Situation(
+        "The response to the create request was lost, and later the tags", "Ambiguous", tags_and_answer_lost, "<id>"
+    ),
+    Situation("The object was restored from a backup", "AlreadyExists", restored, "on the Namespace"),
+    Situation("The named resource is being deleted", "NameTaken", adoptee_leaves),
+    Situation(
+        "The annotation names another resource than the object's",
+        "Available",
+        another_is_named,
+        "resource-id",
+        "is <id>",
+    ),
+    Situation("The adopted resource has an immutable difference", "ChangeRefused", not_as_asked, "spec.sizeGB"),
+    Situation(
+        "The resource differed when the Go operator's object was taken over", "Drifted", left_different, "spec.tags"
+    ),
+]
+
+
+# Suspended, or only observed
+
+
+async def stops(house: House) -> str:
+    await kinds.active(house, "VPC")
+    await house.patch("VPC", "shop", annotations_patch(suspend="true"))
+    return "VPC"
+
+
+def stays(**words: str) -> Play:
+    """Active, and then with these annotations; `{uid}` is the object's."""
+
+    async def play(house: House) -> str:
+        await kinds.active(house, "VPC")
+        uid = (await kinds.shown(house, "VPC"))["metadata"]["uid"]
+        said = {name: word.format(uid=uid) for name, word in words.items()}
+        await house.patch("VPC", "shop", annotations_patch(**said, reconcile_at="1"))
+        return "VPC"
+
+    return play
+
+
+def applied(**words: str) -> Play:
+    """New, with these words on it."""
+
+    async def play(house: House) -> str:
+        await kinds.prepared(house, "VPC")
+        await house.apply(said_of("VPC", **words))
+        return "VPC"
+
+    return play
+
+
+def deleted(kind: str = "VPC", **words: str) -> Play:
+    async def play(house: House) -> str:
+        await kinds.active(house, kind)
+        await house.patch(kind, kinds.name(kind), annotations_patch(**words))
+        await house.delete(kind, kinds.name(kind))
+        return kind
+
+    return play
+
+
+async def edited(house: House) -> str:
+    await kinds.active(house, "VPC")
+    await house.patch("VPC", "shop", annotations_patch(mode="observe"))
+    await house.patch("VPC", "shop", {"spec": {"tags": ["from-owner"]}})
+    return "VPC"
+
+
+async def with_a_child(house: House) -> str:
+    await kinds.active(house, "Subnet")
+    await house.patch("VPC", "shop", annotations_patch(mode="observe"))
+    await house.delete("VPC", "shop")
+    return "VPC"
+
+
+BY_NAME = there([], mode="observe", adoption_policy="if-unowned")
+HELD = [
+    Situation("Suspended while Active", "Available", stops, "arubacloud.com/suspend", "Suspended"),
+    Situation(
+        "Another installation manages the object",
+        "ManagedElsewhere",
+        stays(installation="prod other-cluster {uid}"),
+        "arubacloud.com/installation=this",
+    ),
+    Situation("Suspended before its creation", "Suspended", applied(suspend="true"), "arubacloud.com/suspend"),
+    Situation("Suspended, and the object is deleted", "Suspended", deleted(suspend="true"), "delete-policy: orphan"),
+    Situation("Observed: the operator would create it", "Observing", applied(mode="observe"), "POST /projects/<id>/"),
+    Situation("Observed: the operator would adopt it by its name", "Observing", BY_NAME, "<id>", "adopt"),
+    Situation("Observed: the operator would change it", "Observing", edited, "spec.tags", "PUT"),
+    Situation("Observed: the operator would delete it", "Observing", deleted(mode="observe"), "DELETE /projects/<id>/"),
+    Situation(
+        "Observed: the operator would delete its dependents first", "Observing", with_a_child, "Subnet default/shop"
+    ),
+]
+
+
+# To stay
+
+
+def child_says(**words: str) -> Play:
+    """The VPC is deleted, its subnet is not to go."""
+
+    async def play(house: House) -> str:
+        await kinds.active(house, "Subnet")
+        await house.patch("Subnet", "shop", annotations_patch(**words))
+        await house.delete("VPC", "shop")
+        return "VPC"
+
+    return play
+
+
+async def child_was_adopted(house: House) -> str:
+    await adopted_subject(house, "Subnet")
+    await house.patch("VPC", "shop", annotations_patch(delete_policy="delete"))
+    await house.delete("VPC", "shop")
+    return "VPC"
+
+
+async def server_outside(house: House) -> str:
+    await kinds.active(house, "CloudServer")
+    await house.delete("VPC", "shop")
+    return "VPC"
+
+
+async def protected_address(house: House) -> str:
+    """The server's spec drops an address that is protected."""
+    await kinds.active(house, "CloudServer")
+    await house.patch("ElasticIP", "shop", annotations_patch(**PROTECTED))
+    await house.patch("CloudServer", "shop", {"spec": {"elasticIPReference": None}})
+    return "CloudServer"
+
+
+SUBNET = "Subnet default/shop"
+KEPT = [
+    Situation("The object is protected", "DeletionBlocked", deleted(**PROTECTED), "deletion-protection"),
+    Situation("A dependent is protected", "DeletionBlocked", child_says(**PROTECTED), SUBNET),
+    Situation("A dependent has the policy orphan", "DeletionBlocked", child_says(delete_policy="orphan"), SUBNET),
+    Situation("A dependent was adopted", "DeletionBlocked", child_was_adopted, SUBNET),
+    Situation("A server uses it that is not deleted with it", "InUse", server_outside, "CloudServer default/shop"),
+    Situation("The spec drops a protected address", "DetachBlocked", protected_address, "ElasticIP default/shop"),
+]

@@ -1,0 +1,226 @@
+"""Situations before anything is sent: references that are not there yet, and rules that the spec breaks."""
+
+from __future__ import annotations
+
+from typing import Any
+
+from tests.docs.situation import Play, Situation, Subject
+from tests.support import kinds
+from tests.support.house import House
+from tests.support.manifests import make, ref
+from tests.support.tenants import say
+from tests.support.vault import FakeVault, of_vault
+
+Object = dict[str, Any]
+INVALID = "IntentionValidationFailed"
+
+
+async def missing(house: House) -> str:
+    await house.apply(kinds.subject("Subnet"))
+    return "Subnet"
+
+
+async def on_its_way(house: House) -> str:
+    await house.quirks(neverSettle="VPC")
+    await house.apply(*kinds.needs("Subnet"), kinds.subject("Subnet"))
+    return "Subnet"
+
+
+async def failed(house: House) -> str:
+    await kinds.prepared(house, "Subnet")
+    vpc = (await house.status("VPC", "shop"))["resourceID"]
+    await house.admin("POST", f"resources/{vpc}", {"state": "Failed"})
+    await house.patch("VPC", "shop", {"metadata": {"annotations": {"arubacloud.com/reconcile-at": "now"}}})
+    await house.apply(kinds.subject("Subnet"))
+    return "Subnet"
+
+
+async def leaving(house: House) -> str:
+    await kinds.active(house, "VPC")
+    await house.quirks(neverSettle="VPC")
+    await house.delete("VPC", "shop")
+    await house.apply(kinds.subject("Subnet"))
+    return "Subnet"
+
+
+async def volume_missing(house: House) -> str:
+    await kinds.prepared(house, "CloudServer")
+    await house.apply(kinds.subject("CloudServer", dataVolumeReferences=[ref("shop-data")]))
+    return "CloudServer"
+
+
+async def later_wish_missing(house: House) -> str:
+    await kinds.active(house, "CloudServer")
+    await house.patch("CloudServer", "shop", {"spec": {"subnetReferences": [ref("shop"), ref("next")]}})
+    return "CloudServer"
+
+
+WAITS = "WaitingForReferences"
+VPC = "VPC default/shop"
+WAITING = [
+    Situation("A referenced object does not exist", WAITS, missing, VPC),
+    Situation("A referenced object is not Active yet", WAITS, on_its_way, VPC, "is Provisioning"),
+    Situation("A referenced object has failed", "DependencyFailed", failed, VPC),
+    Situation("A referenced object is being deleted", WAITS, leaving, VPC, "is being deleted"),
+    Situation(
+        "The data volume of a new server does not exist",
+        WAITS,
+        volume_missing,
+        "BlockStorage default/shop-data",
+        "data",
+    ),
+    Situation("A new subnet of an Active server does not exist", WAITS, later_wish_missing, "Subnet default/next"),
+]
+
+
+def wrong(kind: str, drop: str = "", **spec: Any) -> Play:
+    """The subject with a spec that breaks a rule, in a world where everything else is in order."""
+
+    async def play(house: House) -> str:
+        await kinds.prepared(house, kind)
+        item = kinds.subject(kind, **spec)
+        item["spec"].pop(drop, None)
+        await house.apply(item)
+        return kind
+
+    return play
+
+
+async def bad_name(house: House) -> Subject:
+    await kinds.prepared(house, "VPC")
+    item = kinds.subject("VPC")
+    item["metadata"]["name"] = "net.a"
+    await house.apply(item)
+    return Subject("VPC", "net.a")
+
+
+async def not_bootable(house: House) -> str:
+    await kinds.prepared(house, "CloudServer")
+    spec = {**kinds.subject("BlockStorage")["spec"], "bootable": False}
+    del spec["image"]
+    await house.apply(make("BlockStorage", "shop-data", spec))
+    await house.until(house.all_active)
+    await house.apply(kinds.subject("CloudServer", bootVolumeReference=ref("shop-data")))
+    return "CloudServer"
+
+
+async def overlapping(house: House) -> Subject:
+    await kinds.active(house, "Subnet")
+    item = kinds.subject("Subnet", cidr="192.168.1.128/25")
+    item["metadata"]["name"] = "shop-two"
+    await house.apply(item)
+    return Subject("Subnet", "shop-two")
+
+
+async def another_project(house: House) -> str:
+    await kinds.prepared(house, "Subnet")
+    await house.apply(make("Project", "other-shop", {"tenant": "ARU-000001"}))
+    await house.until(house.all_active)
+    await house.apply(kinds.subject("Subnet", projectReference=ref("other-shop")))
+    return "Subnet"
+
+
+async def group_missing(house: House) -> str:
+    await kinds.prepared(house, "SecurityRule")
+    group = next(row for row in await house.resources("SecurityGroup"))["uri"]
+    uri = f"{group.rpartition('/')[0]}/0123456789abcdef01234567"
+    await house.apply(kinds.subject("SecurityRule", target={"type": "SecurityGroup", "value": uri}))
+    return "SecurityRule"
+
+
+SHOP = ref("shop")
+GROUP = {"type": "SecurityGroup", "value": "shop"}
+NOWHERE = {"type": "Ip", "value": "nowhere"}
+RULES: list[tuple[str, str, Play]] = [
+    ("The name is invalid in the cloud", "'net.a'", bad_name),
+    ("A tag is invalid in the cloud", "spec.tags", wrong("VPC", tags=["env"])),
+    ("An object is twice in a list", "spec.subnetReferences", wrong("CloudServer", subnetReferences=[SHOP, SHOP])),
+    ("A bootable volume has no image", "spec.image", wrong("BlockStorage", drop="image", bootable=True)),
+    ("A volume with an image is not bootable", "spec.bootable", wrong("BlockStorage", bootable=False)),
+    ("A volume is billed by the month", "spec.billingPeriod", wrong("BlockStorage", billingPeriod="Month")),
+    ("The boot volume is not bootable", "BlockStorage default/shop-data", not_bootable),
+    ("The boot volume is also a data volume", "spec.data", wrong("CloudServer", dataVolumeReferences=[SHOP])),
+    ("The CIDR is invalid", "spec.cidr", wrong("Subnet", cidr="192.168.1.5/24")),
+    ("The CIDR is public", "spec.cidr", wrong("Subnet", cidr="8.8.8.0/24")),
+    ("The CIDR overlaps another subnet", "subnet 'shop' (<id>)", overlapping),
+    ("The protocol has no ports", "spec.port", wrong("SecurityRule", protocol="ICMP", port="80")),
+    ("The port is invalid", "spec.port", wrong("SecurityRule", protocol="TCP", port="90-80")),
+    ("The target is not a CIDR", "spec.target.value", wrong("SecurityRule", target=NOWHERE)),
+    ("The target is not a security group of this VPC", "spec.target.value", wrong("SecurityRule", target=GROUP)),
+    ("The target security group does not exist", "spec.target.value", group_missing),
+    ("The tenant differs from the Project's", "tenant", wrong("VPC", tenant="ARU-000002")),
+    ("The region differs from the VPC's", "region", wrong("Subnet", region="ITBG-Elsewhere")),
+    ("The zone differs from the boot volume's", "zone", wrong("CloudServer", zone="ITBG-2")),
+    ("The Project differs from the VPC's", "spec.projectReference", another_project),
+    ("A reference has no name", "spec.projectReference", wrong("VPC", projectReference={**SHOP, "name": ""})),
+    ("Several errors at once", "spec.tags", wrong("Subnet", tags=["env"], tenant="ARU-000002", cidr="8.8.8.0/24")),
+]
+"""Each with what its message must name; those along references are in upstream's words (go §2.4)."""
+MISMATCHES = ("The tenant differs from the Project's", "Several errors at once")
+"""Told under a word of their own, since nothing but a tenant that fits helps."""
+
+
+async def not_allowed(house: House) -> str:
+    await say(house, "default", tenants="t-200, t-300")
+    await house.apply(kinds.subject("Project"))
+    return "Project"
+
+
+async def just_a_project(house: House) -> str:
+    await house.apply(kinds.subject("Project"))
+    return "Project"
+
+
+async def not_granted(house: House) -> str:
+    await house.apply(kinds.subject("VPC", projectReference=ref("shop", "team-blue")))
+    return "VPC"
+
+
+async def of_another_tenant(house: House) -> str:
+    await kinds.prepared(house, "VPC")
+    await house.apply(kinds.subject("VPC", tenant="t-200"))
+    return "VPC"
+
+
+async def no_tenant(house: House) -> str:
+    await house.apply(kinds.subject("Project", tenant=""))
+    return "Project"
+
+
+def vault(**troubles: Any) -> Any:
+    """Options of a house whose Vault has no secrets, and these troubles."""
+    made = FakeVault()
+    vars(made).update(troubles)
+    return of_vault(made)
+
+
+BY_NAMESPACE = {"environ": {"ARUBA_TENANT_POLICY": "namespace"}}
+GRANTED = {"environ": {"ARUBA_REFERENCE_POLICY": "granted"}}
+SAME_TENANT = {"environ": {"ARUBA_REFERENCE_POLICY": "same-tenant"}}
+BARRED, DENIED, KEYLESS = "TenantNotAllowed", "ReferenceNotPermitted", "CredentialsUnavailable"
+LOGIN, SILENT = "the login at auth/approle is refused: invalid role or secret ID", "no connection"
+TENANCY = [
+    Situation("The Namespace does not allow the tenant", BARRED, not_allowed, "'ARU-000001'", options=BY_NAMESPACE),
+    Situation("The Namespace allows no tenant", BARRED, just_a_project, "default", options=BY_NAMESPACE),
+    Situation("The reference is not granted", DENIED, not_granted, "Project team-blue/shop", options=GRANTED),
+    Situation(
+        "The reference leads to another tenant", DENIED, of_another_tenant, "Project default/shop", options=SAME_TENANT
+    ),
+    Situation("A Project has no tenant, with Vault", INVALID, no_tenant, "TenantRequired", options=vault()),
+    Situation("Vault has no secret for the tenant", KEYLESS, just_a_project, "kv/ARU-000001", options=vault()),
+    Situation(
+        "Vault denies access to the secret", KEYLESS, just_a_project, "policy", options=vault(denied={"ARU-000001"})
+    ),
+    Situation(
+        "Vault rejects the login", KEYLESS, just_a_project, "http://vault.test:8200", options=vault(refuses=LOGIN)
+    ),
+    Situation("Vault does not respond", KEYLESS, just_a_project, "http://vault.test:8200", options=vault(down=SILENT)),
+]
+"""Whose an object is, and where the credentials of its tenant come from."""
+
+
+def _reason(title: str) -> str:
+    return "TenantMismatch" if title in MISMATCHES else INVALID
+
+
+VALIDATION = [Situation(title, _reason(title), play, names) for title, names, play in RULES]

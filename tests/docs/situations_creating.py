@@ -1,0 +1,198 @@
+"""Situations while a resource is made: what the cloud answers, what is in the way, and what becomes of it."""
+
+from __future__ import annotations
+
+import asyncio
+from typing import Any
+
+from tests.behaviour.delete.test_still_needed import first_has_it
+from tests.docs.situation import Play, Situation, Subject
+from tests.support import kinds
+from tests.support.checks import OWNER_TAG
+from tests.support.house import CLOUD, House
+from tests.support.kubernetes_faults import refuse
+from tests.support.manual_calls import kill_operator, restart_operator
+
+Object = dict[str, Any]
+SOON = {"environ": {"ARUBA_LISTING_AGE": "10s"}}
+HTML = {"status": 404, "text": "<html><body><h1>404 page not found</h1></body></html>"}
+
+
+def problem(status: int, title: str, detail: str = "", **more: Any) -> Object:
+    """An answer in the API's own form."""
+    body = {"title": title, "status": status, "traceId": "00-0123456789abcdef0123456789abcdef-01", **more}
+    return {"status": status, "body": {**body, "detail": detail} if detail else body}
+
+
+def errors(field: str, message: str) -> Object:
+    found = [{"field": field, "message": message}]
+    return problem(400, "One or more validation errors occurred.", errors=found)
+
+
+def answered(then: Object, kind: str = "VPC", method: str = "POST") -> Play:
+    """The requests for the subject's collection are answered so, each time."""
+
+    async def play(house: House) -> str:
+        item = await kinds.prepared(house, kind)
+        await house.faults({"match": {"method": method, "path": kinds.collection(kind)}, "then": then})
+        await house.apply(item)
+        return kind
+
+    return play
+
+
+async def secret_is_wrong(house: House) -> str:
+    item = await kinds.prepared(house, "VPC")
+    await house.admin("POST", "tokens", {"clients": {"aruba-local": "another"}, "revoke": "all"})
+    await house.apply(item)
+    return "VPC"
+
+
+async def cut_off(house: House) -> str:
+    item = await kinds.prepared(house, "VPC")
+    house.net.cut(CLOUD)
+    await house.apply(item)
+    return "VPC"
+
+
+async def answer_was_lost(house: House) -> str:
+    """The POST worked, its answer and the replica that waited for it are gone, and no list shows it yet."""
+    item = await kinds.prepared(house, "VPC")
+    await house.quirks(listLag=50)
+    fault = {"match": {"method": "POST", "path": "/vpcs$"}, "times": 1, "then": {"delay": 1}}
+    await house.faults(fault)
+    await house.apply(item)
+    await house.until(lambda: kinds.posts(house, "VPC"))
+    kill_operator(house)
+    await asyncio.sleep(3)
+    restart_operator(house)
+    return "VPC"
+
+
+async def somebody_elses(house: House, name: str = "shop", tags: list[str] | None = None) -> str:
+    """A VPC made at the console in the subject's project; its ID."""
+    project = (await house.status("Project", "shop"))["resourceID"]
+    body = {"kind": "VPC", "projectId": project, "name": name, "tags": tags}
+    return str((await house.admin("POST", "resources", body))["id"])
+
+
+async def exists(house: House) -> str:
+    item = await kinds.prepared(house, "VPC")
+    await somebody_elses(house)
+    await house.apply(item)
+    return "VPC"
+
+
+async def name_is_leaving(house: House) -> str:
+    item = await kinds.prepared(house, "VPC")
+    other = await somebody_elses(house)
+    await house.admin("POST", f"resources/{other}", {"state": "Deleting"})
+    await house.apply(item)
+    return "VPC"
+
+
+async def pages_shift(house: House) -> str:
+    item = await kinds.prepared(house, "VPC")
+    for number in range(10):
+        await somebody_elses(house, f"other-{number}")
+    await house.quirks(pageLimit=10, skipOnPaging=True)
+    await somebody_elses(house, "other-last")
+    await house.apply(item)
+    return "VPC"
+
+
+async def two_with_its_tag(house: House) -> str:
+    """The POST's answer is lost, and somebody copied the resource with its tags."""
+    item = await kinds.prepared(house, "VPC")
+    fault = {"match": {"method": "POST", "path": "/vpcs$"}, "times": 1, "then": {"drop": "after"}}
+    await house.faults(fault)
+    await house.apply(item)
+    await house.until(lambda: kinds.ever(house, "VPC"))
+    [made] = await kinds.ever(house, "VPC")
+    await somebody_elses(house, "shop", [tag for tag in made["tags"] if OWNER_TAG.fullmatch(tag)])
+    return "VPC"
+
+
+async def tag_is_anothers(house: House) -> str:
+    resource = await kinds.active(house, "VPC")
+    change = {"metadata": {"tags": ["k8s-aaaaaaaaaaaaaaaa"]}}
+    await house.admin("POST", f"resources/{resource}", change)
+    return "VPC"
+
+
+async def address_is_held(house: House) -> Subject:
+    second, _ = await first_has_it(house, "elasticIPReference")
+    await asyncio.sleep(20)
+    await house.apply(second)
+    return Subject(second["kind"], second["metadata"]["name"])
+
+
+async def just_applied(house: House) -> str:
+    house.net.latency = 1.0
+    await house.apply(kinds.subject("Project"))
+    return "Project"
+
+
+def in_state(state: str, **more: Any) -> Play:
+    """The resource of a new object is in this state, whatever it will be later."""
+
+    async def play(house: House) -> str:
+        item = await kinds.prepared(house, "VPC")
+        await house.quirks(neverSettle="VPC")
+        await house.apply(item)
+        await house.until(lambda: kinds.ever(house, "VPC"), every=0.05)
+        [made] = await kinds.ever(house, "VPC")
+        await house.admin("POST", f"resources/{made['id']}", {"state": state, **more})
+        return "VPC"
+
+    return play
+
+
+async def kubernetes_refuses(house: House) -> str:
+    """An admission policy refuses the operator's PATCH."""
+    item = await kinds.prepared(house, "VPC")
+    refuse(house, lambda scope: scope["method"] == "PATCH")
+    await house.apply(item)
+    return "VPC"
+
+
+ACCOUNT = errors("Ecommerce.Order", "payment method expired")
+MISSING = problem(404, "Not Found", "subnet not found")
+UNREADY = problem(400, "CloudServer.Create.InvalidStatus", "bootVolume not in valid status")
+BUSY = {**problem(429, "Too Many Requests"), "headers": {"retry-after": "30"}}
+NEVER = problem(403, "Forbidden", "User is not authorized to perform the operation on the resource.")
+BAD = errors("Name", "is not liked")
+CREATING = [
+    Situation("The operator is about to create it", "Creating", just_applied),
+    Situation("The cloud has just accepted the request", "Created", in_state("InCreation")),
+    Situation("The cloud is creating it", "Provisioning", in_state("InCreation"), "InCreation"),
+    Situation("The cloud reports an unknown state", "UnknownState", in_state("Quarantined"), "'Quarantined'"),
+    Situation(
+        "The cloud reports a failure", "CloudFailed", in_state("Failed", failureReason="no capacity"), "no capacity"
+    ),
+    Situation("The cloud has disabled it", "CloudFailed", in_state("Disabled", reasons=["unpaid"]), "unpaid", "unpaid"),
+    Situation("The cloud rejects the request as invalid", "ValidationFailed", answered(BAD), "Name: is not liked"),
+    Situation(
+        "The cloud reports that a dependency is not ready", "DependencyNotReady", answered(UNREADY), "bootVolume"
+    ),
+    Situation("The cloud does not find a dependency", "DependencyNotReady", answered(MISSING), "subnet"),
+    Situation("The cloud reports a conflict", "Conflict", answered(problem(409, "Must be unique")), "HTTP 409"),
+    Situation("The cloud refuses for an unknown reason", "CloudRefused", answered(problem(402, "Unpaid")), "HTTP 402"),
+    Situation("The account or its billing has a problem", "AccountOrBilling", answered(ACCOUNT), "Ecommerce.Order"),
+    Situation("The API limits the request rate", "Throttled", answered(BUSY), "HTTP 429"),
+    Situation("The credentials lack the permission", "Forbidden", answered(NEVER), "HTTP 403"),
+    Situation("The client secret is wrong", "CredentialsUnavailable", secret_is_wrong, "client-secret"),
+    Situation("The API is unreachable", "ApiUnreachable", cut_off, "cloud.test"),
+    Situation("A proxy responds instead of the API", "ApiUnreachable", answered(HTML, method="GET"), "HTTP 404"),
+    Situation("The result of the request is unknown", "CreateOutcomeUnknown", answered({"status": 503}), "HTTP 503"),
+    Situation("The response was lost", "CreateOutcomeUnknown", answer_was_lost, saying="earlier create request"),
+    Situation("The list of resources is incomplete", "ListingIncomplete", pages_shift),
+    Situation(
+        "A resource with this name exists", "AlreadyExists", exists, "'shop' already exists in the cloud with ID <id>"
+    ),
+    Situation("The resource with this name is being deleted", "NameTaken", name_is_leaving),
+    Situation("Two resources have the object's tag", "Ambiguous", two_with_its_tag, "<id>"),
+    Situation("The resource has another object's tag", "AlreadyExists", tag_is_anothers, "<id>", "tag", options=SOON),
+    Situation("Another resource uses a dependency", "DependencyInUse", address_is_held, "ElasticIP default/next"),
+    Situation("Kubernetes refuses a request", "KubernetesRefused", kubernetes_refuses, "403: may not"),
+]

@@ -1,0 +1,87 @@
+"""kubectl commands that change objects name the API group.
+
+Other API groups have `projects`, `vpcs` and `subnets` too. On OpenShift, `kubectl delete projects --all` deletes the
+cluster's own projects, which are its Namespaces.
+"""
+
+from __future__ import annotations
+
+import re
+from collections.abc import Iterator
+from pathlib import Path
+
+import pytest
+
+from hooks.aruba.kinds import discover
+
+ROOT = Path(__file__).parents[2]
+NAMES = [kind.names for kind in discover()]
+AMBIGUOUS = {name.lower() for one in NAMES for name in (one.kind, one.plural, one.short)}
+"""Names that another API group could have. The full name and the short name with `aru` are unambiguous."""
+WRITES = frozenset("annotate apply autoscale create delete edit label patch replace rollout scale set taint".split())
+READS = frozenset("describe events explain get wait".split())
+TAKES_VALUE = frozenset(
+    "-n --namespace -f --filename -k --kustomize -l --selector -o --output -p --patch --type --context --kubeconfig"
+    " --timeout --grace-period --field-selector --subresource".split()
+)
+INSTALLING = ("docs/how-to/install.md", "docs/how-to/kustomize.md", "docs/how-to/migrate.md")
+"""Pages for clusters that may hold other groups with the same names. Here, reading commands name the group too."""
+PLACES = ("*.md", "docs/**/*.md", "changes/*", "crds/*", "helm/**/*", "hooks/**/*.py", "metacontroller/**/*")
+COMMAND = re.compile(r"kubectl\b((?:\\\n|[^`;|&\n])*)")
+CALL = re.compile(r"kubectl\(([^()]*)")
+"""A command in Python: `kubectl("delete", "project", ...)`."""
+
+
+def ambiguous(text: str, verbs: frozenset[str]) -> Iterator[str]:
+    """Returns the commands with one of these verbs that name a kind without its group."""
+    for command in (*COMMAND.findall(text), *(re.sub(r"[\"',]+", " ", call) for call in CALL.findall(text))):
+        words = iter(command.replace("\\\n", " ").split())
+        given = [word for word in words if not (word in TAKES_VALUE and next(words, "")) and word[0] != "-"]
+        verb = next((at for at, word in enumerate(given) if word in verbs), None)
+        named = given[verb + 1 : verb + 2] if verb is not None else []
+        if any(one.partition("/")[0].lower() in AMBIGUOUS for word in named for one in word.split(",")):
+            yield f"kubectl {' '.join(command.split())}"
+
+
+def files() -> list[Path]:
+    found = {path for place in PLACES for path in ROOT.glob(place) if path.is_file()}
+    return sorted(path for path in found if path.suffix in (".md", ".py", ".txt", ".yaml", ".json", ".tpl"))
+
+
+def test_commands_that_change_objects_name_the_group() -> None:
+    wrong = {str(path.relative_to(ROOT)): list(ambiguous(path.read_text(), WRITES)) for path in files()}
+    assert {path: commands for path, commands in wrong.items() if commands} == {}
+
+
+@pytest.mark.parametrize("page", INSTALLING)
+def test_pages_about_installing_always_name_the_group(page: str) -> None:
+    assert list(ambiguous((ROOT / page).read_text(), WRITES | READS)) == []
+
+
+@pytest.mark.parametrize(
+    "text",
+    [
+        "$ kubectl delete projects --all --all-namespaces",
+        "use `kubectl -n shop annotate cs/web1 arubacloud.com/suspend=true` first",
+        "kubectl delete --wait=false -n shop \\\n  VPC,subnets --all",
+        'await kubectl("delete", "project", "shop")',
+        "kubectl get pods; kubectl patch elasticip front --type merge -p '{}'",
+    ],
+)
+def test_an_ambiguous_command_is_found(text: str) -> None:
+    assert len(list(ambiguous(text, WRITES))) == 1
+
+
+@pytest.mark.parametrize(
+    "text",
+    [
+        "kubectl delete projects.arubacloud.com --all",
+        "kubectl delete aruprj shop",
+        "kubectl apply -f vpc.yaml",
+        "kubectl annotate namespace vpc arubacloud.com/mode=observe",
+        "kubectl get projects",
+        "kubectl -n project delete secret key",
+    ],
+)
+def test_other_commands_are_fine(text: str) -> None:
+    assert list(ambiguous(text, WRITES)) == []

@@ -1,0 +1,64 @@
+"""Every relative link of a Markdown page leads to a file that exists, and to a heading of it if it has an anchor."""
+
+from __future__ import annotations
+
+import re
+import subprocess
+from functools import cache
+from pathlib import Path
+
+import pytest
+
+ROOT = Path(__file__).parents[2]
+BLOCK = re.compile(r"^( *)```.*?^\1```$", re.DOTALL | re.MULTILINE)
+LINK = re.compile(r"\]\(([^)\s]+)\)")
+
+
+def pages() -> list[str]:
+    listed = subprocess.run(["git", "ls-files", "*.md"], cwd=ROOT, capture_output=True, text=True, check=True)
+    return [name for name in listed.stdout.splitlines() if (ROOT / name).exists()]
+
+
+@cache
+def prose(path: Path) -> str:
+    """The page without its code blocks: a `#` in these is no heading."""
+    return BLOCK.sub("", path.read_text())
+
+
+def anchors(text: str) -> set[str]:
+    """The anchors that GitHub gives the headings of a page."""
+    found: dict[str, int] = {}
+    for title in re.findall(r"^#+ (.+)$", text, re.MULTILINE):
+        anchor = re.sub(r"[^\w\- ]", "", title.lower()).strip().replace(" ", "-")
+        found[anchor] = found.get(anchor, -1) + 1
+    return {f"{anchor}-{n}" if n else anchor for anchor, count in found.items() for n in range(count + 1)}
+
+
+def broken(text: str, page: Path, folder: Path) -> list[str]:
+    """The relative links of a page that lead nowhere. They start at `folder`."""
+    wrong = []
+    for link in LINK.findall(text):
+        target, _, anchor = link.partition("#")
+        path = (folder / target).resolve() if target else page
+        if "://" in link or link.startswith("mailto:"):
+            continue
+        if not path.exists() or (anchor and anchor not in anchors(prose(path))):
+            wrong.append(link)
+    return wrong
+
+
+@pytest.mark.parametrize("name", pages())
+def test_links_lead_to_files_and_headings(name: str) -> None:
+    page = ROOT / name
+    folder = ROOT if name.startswith("changes/+") else page.parent  # news fragments become parts of CHANGELOG.md
+    assert broken(prose(page), page, folder) == []
+
+
+def test_a_broken_link_is_found() -> None:
+    page = ROOT / "README.md"
+    text = "[a](SECURITY.md) [b](SECURITY.md#secrets) [c](none.md) [d](SECURITY.md#none) [e](#limits) [f](#none)"
+    assert broken(text, page, ROOT) == ["none.md", "SECURITY.md#none", "#none"]
+
+
+def test_anchors_are_those_of_github() -> None:
+    assert anchors("# A `kind`: what's new?\n## Size\n## Size\n") == {"a-kind-whats-new", "size", "size-1"}

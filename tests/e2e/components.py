@@ -1,0 +1,96 @@
+"""Runs the Component operator on a real cluster, in real time, with only the rights of the generated roles."""
+
+from __future__ import annotations
+
+import io
+from collections.abc import AsyncIterator
+from contextlib import asynccontextmanager
+from pathlib import Path
+from typing import Any
+
+from hooks import stack
+from hooks.clock import SystemClock, unpredictable
+from hooks.component.manifests import crds
+from hooks.component.manifests.rights import hooks_rights, metacontroller_rights
+from hooks.component.model.names import API_VERSION
+from hooks.component.names import ACCOUNT, NAMESPACE, operator_names
+from hooks.component.operator import assemble
+from hooks.component.render.pool import Renderer
+from hooks.component.settings import Settings
+from hooks.http import AsyncClient
+from hooks.kube.wire import MERGE_PATCH
+from hooks.manifests import composite_controllers
+from hooks.telemetry import Telemetry
+from hooks.telemetry.log import logger
+from hooks.telemetry.metrics import Metrics
+from tests.e2e.controlplane.cluster import Cluster
+from tests.e2e.installed import install_operator, metacontroller, serving
+from tests.support.component_app import AppUser
+from tests.support.rendering import InProcess
+
+
+class Replica:
+    """Serves the webhooks. `restart` replaces them in the middle of their work, as a new process would."""
+
+    def __init__(self, kube: AsyncClient, http: AsyncClient) -> None:
+        self.log = io.StringIO()
+        self._clients = kube, http
+        self._operator = self._assemble()
+
+    async def __call__(self, scope: Any, receive: Any, send: Any) -> None:
+        await self._operator.app(scope, receive, send)
+
+    async def restart(self) -> None:
+        self._operator.gate.cut_off()
+        self._operator = self._assemble()
+
+    async def stop(self) -> None:
+        await self._operator.gate.drain(2.0)
+
+    def _assemble(self) -> stack.Operator:
+        kube, http = self._clients
+        clock = SystemClock()
+        return assemble(
+            Settings(),
+            kube=kube,
+            http=http,
+            clock=clock,
+            chance=unpredictable(),
+            telemetry=Telemetry(logger(self.log, "info", clock.now), Metrics("component")),
+            renderer=Renderer(InProcess()),
+        )
+
+
+@asynccontextmanager
+async def real_components(cluster: Cluster, folder: Path) -> AsyncIterator[AppUser]:
+    """Starts everything for the cluster, and stops it in order at the end. The user is the cluster's administrator."""
+    async with cluster.client() as admin:
+        await install_components(admin)
+        account = await cluster.account(NAMESPACE, ACCOUNT)
+        async with cluster.client(account) as kube, stack.pool() as http:
+            replica = Replica(kube, http)
+            user = AppUser(admin, SystemClock(), lambda: replica.log.getvalue()[-3000:], replica.restart)
+            async with serving(replica) as server:
+                controllers = composite_controllers(operator_names(server.url))
+                async with metacontroller(cluster, controllers, folder):
+                    try:
+                        yield user
+                    finally:
+                        await _clean_up(admin)
+                await replica.stop()
+
+
+async def install_components(kube: AsyncClient) -> None:
+    """Installs what `kubectl apply -k component-operator/metacontroller` does."""
+    names = operator_names()
+    await install_operator(kube, names, crds(), [*metacontroller_rights(names), *hooks_rights(names)])
+
+
+async def _clean_up(kube: AsyncClient) -> None:
+    """Removes what a failed scenario left behind, without the operator."""
+    for plural in ("components", "blueprints", "blueprintversions"):
+        for item in (await kube.get(f"/apis/{API_VERSION}/{plural}")).json()["items"]:
+            meta = item["metadata"]
+            path = f"/apis/{API_VERSION}/namespaces/{meta['namespace']}/{plural}/{meta['name']}"
+            await kube.delete(path)
+            await kube.patch(path, json={"metadata": {"finalizers": None}}, headers={"Content-Type": MERGE_PATCH})

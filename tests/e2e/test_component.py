@@ -1,0 +1,63 @@
+"""Runs the scenarios of the Component operator against a real API server with RBAC."""
+
+from __future__ import annotations
+
+import asyncio
+from copy import deepcopy
+from pathlib import Path
+
+import pytest
+
+from hooks.component.manifests import served
+from hooks.component.manifests.samples import BLUEPRINTS, COMPONENTS
+from hooks.component.model.names import API_VERSION
+from tests.e2e.components import install_components, real_components
+from tests.e2e.controlplane.cluster import Cluster
+from tests.support import component_scenarios, component_scenarios_ownership, component_scenarios_server
+from tests.support.component_user import component
+
+pytestmark = pytest.mark.real_time
+
+SCENARIOS = {**component_scenarios.SCENARIOS, **component_scenarios_server.SCENARIOS}
+ODD = (
+    {"values": None, "postBuild": {}, "digest": "", "revision": "", "path": "", "suspend": None},
+    {"values": {"a": [1, {"b": None}]}, "valuesFrom": [], "dependencies": [], "additionalManagedTypes": []},
+    {"sourceRef": {"blueprint": {"name": "x"}, "fluxBucket": None}},
+    {"sourceRef": {"httpRepository": {"url": "https://example.org/a.tar.gz"}}},
+)
+"""Specs that are unusual, but valid."""
+
+
+@pytest.mark.parametrize("name", SCENARIOS)
+async def test_scenario(name: str, cluster: Cluster, tmp_path: Path) -> None:
+    async with real_components(cluster, tmp_path) as user:
+        await SCENARIOS[name](user)
+
+
+async def test_scenarios_side_by_side(cluster: Cluster, tmp_path: Path) -> None:
+    """CS 61, 64-67, 71 and 74 use only names of their own, so they run at the same time."""
+    async with real_components(cluster, tmp_path) as user, asyncio.TaskGroup() as group:
+        for number, scenario in component_scenarios_ownership.SCENARIOS.items():
+            group.create_task(scenario(user), name=number)
+
+
+async def test_the_definitions_accept_all_valid_objects(cluster: Cluster) -> None:
+    """The API server reports unknown fields, because the validation is strict."""
+    samples = [(kind.names["plural"], sample) for kind in served() for sample in kind.samples.values()]
+    odd = [("components", component(f"odd-{number}", **spec)) for number, spec in enumerate(ODD)]
+    async with cluster.client() as kube:
+        await install_components(kube)
+        for plural, item in (*samples, *odd):
+            path = f"/apis/{API_VERSION}/namespaces/default/{plural}"
+            answer = await kube.post(path, json=item, params={"fieldValidation": "Strict", "dryRun": "All"})
+            assert (answer.status_code, answer.headers.get("Warning")) == (201, None), answer.text
+
+
+async def test_a_component_with_all_fields(cluster: Cluster, tmp_path: Path) -> None:
+    """The operator does not support all fields yet. It says so, and such a Component can be deleted."""
+    async with real_components(cluster, tmp_path) as user:
+        await user.apply(deepcopy(BLUEPRINTS["full"]), deepcopy(COMPONENTS["full"]))
+        await user.until_state("Error", "component-sample", "does not support spec.decryption")
+        for kind in ("Component", "Blueprint"):
+            await user.delete(kind, f"{kind.lower()}-sample")
+            await user.until_gone(kind, f"{kind.lower()}-sample")

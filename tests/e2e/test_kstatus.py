@@ -1,0 +1,99 @@
+"""Compares the readiness rules with the kstatus library: 50,000 ready objects with random changes."""
+
+from __future__ import annotations
+
+import copy
+import json
+import random
+import subprocess
+from collections.abc import Iterator
+from datetime import UTC, datetime
+from typing import Any
+
+import pytest
+
+from hooks.component.engine.kstatus import compute
+from hooks.component.model.status import Readiness
+from tests.e2e.controlplane.build import CannotBuild, binary
+from tests.support.live import READY, live
+
+OBJECTS = 50_000
+CONDITION = {
+    "type": [
+        *("Ready", "Reconciling", "Stalled", "Available", "Progressing", "ReplicaFailure", "PodScheduled"),
+        *("Complete", "Failed", "Established", "NamesAccepted"),
+    ],
+    "status": ["True", "False", "Unknown", "Perhaps"],
+    "reason": [
+        *("ProgressDeadlineExceeded", "NewReplicaSetAvailable", "Unschedulable", "Installing"),
+        *("CrashLoopBackOff", "Any"),
+    ],
+}
+VALUES: dict[object, list[Any]] = {
+    **CONDITION,
+    "phase": ["Bound", "Pending", "Running", "Succeeded", "Failed", "", "Odd"],
+    "clusterIP": ["", "None"],
+    "creationTimestamp": ["2001-01-01T00:00:00Z", "2201-01-01T00:00:00Z", "yesterday"],
+    "deletionTimestamp": ["2026-07-01T08:00:00Z", ""],
+    "progressDeadlineSeconds": [2**31 - 1],
+}
+"""Values that the rules know, by field. The creation times are far away from now, which is another one in Go."""
+ANY: list[Any] = [None, True, "3", "", 2.5, [], [None], ["text"], {}, {"a": 1}, "OnDelete", "ClusterIP"]
+
+
+def test_random_objects_have_the_readiness_that_the_library_computes() -> None:
+    try:
+        library = binary("kstatus")
+    except CannotBuild as fault:
+        pytest.fail(str(fault), pytrace=False)
+    objects = list(_objects(random.Random(7)))  # noqa: S311 - repeatable, not secret
+    lines = "".join(f"{json.dumps(obj)}\n" for obj in objects)
+    answers = subprocess.run([library], input=lines, capture_output=True, text=True, check=True).stdout.splitlines()
+    now = datetime.now(UTC)
+    seen = set()
+    for obj, answer in zip(objects, answers, strict=True):
+        found = compute(obj, now).readiness
+        if answer == "panic":  # the library has no result for some malformed Pods
+            assert found is not Readiness.CURRENT, json.dumps(obj)
+            continue
+        expected = Readiness.UNKNOWN if answer == "error" else Readiness(answer)
+        assert found is expected, json.dumps(obj)
+        seen.add(expected)
+    assert seen == set(Readiness) - {Readiness.NOT_FOUND}
+
+
+def _objects(chance: random.Random) -> Iterator[Any]:
+    kinds = list(READY)
+    for _ in range(OBJECTS):
+        obj = live(chance.choice(kinds))
+        if chance.random() < 0.3:
+            condition = {field: chance.choice(values) for field, values in CONDITION.items()}
+            obj["status"].setdefault("conditions", []).append(condition)
+            chance.shuffle(obj["status"]["conditions"])
+        for _ in range(chance.choice((0, 1, 1, 2, 2, 3, 5))):
+            _change(obj, chance)
+        yield obj
+
+
+def _change(obj: Any, chance: random.Random) -> None:
+    """Removes or replaces a random field. Most new values are close to the old one or known to the rules."""
+    parent, field = chance.choice(list(_places(obj)))
+    old, kind = parent[field], chance.random()
+    if kind < 0.1:
+        del parent[field]
+    elif kind < 0.2:
+        parent[field] = copy.deepcopy(chance.choice(ANY))
+    elif type(old) is int:
+        parent[field] = old + chance.choice((-1, 1))
+    elif field in VALUES:
+        parent[field] = chance.choice(VALUES[field])
+    elif field == "metadata":
+        parent[field] = {**(old if isinstance(old, dict) else {}), "deletionTimestamp": "2026-07-01T08:00:00Z"}
+
+
+def _places(value: Any) -> Iterator[tuple[Any, Any]]:
+    """Yields each container and key inside the value."""
+    if isinstance(value, dict | list):
+        for key in value if isinstance(value, dict) else range(len(value)):
+            yield value, key
+            yield from _places(value[key])

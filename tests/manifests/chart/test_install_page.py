@@ -1,0 +1,80 @@
+"""The values and commands in docs/how-to/install.md work."""
+
+from __future__ import annotations
+
+import re
+
+import pytest
+import yaml
+
+from hooks.__main__ import main
+from tests.manifests.chart.charted import CHART, MODES, NAME, TOP, at, mixed, notes, objects, only, refusal
+
+PAGE = (TOP / "docs" / "how-to" / "install.md").read_text()
+VALUES = [yaml.safe_load(block) for block in re.findall(r"```yaml\n(# values.yaml\n.*?)```", PAGE, re.DOTALL)]
+
+
+def test_the_page_has_three_values_files():
+    assert len(VALUES) == 3
+
+
+@pytest.mark.parametrize("values", VALUES)
+def test_the_values_of_the_page_render(values):
+    assert refusal(values) == ""
+    assert only("Deployment", objects(values))["metadata"]["name"] == NAME
+
+
+def values_in(text: str) -> list[str]:
+    return [word.strip("'") for word in re.findall(r"--set(?:-file)?[ =]'?([\w.]+)=", text)]
+
+
+@pytest.mark.parametrize("page", ["docs/how-to/install.md", "helm/aruba-cloud-operator/README.md"])
+def test_commands_set_only_existing_values(page):
+    import json
+
+    schema = json.loads((CHART / "values.schema.json").read_text())
+    words = [word for word in values_in((TOP / page).read_text()) if word != "commandArgs"]
+    assert words
+    for word in words:
+        place = schema
+        for part in word.split("."):
+            place = place["properties"][part]
+
+
+def test_the_command_of_the_readme_renders():
+    text = (CHART / "README.md").read_text()
+    values: dict = {}
+    for path, value in re.findall(r"--set ([\w.]+)=(\S+)", text.partition("## Values")[0]):
+        values = mixed(values, at(path, value))
+    assert refusal(values) == ""
+
+
+def test_the_page_uses_the_charts_names():
+    found = objects(MODES["token"])
+    for name in (f"{NAME}-kube-state-metrics", "aruba-cloud-operator-view", NAME):
+        assert name in PAGE
+        assert [item for item in found if item["metadata"]["name"] == name]
+    assert f"deployment/{NAME}" in PAGE
+
+
+@pytest.mark.parametrize("command", ["doctor", "release", "controllers"])
+def test_the_commands_of_page_and_notes_exist(command, capsys):
+    texts = PAGE + notes(MODES["token"]) + notes(MODES["off"])
+    assert f"aruba-hooks {command}" in texts
+    with pytest.raises(SystemExit) as ended:
+        main([command, "--help"])
+    assert ended.value.code == 0
+
+
+def test_case_107_the_migration_protects_the_crds_first():
+    """Helm keeps an annotated CRD when an upgrade drops it. The release may be uninstalled only after that."""
+    page = (TOP / "docs" / "how-to" / "migrate.md").read_text()
+    order = ["helm.sh/resource-policy=keep\n", "--set crds.enabled=false\n", "$ helm uninstall arubacloud-operator"]
+    places = [page.index(command) for command in order]
+    assert places == sorted(places)
+
+
+def test_links_are_valid():
+    for target in re.findall(r"\]\(([^)#]+?)(?:#[^)]*)?\)", PAGE):
+        if "://" not in target:
+            assert (TOP / "docs" / "how-to" / target).exists(), target

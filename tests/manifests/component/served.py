@@ -1,0 +1,46 @@
+"""The kinds of the Component operator in the Kubernetes API of local mode."""
+
+from __future__ import annotations
+
+from collections.abc import AsyncIterator
+from contextlib import asynccontextmanager
+from typing import Any
+
+from hooks.clock import seeded
+from hooks.component.manifests import crds
+from hooks.http import AsyncClient, Response
+from hooks.local.kubernetes import KubernetesApi
+from tests.support.loopback import Loopback
+from tests.support.time import LoopClock
+
+CRDS = "/apis/apiextensions.k8s.io/v1/customresourcedefinitions"
+HERE = "/apis/core.cs.sap.com/v1alpha1/namespaces/default"
+FROM_BLUEPRINT = {"sourceRef": {"blueprint": {"name": "shop"}}}
+
+
+@asynccontextmanager
+async def serving() -> AsyncIterator[AsyncClient]:
+    """Returns a client of a new API with the CRDs."""
+    api = KubernetesApi(LoopClock(), seeded(7))
+    async with AsyncClient(transport=Loopback({"k8s": api.app}), base_url="http://k8s", timeout=30) as client:
+        for crd in crds():
+            made = await client.post(CRDS, json=crd)
+            assert made.status_code == 201, made.text
+        yield client
+        await api.aclose()
+
+
+async def create(client: AsyncClient, thing: dict[str, Any], **params: str) -> Response:
+    """Creates an object like `kubectl create`, which refuses unknown fields."""
+    return await client.post(
+        f"{HERE}/{thing['kind'].lower()}s", json=thing, params={"fieldValidation": "Strict", **params}
+    )
+
+
+def component(**spec: Any) -> dict[str, Any]:
+    """Returns a Component with these fields, beside its source."""
+    return made("Component", spec={**FROM_BLUEPRINT, **spec})
+
+
+def made(kind: str, **parts: Any) -> dict[str, Any]:
+    return {"apiVersion": "core.cs.sap.com/v1alpha1", "kind": kind, "metadata": {"name": "shop"}, **parts}

@@ -1,0 +1,84 @@
+"""The CRDs of the Component operator are valid for Kubernetes, and an API server serves them as users expect."""
+
+from __future__ import annotations
+
+import kubernetes_validate
+import pytest
+
+from hooks.component.manifests import crds
+from hooks.manifests.pages import fields
+from tests.manifests.component.served import HERE, component, create, made, serving
+from tests.manifests.objects import schema_of
+from tests.manifests.structural import complaints
+
+CRDS = {crd["spec"]["names"]["kind"]: crd for crd in crds()}
+TABLE = {"accept": "application/json;as=Table;v=v1;g=meta.k8s.io,application/json"}
+
+
+@pytest.mark.parametrize("kind", CRDS)
+def test_kubernetes_accepts_every_crd(kind):
+    kubernetes_validate.validate(CRDS[kind], kubernetes_validate.latest_version(), strict=True)
+    assert complaints(schema_of(CRDS[kind])) == []
+
+
+def test_the_names_are_the_published_ones():
+    assert {crd["metadata"]["name"]: crd["spec"]["names"] for crd in CRDS.values()} == {
+        f"{kind.lower()}s.core.cs.sap.com": {
+            "kind": kind,
+            "listKind": f"{kind}List",
+            "plural": f"{kind.lower()}s",
+            "singular": kind.lower(),
+        }
+        for kind in ("Component", "Blueprint", "BlueprintVersion")
+    }
+    assert {(crd["spec"]["scope"], crd["spec"]["versions"][0]["name"]) for crd in CRDS.values()} == {
+        ("Namespaced", "v1alpha1")
+    }
+
+
+@pytest.mark.parametrize("kind", CRDS)
+def test_every_field_is_described(kind):
+    assert [
+        path for path, node, _ in fields(schema_of(CRDS[kind])["properties"]["spec"]) if "description" not in node
+    ] == []
+
+
+async def test_cs_4_a_new_component_has_observed_nothing():
+    async with serving() as client:
+        answer = await create(client, component())
+        assert answer.json()["status"] == {"observedGeneration": -1}
+
+
+async def test_cs_6_columns():
+    async with serving() as client:
+        await create(client, component())
+        ready = {"type": "Ready", "status": "Unknown", "reason": "Restarting"}
+        status = {"observedGeneration": 1, "state": "Processing", "conditions": [ready]}
+        answer = await client.patch(
+            f"{HERE}/components/shop/status",
+            json={"status": status},
+            headers={"content-type": "application/merge-patch+json"},
+        )
+        assert answer.status_code == 200, answer.text
+        table = (await client.get(f"{HERE}/components", headers=TABLE)).json()
+    assert [column["name"] for column in table["columnDefinitions"]] == ["Name", "State", "Reason", "Age"]
+    assert table["rows"][0]["cells"][:3] == ["shop", "Processing", "Restarting"]
+
+
+async def test_a_blueprint_has_a_status_of_its_own():
+    """Metacontroller needs this subresource to start the controller of a kind."""
+    async with serving() as client:
+        await create(client, made("Blueprint", spec={"files": {}}))
+        blueprint = (await client.get(f"{HERE}/blueprints/shop")).json()
+        blueprint["status"] = {"observedGeneration": 1}
+        assert (await client.put(f"{HERE}/blueprints/shop/status", json=blueprint)).status_code == 200
+
+
+async def test_versions_can_be_selected_by_blueprint():
+    async with serving() as client:
+        for name, blueprint in (("one", "shop"), ("two", "other")):
+            spec = {"blueprint": blueprint, "digest": "1", "revision": "generation:1"}
+            version = made("BlueprintVersion", spec=spec) | {"metadata": {"name": name}}
+            assert (await create(client, version)).status_code == 201
+        found = await client.get(f"{HERE}/blueprintversions", params={"fieldSelector": "spec.blueprint=shop"})
+    assert [item["metadata"]["name"] for item in found.json()["items"]] == ["one"]

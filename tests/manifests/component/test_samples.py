@@ -1,0 +1,33 @@
+"""The samples of the Component operator: valid, complete, and made for each other."""
+
+from __future__ import annotations
+
+import pytest
+import yaml
+
+from hooks.component.manifests import served
+from tests.manifests.component.served import create, serving
+
+KINDS = {kind.names["kind"]: kind for kind in served()}
+
+
+@pytest.mark.parametrize("size", ["minimal", "full"])
+async def test_the_component_uses_the_blueprint(size):
+    blueprint, component = (KINDS[kind].samples[size] for kind in ("Blueprint", "Component"))
+    async with serving() as client:
+        for sample in (blueprint, component):
+            answer = await create(client, sample)
+            assert answer.status_code == 201, answer.text
+    source = component["spec"]["sourceRef"]["blueprint"]
+    assert source["name"] == blueprint["metadata"]["name"]
+    assert source.get("namespace", "default") == blueprint["metadata"]["namespace"]
+    for path, text in blueprint["spec"]["files"].items():
+        assert path.startswith(component["spec"].get("path", ""))
+        assert yaml.safe_load(text)["kind"]
+
+
+def test_the_full_samples_have_every_field():
+    """A digest would be outdated after each change of the Blueprint."""
+    shown = {kind: set(KINDS[kind].samples["full"]["spec"]) for kind in ("Component", "Blueprint")}
+    assert shown["Component"] == set(KINDS["Component"].spec["properties"]) - {"digest"}
+    assert shown["Blueprint"] == set(KINDS["Blueprint"].spec["properties"])

@@ -1,0 +1,113 @@
+"""What the API server refuses in a Component, and what it must accept because published objects contain it."""
+
+from __future__ import annotations
+
+from typing import Any
+
+import pytest
+
+from hooks.component.model.blueprint import BlueprintSpec
+from hooks.component.model.spec import ComponentSpec
+from tests.manifests.component.served import component, create, made, serving
+
+SOURCES = ("blueprint", "httpRepository", "fluxGitRepository", "fluxOciRepository", "fluxBucket", "fluxHelmChart")
+
+
+async def refusals(*things: dict[str, Any]) -> list[str]:
+    """Returns the API server's message about each object. Empty if it accepts the object."""
+    async with serving() as client:
+        answers = [await create(client, thing, dryRun="All") for thing in things]
+    assert {answer.status_code for answer in answers} <= {201, 422}
+    return [answer.json().get("message", "") for answer in answers]
+
+
+async def test_cs_1_one_source_is_accepted():
+    content = {source: {"name": "shop"} for source in SOURCES} | {
+        "httpRepository": {"url": "https://example.com/a.tgz"}
+    }
+    assert await refusals(*(component(sourceRef={source: content[source]}) for source in SOURCES)) == [""] * len(
+        SOURCES
+    )
+
+
+async def test_cs_1_no_source_or_several_are_refused():
+    several = ((), ("blueprint", "fluxBucket"), SOURCES[2:])
+    things = [component(sourceRef={source: {"name": "shop"} for source in sources}) for sources in several]
+    for message in await refusals(*things):
+        assert f"Exactly one of {', '.join(SOURCES[:-1])} and {SOURCES[-1]} must be set" in message
+
+
+@pytest.mark.parametrize("field", ["requeueInterval", "retryInterval", "timeout"])
+async def test_cs_2_durations(field):
+    right, wrong = ("10m", "1h30m", "0.5h", "100ms", "5µs"), ("10", "10 m", "-1m", "", "1d")
+    assert await refusals(*(component(**{field: text}) for text in right)) == [""] * len(right)
+    for message in await refusals(*(component(**{field: text}) for text in wrong)):
+        assert f"spec.{field} in body should match" in message
+
+
+@pytest.mark.parametrize(
+    ("field", "right", "wrong"),
+    [
+        ("adoptionPolicy", ("Never", "IfUnowned", "Always"), ("Foo", "if-unowned")),
+        ("updatePolicy", ("Recreate", "Replace", "SsaMerge", "SsaOverride"), ("Merge",)),
+        ("deletePolicy", ("Delete", "Orphan"), ("OrphanOnApply", "OrphanOnDelete")),
+        ("missingNamespacesPolicy", ("DoNotCreate", "Create"), ("Ignore",)),
+    ],
+)
+async def test_cs_3_policies(field, right, wrong):
+    assert await refusals(*(component(**{field: word}) for word in right)) == [""] * len(right)
+    for message in await refusals(*(component(**{field: word}) for word in wrong)):
+        assert f"spec.{field}: Unsupported value" in message
+
+
+@pytest.mark.parametrize(
+    "spec",
+    [
+        {"values": [1, "two", {"three": None}]},
+        {"values": "text"},
+        {"values": {"replicas": 2, "deep": {"list": [{}]}}},
+        {"sourceRef": {"httpRepository": {}}},
+        {"sourceRef": {"fluxBucket": {"name": ""}}},
+        {"dependencies": [{"name": ""}], "path": "", "digest": "", "serviceAccountName": ""},
+        {"postBuild": {"patches": [{}], "images": [{"name": ""}], "substitute": {}}},
+        {"reapplyInterval": "soon"},
+        {"decryption": {"provider": "other", "secretRef": {"name": "keys"}}},
+    ],
+    ids=str,
+)
+async def test_odd_but_valid_specs(spec):
+    """The API server accepts them and adds nothing, and the operator can read them."""
+    thing = component(**spec)
+    async with serving() as client:
+        answer = await create(client, thing)
+    assert answer.status_code == 201, answer.text
+    assert answer.json()["spec"] == thing["spec"]
+    ComponentSpec.model_validate(thing["spec"])
+
+
+async def test_empty_objects_are_valid():
+    assert await refusals(made("Component"), made("Blueprint"), made("Blueprint", spec={})) == ["", "", ""]
+    assert BlueprintSpec.model_validate({}).files is None
+
+
+async def test_an_inventory_of_another_version_of_the_operator_is_valid():
+    policies = dict.fromkeys(("adoptionPolicy", "reconcilePolicy", "updatePolicy", "deletePolicy"), "Later")
+    orders = {"applyOrder": -32768, "deleteOrder": 32767}
+    names = {"group": "", "version": "v1", "kind": "ConfigMap", "name": "greeting", "digest": ""}
+    item = {**names, **policies, **orders, "phase": "Resting", "status": "Fine"}
+    status = {"observedGeneration": 1, "inventory": [item]}
+    async with serving() as client:
+        kept = (await create(client, component())).json() | {"status": status}
+        answer = await client.put("/apis/core.cs.sap.com/v1alpha1/namespaces/default/components/shop/status", json=kept)
+    assert answer.status_code == 200, answer.text
+    assert answer.json()["status"] == status
+
+
+async def test_required_fields():
+    faults = {
+        "spec.valuesFrom[0].name": {"valuesFrom": [{"name": ""}]},
+        "spec.kubeConfig.secretRef": {"kubeConfig": {}},
+        "spec.additionalManagedTypes[0].group": {"additionalManagedTypes": [{"kind": "*"}]},
+    }
+    messages = await refusals(*(component(**spec) for spec in faults.values()))
+    assert all(field in message for field, message in zip(faults, messages, strict=True))

@@ -1,0 +1,33 @@
+"""Runs the shared scenarios against `hooks local`, a separate process with real sockets."""
+
+from __future__ import annotations
+
+from collections.abc import Iterator
+
+import pytest
+
+from tests.process.local.command import Local
+from tests.process.local.house import local_house
+from tests.support.results import check_result
+from tests.support.shared_scenarios import SCENARIOS
+
+pytestmark = pytest.mark.real_time
+
+ALWAYS = {"08-ComputeWithDataVolumes", "namespace alone", "changes"}
+
+
+@pytest.fixture(scope="module")
+def local(tmp_path_factory: pytest.TempPathFactory) -> Iterator[Local]:
+    running = Local(tmp_path_factory.mktemp("local"), "--timings", "fast")
+    yield running
+    assert running.stop() == 0
+
+
+@pytest.mark.parametrize(
+    "name", [pytest.param(name, marks=[] if name in ALWAYS else pytest.mark.sweep) for name in SCENARIOS]
+)
+async def test_scenario(name: str, local: Local) -> None:
+    """One process runs all scenarios, so each must leave it empty."""
+    async with local_house(local) as house:
+        await check_result(house, name)
+        assert (await house.objects(), await house.resources()) == ([], [])

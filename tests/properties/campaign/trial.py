@@ -1,0 +1,148 @@
+"""One seed of the campaign: creates and deletes a set of objects during two periods with faults, and checks the result.
+
+`python -m tests.properties.campaign` runs many seeds, and `tests/properties/test_chaos.py` runs a few.
+"""
+
+from __future__ import annotations
+
+import asyncio
+import json
+from collections.abc import Callable
+from typing import Any
+
+from hooks.clock import Random, seeded
+from hooks.simulator import FAST
+from tests.properties.campaign.nature import Lagging, Nature
+from tests.properties.campaign.replicas import Replicas
+from tests.properties.campaign.result import Result
+from tests.properties.campaign.user import User
+from tests.support.checks import owner_tags, twins
+from tests.support.house import House, running_house
+from tests.support.manifests import fixture_set
+from tests.support.second_cluster import restore_database, second_cluster
+
+Object = dict[str, Any]
+SETS = ("Test2", "Test12_00", "Test4", "Test5", "Test8", "Test9", "Test10")
+ENVIRON = {"ARUBA_LISTING_AGE": "30s"}
+"""The operator soon notices resources that were removed in the console."""
+PATIENCE = 900.0
+"""Seconds without faults after which all objects must be correct. It is more than the timeout of a phase."""
+REPLIES = {200, 429, 503}
+"""Allowed statuses of responses to Metacontroller. Only a replica that is being stopped returns 503."""
+
+
+async def trial(seed: int, sets: tuple[str, ...] = SETS) -> Result:
+    """Runs a trial that depends only on the seed."""
+    chance, result = seeded(seed), Result(seed)
+    result.name = chance.choice(sets)
+    delivery = Lagging(seeded(seed + 1))
+    async with running_house(timings=FAST, seed=seed, environ=ENVIRON, delivery=delivery) as house:
+
+        def note(text: str) -> None:
+            result.story.append(f"{house.clock.monotonic():8.2f} {text}")
+
+        replicas = Replicas(house, seeded(seed + 2))
+        try:
+            await _live(house, replicas, delivery, chance, result, note)
+        finally:
+            replicas.end()
+        cloud, hooks = len(await house.calls()), sum(house.metacontroller.calls.values())
+        result.figures = f"{house.clock.monotonic():.0f} s, {cloud} cloud calls, {hooks} hook calls"
+    return result
+
+
+async def _live(
+    house: House, replicas: Replicas, delivery: Lagging, chance: Random, result: Result, note: Callable[[str], None]
+) -> None:
+    wanted = [_renewable(item) for item in fixture_set(result.name)]
+    leaves = _leaves(wanted)
+    nature = Nature(house, replicas, delivery, chance, leaves, note)
+    user = User(house, wanted, leaves, chance, note)
+    length = chance.choice((8.0, 20.0, 45.0, 90.0))
+    await _together(nature.storm(length, chance.randint(2, 14)), _busy(user, length, chance))
+    await nature.calm()
+    copies = set(nature.copies)
+    await _within(house, lambda: _whole(house, user, copies), result, "not all Active")
+    _judge(result, await house.resources(everything=True), nature, copies)
+    if chance.random() < 0.2:
+        await _restored_elsewhere(house, result, note)
+    length = chance.choice((6.0, 15.0, 40.0))
+    await _together(nature.storm(length, chance.randint(0, 8)), user.delete_all(chance.uniform(0.0, 3.0)))
+    await nature.calm()
+    copies |= nature.copies
+    result.problems += [f"a copy was deleted: {one}" for one in await nature.missing_copies()]
+    await _within(house, user.all_gone, result, "not all gone")
+    _judge(result, await house.resources(everything=True), nature, copies)
+    result.problems += [f"left over {row['kind']} {row['id']}" for row in await house.resources()]
+    _hooks_were_well(house, replicas, result)
+
+
+def _renewable(item: Object) -> Object:
+    """Sets the policy that a resource removed in the console is created again, whatever the default of its kind."""
+    item["metadata"]["annotations"] = {"arubacloud.com/on-external-delete": "recreate"}
+    return item
+
+
+def _leaves(wanted: list[Object]) -> frozenset[str]:
+    """Returns the kinds that no other object of the set refers to."""
+    kinds = {item["kind"] for item in wanted}
+    if "CloudServer" in kinds:
+        return frozenset({"CloudServer", "SecurityRule"})
+    inner = {"Project", "VPC"} | ({"SecurityGroup"} if "SecurityRule" in kinds else set())
+    return frozenset(kinds - inner)
+
+
+async def _busy(user: User, seconds: float, chance: Random) -> None:
+    await user.apply_all(chance.choice((0.0, 1.0, 4.0)))
+    await user.meddle(seconds / 2, chance.randint(1, 6))
+
+
+async def _together(*work: Any) -> None:
+    async with asyncio.TaskGroup() as group:
+        for one in work:
+            group.create_task(one)
+
+
+async def _within(house: House, condition: Callable[[], Any], result: Result, otherwise: str) -> None:
+    try:
+        await house.until(condition, within=PATIENCE, every=1.0)
+    except AssertionError as late:
+        result.problems.append(f"{otherwise}\n{late}")
+
+
+async def _whole(house: House, user: User, copies: set[str]) -> bool:
+    """Checks that every object is Active and has a resource: the operator may notice a removed one only later."""
+    rows = [row for row in await house.resources() if row["id"] not in copies]
+    return await user.complete() and len(rows) == len(user.wanted)
+
+
+async def _restored_elsewhere(house: House, result: Result, note: Callable[[str], None]) -> None:
+    """Restores the database in a second cluster and deletes everything there. It must not reach the cloud."""
+    note("the database is restored in a second cluster")
+    before = len(await house.resources())
+    async with second_cluster(house) as second:
+        await restore_database(house, second)
+        await asyncio.sleep(5)
+        for item in await second.objects():
+            await second.delete(item["kind"], item["metadata"]["name"], item["metadata"]["namespace"])
+        await asyncio.sleep(60)
+    if len(await house.resources()) != before:
+        result.problems.append("a restored copy of the cluster deleted resources")
+
+
+def _judge(result: Result, rows: list[Object], nature: Nature, copies: set[str]) -> None:
+    """Adds problems that the cloud's own records show."""
+    made = [row for row in rows if row["id"] not in copies]
+    result.problems += [f"twins {a['kind']} {a['id']} {b['id']}" for a, b in twins(made)]
+    unknown = (row for row in made if not owner_tags(row) and row["id"] not in nature.untagged)
+    result.problems += [f"untagged {row['kind']} {row['id']}" for row in unknown]
+
+
+def _hooks_were_well(house: House, replicas: Replicas, result: Result) -> None:
+    odd = {status: count for status, count in replicas.answers.items() if status not in REPLIES}
+    if odd:
+        result.problems.append(f"hooks answered {odd}")
+    if replicas.hot:
+        result.problems.append(f"hook calls without end in {replicas.hot} seconds")
+    errors = [line for line in house.log.getvalue().splitlines() if json.loads(line)["level"] == "ERROR"]
+    result.problems += [f"hooks logged {line[:2000]}" for line in errors[:3]]

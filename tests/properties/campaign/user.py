@@ -1,0 +1,113 @@
+"""The user of a trial: applies, deletes and replaces objects in random order, and retries if the API is down."""
+
+from __future__ import annotations
+
+import asyncio
+import re
+from collections.abc import Callable
+from typing import Any
+
+from hooks.clock import Random
+from hooks.http import HTTPError
+from tests.support.checks import condition, settled
+from tests.support.house import House
+from tests.support.manifests import name_of
+
+Object = dict[str, Any]
+
+
+class User:
+    """`wanted` are the objects that must exist in the end. `leaves` are the kinds that may be missing for a while."""
+
+    def __init__(
+        self, house: House, wanted: list[Object], leaves: frozenset[str], chance: Random, note: Callable[[str], None]
+    ) -> None:
+        self.wanted = wanted
+        self._house = house
+        self._leaves = leaves
+        self._chance = chance
+        self._note = note
+
+    async def apply_all(self, longest_pause: float) -> None:
+        order = [*self.wanted]
+        self._chance.shuffle(order)
+        for item in order:
+            await self._create(item)
+            await asyncio.sleep(self._chance.uniform(0.0, longest_pause))
+
+    async def meddle(self, seconds: float, count: int) -> None:
+        """Replaces random objects, or deletes them, permanently or for a while."""
+        for _ in range(count):
+            await asyncio.sleep(self._chance.uniform(0.0, 2 * seconds / count))
+            item = self._chance.choice(self.wanted)
+            if item["kind"] in self._leaves and self._chance.random() < 0.5:
+                await self._delete(item)
+            else:
+                await self._replace(item)
+
+    async def complete(self) -> bool:
+        """Checks that all wanted objects exist and are Active. Missing ones are applied again."""
+        await self._answer()
+        whole = True
+        for item in self.wanted:
+            live = await self._house.get(item["kind"], name_of(item))
+            if live is None:
+                await self._create(item)
+            whole = whole and live is not None and settled(live) and "deletionTimestamp" not in live["metadata"]
+        return whole
+
+    async def all_gone(self) -> bool:
+        await self._answer()
+        return await self._house.all_gone()
+
+    async def _answer(self) -> None:
+        """Says which resource is an object's own, if the operator asks."""
+        for item in await self._house.objects():
+            if condition(item, "Ready").get("reason") in ("Ambiguous", "AlreadyExists"):
+                [resource, *_] = re.findall(r"\b[0-9a-f]{24}\b", item["status"]["message"])
+                self._note(f"{item['kind']} {name_of(item)} gets {resource}")
+                answer = {"arubacloud.com/resource-id": resource, "arubacloud.com/delete-policy": "delete"}
+                await self._house.patch(item["kind"], name_of(item), {"metadata": {"annotations": answer}})
+
+    async def delete_all(self, longest_pause: float) -> None:
+        """Deletes the objects one by one in random order, or only the project, which deletes the others too."""
+        order = [*self.wanted]
+        self._chance.shuffle(order)
+        if self._chance.random() < 0.3:
+            order = [item for item in order if item["kind"] == "Project"]
+        for item in order:
+            await self._delete(item)
+            await asyncio.sleep(self._chance.uniform(0.0, longest_pause))
+
+    async def _create(self, item: Object) -> None:
+        self._note(f"apply {item['kind']} {name_of(item)}")
+        status = await self._patiently(lambda: self._house.kube.post(self._house.path(item), json=item))
+        assert status in (201, 409), status
+
+    async def _delete(self, item: Object) -> None:
+        """Waits until a finalizer removed by a replace is back: the operator would miss the deletion."""
+        await self._house.until(self._guarded, every=0.5)
+        self._note(f"delete {item['kind']} {name_of(item)}")
+        url = f"{self._house.path(item)}/{name_of(item)}"
+        status = await self._patiently(lambda: self._house.kube.delete(url))
+        assert status in (200, 202, 404), status
+
+    async def _guarded(self) -> bool:
+        return all(item["metadata"].get("finalizers") for item in await self._house.objects())
+
+    async def _replace(self, item: Object) -> None:
+        """Replaces the object unless it is being deleted: that would remove its finalizer for good."""
+        try:
+            live = await self._house.get(item["kind"], name_of(item))
+            if live is not None and "deletionTimestamp" not in live["metadata"]:
+                self._note(f"replace {item['kind']} {name_of(item)}")
+                await self._house.replace(item)
+        except HTTPError as away:
+            self._note(f"not replaced: {away}")
+
+    async def _patiently(self, ask: Callable[[], Any]) -> int:
+        while True:
+            try:
+                return (await ask()).status_code
+            except HTTPError:
+                await asyncio.sleep(1.0)

@@ -1,0 +1,107 @@
+"""Watches every write to the Kubernetes API, and records each break of the inventory protocol (inventory §1)."""
+
+from __future__ import annotations
+
+from collections import defaultdict
+from typing import Any
+
+import structlog
+
+from hooks.component.engine.ownership import owner_id
+from hooks.component.model.names import OWNER_ID
+from hooks.component.model.policies import DeletePolicy
+from hooks.component.model.resources import COMPONENT
+from hooks.component.model.status import Item, Key
+from hooks.local.kubernetes.registry.store import Change, Store
+
+Object = dict[str, Any]
+INTERNAL = {"Event", "Lease", "Component", "Blueprint", "BlueprintVersion"}
+
+
+class Observer:
+    """`objects` are all objects that exist, except those of the operator itself."""
+
+    def __init__(self, store: Store) -> None:
+        self.objects: dict[Key, Object] = {}
+        self.components: dict[str, Object] = {}
+        self.problems: list[str] = []
+        self._labelled: dict[str, set[Key]] = defaultdict(set)
+        self._inventories: dict[str, dict[Key, DeletePolicy]] = {}
+        self._released: set[Key] = set()
+        """Objects that were left behind because their delete policy says so."""
+        (self._cluster,) = (
+            space["metadata"]["uid"]
+            for space in store.objects("namespaces")
+            if space["metadata"]["name"] == "kube-system"
+        )
+        store.observers.insert(0, self.observe)  # before the controllers, which answer to a write with others
+
+    def label(self, namespace: str, name: str) -> str:
+        """Returns the label of a Component's objects."""
+        return owner_id(self._cluster, namespace, name).label
+
+    def labelled(self) -> set[Key]:
+        """Returns the objects that have an owner, except those that were left behind on purpose."""
+        return {key for keys in self._labelled.values() for key in keys} - self._released
+
+    def observe(self, _table: str, change: Change) -> None:
+        """Is called by the store during each write."""
+        if change.new.get("kind") == COMPONENT.kind:
+            self._component_changed(change)
+        elif change.new.get("kind") not in INTERNAL:
+            self._object_changed(change)
+
+    def _component_changed(self, change: Change) -> None:
+        meta = change.new["metadata"]
+        label = self.label(meta["namespace"], meta["name"])
+        if change.verb == "DELETED":
+            self.components.pop(label)
+        else:
+            self.components[label] = change.new
+        before, after = self._inventories.get(label, {}), _inventory({} if change.verb == "DELETED" else change.new)
+        deleting = bool(meta.get("deletionTimestamp"))
+        self._released |= {key for key in before.keys() - after.keys() if before[key].keeps(deleting)}
+        self._released -= after.keys()
+        self._inventories[label] = after
+        self._compare(label)
+
+    def _object_changed(self, change: Change) -> None:
+        key, before, after = Key.of(change.new), _owner(change.old), _owner(change.new)
+        going = change.verb == "DELETED" or change.new["metadata"].get("deletionTimestamp")
+        if going and not (change.old or {"metadata": {}})["metadata"].get("deletionTimestamp"):
+            self._judge_deletion(key, before)
+        self._labelled[before].discard(key)
+        if change.verb == "DELETED":
+            self.objects.pop(key, None)
+            self._released.discard(key)
+            return
+        self.objects[key] = change.new
+        if after in self._inventories:
+            self._labelled[after].add(key)
+            self._compare(after)
+
+    def _judge_deletion(self, key: Key, label: str) -> None:
+        """Finds out which Component's pass deletes the object, if any. The log's context follows each request."""
+        actor = structlog.contextvars.get_contextvars()
+        home = self.objects.get(Key("", "Namespace", "", key.namespace))
+        emptied = home is not None and home["metadata"].get("deletionTimestamp")
+        if actor.get("kind") != COMPONENT.kind or emptied:
+            return
+        if label != self.label(actor["namespace"], actor["name"]):
+            self.problems.append(f"{actor['name']} deleted {key}, which is not its own")
+
+    def _compare(self, label: str) -> None:
+        """Compares the objects of a Component with its stored inventory."""
+        for key in sorted(self._labelled[label] - self._inventories.get(label, {}).keys() - self._released):
+            self._released.add(key)
+            self.problems.append(f"{key} exists outside the stored inventory")
+
+
+def _owner(obj: Object | None) -> str:
+    return ((obj or {}).get("metadata", {}).get("labels") or {}).get(OWNER_ID, "")
+
+
+def _inventory(component: Object) -> dict[Key, DeletePolicy]:
+    """Returns the delete policies of a Component's records."""
+    items = map(Item.model_validate, component.get("status", {}).get("inventory") or ())
+    return {item.key: item.deletePolicy for item in items}

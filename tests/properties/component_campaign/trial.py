@@ -1,0 +1,143 @@
+"""One seed of the campaign: edits and deletes Components during periods with faults, and checks the result."""
+
+from __future__ import annotations
+
+import asyncio
+import json
+from collections.abc import Awaitable, Callable
+from typing import Any
+
+from hooks.clock import Random, seeded
+from hooks.component.model.names import OWNER_ID
+from hooks.component.model.resources import COMPONENT
+from tests.properties.campaign.nature import Lagging
+from tests.properties.campaign.result import Result
+from tests.properties.component_campaign.manifests import SHARED, draw, is_purged, key_of, text
+from tests.properties.component_campaign.nature import Nature
+from tests.properties.component_campaign.observer import Observer
+from tests.support.running_components import RunningCluster
+
+Object = dict[str, Any]
+NAMES = ("one", "two")
+PATIENCE = 900.0
+"""Seconds without faults after which all Components must be settled. After an error, a pass follows within 300."""
+
+
+async def trial(seed: int) -> Result:
+    """Runs a trial that depends only on the seed."""
+    result, chance, delivery = Result(seed), seeded(seed), Lagging(seeded(seed + 1))
+    cluster = RunningCluster(delivery)
+    await cluster.prepare()
+
+    def note(event: str) -> None:
+        result.story.append(f"{cluster.clock.monotonic():8.2f} {event}")
+
+    observer = Observer(cluster.api._store)
+    nature = Nature(cluster, observer, delivery, chance, note)
+    user = User(cluster, observer, chance, note, nature.pause)
+    try:
+        await _live(cluster, nature, user, result, chance)
+    finally:
+        await nature.end()
+    result.problems += observer.problems
+    result.problems += [f"left behind: {key}" for key in sorted(observer.labelled())]
+    errors = [line for line in cluster.log.getvalue().splitlines() if json.loads(line)["level"] == "ERROR"]
+    result.problems += [f"hooks logged {line[:2000]}" for line in errors[:3]]
+    result.figures = f"{cluster.clock.monotonic():.0f} s, {cluster.api._store.version} writes"
+    return result
+
+
+async def _live(cluster: RunningCluster, nature: Nature, user: User, result: Result, chance: Random) -> None:
+    for work, settled in ((user.edit, user.all_ready), (user.delete, user.all_gone)):
+        length = chance.choice((5.0, 10.0, 20.0))
+        async with asyncio.TaskGroup() as group:
+            group.create_task(nature.storm(length, chance.randint(2, 8)))
+            group.create_task(work(length))
+        await nature.calm()
+        await user.finish()
+        try:
+            await cluster.until(settled, within=PATIENCE)
+        except AssertionError as late:
+            result.problems.append(f"{work.__name__}: not settled {user.missing()}\n{late}")
+
+
+class User:
+    """Edits the Components and their Blueprints, and knows what must exist in the end."""
+
+    def __init__(
+        self,
+        cluster: RunningCluster,
+        observer: Observer,
+        chance: Random,
+        note: Callable[[str], None],
+        pause: Callable[[float], Awaitable[None]],
+    ) -> None:
+        self._pause = pause
+        self._cluster = cluster
+        self._observer = observer
+        self._chance = chance
+        self._note = note
+        self._wanted: dict[str, list[Object]] = {}
+
+    async def edit(self, seconds: float) -> None:
+        """Creates the Components and changes their manifests at random times."""
+        count = self._chance.randint(2, 8)
+        for _ in range(count):
+            await self._write(self._chance.choice(NAMES), everything=True)
+            await self._pause(self._chance.uniform(0.0, 2 * seconds / count))
+
+    async def finish(self) -> None:
+        """Leaves the shared object to the first Component."""
+        for name in self._wanted:
+            await self._write(name, everything=name == NAMES[0])
+
+    async def delete(self, seconds: float) -> None:
+        """Deletes the Components, perhaps in the middle of a change."""
+        for name in list(self._wanted):
+            if self._chance.random() < 0.7:
+                await self._write(name, everything=True)
+                await self._pause(self._chance.uniform(0.0, 3.0))
+            self._note(f"Component {name} deleted")
+            del self._wanted[name]
+            await self._cluster.delete(COMPONENT, name)
+            await self._pause(self._chance.uniform(0.0, seconds / 2))
+
+    async def all_ready(self) -> bool:
+        return not self.missing()
+
+    async def all_gone(self) -> bool:
+        return not self._observer.components
+
+    def missing(self) -> list[str]:
+        """Returns what differs from the manifests: Components that are not ready, and objects."""
+        found = [
+            f"Component {component['metadata']['name']} is {component.get('status', {}).get('state')}"
+            for component in self._observer.components.values()
+            if component.get("status", {}).get("state") != "Ready"
+        ]
+        for name, manifests in self._wanted.items():
+            label = self._observer.label("default", name)
+            for manifest in manifests:
+                live = self._observer.objects.get(key_of(manifest))
+                if is_purged(manifest) is not (live is None):
+                    found.append(f"{key_of(manifest)} {'does not exist' if live is None else 'is not purged'}")
+                elif live is not None and not _matches(live, manifest, label):
+                    found.append(f"{key_of(manifest)} is not as in the manifest")
+        return found
+
+    async def _write(self, name: str, everything: bool) -> None:
+        manifests = draw(name, self._chance)
+        if not everything:
+            manifests = [manifest for manifest in manifests if manifest["metadata"]["name"] != SHARED]
+        self._note(f"{name} asks for {', '.join(sorted(str(key_of(manifest)) for manifest in manifests))}")
+        await self._cluster.blueprint(name, all=text(manifests))
+        if name not in self._wanted:
+            await self._cluster.component(name, name)
+        self._wanted[name] = manifests
+
+
+def _matches(live: Object, manifest: Object, label: str) -> bool:
+    """Compares the label of the owner and the annotations, which have a random part in each manifest."""
+    meta = live["metadata"]
+    same = manifest["metadata"]["annotations"].items() <= meta.get("annotations", {}).items()
+    return same and live.get("data") == manifest.get("data", live.get("data")) and meta["labels"][OWNER_ID] == label

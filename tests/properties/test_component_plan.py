@@ -1,0 +1,136 @@
+"""Properties of the Component operator's `plan` with random manifests, inventories and live objects (inventory §1)."""
+
+from __future__ import annotations
+
+from collections.abc import Sequence
+from datetime import timedelta
+
+from hypothesis import given, settings
+from hypothesis import strategies as st
+
+from hooks.component.engine.dependent import Dependent
+from hooks.component.engine.ownership import is_ours, owner_id
+from hooks.component.engine.plan import SETTLED, plan
+from hooks.component.engine.steps import Action, Plan, Step, View
+from hooks.component.model.names import NAME
+from hooks.component.model.policies import AdoptionPolicy
+from hooks.component.model.status import Item, Key, Phase
+from hooks.meta.objects import Raw
+from tests.support.time import EPOCH
+from tests.unit.component.engine.manifests import config_map, crd, manifest, read, stored, widget, written
+
+OWNER, OTHER = owner_id("cluster", "home", "app"), owner_id("cluster", "home", "other")
+ORDERS = st.sampled_from(("0", "1", "2"))
+UNPURGED = (Phase.SCHEDULED_FOR_APPLICATION, Phase.CREATING, Phase.UPDATING, Phase.READY)
+PASSES = 20
+"""More than any of the sets below needs, if each pass ends with the next writes or a stored inventory."""
+
+
+@st.composite
+def sets(draw: st.DrawFn) -> tuple[Dependent, ...]:
+    """Returns a valid set of dependents with random policies and waves."""
+    found = []
+    for name in draw(st.sets(st.sampled_from("abc"))):
+        policies = {
+            "apply_order": draw(ORDERS),
+            "delete_order": "-" + draw(ORDERS),
+            "adoption_policy": draw(st.sampled_from(("never", "if-unowned", "always"))),
+            "update_policy": draw(st.sampled_from(("replace", "recreate", "ssa-merge", "ssa-override"))),
+            "delete_policy": draw(st.sampled_from(("delete", "delete", "orphan"))),
+            "reconcile_policy": draw(st.sampled_from(("once", "on-object-change"))),
+        }
+        purged = {"purge_order": draw(ORDERS)} if draw(st.booleans()) else {}
+        found.append(config_map(name, **policies, **purged, data={"value": draw(ORDERS)}))
+    if draw(st.booleans()):
+        found += [crd(), widget()]
+    if draw(st.booleans()):
+        found += [manifest("Namespace", "inner"), config_map("d", namespace="inner")]
+    return read(*found)
+
+
+@st.composite
+def situations(draw: st.DrawFn) -> tuple[tuple[Item, ...], View]:
+    """Returns an inventory from earlier manifests, and a view in which anybody may have changed the objects."""
+    before = {one.key: one for one in draw(sets())}
+    wanted = {one.key: one for one in draw(st.one_of(sets(), st.just(())))}
+    inventory, live = [], {}
+    for key, dependent in (wanted | before).items():
+        if key in before and draw(st.integers(0, 5)):
+            seconds = draw(st.sampled_from((None, None, 0, 2, 10)))
+            changes = {
+                "phase": draw(st.sampled_from(tuple(Phase) if dependent.purge_order is not None else UNPURGED)),
+                "lastAppliedAt": draw(st.sampled_from((None, EPOCH))),
+                "since": None if seconds is None else EPOCH - timedelta(seconds=seconds),
+            }
+            inventory.append(stored(dependent).model_copy(update=changes))
+        whose = draw(st.sampled_from((None, None, OWNER, OWNER, OTHER, "nobody")))
+        if whose is not None:
+            found = written(dependent, OWNER if whose == "nobody" else whose)
+            live[key] = _ready(dependent.body if whose == "nobody" else found)
+    return tuple(inventory), View(wanted, live, OWNER, not wanted and draw(st.booleans()), (), EPOCH)
+
+
+@settings(max_examples=400)
+@given(situations())
+def test_no_step_breaks_the_promise_and_all_comes_to_an_end(situation: tuple[tuple[Item, ...], View]) -> None:
+    inventory, view = situation
+    for _ in range(PASSES):
+        planned = _pass(inventory, view)
+        if planned.faults or (planned.done and planned.inventory == inventory):
+            break
+        inventory, view = planned.inventory, view._replace(now=view.now + SETTLED)
+    else:
+        raise AssertionError(f"no end: {planned}")
+    if planned.done:
+        assert {item.key for item in inventory} == view.dependents.keys()
+        purged = {item.key for item in inventory if item.phase is Phase.COMPLETED}
+        assert view.dependents.keys() - purged <= view.live.keys()
+
+
+def _pass(inventory: tuple[Item, ...], view: View) -> Plan:
+    """Plans and makes the steps in turn, as `advance` does, and changes `view.live`."""
+    recorded = {item.key for item in inventory if item.since is None}
+    while (planned := plan(inventory, view)).steps:
+        _check(planned.steps, recorded, view)
+        written_items = {step.item.key: _made(step, view.live) for step in planned.steps}
+        inventory = tuple(written_items.get(item.key, item) for item in planned.inventory)
+    return planned
+
+
+def _check(steps: Sequence[Step], recorded: set[Key], view: View) -> None:
+    for step in steps:
+        live = view.live.get(step.item.key)
+        if step.action is Action.RELEASE:
+            assert live is not None
+            assert NAME in live["metadata"]["finalizers"]
+        elif step.action is Action.DELETE:
+            assert live is not None
+            assert is_ours(live, view.owner)
+        else:
+            assert step.item.key in recorded
+            assert live is None or is_ours(live, view.owner) or step.item.adoptionPolicy is not AdoptionPolicy.NEVER
+
+
+def _made(step: Step, live: dict[Key, Raw]) -> Item:
+    """Changes the live object as the API server does. A definition with our finalizer stays until its release."""
+    key = step.item.key
+    if step.dependent is not None and step.action in (Action.CREATE, Action.UPDATE):
+        live[key] = _ready(written(step.dependent, OWNER))
+    elif step.action is Action.DELETE and NAME in (live[key]["metadata"].get("finalizers") or ()):
+        live[key] = {**live[key], "metadata": {**live[key]["metadata"], "deletionTimestamp": "2026-07-01T08:00:00Z"}}
+    elif step.action is Action.RELEASE and not live[key]["metadata"].get("deletionTimestamp"):
+        live[key] = {**live[key], "metadata": {**live[key]["metadata"], "finalizers": []}}
+    else:
+        del live[key]
+    return step.item
+
+
+def _ready(found: Raw) -> Raw:
+    if found["kind"] != "CustomResourceDefinition":
+        return found
+    conditions = [{"type": name, "status": "True"} for name in ("Established", "NamesAccepted")]
+    return {
+        **found,
+        "metadata": {**found["metadata"], "finalizers": [NAME]},
+        "status": {"conditions": conditions},
+    }

@@ -1,0 +1,57 @@
+"""The exhaustive search of the inventory protocol: with the engine's `plan`, and with each rule removed."""
+
+from __future__ import annotations
+
+from collections.abc import Iterator, Sequence
+from datetime import timedelta
+
+import pytest
+
+from hooks.component.engine import plan as engine
+from hooks.component.engine.steps import Plan, View
+from hooks.component.model.status import Item
+from tests.properties.inventory_protocol import LATEST, Rules, decide, search
+
+SECOND = timedelta(seconds=1)
+
+
+@pytest.fixture(autouse=True)
+def _fresh_decisions() -> Iterator[None]:
+    """Lets the search ask the engine again, since some tests change it."""
+    decide.cache_clear()
+    yield
+    decide.cache_clear()
+
+
+def test_nothing_is_outside_the_inventory_or_foreign_and_everything_settles() -> None:
+    found = search(Rules())
+    assert found.fault is None, found.way(found.fault)
+    assert len(found.earlier) > 50_000
+    assert (restless := found.find_restless()) is None, found.way(restless)
+
+
+@pytest.mark.parametrize("rule", Rules._fields)
+def test_without_a_rule_outside_the_plan_the_search_finds_a_fault(rule: str) -> None:
+    fault = search(Rules()._replace(**{rule: False})).fault
+    assert fault is not None
+    assert ("belongs to somebody else" if rule == "fenced" else "outside the stored inventory") in fault.find_fault()
+
+
+def test_objects_must_be_recorded_before_they_are_created(monkeypatch: pytest.MonkeyPatch) -> None:
+    plan = engine.plan
+
+    def impatient(inventory: Sequence[Item], view: View) -> Plan:
+        planned = plan(inventory, view)
+        return plan(planned.inventory, view) if planned.store else planned
+
+    monkeypatch.setattr(engine, "plan", impatient)
+    assert search(Rules()).fault is not None
+
+
+@pytest.mark.parametrize("seconds", [0, LATEST])
+def test_records_must_outlive_the_last_write_of_an_abandoned_pass(
+    seconds: int, monkeypatch: pytest.MonkeyPatch
+) -> None:
+    assert (LATEST + 1) * SECOND == engine.SETTLED
+    monkeypatch.setattr(engine, "SETTLED", seconds * SECOND)
+    assert search(Rules()).fault is not None

@@ -1,0 +1,83 @@
+"""Checks on objects and cloud resources.
+
+Resources are read from the simulated cloud, not from the operator. Duplicates are two resources that existed at the
+same time with one owner tag. Behaviour tests, the fault campaign and the benchmark share these checks.
+"""
+
+from __future__ import annotations
+
+import re
+from itertools import combinations
+from typing import Any
+
+from tests.support.house import House
+
+Object = dict[str, Any]
+OWNER_TAG = re.compile(r"k8s-[a-z0-9]{16}")
+FOREVER = "9999"
+
+
+def owner_tags(row: Object) -> set[str]:
+    return {tag for tag in row["tags"] if OWNER_TAG.fullmatch(tag)}
+
+
+def twins(rows: list[Object]) -> list[tuple[Object, Object]]:
+    """Returns pairs of resources that existed at the same time with one owner tag.
+
+    Times are ISO 8601 in UTC, so they compare as text.
+    """
+    return [(a, b) for a, b in combinations(rows, 2) if owner_tags(a) & owner_tags(b) and _overlap(a, b)]
+
+
+def _overlap(a: Object, b: Object) -> bool:
+    return max(a["createdAt"], b["createdAt"]) < min(a["deletedAt"] or FOREVER, b["deletedAt"] or FOREVER)
+
+
+async def no_duplicates(house: House) -> None:
+    rows = await house.resources(everything=True)
+    assert not twins(rows), twins(rows)
+
+
+async def no_leftovers(house: House) -> None:
+    left = await house.resources()
+    assert not left, left
+
+
+async def refused(house: House) -> list[Object]:
+    """Returns the writes that the cloud rejected."""
+    return [row for row in await house.writes() if row["status"] is None or row["status"] >= 400]
+
+
+async def no_refusals(house: House) -> None:
+    found = [(row["method"], row["path"], row["status"]) for row in await refused(house)]
+    assert not found, found
+
+
+def phases(item: Object) -> dict[str, Object]:
+    """Returns the conditions that represent phases, by type."""
+    conditions = item.get("status", {}).get("conditions", [])
+    return {c["type"]: c for c in conditions if c["type"] not in ("Ready", "Stalled")}
+
+
+def condition(item: Object, name: str) -> Object:
+    conditions = item.get("status", {}).get("conditions", [])
+    return next((c for c in conditions if c["type"] == name), {})
+
+
+def current(item: Object) -> bool:
+    """Checks that status, Ready and Stalled describe the current generation of the spec.
+
+    After an edit, the old conditions stay until the next status update. A status without its object is compared with
+    itself.
+    """
+    status = item.get("status", {})
+    observed = {one.get("observedGeneration") for one in (status, condition(item, "Ready"), condition(item, "Stalled"))}
+    return observed == {item.get("metadata", {}).get("generation", status.get("observedGeneration"))}
+
+
+def settled(item: Object) -> bool:
+    """Checks that the object is Active, Synchronized and Ready for the current generation."""
+    standing = {name: c["reason"] for name, c in phases(item).items() if c["status"] == "True"}
+    active = item.get("status", {}).get("phase") == "Active" and standing == {"Active": "Synchronized"}
+    ready = condition(item, "Ready").get("status") == "True" and condition(item, "Stalled").get("status") == "False"
+    return active and ready and current(item)

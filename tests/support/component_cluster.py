@@ -1,0 +1,109 @@
+"""The small Kubernetes API with the kinds of the Component operator, and a client for any kind. In virtual time."""
+
+from __future__ import annotations
+
+from functools import cache
+from typing import Any
+
+from hooks.clock import seeded
+from hooks.component.manifests import crds
+from hooks.component.model.names import API_VERSION, NAME
+from hooks.component.model.resources import BLUEPRINT, BLUEPRINT_VERSION, COMPONENT
+from hooks.component.model.spec import ComponentSpec
+from hooks.component.sources.resolve import resolve
+from hooks.component.sources.source import Source
+from hooks.http import AsyncClient
+from hooks.kube.objects import Objects
+from hooks.local.kubernetes import KubernetesApi
+from hooks.meta.deadline import Deadline
+from hooks.meta.resources import Resource
+from tests.support.loopback import Loopback
+from tests.support.time import LoopClock
+
+KUBE = "kube.test"
+Object = dict[str, Any]
+
+
+class Cluster:
+    """Call `prepare` first. A test acts as the user, and in `run_component` as the controller of a Component."""
+
+    def __init__(self) -> None:
+        self.clock = LoopClock()
+        self.api = KubernetesApi(self.clock, seeded(1))
+        self.net = Loopback({KUBE: self.api.app})
+        self.client = AsyncClient(transport=self.net, base_url=f"http://{KUBE}", timeout=30)
+        self.objects = Objects(self.client, self.clock, NAME)
+
+    async def prepare(self) -> Cluster:
+        for crd in _crds():
+            answer = await self.client.post("/apis/apiextensions.k8s.io/v1/customresourcedefinitions", json=crd)
+            assert answer.status_code == 201, answer.text
+        await self.clock.sleep(1)
+        return self
+
+    def soon(self) -> Deadline:
+        return Deadline(self.clock.monotonic() + 10)
+
+    async def create(self, resource: Resource, name: str, spec: Object, namespace: str = "default") -> Object:
+        metadata = {"name": name, "namespace": namespace}
+        manifest = {"apiVersion": API_VERSION, "kind": resource.kind, "metadata": metadata, "spec": spec}
+        return _written(await self.objects.create(resource, manifest, self.soon()))
+
+    async def blueprint(self, name: str, **files: str) -> Object:
+        """Creates a Blueprint with the files `<key>.yaml`, or replaces its files."""
+        spec = {"files": {f"{key}.yaml": text for key, text in files.items()}}
+        live = await self.get(BLUEPRINT, name)
+        if live is None:
+            return await self.create(BLUEPRINT, name, spec)
+        edit = [{"op": "replace", "path": "/spec", "value": spec}]
+        return _written(await self.objects.patch(BLUEPRINT, live, edit, self.soon()))
+
+    async def component(self, name: str, blueprint: str, **spec: Any) -> Object:
+        return await self.create(COMPONENT, name, {"sourceRef": {"blueprint": {"name": blueprint}}, **spec})
+
+    async def run_component(self, name: str) -> None:
+        """Resolves the source of a Component and stores it in the status, as a pass does."""
+        live = await self.get(COMPONENT, name)
+        assert live is not None
+        await self.store(live, await self.resolve(live))
+
+    async def resolve(self, component: Object) -> Source:
+        spec = ComponentSpec.model_validate(component["spec"])
+        source = await resolve(component["metadata"]["namespace"], spec, self.objects, self.soon())
+        assert isinstance(source, Source), source
+        return source
+
+    async def store(self, component: Object, source: Source) -> None:
+        path = f"/apis/{API_VERSION}/namespaces/default/components/{component['metadata']['name']}/status"
+        body = {**component, "status": {"sourceRef": source.status.model_dump()}}
+        answer = await self.client.put(path, json=body)
+        assert answer.status_code == 200, answer.text
+
+    async def get(self, resource: Resource, name: str, namespace: str = "default") -> Object | None:
+        found = await self.objects.get(resource, namespace, name, self.soon())
+        assert found is None or isinstance(found, dict), found
+        return found
+
+    async def list(self, resource: Resource) -> list[Object]:
+        found = await self.objects.list(resource, self.soon())
+        assert isinstance(found, list), found
+        return found
+
+    async def delete(self, resource: Resource, name: str) -> None:
+        answer = await self.client.delete(f"/apis/{API_VERSION}/namespaces/default/{resource.plural}/{name}")
+        assert answer.status_code in (200, 202), answer.text
+
+    async def versions(self) -> list[str]:
+        """Returns the content of the file a.yaml in each BlueprintVersion."""
+        return sorted(version["spec"]["files"].get("a.yaml", "") for version in await self.list(BLUEPRINT_VERSION))
+
+
+@cache
+def _crds() -> list[Object]:
+    """Generates the CRDs once, since every test needs them."""
+    return crds()
+
+
+def _written(answer: Any) -> Object:
+    assert isinstance(answer, dict), answer
+    return answer

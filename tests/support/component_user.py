@@ -1,0 +1,177 @@
+"""What a user of the Component operator does with kubectl, on any API server."""
+
+from __future__ import annotations
+
+from collections.abc import Awaitable, Callable
+from typing import Any
+
+import yaml
+
+from hooks.clock import Clock
+from hooks.component.model.names import API_VERSION, PREFIX
+from hooks.http import AsyncClient
+from hooks.kube.objects import Objects
+from hooks.meta.deadline import Deadline
+from hooks.meta.outcomes import Stale
+from hooks.meta.resources import Resource, Resources
+
+Object = dict[str, Any]
+
+
+class User:
+    """Applies, reads and deletes objects. `told` returns more about the operator, for a failing test."""
+
+    def __init__(
+        self, client: AsyncClient, clock: Clock, told: Callable[[], str] = str, manager: str = "kubectl"
+    ) -> None:
+        self.client = client
+        self.clock = clock
+        self._told = told
+        self._objects = Objects(client, clock, manager)
+
+    async def apply(self, *objects: Object | str) -> Object:
+        """Applies manifests, which can be YAML text. Returns the last object as the API server has it."""
+        live: Any = None
+        for item in objects:
+            for manifest in yaml.safe_load_all(item) if isinstance(item, str) else (item,):
+                resource = await self._resource(manifest["kind"])
+                if resource.namespaced:
+                    manifest["metadata"].setdefault("namespace", "default")
+                live = await self._objects.apply(resource, manifest, self._soon())
+                assert isinstance(live, dict), live
+        return live
+
+    async def get(self, kind: str, name: str, namespace: str = "default") -> Object | None:
+        resource = await self._find(kind)
+        if resource is None:
+            return None
+        found = await self._objects.get(resource, namespace if resource.namespaced else "", name, self._soon())
+        assert found is None or isinstance(found, dict), found
+        return found
+
+    async def live(self, kind: str, name: str, namespace: str = "default") -> Object:
+        """Returns an object that must exist."""
+        found = await self.get(kind, name, namespace)
+        assert found is not None, f"{kind} {namespace}/{name} does not exist"
+        return found
+
+    async def patch(self, kind: str, name: str, change: Object, namespace: str = "default") -> None:
+        """Makes a merge patch."""
+        live = await self.live(kind, name, namespace)
+        changed = await self._objects.patch(await self._resource(kind), live, change, self._soon())
+        assert isinstance(changed, dict), changed
+
+    async def delete(self, kind: str, name: str, namespace: str = "default") -> None:
+        """Deletes an object and does not wait until it is gone. Like kubectl, it deletes any version of the object."""
+        while True:
+            live = await self.live(kind, name, namespace)
+            answer = await self._objects.delete(await self._resource(kind), live, self._soon())
+            if not isinstance(answer, Stale):  # the operator may have written the status meanwhile
+                break
+        assert answer is None or isinstance(answer, dict), answer
+
+    async def until(self, condition: Callable[[], Awaitable[Any]], within: float = 60.0) -> None:
+        """Waits until a condition holds."""
+        began = self.clock.monotonic()
+        while not await condition():
+            waited = self.clock.monotonic() - began
+            if waited > within:
+                raise AssertionError(f"not within {within} s:\n{await self._components()}\n{self._told()}")
+            await self.clock.sleep(max(0.1, waited / 30))
+
+    async def until_gone(self, kind: str, name: str, namespace: str = "default", within: float = 60.0) -> None:
+        async def gone() -> bool:
+            return await self.get(kind, name, namespace) is None
+
+        await self.until(gone, within)
+
+    async def until_state(self, state: str, name: str, text: str = "", within: float = 60.0) -> str:
+        """Waits until the Component shows this state, or `State/Reason`, for its present spec.
+
+        Its message must contain the text. Returns the message.
+        """
+        wanted, _, reason = state.partition("/")
+        message = ""
+
+        async def shown() -> bool:
+            nonlocal message
+            live = await self.live("Component", name)
+            status = live.get("status", {})
+            condition = next(iter(status.get("conditions", ())), {})
+            message = condition.get("message", "")
+            current = status.get("observedGeneration") == live["metadata"]["generation"]
+            fits = status.get("state") == wanted and reason in ("", condition.get("reason"))
+            return current and fits and text in message
+
+        await self.until(shown, within)
+        return message
+
+    async def _resource(self, kind: str) -> Resource:
+        found = await self._find(kind)
+        assert found is not None, f"the API server does not serve {kind}"
+        return found
+
+    async def _find(self, kind: str) -> Resource | None:
+        for fresh in (False, True):
+            resources = await self._objects.resources(self._soon(), fresh)
+            assert isinstance(resources, Resources), resources
+            for resource in resources:
+                if resource.kind == kind:
+                    return resource
+        return None
+
+    async def _components(self) -> str:
+        found = await self._objects.list(await self._resource("Component"), self._soon())
+        return yaml.safe_dump([item.get("status") for item in found] if isinstance(found, list) else found)
+
+    def _soon(self) -> Deadline:
+        return Deadline(self.clock.monotonic() + 30)
+
+
+def blueprint(name: str, *manifests: str) -> Object:
+    """Returns a Blueprint with one file for each text."""
+    files = {f"{number}.yaml": text for number, text in enumerate(manifests)}
+    return {"apiVersion": API_VERSION, "kind": "Blueprint", "metadata": {"name": name}, "spec": {"files": files}}
+
+
+def component(name: str, **spec: Any) -> Object:
+    """Returns a Component whose source is the Blueprint of the same name."""
+    spec = {"sourceRef": {"blueprint": {"name": name}}, **spec}
+    return {"apiVersion": API_VERSION, "kind": "Component", "metadata": {"name": name}, "spec": spec}
+
+
+def marks(annotations: Object) -> Object:
+    """Returns the operator's annotations: `apply_order=1` becomes `apply-order`."""
+    return {f"{PREFIX}{name.replace('_', '-')}": str(value) for name, value in annotations.items()}
+
+
+def config_map(name: str, namespace: str = "", text: str = "hello", **annotations: object) -> str:
+    """Returns a ConfigMap. `adoption_policy="never"` becomes the operator's annotation adoption-policy."""
+    metadata = {"name": name, **({"namespace": namespace} if namespace else {}), "annotations": marks(annotations)}
+    return yaml.safe_dump({"apiVersion": "v1", "kind": "ConfigMap", "metadata": metadata, "data": {"text": text}})
+
+
+def definition(group: str, kind: str = "Widget", **annotations: object) -> str:
+    """Returns a CustomResourceDefinition for any content."""
+    plural = f"{kind.lower()}s"
+    schema = {"openAPIV3Schema": {"type": "object", "x-kubernetes-preserve-unknown-fields": True}}
+    crd = {
+        "apiVersion": "apiextensions.k8s.io/v1",
+        "kind": "CustomResourceDefinition",
+        "metadata": {"name": f"{plural}.{group}", "annotations": marks(annotations)},
+        "spec": {
+            "group": group,
+            "names": {"kind": kind, "plural": plural, "singular": kind.lower(), "listKind": f"{kind}List"},
+            "scope": "Namespaced",
+            "versions": [
+                {"name": "v1", "served": True, "storage": True, "schema": schema, "subresources": {"status": {}}}
+            ],
+        },
+    }
+    return yaml.safe_dump(crd)
+
+
+def instance(group: str, name: str, kind: str = "Widget", **annotations: object) -> str:
+    """Returns an object of the kind that `definition` defines."""
+    metadata = {"name": name, "annotations": marks(annotations)}
+    return yaml.safe_dump({"apiVersion": f"{group}/v1", "kind": kind, "metadata": metadata})

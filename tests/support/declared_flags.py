@@ -1,0 +1,38 @@
+"""The flags that the published API files declare for a request: booleans of the properties and of the query."""
+
+from __future__ import annotations
+
+from collections.abc import Iterator
+from typing import Any
+
+from tests.fakes.contract.oracle import FILES, find, load
+
+
+def declared_flags(method: str, path: str) -> tuple[set[str], set[str]]:
+    """Returns the flags in `properties`, and those in the query."""
+    operation = find(method, path)
+    assert operation is not None, f"{method} {path} is not declared"
+    pattern = operation.name.partition(" ")[2]
+    for file in sorted(FILES.glob("*.json")):
+        document = load(file.name)
+        call = document["paths"].get(pattern, {}).get(method.lower())
+        if call is not None:
+            query = {one["name"] for one in call.get("parameters", ()) if one.get("schema") == {"type": "boolean"}}
+            return set(_booleans(document, call)), query
+    raise AssertionError(f"{operation.name} is in no file")
+
+
+def _booleans(document: Any, call: Any) -> Iterator[str]:
+    for content in list(call.get("requestBody", {}).get("content", {}).values())[:1]:
+        properties = _members(document, content["schema"]).get("properties", {})
+        for name, member in _members(document, properties).items():
+            if member.get("type") == "boolean":
+                yield name
+
+
+def _members(document: Any, schema: Any) -> Any:
+    """Returns the members of an object, also of one that is declared by reference or in parts."""
+    if "$ref" in schema:
+        return _members(document, document["components"]["schemas"][schema["$ref"].rpartition("/")[2]])
+    parts = [_members(document, part) for part in schema.get("allOf", ())]
+    return {name: member for part in (*parts, schema.get("properties", {})) for name, member in part.items()}

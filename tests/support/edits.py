@@ -1,0 +1,161 @@
+"""Edits of specs: for every mutable field, new values and the request that the cloud must receive.
+
+The fields come from the declarations of the kinds. Values and requests are written by hand from the API's documentation
+(api §8), so that a wrong declaration fails. Tests of updates and of immutable fields share them.
+"""
+
+from __future__ import annotations
+
+from copy import deepcopy
+from typing import Any, NamedTuple
+
+from hooks.http import Response
+from tests.support import kinds
+from tests.support.checks import OWNER_TAG, settled
+from tests.support.house import House
+from tests.support.manifests import TARGETS, make, ref
+
+Object = dict[str, Any]
+MERGE = {"Content-Type": "application/merge-patch+json"}
+MUTABLE = [(kind, field) for kind in kinds.ALL for field in sorted(kinds.KINDS[kind].mutable)]
+"""Every field of every kind that a request can change."""
+VALUES: dict[tuple[str, str], tuple[Any, ...]] = {
+    ("Project", "description"): ("other words", "quite other words"),
+    ("Subnet", "dhcp.enabled"): (False, True),
+    ("ElasticIP", "billingPeriod"): ("Month", "Hour"),
+    ("BlockStorage", "sizeGB"): (50, 60),
+    ("CloudServer", "subnetReferences"): ([ref("shop"), ref("next")], [ref("next")]),
+    ("CloudServer", "securityGroupReferences"): ([ref("shop"), ref("next")], [ref("next")]),
+    ("CloudServer", "elasticIPReference"): (ref("next"), None, ref("shop")),
+    ("CloudServer", "dataVolumeReferences"): ([ref("next"), ref("third")], [ref("third")]),
+}
+"""At least two new values per field. Each differs from the one before it."""
+TAGS = (["blue-tag", "green-tag"], ["green-tag"])
+HOURLY = ("BlockStorage", "billingPeriod")
+"""The API can change this field, but accepts only one value."""
+EDITS = [edit for edit in MUTABLE if edit != HOURLY]
+
+
+def values(kind: str, field: str) -> tuple[Any, ...]:
+    """Returns values to change a field to. A new field needs at least two entries in `VALUES`."""
+    return TAGS if field == "tags" else VALUES[kind, field]
+
+
+def laid(field: str, value: Any) -> Object:
+    """Returns a spec, or part of one, with a copy of the value at a dotted field."""
+    value = deepcopy(value)
+    for step in reversed(field.split(".")):
+        value = {step: value}
+    return dict(value)
+
+
+def present(kind: str, field: str) -> Any:
+    """Returns the value that the subject has at the start."""
+    value: Any = kinds.subject(kind)["spec"]
+    for step in field.split("."):
+        value = (value or {}).get(step)
+    return value
+
+
+class Action(NamedTuple):
+    """A request that changes one list of a server (api §8.9)."""
+
+    name: str
+    add: str
+    remove: str
+
+
+ACTIONS = {
+    "subnetReferences": Action("associateDisassociateSubnets", "subnetsToAssociate", "subnetsToDisassociate"),
+    "securityGroupReferences": Action(
+        "associateDisassociateSecurityGroups", "securityGroupsToAssociate", "securityGroupsToDisassociate"
+    ),
+    "elasticIPReference": Action(
+        "associateDisassociateElasticIPs", "elasticIPsToAssociate", "elasticIPsToDisassociate"
+    ),
+    "dataVolumeReferences": Action("attachDetachDataVolumes", "volumesToAttach", "volumesToDetach"),
+}
+
+
+def _disk() -> Object:
+    """Returns the spec of a data volume."""
+    spec = {**kinds.subject("BlockStorage")["spec"], "bootable": False}
+    spec.pop("image")
+    return spec
+
+
+def spares(kind: str, *fields: str) -> list[Object]:
+    """Returns the additional objects that edits of these server fields refer to."""
+    found = {
+        "subnetReferences": [make("Subnet", "next", {**kinds.subject("Subnet")["spec"], "cidr": "192.168.2.0/24"})],
+        "securityGroupReferences": [make("SecurityGroup", "next", kinds.subject("SecurityGroup")["spec"])],
+        "elasticIPReference": [make("ElasticIP", "next", kinds.subject("ElasticIP")["spec"])],
+        "dataVolumeReferences": [make("BlockStorage", name, _disk()) for name in ("next", "third")],
+    }
+    return [item for field in fields if kind == "CloudServer" for item in found[field]]
+
+
+async def ready(house: House, kind: str, *fields: str) -> Object:
+    """Creates everything that the subject and edits of these fields need. Returns the subject, not yet applied."""
+    await house.apply(*kinds.needs(kind), *spares(kind, *fields))
+    await house.until(house.all_active)
+    return kinds.subject(kind)
+
+
+async def up(house: House, kind: str, *fields: str) -> str:
+    """Creates the subject and everything that edits of these fields need. Returns the ID of the subject's resource."""
+    await house.apply(await ready(house, kind, *fields))
+    await house.until(house.all_active)
+    return str((await house.status(kind, kinds.name(kind)))["resourceID"])
+
+
+async def edit(house: House, kind: str, field: str, value: Any) -> None:
+    await house.patch(kind, kinds.name(kind), {"spec": laid(field, value)})
+
+
+async def attempt(house: House, kind: str, spec: Object) -> Response:
+    """Patches the subject's spec and returns the API server's response, also if it rejects the patch."""
+    url = f"{house.path(kinds.subject(kind))}/{kinds.name(kind)}"
+    return await house.kube.patch(url, json={"spec": spec}, headers=MERGE)
+
+
+async def up_to_date(house: House, kind: str) -> bool:
+    """Checks that the subject is Active and Ready for the current generation."""
+    item = await house.get(kind, kinds.name(kind)) or {}
+    return settled(item) and item["status"]["observedGeneration"] == item["metadata"]["generation"]
+
+
+async def uris(house: House, field: str, value: Any) -> list[str]:
+    """Returns the cloud paths of the referenced objects' resources, sorted."""
+    target = TARGETS[field]
+    ids = [(await house.status(target, one["name"]))["resourceID"] for one in as_list(value)]
+    return sorted(row["uri"] for row in await house.resources(target) if row["id"] in ids)
+
+
+def as_list(value: Any) -> list[Any]:
+    if value is None:
+        return []
+    return value if isinstance(value, list) else [value]
+
+
+def cloud_has(house: House, kind: str, resource_id: str, field: str) -> Any:
+    """Returns the value of a field as the simulated cloud stores it. Tags and references come as sorted lists."""
+    house.simulator.world.settle()
+    one = house.simulator.world.store.find(resource_id)
+    assert one is not None
+    if field == "tags":
+        return sorted(tag for tag in one.tags or () if not OWNER_TAG.fullmatch(tag))
+    if field in TARGETS:
+        held = one.bound(TARGETS[field])
+        return sorted(other.uri for other in held if other is not one.hidden["boot"])
+    value: Any = one.properties
+    for step in kinds.KINDS[kind].by_name[field].at.path.split("."):
+        value = value[step]
+    return value
+
+
+async def in_cloud_words(house: House, field: str, value: Any) -> Any:
+    """Returns a value of the spec in the form that `cloud_has` returns."""
+    if field == "tags":
+        return sorted(value)
+    return await uris(house, field, value) if field in TARGETS else value

@@ -1,0 +1,68 @@
+"""Faults that make a whole tenant look empty although nothing is lost (cases 14), such as a misconfigured proxy."""
+
+from __future__ import annotations
+
+from typing import Any
+
+from hooks.simulator import token_path
+from tests.support import kinds
+from tests.support.checks import condition
+from tests.support.console import FORM
+from tests.support.house import House
+from tests.support.manifests import make
+
+Object = dict[str, Any]
+PROBLEM = {"type": "https://tools.ietf.org/html/rfc9110#section-15.5.5", "title": "Not Found", "status": 404}
+NOT_FOUND = {"status": 404, "body": PROBLEM, "headers": {"content-type": "application/problem+json"}}
+HTML = {"status": 404, "text": "<html><body><h1>404 page not found</h1></body></html>"}
+EMPTY = {"status": 200, "body": {"total": 0, "values": []}}
+ITEM = "/[0-9a-f]{24}$"
+EMPTY_TENANT: dict[str, list[Object]] = {
+    "html": [{"match": {"path": "/projects"}, "then": HTML}],
+    "problem": [{"match": {"path": "/projects"}, "then": NOT_FOUND}],
+    "bare": [{"match": {"path": "/projects"}, "then": {"status": 404}}],
+    "empty lists": [
+        {"match": {"method": "GET", "path": ITEM}, "then": NOT_FOUND},
+        {"match": {"method": "GET", "path": "/projects"}, "then": EMPTY},
+    ],
+}
+"""The faults for each variant. With `empty lists`, writes would still succeed."""
+REASON = {"html": "ApiUnreachable", "problem": "TenantUnreadable", "bare": "TenantUnreadable"}
+
+
+def reason(way: str) -> str:
+    return REASON.get(way, "TenantUnreadable")
+
+
+async def only_this_project(house: House) -> list[Object]:
+    """Returns faults that hide the project `shop` and its contents, but no other project."""
+    project = (await house.status("Project", "shop"))["resourceID"]
+    token = (await house.cloud.post(token_path(), data=FORM)).json()["access_token"]
+    listed = (await house.cloud.get("/projects", headers={"authorization": f"Bearer {token}"})).json()
+    others = [row for row in listed["values"] if row["metadata"]["id"] != project]
+    assert others != []
+    body = {"total": len(others), "values": others}
+    return [
+        {"match": {"path": f"/projects/{project}"}, "then": NOT_FOUND},
+        {"match": {"method": "GET", "path": "/projects$"}, "then": {"status": 200, "body": body}},
+    ]
+
+
+async def active_with_contents(house: House, kind: str, *more: Object) -> Object:
+    """Creates the subject in a project that contains something, since an empty project could really be gone."""
+    item = await kinds.prepared(house, kind)
+    vpc = [kinds.subject("VPC")] if kind == "Project" else []
+    await house.apply(item, *vpc, *more)
+    await house.until(house.all_active)
+    return await house.get(kind, kinds.name(kind)) or {}
+
+
+def another_project() -> Object:
+    return make("Project", "other-shop", {"tenant": "ARU-000001"})
+
+
+async def phase_and_conditions(house: House, kind: str) -> tuple[str, str, str, str]:
+    """Returns the subject's phase, the status and reason of Ready, and the status of Stalled."""
+    item = await house.get(kind, kinds.name(kind)) or {}
+    ready, stalled = condition(item, "Ready"), condition(item, "Stalled")
+    return item["status"]["phase"], ready["status"], ready["reason"], stalled["status"]

@@ -1,0 +1,55 @@
+"""Helpers for the behaviours S1 to S24 of the Go operator: the subject's state, and faults for its requests."""
+
+from __future__ import annotations
+
+from typing import Any
+
+from tests.support import kinds
+from tests.support.checks import phases
+from tests.support.house import House
+from tests.support.kinds import shown
+
+Object = dict[str, Any]
+SOON = {"ARUBA_LISTING_AGE": "10s"}
+REFUSAL = {
+    "title": "One or more validation errors occurred.",
+    "status": 400,
+    "errors": [{"field": "Tag", "message": "length must be at least 4"}],
+}
+
+
+async def standing(house: House, kind: str) -> str:
+    """Returns `<phase>/<reason>` of every phase condition that is True."""
+    true = [one for one in phases(await shown(house, kind)).values() if one["status"] == "True"]
+    return ", ".join(f"{one['type']}/{one['reason']}" for one in true if one["type"] != "ChangeRefused")
+
+
+async def until_standing(house: House, kind: str, wanted: str, within: float = 30) -> None:
+    async def reached() -> bool:
+        return await standing(house, kind) == wanted
+
+    await house.until(reached, within)
+
+
+def post_of(kind: str) -> Object:
+    """Matches create requests of a kind, for faults."""
+    return {"method": "POST", "path": kinds.collection(kind)}
+
+
+def item_of(kind: str, method: str) -> Object:
+    """Matches requests to single resources of a kind, for faults."""
+    return {"method": method, "path": f"/{kinds.KINDS[kind].collection.name}/[^/]+$"}
+
+
+def creates(call: Object, kind: str) -> bool:
+    """Checks whether a call tries to create the subject's resource."""
+    collection = call["method"] == "POST" and call["path"].endswith(f"/{kinds.KINDS[kind].collection.name}")
+    return collection and call["requestBody"]["metadata"]["name"] == kinds.name(kind)
+
+
+async def refused_create(house: House, kind: str) -> None:
+    """Lets the cloud reject the subject's first POST with field errors, and waits until the status shows it."""
+    item = await kinds.prepared(house, kind)
+    await house.faults({"match": post_of(kind), "times": 1, "then": {"status": 400, "body": REFUSAL}})
+    await house.apply(item)
+    await until_standing(house, kind, "Failed/ValidationFailed")

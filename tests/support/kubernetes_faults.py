@@ -1,0 +1,201 @@
+"""A faulty Kubernetes API: an ASGI app in front of the simulated one that counts and disturbs requests.
+
+`FaultyKubernetes.trouble` handles every request while it is set. Webhooks and Metacontroller share the faulty API. The
+test itself reads the API behind it.
+"""
+
+from __future__ import annotations
+
+import asyncio
+import json
+from collections.abc import Awaitable, Callable
+from typing import Any, NamedTuple
+from urllib.parse import parse_qs
+
+from hooks.http import AsyncClient
+from tests.support.house import KUBE, House
+from tests.support.loopback import App
+
+BEHIND_KUBE, OF_HOOKS = "behind.kube.test", "kube-of-hooks.test"
+Scope = dict[str, Any]
+Trouble = Callable[[App, Scope, Any, Any], Awaitable[None]]
+WRITES, READS = frozenset({"POST", "PUT", "PATCH", "DELETE"}), frozenset({"GET"})
+LATENCY = 1 / 256
+"""Seconds that each request takes, so that a loop without a pause takes time at all."""
+
+
+class Asked(NamedTuple):
+    """One request, with its virtual time in seconds."""
+
+    at: float
+    method: str
+    path: str
+    watch: bool
+    further: bool
+
+    @property
+    def name(self) -> str:
+        """The name of the requested object, empty for a collection."""
+        _, _, place = self.path.partition("/namespaces/")
+        return place.split("/")[2] if place.count("/") >= 2 else ""
+
+
+class LostError(Exception):
+    """Breaks the connection. The caller sees a network error."""
+
+
+class FaultyKubernetes:
+    """Replaces the Kubernetes API for everybody who uses this host name."""
+
+    def __init__(self, house: House, host: str = KUBE) -> None:
+        self.asked: list[Asked] = []
+        self.trouble: Trouble | None = None
+        self._house = house
+        self._host = host
+        self._app = house.kubernetes.app
+        house.net.hosts[BEHIND_KUBE] = self._app
+        house.net.hosts[host] = self
+        house.kube = AsyncClient(transport=house.net, base_url=f"http://{BEHIND_KUBE}", timeout=30)
+        self.drop()
+
+    async def __call__(self, scope: Scope, receive: Any, send: Any) -> None:
+        at, further = self._house.clock.monotonic(), "continue" in query(scope)
+        self.asked.append(Asked(at, scope["method"], scope["path"], is_watch(scope), further))
+        await asyncio.sleep(LATENCY)
+        handle = self.trouble or straight
+        await handle(self._app, scope, receive, send)
+
+    def begin(self, trouble: Trouble) -> None:
+        """Starts a fault and drops open connections, watches in particular."""
+        self.trouble = trouble
+        self.drop()
+
+    def end(self) -> None:
+        self.trouble = None
+        self.drop()
+
+    def drop(self) -> None:
+        for exchange in list(self._house.net.running.get(self._host, ())):
+            exchange.cut()
+
+    def busiest(self, since: float, span: float = 60.0) -> int:
+        """Returns the highest number of requests within any `span` of seconds."""
+        times = [asked.at for asked in self.asked if asked.at >= since]
+        return max((sum(at <= other < at + span for other in times) for at in times), default=0)
+
+
+def query(scope: Scope) -> dict[str, list[str]]:
+    return parse_qs(scope["query_string"].decode())
+
+
+def is_watch(scope: Scope) -> bool:
+    return query(scope).get("watch") == ["true"]
+
+
+async def straight(app: App, scope: Scope, receive: Any, send: Any) -> None:
+    await app(scope, receive, send)
+
+
+async def lost(app: App, scope: Scope, receive: Any, send: Any) -> None:
+    raise LostError
+
+
+async def silent(app: App, scope: Scope, receive: Any, send: Any) -> None:
+    """Does not answer until the caller gives up."""
+    while (await receive())["type"] != "http.disconnect":
+        pass
+
+
+async def done_and_lost(app: App, scope: Scope, receive: Any, send: Any) -> None:
+    """Performs the request and loses the response."""
+    if not is_watch(scope):
+        await app(scope, receive, _nothing)
+    raise LostError
+
+
+def late(seconds: float) -> Trouble:
+    """Performs the request after a delay, even if the caller has given up."""
+
+    async def handle(app: App, scope: Scope, receive: Any, send: Any) -> None:
+        await asyncio.sleep(seconds)
+        await app(scope, receive, send)
+
+    return handle
+
+
+def refused(
+    code: int,
+    reason: str,
+    methods: frozenset[str] = WRITES | READS,
+    *,
+    text: str = "",
+    said: str = "in trouble",
+    work: bool = False,
+    retry_after: str = "",
+) -> Trouble:
+    """Answers with a Status that has the message `said`, or with a proxy's text. `work`: the request is performed."""
+    status = {"kind": "Status", "apiVersion": "v1", "status": "Failure", "code": code, "reason": reason, "details": {}}
+    body = (text or json.dumps({**status, "message": said})).encode()
+    headers = [(b"content-type", b"text/html" if text else b"application/json")]
+    headers += [(b"retry-after", retry_after.encode())] if retry_after else []
+
+    async def handle(app: App, scope: Scope, receive: Any, send: Any) -> None:
+        if scope["method"] not in methods:
+            await app(scope, receive, send)
+            return
+        if work and not is_watch(scope):
+            await app(scope, receive, _nothing)
+        await send({"type": "http.response.start", "status": code, "headers": headers})
+        await send({"type": "http.response.body", "body": body})
+
+    return handle
+
+
+async def _nothing(message: Any) -> None:
+    """Drops the response."""
+
+
+async def expired(app: App, scope: Scope, receive: Any, send: Any) -> None:
+    """Rejects every watch and every further page because the version has expired."""
+    late = is_watch(scope) or "continue" in query(scope)
+    await (refused(410, "Expired") if late else straight)(app, scope, receive, send)
+
+
+async def no_more_pages(app: App, scope: Scope, receive: Any, send: Any) -> None:
+    """Returns the first page of a list and fails for all others."""
+    further = "continue" in query(scope)
+    await (refused(500, "InternalError") if further else straight)(app, scope, receive, send)
+
+
+async def no_watch(app: App, scope: Scope, receive: Any, send: Any) -> None:
+    """Ends watches as soon as they start: caches see no changes, while everything else works."""
+    if not is_watch(scope):
+        await app(scope, receive, send)
+        return
+    await send({"type": "http.response.start", "status": 200, "headers": []})
+    await send({"type": "http.response.body", "body": b""})
+
+
+async def dumb_watch(app: App, scope: Scope, receive: Any, send: Any) -> None:
+    """Accepts watches and sends no events: caches become older and older without an error."""
+    if not is_watch(scope):
+        await app(scope, receive, send)
+        return
+    await send({"type": "http.response.start", "status": 200, "headers": []})
+    await silent(app, scope, receive, send)
+
+
+def refuse(house: House, refuses: Callable[[Scope], bool]) -> App:
+    """Makes the Kubernetes API answer matching requests with 403 `may not`. Returns the API as it was before."""
+    api, deny = house.net.hosts[KUBE], refused(403, "Forbidden", said="may not")
+
+    async def handle(scope: Scope, receive: Any, send: Any) -> None:
+        await (deny if refuses(scope) else straight)(api, scope, receive, send)
+
+    house.net.hosts[KUBE] = handle
+    return api
+
+
+def is_selection(scope: Scope) -> bool:
+    """Whether the request lists objects by label."""
+    return "labelSelector" in query(scope)

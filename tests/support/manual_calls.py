@@ -1,0 +1,112 @@
+"""Calls webhooks directly, with any version of the parent object and to any replica.
+
+The complete system prepares the subject. Then Metacontroller is disconnected and the test takes its place.
+"""
+
+from __future__ import annotations
+
+import json
+from collections.abc import AsyncIterator
+from contextlib import asynccontextmanager
+from typing import Any, NamedTuple
+
+from hooks.http import AsyncClient
+from tests.support import kinds
+from tests.support.house import API, HOOKS, PLURALS, House
+from tests.support.running_house import running_house
+
+Object = dict[str, Any]
+HAND = "hand.test"
+
+
+class Answer(NamedTuple):
+    """A webhook's response. `body` is the reply of a 200, or the error of any other code."""
+
+    code: int
+    body: Object
+
+    @property
+    def status(self) -> Object:
+        return dict(self.body["status"])
+
+
+class Caller:
+    """Takes Metacontroller's place for one object."""
+
+    def __init__(self, house: House, kind: str, name: str) -> None:
+        self.house = house
+        self.kind = kind
+        self._url = f"{API}/namespaces/default/{PLURALS[kind]}/{name}"
+        self._hooks = AsyncClient(transport=house.net, timeout=None)
+
+    async def parent(self) -> Object:
+        """Returns the live object."""
+        return dict((await self.house.kube.get(self._url)).json())
+
+    async def call(self, hook: str, parent: Object, host: str = HAND) -> Answer:
+        url = f"http://{host}/v2/{PLURALS[self.kind]}/{hook}"
+        body = {"controller": {}, "parent": parent, "children": {}, "related": await self._related()}
+        answer = await self._hooks.post(url, json={**body, "finalizing": hook == "finalize"})
+        return Answer(answer.status_code, answer.json())
+
+    async def sync(self, host: str = HAND) -> Answer:
+        return await self.call("sync", await self.parent(), host)
+
+    async def keep(self, status: Object) -> None:
+        """Writes a status as Metacontroller does."""
+        live = await self.parent()
+        answer = await self.house.kube.put(f"{self._url}/status", json={**live, "status": status})
+        assert answer.status_code == 200, answer.text
+
+    async def until_mark(self, text: str) -> None:
+        """Calls sync and stores the status until the create-pending annotation begins with `text`."""
+        for _ in range(10):
+            if str(self.mark(await self.parent())).startswith(text):
+                return
+            answer = await self.sync()
+            if answer.code == 200:
+                await self.keep(answer.status)
+        raise AssertionError(json.dumps(await self.parent()))
+
+    @staticmethod
+    def mark(parent: Object) -> str:
+        return str(parent["metadata"].get("annotations", {}).get("arubacloud.com/create-pending", ""))
+
+    async def _related(self) -> dict[str, dict[str, Object]]:
+        """Returns all objects. The webhooks pick the ones they need."""
+        group: dict[str, dict[str, Object]] = {}
+        for item in await self.house.objects():
+            meta = item["metadata"]
+            group.setdefault(f"{item['kind']}.arubacloud.com/v1alpha1", {})[f"{meta['namespace']}/{meta['name']}"] = (
+                item
+            )
+        return group
+
+
+@asynccontextmanager
+async def manual_calls(kind: str, settled: bool = False, **options: Any) -> AsyncIterator[Caller]:
+    """Disconnects Metacontroller and yields a `Caller` for the subject.
+
+    With `settled` the subject is Active, otherwise it has only been applied.
+    """
+    async with running_house(**options) as house:
+        if settled:
+            await kinds.active(house, kind)
+        else:
+            await kinds.prepared(house, kind)
+        house.net.cut(HOOKS)
+        house.start_hooks(HAND)
+        if not settled:
+            await house.apply(kinds.subject(kind))
+        yield Caller(house, kind, kinds.name(kind))
+
+
+def kill_operator(house: House) -> None:
+    """Kills the only replica with everything in its memory. The cloud still performs requests that were sent."""
+    house.net.cut(HOOKS)
+    house.operator.gate.cut_off()
+
+
+def restart_operator(house: House) -> None:
+    """Starts a new replica without any memory."""
+    house.operator = house.start_hooks()

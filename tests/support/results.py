@@ -1,0 +1,105 @@
+"""Compares the result of each shared scenario with results.json.
+
+The result consists of the cloud's resources and writes, and the phases of every object. `python -m
+tests.support.results --write` updates the file from a run in the simulated system.
+
+The result must be the same on every backend, so only what the contract fixes is compared: which writes, not when; no
+phases that a fast cloud can skip. A server's own updates are left out: whether its volume is detached first depends on
+which of two deletions is seen first.
+"""
+
+from __future__ import annotations
+
+import asyncio
+import json
+import sys
+from collections import Counter
+from pathlib import Path
+from typing import Any
+
+import looptime
+
+from hooks.aruba.kinds import discover
+from tests.support.house import House, running_house
+from tests.support.shared_scenarios import SCENARIOS
+from tests.support.watch_events import Event, watching
+
+Object = dict[str, Any]
+FILE = Path(__file__).with_name("results.json")
+COLLECTIONS = {kind.collection.name: kind.names.kind for kind in discover()}
+FIXED = ("Creating", "Active", "Updating", "Deleting", "Deleted", "Failed")
+"""Phases that do not depend on the pace. Pending, Provisioning and WaitingCondition can be too short to be seen."""
+LEFT_OUT = ("CloudServer", "Updating")
+
+
+async def check_result(house: House, name: str) -> None:
+    """Runs one scenario and compares its result with results.json."""
+    found = await result(house, name)
+    assert found == expected()[name], json.dumps(found, indent=1)
+
+
+def expected() -> dict[str, Object]:
+    return dict(json.loads(FILE.read_text()))
+
+
+async def result(house: House, name: str) -> Object:
+    """Runs a scenario and summarizes it in the same way on every backend."""
+    async with watching(house) as events:
+        await SCENARIOS[name](house)
+    rows, writes = await house.resources(everything=True), await house.writes()
+    return {
+        "writes": dict(sorted(Counter(word for call in writes if (word := _write(call))).items())),
+        "refused": sum(1 for call in writes if (call["status"] or 599) >= 400),
+        "resources": sorted(f"{row['kind']} {row['name']}" for row in rows),
+        "left": sorted(f"{row['kind']} {row['name']}" for row in rows if not row["deletedAt"]),
+        "objects": _walks(events),
+    }
+
+
+def _write(call: Object) -> str:
+    """Returns a name such as `POST VPC`. Actions have their own name and count only if they add something."""
+    *_, before, last = call["path"].split("/")
+    if last in COLLECTIONS:
+        return f"{call['method']} {COLLECTIONS[last]}"
+    if before in COLLECTIONS:
+        return f"{call['method']} {COLLECTIONS[before]}"
+    adds = any(value for field, value in call["requestBody"].items() if field.endswith(("ToAttach", "ToAssociate")))
+    return f"POST {last}" if adds else ""
+
+
+def _walks(events: list[Event]) -> dict[str, list[str]]:
+    """Groups the objects by the phases that they passed."""
+    phases: dict[str, list[str]] = {}
+    for event in events:
+        walk = phases.setdefault(event.key, [])
+        if event.phase in FIXED and (event.item["kind"], event.phase) != LEFT_OUT and walk[-1:] != [event.phase]:
+            walk.append(event.phase)
+    ways: dict[str, list[str]] = {}
+    for key in sorted(phases):
+        ways.setdefault(" ".join(phases[key]), []).append(key)
+    return ways
+
+
+async def _all() -> dict[str, Object]:
+    found = {}
+    for name in SCENARIOS:
+        async with running_house() as house:
+            found[name] = await result(house, name)
+    return found
+
+
+def main() -> None:
+    """Runs all scenarios and exits with 1 if a result differs from results.json. `--write` updates the file."""
+    with asyncio.Runner(loop_factory=looptime.new_event_loop) as runner:
+        found = runner.run(_all())
+    if "--write" in sys.argv[1:]:
+        lives = (
+            f' "{name}": {{\n' + ",\n".join(f'  "{k}": {json.dumps(v)}' for k, v in one.items()) + "\n }"
+            for name, one in found.items()
+        )
+        FILE.write_text("{\n" + ",\n".join(lives) + "\n}\n")
+    sys.exit(found != expected())
+
+
+if __name__ == "__main__":
+    main()

@@ -1,0 +1,47 @@
+"""Like `running_house` of house.py, but the test fails if the webhooks are called in an endless loop.
+
+In virtual time a loop of status writes takes no time, so the test would hang instead of failing.
+"""
+
+from __future__ import annotations
+
+from collections.abc import AsyncIterator
+from contextlib import asynccontextmanager
+from typing import Any
+
+from hooks.http import ConnectError, Request, Response
+from tests.support import house as whole
+from tests.support.house import HOOKS, House
+
+MOST = 150
+"""The highest number of webhook calls at one moment. A set of ten objects needs less than half of it."""
+
+
+class _LoopGuard:
+    """Rejects webhook calls when too many arrive at one moment."""
+
+    def __init__(self, house: House) -> None:
+        self.struck = ""
+        self._house, self._pass_on = house, house.net.handle_async_request
+        self._moment, self._count = -1.0, 0
+
+    async def __call__(self, request: Request) -> Response:
+        if request.url.host == HOOKS:
+            self._count = self._count + 1 if self._moment == self._house.clock.monotonic() else 1
+            self._moment = self._house.clock.monotonic()
+            if self._count > MOST or self.struck:
+                self.struck = self.struck or f"{request.url} at {self._house.clock.now()}"
+                raise ConnectError("too many hook calls at one moment", request=request)
+        return await self._pass_on(request)
+
+
+@asynccontextmanager
+async def running_house(**options: Any) -> AsyncIterator[House]:
+    """Starts a complete system. The test fails if its webhooks are called in an endless loop."""
+    async with whole.running_house(**options) as house:
+        guard = _LoopGuard(house)
+        house.net.handle_async_request = guard  # type: ignore[method-assign]
+        try:
+            yield house
+        finally:
+            assert not guard.struck, f"a loop of passes without a rest: {guard.struck}\n{await house.told()}"

@@ -1,0 +1,35 @@
+"""A second cluster with its own operator that uses the same cloud account, and ways to copy the first one's objects."""
+
+from __future__ import annotations
+
+from collections.abc import AsyncIterator
+from contextlib import asynccontextmanager
+from typing import Any
+
+from tests.support import house as whole
+from tests.support.house import CLOUD, PLURALS, House
+
+Object = dict[str, Any]
+GROUP = "arubacloud.com"
+
+
+@asynccontextmanager
+async def second_cluster(first: House, **environ: str) -> AsyncIterator[House]:
+    """Starts another cluster with its own operator, the same cloud and the same API key."""
+    async with whole.running_house(seed=first.seed + 7, environ=environ) as other:
+        other.simulator = first.simulator
+        other.net.hosts[CLOUD] = first.simulator.app
+        yield other
+
+
+async def restore_database(source: House, target: House) -> None:
+    """Copies all objects with UID and status, as a restored etcd snapshot has them."""
+    for item in await source.objects():
+        target.kubernetes._store.put(f"{PLURALS[item['kind']]}.{GROUP}", item)
+
+
+async def apply_backup(source: list[Object], target: House) -> None:
+    """Applies what `kubectl get -o yaml` showed: Kubernetes gives each object a new UID and no status."""
+    for item in source:
+        kept = {key: item["metadata"].get(key, {}) for key in ("name", "namespace", "annotations", "labels")}
+        await target.apply({**{key: item[key] for key in ("apiVersion", "kind", "spec")}, "metadata": kept})

@@ -1,0 +1,148 @@
+"""Replaces responses of the simulated cloud per object, also with bodies that its admin faults cannot send.
+
+One test can check many responses in parallel, with one object for each.
+"""
+
+from __future__ import annotations
+
+import asyncio
+import json
+from collections import defaultdict
+from typing import Any
+
+from starlette.responses import JSONResponse, Response
+
+from tests.support import kinds
+from tests.support.checks import condition
+from tests.support.house import CLOUD, House
+
+Object = dict[str, Any]
+WRITES = ("POST", "PUT", "DELETE")
+
+
+class Cut(Exception):
+    """Ends the connection without a response."""
+
+
+class StubbedCloud:
+    """`answers` maps an object, by cloud name or ID, to the response for its writes.
+
+    A response has the form of an admin fault's `then`; `bytes` sets a raw body. `met` records the times of these
+    writes. `reads` is the response to every GET, if set. All other requests reach the simulated cloud.
+    """
+
+    def __init__(self, house: House) -> None:
+        self.answers: dict[str, Object] = {}
+        self.reads: Object | None = None
+        self.met: dict[str, list[float]] = defaultdict(list)
+        self._cloud = house.net.hosts[CLOUD]
+        house.net.hosts[CLOUD] = self
+
+    async def __call__(self, scope: Any, receive: Any, send: Any) -> None:
+        body = (await receive())["body"]
+
+        async def again() -> Object:
+            return {"type": "http.request", "body": body, "more_body": False}
+
+        then = self._replaced(scope, body) if scope["method"] in WRITES else self.reads
+        answer = self._cloud if then is None else answer_of(then)
+        await answer(scope, again, send)
+
+    def _replaced(self, scope: Any, body: bytes) -> Object | None:
+        found = {*scope["path"].split("/"), named(body)} & self.answers.keys()
+        for name in found:
+            self.met[name].append(asyncio.get_running_loop().time())
+            return self.answers[name]
+        return None
+
+
+def named(body: bytes) -> str:
+    """Returns the resource name in a request body."""
+    try:
+        request = json.loads(body)
+    except ValueError:
+        return ""
+    metadata = request.get("metadata") if isinstance(request, dict) else None
+    return str(metadata.get("name")) if isinstance(metadata, dict) else ""
+
+
+def answer_of(then: Object) -> Response:
+    if "drop" in then:
+        raise Cut
+    status, headers = then["status"], then.get("headers", {})
+    if "body" in then:
+        return JSONResponse(then["body"], status, headers)
+    content = then.get("bytes", then.get("text", "").encode())
+    return Response(content, status, headers)
+
+
+class ObjectPerResponse:
+    """Creates one object of a kind for each response to test."""
+
+    def __init__(self, house: House, kind: str, answers: dict[str, Object]) -> None:
+        self.house, self.kind, self.answers = house, kind, answers
+        self.front = StubbedCloud(house)
+        self.names = {answer: f"case-{number:02}" for number, answer in enumerate(answers)}
+
+    async def shown(self, answer: str) -> Object:
+        name = self.names[answer]
+        found = [x for x in await self.house.objects() if (x["kind"], x["metadata"]["name"]) == (self.kind, name)]
+        return found[0] if found else {}
+
+    async def id(self, answer: str) -> str:
+        return str((await self.shown(answer)).get("status", {}).get("resourceID", ""))
+
+    async def ready(self, answer: str) -> Object:
+        return condition(await self.shown(answer), "Ready")
+
+    async def apply(self) -> None:
+        await kinds.prepared(self.house, self.kind)
+        if self.kind == "CloudServer":
+            await self.house.apply(another_subnet(), *map(boot_volume, range(len(self.names))))
+            await self.house.until(self.house.all_active)
+        await self.house.apply(*(one_of_many(self.kind, number) for number in range(len(self.names))))
+
+    async def meet(self, by_id: bool) -> None:
+        """Starts to send each object its response."""
+        for answer, name in self.names.items():
+            self.front.answers[await self.id(answer) if by_id else name] = self.answers[answer]
+
+    async def edit(self, answer: str, text: str = "first") -> None:
+        """Changes the spec in a way that the cloud would accept. For a server that is an action."""
+        refs = kinds.subject("CloudServer")["spec"]["subnetReferences"]
+        more = [*refs, {**refs[0], "name": "shop-two"}] if text == "first" else refs
+        spec = {"subnetReferences": more} if self.kind == "CloudServer" else {"tags": [text]}
+        await self.house.patch(self.kind, self.names[answer], {"spec": spec})
+
+    async def delete(self, answer: str) -> None:
+        await self.house.delete(self.kind, self.names[answer])
+
+    async def tries(self, answer: str) -> list[float]:
+        """Returns the times of all requests that got this response."""
+        return self.front.met.get(self.names[answer]) or self.front.met[await self.id(answer)]
+
+
+def one_of_many(kind: str, number: int) -> Object:
+    """Returns the subject with another name, and with its own copy of what it cannot share."""
+    item = kinds.subject(kind)
+    item["metadata"]["name"] = f"case-{number:02}"
+    if kind == "Subnet":
+        item["spec"]["cidr"] = f"192.168.{100 + number}.0/24"
+    if kind == "SecurityRule":
+        item["spec"]["target"] = {"type": "Ip", "value": f"10.{number}.0.0/16"}
+    if kind == "CloudServer":
+        item["spec"]["bootVolumeReference"]["name"] = f"boot-{number:02}"
+        del item["spec"]["elasticIPReference"]
+    return item
+
+
+def boot_volume(number: int) -> Object:
+    volume = kinds.subject("BlockStorage")
+    volume["metadata"]["name"] = f"boot-{number:02}"
+    return volume
+
+
+def another_subnet() -> Object:
+    subnet = kinds.subject("Subnet", cidr="192.168.2.0/24")
+    subnet["metadata"]["name"] = "shop-two"
+    return subnet

@@ -1,0 +1,101 @@
+"""A system in Vault mode with two tenants that have their own credentials, and annotations for their Namespaces."""
+
+from __future__ import annotations
+
+from collections.abc import AsyncIterator
+from contextlib import asynccontextmanager
+from copy import deepcopy
+from typing import Any
+
+from tests.support import kinds
+from tests.support.checks import condition
+from tests.support.house import GROUP, PLURALS, House
+from tests.support.running_house import running_house
+from tests.support.vault import FakeVault, of_vault
+
+Object = dict[str, Any]
+OWN, OTHER = "ARU-000001", "t-200"
+"""The tenant of the subjects in `kinds`, and another one."""
+CLIENTS = {OWN: "one", OTHER: "two"}
+MERGE = {"Content-Type": "application/merge-patch+json"}
+TENANTS, GRANTED = "arubacloud.com/tenants", "arubacloud.com/allow-references-from"
+
+
+@asynccontextmanager
+async def two_tenants(**environ: str) -> AsyncIterator[House]:
+    """Starts a system in Vault mode. Client `one` belongs to OWN, `two` to OTHER; neither sees the other's projects."""
+    vault = FakeVault(**{OWN: ("one", "s1"), OTHER: ("two", "s2")})
+    async with running_house(**of_vault(vault, **environ)) as house:
+        await house.admin("POST", "tokens", {"clients": {"one": "s1", "two": "s2"}})
+        yield house
+
+
+async def say(house: House, namespace: str, **annotations: str | None) -> None:
+    """Annotates a Namespace: `tenants` it may use, `allow_references_from` other Namespaces."""
+    await house.namespace(namespace)
+    named = {f"{GROUP}/{key.replace('_', '-')}": value for key, value in annotations.items()}
+    patch = {"metadata": {"annotations": named}}
+    answer = await house.kube.patch(f"/api/v1/namespaces/{namespace}", json=patch, headers=MERGE)
+    assert answer.status_code == 200, answer.text
+
+
+async def tell(house: House, kind: str, **annotations: str | None) -> None:
+    """Annotates the subject, as everybody with write access to it can."""
+    named = {f"{GROUP}/{key.replace('_', '-')}": value for key, value in annotations.items()}
+    await house.patch(kind, kinds.name(kind), {"metadata": {"annotations": named}})
+
+
+async def ready(house: House, kind: str, namespace: str = "default") -> str:
+    """Returns the reason of the subject's Ready condition."""
+    item = await house.get(kind, kinds.name(kind), namespace) or {}
+    return str(condition(item, "Ready").get("reason"))
+
+
+async def until_ready(house: House, kind: str, reason: str, namespace: str = "default", within: float = 40) -> Object:
+    """Waits until Ready has this reason and returns the object."""
+
+    async def is_so() -> bool:
+        return await ready(house, kind, namespace) == reason
+
+    await house.until(is_so, within=within)
+    return await house.get(kind, kinds.name(kind), namespace) or {}
+
+
+async def last(house: House) -> int:
+    """Returns the number of the last call to the cloud, including token requests."""
+    rows = await house.admin("GET", "calls")
+    return int(rows[-1]["n"]) if rows else 0
+
+
+async def everything_since(house: House, n: int) -> list[Object]:
+    """Returns all later calls, including token requests."""
+    return list(await house.admin("GET", f"calls?since={n}"))
+
+
+def refused(item: Object, reason: str) -> None:
+    """Checks that the operator refused the spec before any request and that a person must act.
+
+    Only an object without a resource fails.
+    """
+    phase = "Active" if item["status"].get("resourceID") else "Failed"
+    assert item["status"]["phase"] == phase
+    told = condition(item, phase)
+    assert (told["status"], told["reason"]) == ("True", "IntentionValidationFailed")
+    found = condition(item, "Ready")
+    assert (found["status"], found["reason"]) == ("False", reason)
+    assert condition(item, "Stalled")["status"] == "True"
+
+
+def moved(item: Object, namespace: str) -> Object:
+    """Returns the object in another Namespace. Its references stay the same."""
+    item = deepcopy(item)
+    item["metadata"]["namespace"] = namespace
+    return item
+
+
+def past_the_schema(house: House, item: Object, **spec: Any) -> None:
+    """Stores values that the API server would reject, as an older schema might have accepted them."""
+    changed = deepcopy(item)
+    changed["spec"] |= spec
+    changed["metadata"]["generation"] += 1
+    house.kubernetes._store.put(f"{PLURALS[item['kind']]}.{GROUP}", changed)

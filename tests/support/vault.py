@@ -1,0 +1,69 @@
+"""A simulated Vault with secrets by tenant and configurable failures, in virtual time."""
+
+from __future__ import annotations
+
+from typing import Any
+
+from hooks.aruba.credentials.access import Access, Denied, Down, Lease, Missing, Refused
+
+ENVIRON = {
+    "ARUBA_VAULT_ENABLED": "true",
+    "ARUBA_VAULT_ADDRESS": "http://vault.test:8200",
+    "ARUBA_ROLE_ID": "role-of-the-tests",
+    "ARUBA_ROLE_SECRET": "secret-of-the-tests",
+    "ARUBA_CLIENT_ID": "",
+    "ARUBA_CLIENT_SECRET": "",
+}
+"""Settings for Vault mode without direct credentials."""
+
+
+class FakeVault:
+    """Replaces `hooks.aruba.credentials.vault`. `secrets` maps tenants to client ID and secret."""
+
+    def __init__(self, **secrets: tuple[str, str]) -> None:
+        self.secrets = {name.replace("_", "-"): pair for name, pair in secrets.items()}
+        self.denied: set[str] = set()
+        self.down = ""
+        self.refuses = ""
+        self.asked: list[str] = []
+        """All calls: `login`, `renew`, `valid`, or the tenant whose secret was read."""
+        self.ended: set[str] = set()
+        """Tokens that are no longer valid."""
+        self.lease = 3600.0
+
+    def login(self, access: Access) -> Lease:
+        self._call("login")
+        if self.refuses:
+            raise Refused(self.refuses)
+        return Lease(f"token-{self.asked.count('login')}", self.lease, True)
+
+    def renew(self, access: Access, lease: Lease) -> Lease | None:
+        self._call("renew")
+        return None if lease.token in self.ended else lease
+
+    def valid(self, access: Access, token: str) -> bool:
+        self._call("valid")
+        return token not in self.ended
+
+    def read(self, access: Access, token: str, tenant: str) -> tuple[str, str]:
+        self._call(tenant)
+        if tenant in self.denied or token in self.ended:
+            raise Denied(f"no permission to read {access.place(tenant)}")
+        if tenant not in self.secrets:
+            raise Missing(f"there is no secret {access.place(tenant)}")
+        return self.secrets[tenant]
+
+    @property
+    def reads(self) -> list[str]:
+        """The tenants whose secrets were read, in order."""
+        return [one for one in self.asked if one not in ("login", "renew", "valid")]
+
+    def _call(self, what: str) -> None:
+        self.asked.append(what)
+        if self.down:
+            raise Down(self.down)
+
+
+def of_vault(vault: FakeVault, **environ: str) -> dict[str, Any]:
+    """Returns options for `running_house`. The test must register the clients of the secrets in the simulated cloud."""
+    return {"vault": vault, "environ": {**ENVIRON, **environ}}

@@ -1,0 +1,185 @@
+"""Recorded error bodies: the class of each, and the text that users see (api §5.3, §5.5)."""
+
+from __future__ import annotations
+
+import json
+from typing import Any
+
+import pytest
+
+from hooks.aruba.cloud.errors import classify
+from hooks.aruba.model.failure import Cause, Failure
+
+Object = dict[str, Any]
+PROBLEM = {"content-type": "application/problem+json"}
+TRACE = "00-86dd2c3651e19162ea8007a9c961c43a-a89dcb232bcfacd4-00"
+MANY = "One or more validation errors occurred."
+RFC = "https://tools.ietf.org/html/rfc9110#section-15.5"
+
+
+def classified(body: Object, status: int = 0) -> Failure:
+    return classify(status or body["status"], PROBLEM, json.dumps(body).encode())
+
+
+def invalid(errors: Any, title: str = MANY) -> Object:
+    """The error body from Aruba's documentation, with these errors."""
+    return {
+        "type": f"{RFC}.1",
+        "title": title,
+        "status": 400,
+        "instance": "projects/P/providers/Aruba.Network/vpcs",
+        "traceId": TRACE,
+        "errors": errors,
+    }
+
+
+def refused(detail: str) -> Object:
+    """An error body without `errors`."""
+    kind = "https://httpstatuses.io/400"
+    return {"type": kind, "title": "Bad Request", "status": 400, "detail": detail, "traceId": TRACE}
+
+
+REGION = "Name: Location Value: string not found."
+SHAPES = {
+    "1": ([{"field": "Name", "message": "Location Value: string not found."}], Cause.SEMANTIC, REGION),
+    "2": ([{"fieldName": "Status", "errorMessage": "Invalid status"}], Cause.NOT_READY, "Status: Invalid status"),
+    "3": (
+        [{"propertyName": "CronExpression", "errorMessage": "invalid cron format"}],
+        Cause.SEMANTIC,
+        "CronExpression: invalid cron format",
+    ),
+    "4": ({"Tag": ["length must be at least 4"]}, Cause.SEMANTIC, "Tag: length must be at least 4"),
+}
+
+
+@pytest.mark.parametrize("shape", SHAPES)
+def test_each_recorded_shape_of_errors_gives_the_same_text(shape: str) -> None:
+    errors, cause, line = SHAPES[shape]
+    assert classified(invalid(errors)) == Failure(
+        cause,
+        f"{MANY[:-1]}: Validation: {line} (HTTP 400, trace {TRACE})",
+        status=400,
+        title=MANY,
+        detail=f"Validation: {line}",
+        trace=TRACE,
+        sent=False,
+    )
+
+
+EXAMPLES = {
+    "404": (
+        {"type": f"{RFC}.5", "title": "Not Found", "status": 404, "traceId": "00-...-00"},
+        Cause.GONE,
+        "Not Found (HTTP 404, trace 00-...-00)",
+        False,
+    ),
+    "403": (
+        {
+            "type": f"{RFC}.4",
+            "title": "Forbidden",
+            "status": 403,
+            "detail": "User is not authorized to perform the operation on the resource.",
+        },
+        Cause.FORBIDDEN,
+        "Forbidden: User is not authorized to perform the operation on the resource. (HTTP 403)",
+        False,
+    ),
+    "500": (
+        {"title": "Internal Server Error", "status": 500, "traceId": TRACE},
+        Cause.TECHNICAL,
+        f"Internal Server Error (HTTP 500, trace {TRACE})",
+        True,
+    ),
+}
+
+
+@pytest.mark.parametrize("example", EXAMPLES)
+def test_recorded_bodies_of_other_codes(example: str) -> None:
+    body, cause, text, sent = EXAMPLES[example]
+    failure = classified(body)
+    assert (failure.cause, failure.text, failure.sent) == (cause, text, sent)
+    assert (failure.title, failure.detail) == (body["title"], body.get("detail", ""))
+
+
+def test_a_gateway_error_without_a_body_gets_a_default_title() -> None:
+    failure = classify(502, {}, b"")
+    assert (failure.cause, failure.title, failure.text) == (
+        Cause.TECHNICAL,
+        "Unknown API error",
+        "Unknown API error (HTTP 502)",
+    )
+
+
+BARE = (
+    "project can't be deleted due to the presence of resources",
+    "subnet not in valid status",
+    "used by another resource",
+    "cannot delete default VPC",
+    "Location Invalid",
+    "subnet.cidr overlaps with an existing subnet",
+    "DataCenter cannot be modified",
+    "Product not found in catalog",
+    "Specified Database name is not found",
+)
+"""Messages whose error body is not known. Without `errors`, the request is retried."""
+
+
+@pytest.mark.parametrize("message", BARE)
+def test_known_messages_without_errors_are_retried_as_not_ready(message: str) -> None:
+    failure = classified(refused(message))
+    assert (failure.cause, failure.title, failure.detail) == (Cause.NOT_READY, "Bad Request", message)
+    assert failure.text == f"Bad Request: {message} (HTTP 400, trace {TRACE})"
+    assert not failure.sent
+
+
+@pytest.mark.parametrize("message", BARE)
+def test_the_same_message_about_a_field_is_an_error_in_the_spec(message: str) -> None:
+    failure = classified(invalid([{"field": "Thing", "message": message}]))
+    assert (failure.cause, failure.detail) == (Cause.SEMANTIC, f"Validation: Thing: {message}")
+
+
+FIELDS = (
+    ("Status", "Invalid status", Cause.NOT_READY),
+    ("Tag", "length must be at least 4", Cause.SEMANTIC),
+    ("Name", "Location Value: string not found.", Cause.SEMANTIC),
+)
+KEYS = (
+    ("field", "message"),
+    ("fieldName", "errorMessage"),
+    ("propertyName", "errorMessage"),
+    ("name", "error"),
+    ("Name", "Description"),
+)
+
+
+@pytest.mark.parametrize(("field", "message", "cause"), FIELDS)
+def test_known_messages_about_a_field_have_one_class_in_every_shape(field: str, message: str, cause: Cause) -> None:
+    shapes: list[Any] = [[{one: field, other: message}] for one, other in KEYS]
+    failures = [classified(invalid(errors)) for errors in [*shapes, {field: [message]}, {field: message}]]
+    assert {(failure.cause, failure.detail) for failure in failures} == {(cause, f"Validation: {field}: {message}")}
+
+
+def test_an_invalid_status_with_another_error_is_an_error_in_the_spec() -> None:
+    both = [{"fieldName": name, "errorMessage": message} for name, message, _ in FIELDS[:2]]
+    failure = classified(invalid(both))
+    assert failure.cause is Cause.SEMANTIC
+    assert failure.detail == "Validation: Status: Invalid status; Tag: length must be at least 4"
+
+
+@pytest.mark.parametrize("status", [401, 403, 404, 405, 409, 422, 429, 500, 503])
+def test_the_http_status_decides_the_class_and_the_body_gives_the_text(status: int) -> None:
+    """The body says 400, as if a gateway had changed the status of the response."""
+    failure = classified(invalid(SHAPES["1"][0]), status)
+    expected = {
+        401: Cause.CREDENTIALS,
+        403: Cause.FORBIDDEN,
+        404: Cause.GONE,
+        405: Cause.SEMANTIC,
+        409: Cause.CONFLICT,
+        422: Cause.SEMANTIC,
+        429: Cause.THROTTLED,
+        500: Cause.TECHNICAL,
+        503: Cause.TECHNICAL,
+    }
+    assert (failure.cause, failure.status) == (expected[status], status)
+    assert failure.text == f"{MANY[:-1]}: Validation: {REGION} (HTTP {status}, trace {TRACE})"

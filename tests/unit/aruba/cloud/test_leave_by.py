@@ -1,0 +1,116 @@
+"""A write is sent before `leave_by` or not at all, because its fence is valid only until then (protocol §5)."""
+
+import asyncio
+
+import pytest
+
+from hooks.aruba.model.failure import Cause
+from hooks.aruba.model.live import Live
+from hooks.http import AsyncBaseTransport, AsyncClient, ConnectTimeout
+from tests.unit.aruba.cloud.script import Reply, World
+
+HELD_UP = "the request was delayed for too long and was not sent"
+
+
+def assert_not_sent_in_time(failure):
+    assert (failure.cause, failure.sent, failure.retry_after, failure.text) == (Cause.BUSY, False, 1.0, HELD_UP)
+
+
+async def test_a_create_is_not_repeated_after_a_401():
+    """It may have had an effect all the same. The token is replaced, so that the next pass can try again."""
+    world = World(lambda asked: Reply(401 if asked.bearer == "token-1" else 201, {}, delay=1.0))
+    await world.cloud.reserve("t", world.deadline())
+    failure = await world.send(seconds=20.0, leave_within=5.0)
+    assert failure.cause is Cause.CREDENTIALS
+    assert (world.api.count(), world.login.count()) == (1, 2)
+    assert await world.send(seconds=20.0, leave_within=5.0) == Live({})
+
+
+async def test_the_response_may_arrive_after_leave_by():
+    world = World(lambda asked: Reply(201, {}, delay=6.0))
+    assert await world.send(leave_within=1.0) == Live({})
+
+
+@pytest.mark.parametrize(("delay", "sent"), [(3.0, 0), (1.0, 1)])
+async def test_a_write_is_not_sent_if_its_token_arrives_too_late(delay, sent):
+    world = World()
+    world.keycloak.delay = delay
+    answer = await world.send(leave_within=2.0)
+    assert world.api.count() == sent
+    if sent:
+        assert answer == Live({})
+    else:
+        assert_not_sent_in_time(answer)
+
+
+async def test_a_write_is_not_sent_if_its_credential_arrives_too_late():
+    class Slow:
+        async def credential(self, tenant):
+            await asyncio.sleep(3.0)
+            return await source.credential(tenant)
+
+    world = World()
+    source = world.cloud._credentials
+    world.cloud = world.made(Slow())
+    assert_not_sent_in_time(await world.send(leave_within=2.0))
+    assert world.api.count() == 0
+
+
+async def test_a_write_is_not_sent_if_the_rate_limit_delays_it_too_long():
+    world = World(rate=1.0)
+    await world.send()
+    assert_not_sent_in_time(await world.send(leave_within=0.5))
+    assert world.api.count() == 1
+
+
+async def test_a_write_that_gives_up_waiting_frees_its_slot():
+    world = World(lambda asked: Reply(201, {}, delay=1.5), flight=1)
+    first = asyncio.create_task(world.send())
+    await asyncio.sleep(0.1)
+    assert_not_sent_in_time(await world.send(leave_within=1.0))
+    assert await first == Live({})
+    assert await world.send(leave_within=1.0) == Live({})
+    assert world.api.count() == 2
+
+
+class Unreachable(AsyncBaseTransport):
+    """A transport whose connections to the API all time out."""
+
+    def __init__(self, inner):
+        self.inner = inner
+        self.allowed = []
+
+    async def handle_async_request(self, request):
+        if request.url.host != "cloud":
+            return await self.inner.handle_async_request(request)
+        times = request.extensions["timeout"]
+        self.allowed.append((times["pool"], times["connect"]))
+        await asyncio.sleep(times["connect"])
+        raise ConnectTimeout("no connection")
+
+
+def unreachable():
+    world = World()
+    transport = Unreachable(world.net)
+    world.http = AsyncClient(transport=transport)
+    world.cloud = world.made(world.cloud._credentials)
+    return world, transport
+
+
+async def test_connect_timeouts_end_before_leave_by():
+    world, transport = unreachable()
+    failure = await world.send(seconds=20.0, leave_within=3.0)
+    assert (failure.cause, failure.sent) == (Cause.TECHNICAL, False)
+    assert transport.allowed == [(1.0, 1.0), pytest.approx((2 / 3, 2 / 3))]
+
+
+async def test_without_leave_by_the_connect_timeouts_are_the_default_ones():
+    world, transport = unreachable()
+    await world.send(seconds=20.0)
+    assert transport.allowed == [(2.0, 5.0), (2.0, 5.0)]
+
+
+async def test_a_failed_connection_is_not_retried_after_leave_by():
+    world, transport = unreachable()
+    assert_not_sent_in_time(await world.send(seconds=20.0, leave_within=0.05))
+    assert len(transport.allowed) == 1

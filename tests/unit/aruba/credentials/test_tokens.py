@@ -1,0 +1,70 @@
+"""API tokens when the clock jumps, and when the tenant's credential changes (cases 76, 79)."""
+
+from __future__ import annotations
+
+import asyncio
+from datetime import timedelta
+
+import pytest
+
+from hooks.aruba.credentials.credential import Credential
+from hooks.aruba.credentials.tenants import REJECTED_PAUSE, Ages, Tenants
+from hooks.aruba.credentials.vault_reader import Lookup, Outcome
+from hooks.aruba.model.failure import Cause, Failure
+from hooks.aruba.model.live import Live
+from tests.unit.aruba.cloud.script import CREATE, Reply, World
+
+
+@pytest.mark.parametrize("jump", [timedelta(hours=1), timedelta(hours=-1)])
+async def test_case_76_a_clock_jump_does_not_change_the_lifetime_of_a_token(jump: timedelta) -> None:
+    world = World()
+    await world.send()
+    world.clock.off = jump
+    await asyncio.sleep(60)
+    await world.send()
+    assert world.login.count() == 1
+    await asyncio.sleep(3600)
+    await world.send()
+    assert world.login.count() == 2
+
+
+class Vault:
+    """A fake Vault with one credential for all tenants; `reads` counts the lookups."""
+
+    def __init__(self, pair: Credential) -> None:
+        self.pair = pair
+        self.reads = 0
+
+    def look_up(self, tenant: str) -> Lookup:
+        self.reads += 1
+        return Lookup(Outcome.OK, self.pair)
+
+
+async def at_once(look_up, tenant):
+    return look_up(tenant)
+
+
+async def test_case_79_after_a_401_one_lookup_and_one_token_request_suffice() -> None:
+    """100 requests are in flight when the credential is replaced. None fails, and one lookup and one token suffice."""
+    world, vault = World(), Vault(Credential("id-1", "secret-1"))
+    cloud = world.made(Tenants(vault.look_up, Ages, world.clock, at_once))
+    assert await cloud.write("t-100", CREATE, world.deadline()) == Live({})
+    await asyncio.sleep(REJECTED_PAUSE)
+    vault.pair, world.keycloak.clients = Credential("id-2", "secret-2"), {"id-2": "secret-2"}
+    world.api.handler = lambda asked: Reply(401 if asked.bearer == "token-1" else 200, {}, delay=0.02)
+    answers = await asyncio.gather(*(cloud.write("t-100", CREATE, world.deadline()) for _ in range(100)))
+    assert answers == [Live({})] * 100
+    assert vault.reads == 2
+    assert list(world.keycloak.owner.values()) == ["id-1", "id-2"]
+
+
+async def test_case_79_a_rejected_credential_is_not_looked_up_with_every_call() -> None:
+    world, vault = World(), Vault(Credential("id-1", "wrong"))
+    cloud = world.made(Tenants(vault.look_up, Ages, world.clock, at_once))
+    for _ in range(60):
+        failure = await cloud.write("t-100", CREATE, world.deadline())
+        assert isinstance(failure, Failure)
+        assert failure.cause is Cause.CREDENTIALS
+        await asyncio.sleep(1)
+    assert vault.reads <= 60 / REJECTED_PAUSE + 2
+    assert world.api.count() == 0

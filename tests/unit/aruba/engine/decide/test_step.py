@@ -1,0 +1,185 @@
+"""Classifies observations for `decide`: which rules apply, which change must wait, and when drift is only reported."""
+
+from __future__ import annotations
+
+from typing import Any
+
+import pytest
+
+from hooks.aruba.engine.decide.step import ReferenceState, Situation, classify, find_violations
+from hooks.aruba.engine.observe.dependents import Dependents
+from hooks.aruba.engine.observe.diff import Diff, PendingChange
+from hooks.aruba.engine.observe.observation import Observation, ResourceState
+from hooks.aruba.engine.read.validation import Violation
+from tests.unit.aruba.engine.scene import CATALOG, Scene, absent, ago, scene
+
+PUT = CATALOG["BlockStorage"].changes[0]
+PRESENT = {
+    ResourceState.IN_PROGRESS,
+    ResourceState.READY,
+    ResourceState.FAILED,
+    ResourceState.UNKNOWN,
+    ResourceState.DELETING,
+}
+CALL, OTHER = PendingChange(PUT, ("sizeGB",), "digest-a"), PendingChange(PUT, ("tags",), "digest-b")
+STRAY = Violation("ProjectMustMatchCloud", "text")
+
+
+def volume(
+    noted: dict[str, str] | None = None, spec: dict[str, Any] | None = None, ready: str = "Updating", **status: Any
+) -> Scene:
+    """Returns an existing volume whose condition Ready has the reason `ready` for the current generation."""
+    ready_now = {"type": "Ready", "status": "False", "reason": ready, "observedGeneration": 1}
+    whole = {"phase": "Active", "resourceID": "thing-id", "projectID": "prj-a-id", "conditions": [ready_now], **status}
+    return scene("BlockStorage", spec=spec or {}, noted=noted or {}, status=whole)
+
+
+def rules(item: Scene, comparison: Diff | None = None, cloud: ResourceState = ResourceState.READY) -> list[str]:
+    found = find_violations(item.context(), Observation(cloud), comparison or Diff())
+    return [violation.rule for violation in found]
+
+
+def situation(
+    item: Scene,
+    *calls: PendingChange,
+    strays: tuple[Violation, ...] = (),
+    wrong: tuple[Violation, ...] = (),
+) -> Situation:
+    comparison = Diff(changes=calls, wrong_parents=strays)
+    return classify(item.context(), Observation(ResourceState.READY), comparison, wrong, Dependents())
+
+
+# Validation rules
+
+
+@pytest.mark.parametrize("cloud", ResourceState)
+def test_rules_for_a_creation_apply_only_before_a_creation(cloud: ResourceState) -> None:
+    new = scene("BlockStorage", name="net", spec={"billingPeriod": "Month"})
+    assert rules(new, cloud=cloud) == (
+        [] if cloud in (*PRESENT, ResourceState.ADOPTABLE) else ["NameFits", "HourlyOnly"]
+    )
+
+
+def test_for_an_existing_resource_only_fields_of_the_next_call_are_checked() -> None:
+    item = volume(spec={"billingPeriod": "Month", "tags": ["web"]})
+    assert rules(item) == []
+    assert rules(item, Diff(changes=(CALL,))) == []
+    assert rules(item, Diff(changes=(OTHER,))) == ["TagsFit"]
+    assert rules(item, Diff(changes=(CALL, OTHER))) == []
+    both = PendingChange(PUT, ("tags", "billingPeriod"), "digest-c")
+    assert rules(item, Diff(changes=(both,))) == ["TagsFit", "HourlyOnly"]
+
+
+def test_rules_about_references_always_apply() -> None:
+    item = volume(spec={"projectReference": {"name": "", "namespace": "default"}})
+    assert [rules(item, cloud=cloud) for cloud in (ResourceState.READY, ResourceState.GONE)] == [
+        ["ProjectReferenceRequired"]
+    ] * 2
+
+
+def test_values_of_reported_drift_are_not_checked() -> None:
+    item = volume(spec={"tags": ["web"]})
+    assert rules(item, Diff(drift=(OTHER,))) == []
+    assert rules(item, Diff(changes=(OTHER,))) == ["TagsFit"]
+
+
+@pytest.mark.parametrize(
+    ("strays", "wrong", "missing", "expected"),
+    [
+        ((), (), False, ReferenceState.READY),
+        ((), (), True, ReferenceState.WAITING),
+        ((STRAY,), (), False, ReferenceState.INVALID),
+        ((), (STRAY,), False, ReferenceState.INVALID),
+        ((STRAY,), (STRAY,), True, ReferenceState.INVALID),
+    ],
+)
+def test_a_wrong_parent_is_a_violation(strays: Any, wrong: Any, missing: bool, expected: ReferenceState) -> None:
+    item = volume()
+    item.others = [absent("Project", "shop-prod")] if missing else []
+    assert situation(item, strays=strays, wrong=wrong).references is expected
+
+
+# Backoff after a change
+
+
+@pytest.mark.parametrize(
+    ("last", "until", "calls", "expected"),
+    [
+        ("digest-a", -30, (CALL,), False),
+        ("digest-a", -30, (CALL, OTHER), False),
+        ("digest-a", -30, (OTHER, CALL), True),
+        ("digest-a", -30, (OTHER,), True),
+        ("digest-a", 0, (CALL,), True),
+        ("digest-a", 30, (CALL,), True),
+        ("digest-a", None, (CALL,), True),
+        (None, -30, (CALL,), True),
+        ("digest-a", -30, (), False),
+        ("digest-a", 30, (), True),
+    ],
+)
+def test_a_backoff_applies_only_to_the_change_that_caused_it(last: Any, until: Any, calls: Any, expected: bool) -> None:
+    until = None if until is None else ago(until)
+    assert situation(volume(lastChange=last, nextAttemptTime=until), *calls).due is expected
+
+
+@pytest.mark.parametrize(("word", "due"), [("taken", False), ("refused", True)])
+def test_a_new_generation_repeats_a_change_only_if_it_was_rejected(word: str, due: bool) -> None:
+    """An accepted change is not sent again when another field is edited. A rejected one was rejected for the old spec,
+    and other changes wait behind it.
+    """
+    item = volume(lastChange=f"digest-a {word}", nextAttemptTime=ago(-30))
+    assert item.status is not None
+    item.status["conditions"][0]["observedGeneration"] = 0
+    assert item.context().retry_due
+    assert situation(item, CALL).due is due
+
+
+TOLD = {
+    "Updating": False,
+    "WaitingCondition": False,
+    "Timeout": False,
+    "ValidationFailed": False,
+    "DependencyInUse": False,
+    "AccountOrBilling": False,
+    "ApiUnreachable": False,
+    "Available": True,
+    "ChangeRefused": True,
+    "Drifted": True,
+    "WaitingForReferences": True,
+    "TenantUnreadable": True,
+    "IntentionValidationFailed": True,
+}
+
+
+@pytest.mark.parametrize("reason", TOLD)
+def test_an_accepted_change_is_awaited_only_while_the_status_reports_it(reason: str) -> None:
+    """With another reason in the status, the user cannot see that the operator waits, so it sends the change again."""
+    item = volume(ready=reason, lastChange="digest-a", nextAttemptTime=ago(-30))
+    assert situation(item, CALL).due is TOLD[reason]
+
+
+@pytest.mark.parametrize(("handled", "expected"), [("", True), ("one", True), ("two", False)])
+def test_a_new_reconcile_request_ends_every_backoff(handled: str, expected: bool) -> None:
+    status = {"lastChange": "digest-a", "nextAttemptTime": ago(-30), "lastHandledReconcileAt": handled}
+    assert situation(volume({"reconcile_at": "two"}, **status), CALL).due is expected
+
+
+# Lost resources
+
+
+@pytest.mark.parametrize(
+    ("kind", "word", "expected"),
+    [
+        ("VPC", None, True),
+        ("VPC", "recreate", True),
+        ("VPC", "report", False),
+        ("VPC", "odd", False),
+        ("BlockStorage", None, False),
+        ("BlockStorage", "recreate", True),
+        ("BlockStorage", "Recreate", False),
+    ],
+)
+def test_kind_and_policy_decide_whether_a_lost_resource_is_created_again(kind: str, word: Any, expected: bool) -> None:
+    item = scene(kind, noted={} if word is None else {"on_external_delete": word})
+    found = classify(item.context(), Observation(ResourceState.GONE), Diff(), (), Dependents())
+    assert found.recreates_lost is expected

@@ -1,0 +1,169 @@
+"""Lookups before a write: resources that other servers use, and snapshots of a volume (cases 31, 45)."""
+
+from __future__ import annotations
+
+from typing import Any
+
+import pytest
+
+from hooks.aruba.engine.observe.preflight import blocked_by, held_by_other
+from hooks.aruba.model.failure import Cause, Failure
+from hooks.aruba.model.live import Live
+from hooks.aruba.model.wire import Listing
+from tests.unit.aruba.engine.scene import DEADLINE, NOW, FakeCloud, Scene, ago, linked, live, ports, ref, scene
+
+ROOT = "/projects/prj-a-id/providers"
+VOLUMES, ADDRESSES = f"{ROOT}/Aruba.Storage/blockStorages", f"{ROOT}/Aruba.Network/elasticIps"
+SERVERS, SNAPSHOTS = f"{ROOT}/Aruba.Compute/cloudServers", f"{ROOT}/Aruba.Storage/snapshots"
+DISK, ADDRESS, BOOT = f"{VOLUMES}/disk-a-id", f"{ADDRESSES}/addr-a-id", f"{VOLUMES}/shop-web1-boot-id"
+EVERYTHING = ("disk-a-id", "addr-a-id", "shop-web1-boot-id", "shop-front-id", "shop-web-id")
+
+
+def server(**status: Any) -> Scene:
+    spec = {"dataVolumeReferences": [ref("disk-a")], "elasticIPReference": ref("addr-a")}
+    return scene("CloudServer", spec=spec, status={"resourceID": "me-id", "projectID": "prj-a-id", **status})
+
+
+async def find_user(cloud: FakeCloud, *ids: str, item: Scene | None = None) -> Failure | None:
+    return await held_by_other((item or server()).assessment(), ids, ports(cloud), DEADLINE)
+
+
+def in_use(text: str) -> Failure:
+    return Failure(Cause.HELD, text, title="In use", detail=text, sent=False)
+
+
+async def test_free_resources_need_one_lookup_each() -> None:
+    cloud = FakeCloud(items={DISK: live(), ADDRESS: linked(), BOOT: linked()})
+    assert await find_user(cloud, *EVERYTHING) is None
+    assert [(what, path, age.total_seconds(), proof) for what, path, age, proof in cloud.asked] == [
+        ("item", path, 15.0, False) for path in (BOOT, DISK, ADDRESS)
+    ]
+
+
+async def test_after_a_rejection_the_lookup_must_be_newer_than_it() -> None:
+    cloud = FakeCloud(items={DISK: live()})
+    assert await find_user(cloud, "disk-a-id", item=server(nextAttemptTime=ago(0))) is None
+    assert [age.total_seconds() for _, _, age, _ in cloud.asked] == [1.0]
+
+
+async def test_only_resources_that_the_call_attaches_are_looked_up() -> None:
+    cloud = FakeCloud(items={ADDRESS: live()})
+    assert await find_user(cloud, "addr-a-id") is None
+    assert await find_user(cloud) is None
+    assert [path for _, path, _, _ in cloud.asked] == [ADDRESS]
+
+
+@pytest.mark.parametrize(
+    ("path", "what"), [(DISK, "BlockStorage default/disk-a"), (ADDRESS, "ElasticIP default/addr-a")]
+)
+async def test_case_45_the_message_names_the_server_that_uses_the_resource(path: str, what: str) -> None:
+    cloud = FakeCloud(items={path: linked(f"{SERVERS}/Other-Id"), f"{SERVERS}/Other-Id": live(name="srv-b")})
+    text = f"{what} is in use by cloudServers 'srv-b' (other-id)"
+    assert await find_user(cloud, path.rsplit("/", 1)[1]) == in_use(text)
+    assert [path for _, path, _, _ in cloud.asked] == [path, f"{SERVERS}/Other-Id"]
+
+
+@pytest.mark.parametrize("seen", [None, Failure(Cause.FORBIDDEN, "Forbidden", 403)])
+async def test_a_server_that_cannot_be_read_is_named_by_its_id(seen: Any) -> None:
+    cloud = FakeCloud(items={DISK: linked(f"{SERVERS}/other-id/"), f"{SERVERS}/other-id": seen})
+    assert await find_user(cloud, "disk-a-id") == in_use(
+        "BlockStorage default/disk-a is in use by cloudServers (other-id)"
+    )
+
+
+@pytest.mark.parametrize("uri", [f"{SERVERS}/me-id", f"{SERVERS}/ME-ID/", f"{SNAPSHOTS}/snap-id", "odd", ""])
+async def test_links_that_do_not_block_an_attachment(uri: str) -> None:
+    """The server itself in any spelling, a snapshot (it blocks only the deletion of a volume), and invalid links."""
+    cloud = FakeCloud(items={DISK: linked(uri)})
+    assert await find_user(cloud, "disk-a-id") is None
+    assert len(cloud.asked) == 1
+
+
+async def test_a_snapshot_does_not_hide_a_server_that_uses_the_volume() -> None:
+    seen = linked(f"{SNAPSHOTS}/snap-id", f"{SERVERS}/me-id", f"{SERVERS}/other-id")
+    cloud = FakeCloud(items={DISK: seen, f"{SERVERS}/other-id": live(name="srv-b")})
+    failure = await find_user(cloud, "disk-a-id")
+    assert failure is not None
+    assert failure.text.endswith("is in use by cloudServers 'srv-b' (other-id)")
+
+
+async def test_before_a_creation_every_server_counts_as_another() -> None:
+    new = server(resourceID="")
+    cloud = FakeCloud(items={BOOT: linked(f"{SERVERS}/me-id"), f"{SERVERS}/me-id": live(name="srv-b")})
+    text = "BlockStorage default/shop-web1-boot is in use by cloudServers 'srv-b' (me-id)"
+    assert await find_user(cloud, "shop-web1-boot-id", item=new) == in_use(text)
+
+
+@pytest.mark.parametrize("seen", [None, Failure(Cause.TECHNICAL, "down", 503)])
+async def test_if_the_lookup_fails_the_call_is_sent_anyway(seen: Any) -> None:
+    assert await find_user(FakeCloud(items={DISK: seen}), "disk-a-id") is None
+
+
+# Before a DELETE
+
+
+def volume() -> Scene:
+    return scene("BlockStorage", status={"resourceID": "Disk-A", "projectID": "prj-a-id"})
+
+
+def snapshot(name: str, of: str = "disk-a", state: str = "Active") -> Live:
+    return live({"volume": {"uri": f"{VOLUMES}/{of}"}}, state=state, id=f"{name}-id", name=name)
+
+
+async def check_delete(item: Scene, *how: Any) -> Failure | None:
+    story = item.assessment()
+    return await blocked_by(story, story.resource_path, *how)
+
+
+async def check_with(*rows: Live) -> Failure | None:
+    return await check_delete(volume(), ports(FakeCloud(listings={SNAPSHOTS: list(rows)})), DEADLINE)
+
+
+async def test_a_volume_without_snapshots_can_be_deleted_after_one_new_listing() -> None:
+    cloud = FakeCloud(listings={SNAPSHOTS: [snapshot("snap-x", of="disk-x"), snapshot("snap-y", state="Deleted")]})
+    assert await check_delete(volume(), ports(cloud), DEADLINE) is None
+    assert [(what, path, age.total_seconds(), proof) for what, path, age, proof in cloud.asked] == [
+        ("listing", SNAPSHOTS, 15.0, True)
+    ]
+
+
+@pytest.mark.parametrize("state", ["Active", "InCreation", "Deleting", "Failed", ""])
+async def test_case_31_a_snapshot_in_any_state_blocks_the_deletion(state: str) -> None:
+    text = "it still has snapshots: 'snap-a' (snap-a-id)"
+    expected = Failure(Cause.HELD, text, title="Still needed", detail=text, sent=False, reason="SnapshotsExist")
+    assert await check_with(snapshot("snap-x", of="disk-x"), snapshot("snap-a", of="DISK-A/", state=state)) == expected
+
+
+async def test_the_message_names_up_to_five_snapshots() -> None:
+    five = [snapshot(f"snap-{n}") for n in range(5)]
+    named = ", ".join(f"'snap-{n}' (snap-{n}-id)" for n in range(5))
+    for rows, more in ((five, ""), ([*five, snapshot("snap-5")], ", and more")):
+        failure = await check_with(*rows)
+        assert failure is not None
+        assert failure.text == f"it still has snapshots: {named}{more}"
+
+
+async def test_a_failed_listing_blocks_the_deletion() -> None:
+    down = Failure(Cause.TECHNICAL, "down", 503)
+    failure = await check_delete(volume(), ports(FakeCloud(listings={SNAPSHOTS: down})), DEADLINE)
+    assert failure == down._replace(sent=False)
+
+
+async def test_an_incomplete_listing_blocks_the_deletion() -> None:
+    """Only a complete listing proves that there are no snapshots."""
+
+    class Unreliable(FakeCloud):
+        async def list_resources(self, *args: Any, **more: Any) -> Listing:
+            return Listing((snapshot("snap-x", of="disk-x"),), False, NOW)
+
+    failure = await check_delete(volume(), ports(Unreliable()), DEADLINE)
+    assert failure is not None
+    assert not failure.sent
+
+
+@pytest.mark.parametrize("kind", ["Project", "VPC", "Subnet", "KeyPair", "ElasticIP", "CloudServer"])
+async def test_other_kinds_are_deleted_without_a_listing(kind: str) -> None:
+    cloud = FakeCloud()
+    item = scene(kind, status={"resourceID": "thing-id", "projectID": "prj-a-id"})
+    assert await check_delete(item, ports(cloud), DEADLINE) is None
+    assert cloud.asked == []

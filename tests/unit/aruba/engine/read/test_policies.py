@@ -1,0 +1,124 @@
+"""Policies in annotations: the nearest one applies. An invalid value counts as the safest one and is reported."""
+
+from __future__ import annotations
+
+from collections.abc import Mapping
+from datetime import timedelta
+from typing import Any
+
+import pytest
+
+from hooks.aruba.engine.read.policies import (
+    ALLOWED_VALUES,
+    Policies,
+    keeps_resource,
+    namespace_annotations,
+    read_policies,
+)
+from hooks.aruba.engine.read.status import Origin
+from hooks.aruba.model.annotations import (
+    ADOPTION_POLICY,
+    DELETE_POLICY,
+    DRIFT_POLICY,
+    MODE,
+    ON_EXTERNAL_DELETE,
+    PROTECTION,
+    SUSPEND,
+    TIMEOUT,
+)
+from hooks.meta.objects import ObjectMeta
+
+MEMBER = {
+    ADOPTION_POLICY: "adoption",
+    DELETE_POLICY: "deletion",
+    ON_EXTERNAL_DELETE: "external_delete",
+    DRIFT_POLICY: "drift",
+    MODE: "observing",
+    SUSPEND: "suspended",
+    PROTECTION: "protected",
+}
+FLAGS = {MODE: "observe", SUSPEND: "true", PROTECTION: "true"}
+
+
+def read(here: Mapping[str, str], space: Mapping[str, str] = {}, defaults: Mapping[str, str] = {}) -> Policies:
+    return read_policies(ObjectMeta(name="thing-a", uid="uid", annotations=dict(here)), space, defaults)
+
+
+def value_of(annotation: str, found: Policies) -> Any:
+    return getattr(found, MEMBER[annotation])
+
+
+def parsed(annotation: str, word: str) -> Any:
+    return word == FLAGS[annotation] if annotation in FLAGS else word
+
+
+def test_every_policy_has_a_member() -> None:
+    assert set(MEMBER) == set(ALLOWED_VALUES)
+
+
+@pytest.mark.parametrize("annotation", ALLOWED_VALUES)
+def test_the_object_overrides_its_namespace_and_the_defaults(annotation: str) -> None:
+    *_, bold, cautious = ALLOWED_VALUES[annotation]
+    for one, other in ((bold, cautious), (cautious, bold)):
+        for here in ({annotation: one},):
+            assert value_of(annotation, read(here, {annotation: other}, {annotation: other})) == parsed(annotation, one)
+            assert value_of(annotation, read({}, here, {annotation: other})) == parsed(annotation, one)
+            assert value_of(annotation, read({}, {}, here)) == parsed(annotation, one)
+            assert read(here).invalid == ()
+    assert value_of(annotation, read({})) == (False if annotation in FLAGS else "")
+
+
+@pytest.mark.parametrize("value", ["", "Delete", "CORRECT", "recreate ", "yes", "True"])
+@pytest.mark.parametrize("annotation", ALLOWED_VALUES)
+def test_an_invalid_value_counts_as_the_safest_one_and_is_reported(annotation: str, value: str) -> None:
+    words = ALLOWED_VALUES[annotation]
+    rest = f"{annotation} has the invalid value {value!r}, so {words[-1]} applies: set {' or '.join(words)}"
+    here = read({annotation: value}, {annotation: words[0]})
+    assert value_of(annotation, here) == parsed(annotation, words[-1])
+    assert here.invalid == (f"the annotation {rest}",)
+    space = read({}, {annotation: value}, {annotation: words[0]})
+    assert value_of(annotation, space) == parsed(annotation, words[-1])
+    assert space.invalid == (f"the annotation of the Namespace, {rest}",)
+
+
+def test_a_value_of_another_policy_is_invalid() -> None:
+    assert read({DELETE_POLICY: "report"}).deletion == "orphan"
+    assert read({DRIFT_POLICY: "delete"}).drift == "report"
+
+
+@pytest.mark.parametrize(
+    ("value", "expected"),
+    [("30m", timedelta(minutes=30)), ("1h30m", timedelta(minutes=90)), ("", None), ("soon", None), ("-5m", None)],
+)
+def test_an_invalid_timeout_is_replaced_by_the_default_and_reported(value: str, expected: Any) -> None:
+    found = read({TIMEOUT: value})
+    text = (
+        f"the annotation arubacloud.com/timeout has the invalid value {value!r}, so the default applies: "
+        f"set for example 30m"
+    )
+    assert found.timeout == expected
+    assert found.invalid == ((text,) if expected is None else ())
+    assert read({}, {TIMEOUT: "5m"}).timeout == timedelta(minutes=5)
+
+
+def test_an_adopted_resource_is_deleted_only_if_the_object_itself_says_so() -> None:
+    delete = {DELETE_POLICY: "delete"}
+    assert not keeps_resource(read(delete), Origin.ADOPTED)
+    assert keeps_resource(read({}, delete, delete), Origin.ADOPTED)
+    assert keeps_resource(read({}), Origin.ADOPTED)
+    assert not keeps_resource(read({}), Origin.CREATED)
+    assert keeps_resource(read({}, {DELETE_POLICY: "orphan"}), Origin.CREATED)
+
+
+@pytest.mark.parametrize(
+    ("raw", "expected"),
+    [
+        (None, {}),
+        ({}, {}),
+        ({"metadata": {}}, {}),
+        ({"metadata": {"annotations": None}}, {}),
+        ({"metadata": {"annotations": {"a": "b", "c": 1}}}, {"a": "b"}),
+    ],
+)
+def test_annotations_of_a_namespace(raw: Any, expected: dict[str, str]) -> None:
+    assert dict(namespace_annotations(raw)) == expected

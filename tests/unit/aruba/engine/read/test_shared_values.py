@@ -1,0 +1,55 @@
+"""Values that an object shares with its references are compared, and each mistake is reported once."""
+
+from __future__ import annotations
+
+from typing import Any
+
+import pytest
+
+from hooks.aruba.engine.read.validation import Violation
+from tests.unit.aruba.engine.scene import Object, ref, scene, shown
+
+PLACE = {"tenant": "t-1", "region": "ITBG-Bergamo", "projectReference": ref("shop-prod")}
+
+
+def others(**vpc: Any) -> list[Object]:
+    return [shown("Project", "shop-prod", tenant="t-1"), shown("VPC", "shop-net", **{**PLACE, **vpc})]
+
+
+MISTAKES: dict[str, tuple[Object, Object, list[Violation]]] = {
+    "nothing is wrong": ({}, {}, []),
+    "the tenant of this object": (
+        {"tenant": "t-2"},
+        {},
+        [
+            Violation(
+                "TenantMustMatchProject",
+                "spec.tenant is 't-2', but Project default/shop-prod and VPC default/shop-net have 't-1'",
+                "TenantMismatch",
+            )
+        ],
+    ),
+    "the tenant of the VPC, which the VPC reports": ({}, {"tenant": "t-2"}, []),
+    "the region": (
+        {"region": "ITMI-Milano"},
+        {},
+        [Violation("RegionMustMatchVPC", "spec.region is 'ITMI-Milano', but VPC default/shop-net has 'ITBG-Bergamo'")],
+    ),
+    "a VPC of another Project, whose other values do not matter": (
+        {},
+        {"projectReference": ref("blog"), "region": "ITMI-Milano"},
+        [
+            Violation(
+                "ProjectMustMatchVPC",
+                "spec.projectReference is 'default/shop-prod', but VPC default/shop-net has 'default/blog'",
+            )
+        ],
+    ),
+}
+
+
+@pytest.mark.parametrize("mistake", MISTAKES)
+def test_each_mistake_is_reported_once(mistake: str) -> None:
+    own, vpc, expected = MISTAKES[mistake]
+    subnet = scene("Subnet", spec={**PLACE, **own}, others=others(**vpc))
+    assert subnet.context().violations == tuple(expected)

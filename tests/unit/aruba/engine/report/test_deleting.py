@@ -1,0 +1,59 @@
+"""The status keeps whether the cloud accepted the DELETE, even if later lookups fail (cases 14)."""
+
+from __future__ import annotations
+
+from dataclasses import replace
+from typing import Any
+
+import pytest
+
+from hooks.aruba.engine.act.outcome import Done
+from hooks.aruba.engine.decide.step import Step, classify, decide
+from hooks.aruba.engine.observe.dependents import Dependents
+from hooks.aruba.engine.observe.diff import Diff
+from hooks.aruba.engine.observe.not_found import deletion_accepted
+from hooks.aruba.engine.observe.observation import Observation, ResourceState
+from hooks.aruba.engine.report.reply import report
+from hooks.aruba.model.failure import Cause, Failure
+from hooks.contract.replies import SyncReply
+from tests.unit.aruba.engine.scene import NOW, Scene, ago, scene
+
+DOWN = Failure(Cause.TECHNICAL, "down", 503)
+
+
+def deleting_vpc(**status: Any) -> Scene:
+    """Returns a VPC whose DELETE was sent a minute ago. It has a `nextAttemptTime` if the DELETE was not accepted."""
+    names = {"Active": "False", "Deleting": "True", "Ready": "False"}
+    told = [
+        {"type": name, "status": value, "reason": "Synchronizing", "observedGeneration": 1}
+        for name, value in names.items()
+    ]
+    ids = {"resourceID": "thing-id", "projectID": "shop-prod-id", "cloudState": "Active"}
+    start = {"phase": "Deleting", "phaseStartTime": ago(60), "observedGeneration": 1}
+    return scene("VPC", deleting=True, status={**ids, **start, "conditions": told, **status})
+
+
+def after_a_failed_lookup(item: Scene) -> Scene:
+    """Returns the object with the status that a pass with a failed lookup writes."""
+    observation = Observation(ResourceState.UNREACHABLE, None, DOWN)
+    situation = classify(item.context(), observation, Diff(), (), Dependents())
+    assert decide(situation) is Step.WAIT
+    ctx = replace(item.assessment(situation), observation=observation)
+    reply = report(Step.WAIT, ctx, Done(), NOW)
+    assert isinstance(reply, SyncReply)
+    assert reply.status["phase"] == "Deleting"
+    return replace(item, status=dict(reply.status))
+
+
+def test_an_accepted_delete_stays_accepted_after_a_failed_lookup() -> None:
+    item = deleting_vpc()
+    assert deletion_accepted(item.context())
+    assert deletion_accepted(after_a_failed_lookup(item).context())
+
+
+@pytest.mark.parametrize("until", [5, -5], ids=["due", "paused"])
+def test_other_deletes_do_not_become_accepted_after_a_failed_lookup(until: float) -> None:
+    """Otherwise the operator would accept the next 404 without a check, although the cloud rejected the DELETE."""
+    item = deleting_vpc(nextAttemptTime=ago(until))
+    assert not deletion_accepted(item.context())
+    assert not deletion_accepted(after_a_failed_lookup(item).context())

@@ -1,0 +1,180 @@
+"""Builds objects from a spec and a status for the tests of the engine's modules.
+
+Every reference in the spec leads to an Active object in the same namespace, unless the test replaces it.
+"""
+
+from __future__ import annotations
+
+from dataclasses import dataclass, field
+from datetime import datetime, timedelta
+from typing import Any
+
+from hooks.aruba.engine.decide.assessment import Assessment
+from hooks.aruba.engine.decide.step import Situation, Step
+from hooks.aruba.engine.observe.dependents import Dependents
+from hooks.aruba.engine.observe.diff import Diff
+from hooks.aruba.engine.observe.observation import Observation, ResourceState
+from hooks.aruba.engine.read.context import Context, build_context
+from hooks.aruba.engine.read.policies import EngineSettings
+from hooks.aruba.engine.read.references import References, named_references, resolve_references
+from hooks.aruba.engine.read.status import PreviousStatus, read_status
+from hooks.aruba.kinds import discover
+from hooks.aruba.model.failure import Failure
+from hooks.aruba.model.installation import Installation
+from hooks.aruba.model.kind import Kind
+from hooks.aruba.model.live import Live
+from hooks.aruba.model.ports import Ports
+from hooks.aruba.model.wire import Listing, ProjectVisibility, Reading
+from hooks.contract.requests import Parent, SyncCall
+from hooks.meta.deadline import Deadline
+from hooks.meta.times import format_time
+from tests.support.time import EPOCH
+
+Object = dict[str, Any]
+CATALOG = discover()
+UID = "0b6f6d0e-2f0a-4a58-9f27-3e3f1b1f0001"
+NOW = EPOCH
+DEADLINE = Deadline(60.0)
+PREFIX = "arubacloud.com/"
+
+
+def ref(name: str) -> Object:
+    return {"name": name, "namespace": "default"}
+
+
+def ago(seconds: float) -> str:
+    return format_time(NOW - timedelta(seconds=seconds))
+
+
+def shown(kind: str, name: str, **spec: Any) -> Object:
+    """Returns an Active object. Its resource has the ID `<name>-id` in the project prj-a and the VPC net-a."""
+    status = {"phase": "Active", "resourceID": f"{name}-id", "projectID": "prj-a-id", "vpcID": "net-a-id"}
+    meta = {"name": name, "namespace": "default", "uid": f"{name}-uid"}
+    return {"kind": kind, "metadata": meta, "spec": spec, "status": status}
+
+
+def absent(kind: str, name: str) -> Object:
+    """Returns the placeholder for an object that does not exist."""
+    return {"kind": kind, "metadata": {"name": name, "namespace": "default"}, "absent": True}
+
+
+def unready(kind: str, name: str) -> Object:
+    """Returns an object that has no resource yet."""
+    return shown(kind, name) | {"status": {"phase": "Creating"}}
+
+
+@dataclass
+class Scene:
+    """An object with its references. `others` replace generated ones. `noted` are annotations without their prefix."""
+
+    kind: Kind
+    spec: Object
+    status: Object | None = None
+    others: list[Object] = field(default_factory=list)
+    noted: dict[str, str] = field(default_factory=dict)
+    name: str = "thing-a"
+    deleting: bool = False
+
+    @property
+    def parent(self) -> Parent:
+        meta: Object = {"name": self.name, "namespace": "default", "uid": UID, "generation": 1, "resourceVersion": "1"}
+        meta["annotations"] = {PREFIX + key.replace("_", "-"): value for key, value in self.noted.items()}
+        if self.deleting:
+            meta["deletionTimestamp"] = ago(30)
+        whole = {"apiVersion": "arubacloud.com/v1alpha1", "kind": str(self.kind), "metadata": meta}
+        return Parent.model_validate(whole | {"spec": self.spec, "status": self.status})
+
+    @property
+    def related(self) -> dict[str, dict[str, Object]]:
+        found = [shown(f.to.kind, one.name) for f, one in named_references(self.kind, self.spec) if f.to is not None]
+        groups: dict[str, dict[str, Object]] = {}
+        for item in [*found, *self.others]:
+            group = groups.setdefault(f"{item['kind']}.arubacloud.com/v1alpha1", {})
+            key = f"default/{item['metadata']['name']}"
+            if item.get("absent"):
+                del group[key]
+            else:
+                group[key] = item
+        return groups
+
+    @property
+    def references(self) -> References:
+        return resolve_references(self.kind, CATALOG, self.parent, self.related, Installation())
+
+    @property
+    def previous(self) -> PreviousStatus:
+        return read_status(self.parent)
+
+    def context(self, now: datetime = NOW) -> Context:
+        call = SyncCall(parent=self.parent, related=self.related, finalizing=self.deleting)
+        return build_context(self.kind, CATALOG, call, EngineSettings(), now)
+
+    def assessment(self, situation: Situation | None = None) -> Assessment:
+        """Returns the state of a pass that has not checked the cloud yet."""
+        seen: dict[str, Any] = {"observation": Observation(ResourceState.NOT_CHECKED), "diff": Diff()}
+        seen |= {"all_violations": (), "dependents": Dependents(), "situation": situation, "decided_step": Step.WAIT}
+        return Assessment(**vars(self.context()), **seen)
+
+
+def scene(kind: str, **more: Any) -> Scene:
+    """Returns an object of this kind with the spec of its sample. `spec` replaces fields; None removes one."""
+    found = CATALOG[kind]
+    spec = dict(found.sample) | more.pop("spec", {})
+    return Scene(found, {name: value for name, value in spec.items() if value is not None}, **more)
+
+
+def live(properties: Object | None = None, *, state: str = "Active", **metadata: Any) -> Live:
+    meta = {"id": "thing-id", "name": "thing-a", "tags": []} | metadata
+    return Live({"metadata": meta, "status": {"state": state}, "properties": properties or {}})
+
+
+def linked(*uris: str, **more: Any) -> Live:
+    """Returns a resource with these links."""
+    return live({"linkedResources": [{"uri": uri} for uri in uris]}, **more)
+
+
+@dataclass
+class FakeCloud:
+    """Returns a prepared result for each path, and records the calls in `asked`."""
+
+    items: dict[str, Live | Failure | None] = field(default_factory=dict)
+    listings: dict[str, list[Live] | Failure] = field(default_factory=dict)
+    surroundings: ProjectVisibility | Failure = ProjectVisibility.PROJECT_ANSWERS
+    asked: list[tuple[str, str, timedelta, bool]] = field(default_factory=list)
+
+    async def get_resource(
+        self, tenant: str, path: str, resource_id: str, since: datetime, deadline: Deadline, *, proof: bool
+    ) -> Reading | Failure:
+        self.asked.append(("item", f"{path}/{resource_id}", NOW - since, proof))
+        found = self.items[f"{path}/{resource_id}"]
+        return found if isinstance(found, Failure) else Reading(found, NOW)
+
+    async def list_resources(
+        self, tenant: str, path: str, since: datetime, deadline: Deadline, *, proof: bool
+    ) -> Listing | Failure:
+        self.asked.append(("listing", path, NOW - since, proof))
+        found = self.listings[path]
+        return found if isinstance(found, Failure) else Listing(tuple(found), True, NOW)
+
+    async def account(self, tenant: str, deadline: Deadline) -> str:
+        return "account"
+
+    async def project_visibility(
+        self, tenant: str, path: str, resource_id: str, since: datetime, deadline: Deadline
+    ) -> ProjectVisibility | Failure:
+        self.asked.append(("around", f"{path}/{resource_id}", NOW - since, True))
+        return self.surroundings
+
+
+class Still:
+    """A clock that always shows the same time."""
+
+    def now(self) -> datetime:
+        return NOW
+
+    def monotonic(self) -> float:
+        return 0.0
+
+
+def ports(cloud: FakeCloud) -> Ports:
+    return Ports(cloud, None, Still())  # type: ignore[arg-type]

@@ -1,0 +1,182 @@
+"""The command `import` against the simulated cloud: its output, its files and its exit codes."""
+
+from __future__ import annotations
+
+import asyncio
+import io
+
+import pytest
+import yaml
+
+from hooks import stack
+from hooks.__main__ import main
+from hooks.clock import SystemClock
+from hooks.http import AsyncClient
+from hooks.simulator import Simulator
+from tests.support.foreign_project import make_foreign_project
+from tests.support.loopback import Loopback
+
+SECRET = "aruba-local-secret"
+
+
+class Site:
+    """A project with resources, and the environment variables for the command."""
+
+    def __init__(self):
+        self.simulator = Simulator(SystemClock())
+        self.world = asyncio.run(self._furnish())
+        self.project = self.world.project
+
+    def client(self):
+        return AsyncClient(transport=Loopback({"cloud.test": self.simulator.app}), base_url="http://cloud.test")
+
+    async def _furnish(self):
+        async with self.client() as http:
+            return await make_foreign_project(http, server=False)
+
+    def admin(self, method, path, body=None):
+        async def ask():
+            async with self.client() as http:
+                self.world.http = http
+                return await self.world.admin(method, path, body)
+
+        return asyncio.run(ask())
+
+    def calls(self):
+        return [call for call in self.admin("GET", "calls?since=0") if "/projects" in call["path"]]
+
+
+@pytest.fixture
+def site(monkeypatch):
+    made = Site()
+    monkeypatch.setattr(stack, "pool", made.client)
+    monkeypatch.setenv("ARUBA_API_GATEWAY", "http://cloud.test")
+    monkeypatch.setenv("ARUBA_KEYCLOAK_URL", "http://cloud.test/auth")
+    monkeypatch.setenv("ARUBA_CLIENT_ID", "aruba-local")
+    monkeypatch.setenv("ARUBA_CLIENT_SECRET", SECRET)
+    return made
+
+
+def ended(capsys, *words):
+    code = main(["import", *words])
+    out, err = capsys.readouterr()
+    assert SECRET not in out + err
+    return code, out, err
+
+
+def test_manifests_go_to_stdout_and_the_api_is_only_read(site, capsys):
+    code, out, err = ended(capsys, "--project", site.project, "--namespace", "shop", "--tenant", "ARU-1")
+    documents = [one for one in yaml.safe_load_all(out) if one]
+    assert (code, err) == (0, "")
+    assert len(documents) == len(site.admin("GET", "state")["resources"]) == 19
+    assert documents[0]["kind"] == "Project"
+    assert {one["metadata"]["namespace"] for one in documents} == {"shop"}
+    assert {one["spec"]["tenant"] for one in documents} == {"ARU-1"}
+    assert "the default VPC" in out
+    assert {call["method"] for call in site.calls()} == {"GET"}
+
+
+def test_left_out_resources_are_in_both_outputs_and_the_exit_code_is_1(site, capsys):
+    site.admin("POST", f"resources/{site.world.id('KeyPair', 'Ops-Laptop')}", {"properties": {"value": None}})
+    site.admin("POST", f"resources/{site.world.id('ElasticIP', 'Spare-Ip')}", {"state": "Failed"})
+    code, out, err = ended(capsys, "--project", site.project)
+    lines = err.splitlines()
+    assert (code, len(lines)) == (1, 2)
+    assert all(f"# {line}\n" in out for line in lines)
+    assert lines[0].startswith("ElasticIP Spare-Ip (")
+    assert "is left out: the cloud reports Failed" in lines[0]
+    assert not [one for one in yaml.safe_load_all(out) if one and one["kind"] == "KeyPair"]
+
+
+def test_each_object_gets_its_own_file(site, capsys, tmp_path):
+    folder = tmp_path / "made" / "here"
+    code, out, err = ended(capsys, "--project", site.project, "--output", str(folder))
+    assert (code, out) == (0, "")
+    assert f"kubectl apply -f {folder}" in err
+    files = sorted(path.name for path in folder.iterdir())
+    assert len(files) == 19
+    assert {"project-shop-prod.yaml", "vpc-shop-net.yaml", "securityrule-any-out.yaml"} <= set(files)
+    assert yaml.safe_load((folder / "vpc-shop-net.yaml").read_text())["kind"] == "VPC"
+
+
+def test_existing_files_are_overwritten_only_with_force(site, capsys, tmp_path):
+    (tmp_path / "vpc-shop-net.yaml").write_text("mine")
+    code, _, err = ended(capsys, "--project", site.project, "--output", str(tmp_path))
+    assert (code, err.count("\n")) == (2, 1)
+    assert "vpc-shop-net.yaml exists" in err
+    assert [path.name for path in tmp_path.iterdir()] == ["vpc-shop-net.yaml"]
+    assert ended(capsys, "--project", site.project, "--output", str(tmp_path), "--force")[0] == 0
+    assert "mine" not in (tmp_path / "vpc-shop-net.yaml").read_text()
+
+
+def test_left_out_resources_are_listed_in_a_file_that_kubectl_ignores(site, capsys, tmp_path):
+    site.admin("POST", f"resources/{site.world.id('ElasticIP', 'Spare-Ip')}", {"state": "Deleting"})
+    assert ended(capsys, "--project", site.project, "--output", str(tmp_path))[0] == 1
+    assert "Spare-Ip" in (tmp_path / "left-out.txt").read_text()
+    site.admin("POST", f"resources/{site.world.id('ElasticIP', 'Spare-Ip')}", {"state": "NotUsed"})
+    assert ended(capsys, "--project", site.project, "--output", str(tmp_path), "--force")[0] == 0
+    assert not (tmp_path / "left-out.txt").exists()
+
+
+def test_an_invalid_output_directory_is_rejected(site, capsys, tmp_path):
+    (tmp_path / "file").write_text("")
+    code, _, err = ended(capsys, "--project", site.project, "--output", str(tmp_path / "file" / "inside"))
+    assert (code, err.count("\n")) == (2, 1)
+    assert "--output" in err
+
+
+@pytest.mark.parametrize("project", ["f" * 24, "../secrets", "Shop Prod"])
+def test_an_unknown_project_ends_with_2_and_one_line(site, capsys, project):
+    code, out, err = ended(capsys, "--project", project)
+    assert (code, out, err.count("\n")) == (2, "", 1)
+    assert project in err
+
+
+def test_the_message_about_an_unknown_project(site, capsys):
+    assert (
+        "was not found: it does not exist, or this API key has no access to it"
+        in ended(capsys, "--project", "f" * 24)[2]
+    )
+
+
+def test_settings_can_come_from_files_as_for_serve(site, capsys, monkeypatch, tmp_path):
+    monkeypatch.delenv("ARUBA_CLIENT_SECRET")
+    code, out, err = ended(capsys, "--project", site.project)
+    assert (code, out) == (2, "")
+    assert err.startswith("client-secret: missing")
+    (tmp_path / "client-secret").write_text(SECRET)
+    assert ended(capsys, "--project", site.project, "--secret-dir", str(tmp_path))[0] == 0
+
+
+def test_wrong_credentials_end_with_2_and_one_line(site, capsys, monkeypatch):
+    monkeypatch.setenv("ARUBA_CLIENT_ID", "nobody")
+    code, out, err = ended(capsys, "--project", site.project)
+    assert (code, out, err.count("\n")) == (2, "", 1)
+    assert "client" in err.lower()
+
+
+def test_an_invalid_namespace_is_rejected(site, capsys):
+    code, _, err = ended(capsys, "--project", site.project, "--namespace", "Shop_1")
+    assert (code, err.count("\n")) == (2, 1)
+    assert "Shop_1" in err
+
+
+def test_a_closed_pipe_causes_no_traceback(site, capsys, monkeypatch, tmp_path):
+    class Closed(io.StringIO):
+        def write(self, text):
+            raise BrokenPipeError
+
+        def fileno(self):
+            return file.fileno()
+
+    with (tmp_path / "stdout").open("w") as file:
+        monkeypatch.setattr("sys.stdout", Closed())
+        assert main(["import", "--project", site.project]) == 2
+    assert "closed the output before its end" in capsys.readouterr().err
+
+
+def test_the_option_project_is_required(capsys):
+    with pytest.raises(SystemExit) as out:
+        main(["import"])
+    assert out.value.code == 2
+    assert "--project" in capsys.readouterr().err

@@ -1,0 +1,62 @@
+"""The retries of commands: they wait longer than a pass, up to a limit, and print the reason."""
+
+from __future__ import annotations
+
+import re
+
+import pytest
+
+from hooks.aruba.model.failure import Cause, Failure
+from hooks.aruba.model.wire import Listing
+from hooks.aruba.settings import Settings
+from hooks.cli.importing.retrying import RetryingCloud
+from hooks.http import AsyncClient, ConnectError
+from tests.support.time import LoopClock
+from tests.unit.aruba.cloud.script import VPCS, row
+
+
+@pytest.fixture
+def cloud(httpx2_mock):
+    """Scripts the cloud's responses. The token endpoint already has its response."""
+    httpx2_mock.add_response(url=re.compile("http://login/"), json={"access_token": "token-1"})
+    return httpx2_mock
+
+
+async def listing():
+    """Returns the answer and the messages printed while the command waited for it."""
+    settings = Settings(
+        api_gateway="http://cloud", keycloak_url="http://login", client_id="id-1", client_secret="secret-1"
+    )
+    told = []
+    async with AsyncClient() as http, RetryingCloud(settings, http, LoopClock(), "", told.append) as it:
+        return await it.listing(VPCS), told
+
+
+@pytest.mark.parametrize("reply", [{"status_code": 503}, {"status_code": 429, "headers": {"retry-after": "7"}}])
+async def test_a_temporary_failure_is_retried(cloud, reply):
+    cloud.add_response(**reply)
+    cloud.add_response(**reply)
+    cloud.add_response(json={"total": 2, "values": [row("a"), row("b")]})
+    answer, told = await listing()
+    assert isinstance(answer, Listing)
+    assert [live.id for live in answer.rows] == ["a", "b"]
+    assert "next attempt in" in told[0]
+
+
+async def test_a_long_retry_after_ends_the_command(cloud):
+    cloud.add_response(429, headers={"retry-after": "500"})
+    answer, told = await listing()
+    assert (answer.cause, told) == (Cause.THROTTLED, [])
+
+
+async def test_an_unreachable_cloud_ends_the_command_after_some_attempts(cloud):
+    cloud.add_exception(ConnectError("refused"), is_reusable=True)
+    answer, told = await listing()
+    assert isinstance(answer, Failure)
+    assert len(told) == 3
+
+
+async def test_a_forbidden_request_is_not_retried(cloud):
+    cloud.add_response(403, json={"title": "Forbidden", "status": 403})
+    answer, told = await listing()
+    assert (answer.cause, told) == (Cause.FORBIDDEN, [])

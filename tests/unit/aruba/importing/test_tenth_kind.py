@@ -1,0 +1,111 @@
+"""The import of a new kind works with its declaration alone, including translated values and nested fields."""
+
+from __future__ import annotations
+
+from typing import Annotated, Literal
+
+from hooks.aruba.importing import Found, select
+from hooks.aruba.kinds import discover
+from hooks.aruba.model.catalog import Catalog
+from hooks.aruba.model.kind import Collection, Kind, Names, Translation
+from hooks.aruba.model.live import Live
+from hooks.aruba.model.marks import At, Seen, To
+from hooks.aruba.model.schema import CommonStatus, Ref, RegionalSpec, Schema
+from tests.unit.aruba.importing.shop import PLACE, found, reasons, shop, spec
+
+WIRE = {"Small": "S1", "Large": "L9", "Default": "D0"}
+TOYS = "/projects/p1/providers/Aruba.Toys/vpcs/v1/toys"
+
+
+def keys(live):
+    shown = live.get("keys")
+    return None if shown is None else frozenset(shown)
+
+
+class Wheels(Schema):
+    """The wheels of a toy."""
+
+    count: Annotated[int, At("wheels.count")]
+    """Number of wheels."""
+
+
+class ToySpec(RegionalSpec):
+    """A toy."""
+
+    size: Annotated[Literal["Small", "Large", "Default"], At("size")]
+    """Size of the toy."""
+    note: Annotated[str | None, At("note")] = None
+    """Text on the toy."""
+    code: Annotated[str | None, At("code")] = None
+    """Order code of the toy."""
+    parts: Annotated[tuple[str, ...] | None, At("parts")] = None
+    """Material of the toy."""
+    wheels: Wheels | None = None
+    """The wheels of a toy."""
+    vpcReference: Annotated[Ref, To("VPC")]  # noqa: N815 - field names are Kubernetes'
+    """VPC of the toy."""
+    keyReferences: Annotated[tuple[Ref, ...] | None, To("KeyPair"), At("keys"), Seen(keys)] = None  # noqa: N815 - field names are Kubernetes'
+    """Keys of the toy."""
+
+
+def _write(body):
+    return {**body, "size": WIRE[body["size"]]}
+
+
+def _plain(values):
+    code = values.get("code")
+    return {**values, "size": WIRE.get(values.get("size"), values.get("size")), "code": code and f"<{code}>"}
+
+
+def _read(live):
+    """Converts the code to a value that no spec can have."""
+    code = live.get("code")
+    return Live({**live.body, "properties": {**live.body["properties"], "code": code and f"[{code}]"}})
+
+
+TOY = Kind(
+    names=Names("Toy", "toys", "ty", "aruty"),
+    spec=ToySpec,
+    status=CommonStatus,
+    collection=Collection("/projects/{project}/providers/Aruba.Toys/vpcs/{vpc}/toys"),
+    translation=Translation(_write, _read, _plain),
+    sample={},
+)
+CATALOG = Catalog([*discover(), TOY])
+
+
+def toy(**properties):
+    body = {"metadata": {"id": "t1", "name": "toy-one"}, "status": {"state": "Active"}, "properties": properties}
+    return Found(TOY, TOYS, Live(body))
+
+
+def made(**properties):
+    return select(CATALOG, [*shop().values(), toy(**properties)], PLACE)
+
+
+def test_translated_values_nested_fields_and_references():
+    rows = [*shop().values(), found("KeyPair", "k0", {"value": "ssh-rsa A"}, name="zed")]
+    result = select(
+        CATALOG, [*rows, toy(size="L9", note="", parts=["a", "b"], wheels={"count": 4}, keys=["k1", "k0"])], PLACE
+    )
+    assert spec(result, "t1") == {
+        "region": "ITBG-Bergamo",
+        "projectReference": {"name": "project-p1", "namespace": "shop"},
+        "size": "Large",
+        "parts": ["a", "b"],
+        "wheels": {"count": 4},
+        "vpcReference": {"name": "vpc-v1", "namespace": "shop"},
+        "keyReferences": [{"name": "keypair-k1", "namespace": "shop"}, {"name": "zed", "namespace": "shop"}],
+    }
+
+
+def test_a_missing_part_is_left_out_of_the_spec():
+    assert "wheels" not in spec(made(size="S1"), "t1")
+
+
+def test_a_value_that_would_change_on_import_is_reported():
+    assert reasons(made(size="S1", code="a"))["t1"] == "spec.code would be <a>, but the cloud has [a]"
+
+
+def test_a_value_without_a_translation_is_reported():
+    assert "spec.size" in reasons(made(size="X5"))["t1"]

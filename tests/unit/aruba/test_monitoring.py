@@ -1,0 +1,42 @@
+from __future__ import annotations
+
+import re
+from pathlib import Path
+
+from prometheus_client import ProcessCollector
+
+from hooks.aruba.monitoring import CloudMetrics
+from hooks.aruba.operator import METRICS
+from hooks.telemetry.metrics import Metrics
+
+
+def test_the_documented_metrics_and_labels_are_used():
+    metrics = Metrics(METRICS)
+    cloud = CloudMetrics(metrics)
+    cloud.call("GET", "vpcs", 200, 0.3)
+    cloud.create("VPC", "made")
+    cloud.credential("single", "ok")
+    cloud.listing_age("vpcs", 42)
+    value = metrics.registry.get_sample_value
+    assert value("aruba_cloud_requests_total", {"method": "GET", "collection": "vpcs", "status": "200"}) == 1
+    assert value("aruba_cloud_request_duration_seconds_sum", {"method": "GET", "collection": "vpcs"}) == 0.3
+    assert value("aruba_creates_total", {"kind": "VPC", "outcome": "made"}) == 1
+    assert value("aruba_credentials_total", {"tenant_mode": "single", "outcome": "ok"}) == 1
+    assert value("aruba_listing_age_seconds_sum", {"collection": "vpcs"}) == 42
+
+
+def test_the_reference_page_lists_every_metric_with_its_labels():
+    page = (Path(__file__).parents[3] / "docs" / "reference" / "metrics.md").read_text()
+    rows = re.findall(r"^\| `(aruba_\w+)` \| (\w+) \| (.+?) \| (.+?) \|$", page.partition("## Coming")[0], re.MULTILINE)
+    listed = [
+        (name.removesuffix("_total"), kind, tuple(re.findall(r"`(\w+)`", labels)), text)
+        for name, kind, labels, text in rows
+    ]
+    metrics = Metrics(METRICS)
+    CloudMetrics(metrics)
+    registered = [
+        (one._name, one._type, tuple(one._labelnames), one._documentation)
+        for one in metrics.registry._collector_to_names
+        if not isinstance(one, ProcessCollector)
+    ]
+    assert sorted(listed) == sorted(registered)

@@ -1,0 +1,206 @@
+from __future__ import annotations
+
+from dataclasses import fields
+from datetime import timedelta
+
+import pytest
+
+from hooks.aruba.settings import Settings
+
+KEYS = {"client-id": "id", "client-secret": "s3cr3t"}
+
+
+def load(config=None, secret=KEYS, **environ):
+    return Settings.load(config or {}, secret, environ)
+
+
+def test_the_documented_defaults():
+    made, faults, warnings = load()
+    assert (faults, warnings) == ((), ())
+    assert made.api_gateway == "https://api.arubacloud.com"
+    assert made.token_url == "https://login.aruba.it/auth/realms/cmp-new-apikey/protocol/openid-connect/token"
+    assert (made.client_id, made.client_secret) == ("id", "s3cr3t")
+    assert (made.tenant_policy, made.reference_policy, made.mode) == ("any", "any", "manage")
+    assert (made.role_path, made.kv_mount, made.kv_prefix, made.vault_enabled) == ("approle", "kv", "", False)
+    assert (made.phase_timeout, made.propagation_window, made.listing_age) == (
+        timedelta(minutes=10),
+        timedelta(seconds=60),
+        timedelta(seconds=300),
+    )
+    assert (made.rate_limit, made.replicas, made.body_limit) == (50.0, 1, 67_108_864)
+
+
+def test_every_key_can_be_a_file_or_a_variable_and_the_file_has_priority():
+    samples = {
+        "vault_enabled": "false", "tenant_policy": "any", "reference_policy": "any", "mode": "manage",
+        "phase_timeout": "7m", "propagation_window": "19s", "listing_age": "8s", "rate_limit": "7/s", "replicas": "3",
+        "body_limit": "99", "in_flight": "5", "log_level": "debug", "api_gateway": "https://x.example/y",
+        "keycloak_url": "https://x.example/auth", "vault_address": "https://x.example",
+        "adoption_policy": "if-unowned", "delete_policy": "orphan", "on_external_delete": "report",
+        "drift_policy": "report", "suspend": "true", "deletion_protection": "true", "vault_auth": "approle",
+        "vault_jwt_file": "/jwt", "vault_token_file": "/token", "vault_ca_file": "/ca.crt", "hook_auth": "none",
+        "hook_token": "a-token-of-sixteen\nanother-token-of-16", "credentials_age": "7s", "credentials_kept": "70m",
+    }  # fmt: skip
+    for spec in fields(Settings):
+        text = samples.get(spec.name, "name")
+        key, variable = spec.name.replace("_", "-"), "ARUBA_" + spec.name.upper()
+        by_file = Settings.load({**KEYS, key: text}, {}, {variable: "%%% bad %%%"})
+        by_variable = Settings.load({}, {}, {"ARUBA_CLIENT_ID": "id", "ARUBA_CLIENT_SECRET": "s", variable: text})
+        for loaded in (by_file, by_variable):
+            assert loaded.faults == loaded.warnings == ()
+            assert getattr(loaded.settings, spec.name) == spec.metadata["parse"](text)
+
+
+def test_final_newlines_and_slashes_are_removed():
+    made = load({"api-gateway": "http://127.0.0.1:8000/\n"}, {"client-id": "id\n", "client-secret": " s \n"}).settings
+    assert (made.api_gateway, made.client_id, made.client_secret) == ("http://127.0.0.1:8000", "id", "s")
+
+
+def test_the_go_operators_names_for_the_vault_role_are_accepted():
+    assert load(ROLE_ID="r", ROLE_SECRET="s").settings.role_secret == "s"
+    assert load({"secret-id": "x"}, ROLE_SECRET="s").settings.role_secret == "x"
+    assert load(ARUBA_SECRET_ID="y", ROLE_SECRET="s").settings.role_secret == "y"
+    assert load(LOG_LEVEL="WARN").settings.log_level == "warn"
+
+
+BAD = [
+    ("api-gateway", "api.arubacloud.com", "expected a URL"),
+    ("api-gateway", "https://", "expected a URL"),
+    ("api-gateway", "https://user:pw@host", "expected a URL"),
+    ("keycloak-url", "https://host/x?y=1", "expected a URL"),
+    ("realm-api", "a b", "expected a path"),
+    ("vault-enabled", "True", "expected one of true, false"),
+    ("mode", "watch", "expected one of manage, observe"),
+    ("tenant-policy", "none", "expected one of any, namespace"),
+    ("reference-policy", "same", "expected one of any, same-tenant, granted"),
+    ("phase-timeout", "banana", "is not a duration: write it like"),
+    ("phase-timeout", "-10m", "is not a duration: write it like"),
+    ("phase-timeout", "10", "is not a duration: write it like"),
+    ("propagation-window", "2s", "expected a duration of 10s or more"),
+    ("listing-age", "0", "expected a duration of 1s or more"),
+    ("rate-limit", "0", "expected requests per second above 0"),
+    ("rate-limit", "-5", "expected requests per second above 0"),
+    ("rate-limit", "nan", "expected requests per second above 0"),
+    ("rate-limit", "50/m", "expected requests per second above 0"),
+    ("replicas", "0", "expected a whole number from 1 to 1000"),
+    ("replicas", "1.5", "expected a whole number from 1 to 1000"),
+    ("replicas", "²", "expected a whole number from 1 to 1000"),
+    ("log-level", "loud", "expected one of trace"),
+]
+
+
+@pytest.mark.parametrize(("key", "text", "expected"), BAD)
+def test_an_invalid_value_is_reported_with_its_key_and_the_expected_one(key, text, expected):
+    made, (line,), _ = load({key: text})
+    assert made is None
+    assert line.startswith(f"{key}: {text!r} (file {key}): ")
+    assert expected in line
+    assert "\n" not in line
+
+
+def test_all_errors_are_reported_at_once():
+    made, faults, _ = load({"mode": "x", "replicas": "y"}, {}, ARUBA_RATE_LIMIT="z")
+    assert made is None
+    assert [line.split(":")[0] for line in faults] == ["mode", "rate-limit", "replicas", "client-id", "client-secret"]
+    assert "(ARUBA_RATE_LIMIT)" in faults[1]
+
+
+@pytest.mark.parametrize("text", [None, "", "  \n"])
+def test_the_message_about_a_missing_credential_says_where_to_set_it(text):
+    made, (line,), _ = load({}, {"client-id": "id", **({} if text is None else {"client-secret": text})})
+    assert made is None
+    assert line.startswith("client-secret: missing: expected")
+    assert "ARUBA_CLIENT_SECRET" in line
+
+
+def test_an_invalid_secret_is_reported_once_and_not_shown():
+    _, faults, _ = load({}, {"client-id": "id", "client-secret": "s3cr3t\nsecond line"})
+    assert faults == ("client-secret: (hidden) (file client-secret): expected one line of text",)
+
+
+def test_secrets_are_not_in_a_repr():
+    made = load({}, {**KEYS, "role-secret": "r0le", "role-id": "r1d"}).settings
+    assert not any(word in repr(made) for word in ("s3cr3t", "r0le", "r1d"))
+
+
+VAULT = {"vault-enabled": "true", "vault-address": "https://vault.example:8200"}
+
+
+@pytest.mark.parametrize(
+    ("config", "secret", "missing"),
+    [
+        ({}, {}, ["role-id", "role-secret"]),
+        ({}, {"role-id": "r"}, ["role-secret"]),
+        ({"vault-address": ""}, {"role-id": "r", "secret-id": "s"}, ["vault-address"]),
+        ({"vault-auth": "kubernetes"}, {}, ["vault-role"]),
+        ({"vault-auth": "token"}, {}, ["vault-token-file"]),
+    ],
+)
+def test_each_vault_login_reports_its_missing_settings(config, secret, missing):
+    made, faults, _ = load({**VAULT, **config}, secret)
+    assert made is None
+    assert [fault.partition(":")[0] for fault in faults] == missing
+    assert all("--config-dir" in fault or "--secret-dir" in fault for fault in faults)
+
+
+@pytest.mark.parametrize(
+    ("config", "secret", "path"),
+    [
+        ({}, {"role-id": "r", "role-secret": "s"}, "approle"),
+        ({"role-path": "auth/custom"}, {"role-id": "r", "role-secret": "s"}, "auth/custom"),
+        ({"vault-auth": "kubernetes", "vault-role": "aruba"}, {}, "kubernetes"),
+        ({"vault-auth": "kubernetes", "vault-role": "aruba", "role-path": "k8s/prod"}, {}, "k8s/prod"),
+        ({"vault-auth": "token", "vault-token-file": "/run/token"}, {}, "token"),
+    ],
+)
+def test_with_vault_no_api_key_is_needed_in_the_settings(config, secret, path):
+    made, faults, _ = load({**VAULT, **config}, secret)
+    assert faults == ()
+    assert (made.vault_enabled, made.auth_path) == (True, path)
+
+
+@pytest.mark.parametrize(("key", "value"), [("kv-mount", "../sys"), ("kv-prefix", "a/../b"), ("role-path", "a b")])
+def test_invalid_vault_paths_are_rejected(key, value):
+    made, (line,), _ = load({key: value})
+    assert made is None
+    assert line.startswith(f"{key}: ")
+
+
+def test_credentials_kept_cannot_be_shorter_than_credentials_age():
+    _, (line,), _ = load({"credentials-age": "2h"})
+    assert line == "credentials-kept: shorter than credentials-age: expected the same or more"
+
+
+@pytest.mark.parametrize("text", ["short", "a token with blanks in it", "good-enough-token-1\nbad one"])
+def test_a_weak_hook_token_is_rejected_and_not_shown(text):
+    _, (line,), _ = load({}, {**KEYS, "hook-token": text})
+    assert line.startswith("hook-token: (hidden) (file hook-token): expected one token per line")
+    assert text not in line
+
+
+def test_only_policies_that_are_set_are_in_the_settings():
+    assert load({}, KEYS).settings.policies == {}
+    made = load({"mode": "observe", "drift-policy": "report", "suspend": "false"}, KEYS).settings
+    assert made.policies == {
+        "arubacloud.com/drift-policy": "report",
+        "arubacloud.com/suspend": "false",
+        "arubacloud.com/mode": "observe",
+    }
+    _, (line,), _ = load({"adoption-policy": "perhaps"})
+    assert line.startswith("adoption-policy: 'perhaps'")
+
+
+def test_unknown_keys_cause_a_warning_but_no_error():
+    made, faults, warnings = load({"api-gatway": "x", "zzz": "1"}, ARUBA_REPLICA="3", HOME="/root")
+    assert made is not None
+    assert faults == ()
+    assert warnings == (
+        "api-gatway: unknown key, ignored; did you mean api-gateway?",
+        "zzz: unknown key, ignored",
+        "ARUBA_REPLICA: unknown variable, ignored; did you mean ARUBA_REPLICAS?",
+    )
+
+
+def test_service_variables_of_kubernetes_cause_no_warning():
+    names = ("SERVICE_HOST", "SERVICE_PORT", "SERVICE_PORT_HTTPS", "PORT", "PORT_443_TCP", "PORT_443_TCP_ADDR")
+    assert load(**{f"ARUBA_CLOUD_OPERATOR_{name}": "x" for name in names}).warnings == ()

@@ -1,0 +1,66 @@
+"""The table of operators: what the commands need is there, and only the chosen operator is imported."""
+
+from __future__ import annotations
+
+import subprocess
+import sys
+
+import pytest
+import yaml
+
+from hooks.__main__ import main
+from hooks.cli.operators import OPERATORS, part
+
+PARTS = {
+    "settings": {"Settings"},
+    "operator": {"serve"},
+    "manifests": {"BANNER", "FOLDERS", "generated", "names"},
+    "local": {"local"},
+}
+IMPORT = """
+import sys
+from hooks.cli import controllers, demo, local, serve
+from hooks.cli.operators import part
+for name in sys.argv[2:]:
+    part(sys.argv[1], name)
+print(*{module.split(".")[1] for module in sys.modules if module.startswith("hooks.")})
+"""
+
+
+@pytest.mark.parametrize("operator", OPERATORS)
+def test_each_operator_offers_what_the_commands_use(operator):
+    for module, names in PARTS.items():
+        assert names <= set(dir(part(operator, module)))
+
+
+@pytest.mark.parametrize("operator", OPERATORS)
+def test_the_other_operators_are_not_imported(operator):
+    done = subprocess.run([sys.executable, "-c", IMPORT, operator, *PARTS], check=True, capture_output=True, text=True)
+    assert set(done.stdout.split()) & set(OPERATORS) == {operator}
+
+
+@pytest.mark.parametrize("command", ["serve", "local --state-dir unused", "demo"])
+def test_a_missing_package_is_named_in_one_line(command, monkeypatch, capsys):
+    monkeypatch.setitem(sys.modules, "helm_python", None)
+    words = command.split()
+    assert main([*words, "--operator", "component"]) == 2
+    (line,) = capsys.readouterr().err.splitlines()
+    assert line == (
+        f"{words[0]}: the component operator needs helm_python: pip install 'aruba-cloud-operator[component]'"
+    )
+
+
+def test_controllers_of_the_chosen_operator(capsys):
+    assert main(["controllers", "--operator", "component"]) == 0
+    items = list(yaml.safe_load_all(capsys.readouterr().out))
+    assert [item["metadata"]["name"] for item in items] == ["components.core.cs.sap.com", "blueprints.core.cs.sap.com"]
+    url = items[0]["spec"]["hooks"]["sync"]["webhook"]["url"]
+    assert url == "http://component-operator-hooks.component-system.svc:8080/v2/components/sync"
+
+
+@pytest.mark.parametrize("operator", OPERATORS)
+def test_the_watch_that_local_mode_prints_names_one_kind(operator: str) -> None:
+    """kubectl can list a category, such as `aruba`, but not watch it."""
+    _, watch, _ = OPERATORS[operator].first_steps
+    watched = watch.removeprefix("kubectl get ").removesuffix(" -w").partition(".")[0]
+    assert watched in part(operator, "manifests").names("http://hooks").plurals

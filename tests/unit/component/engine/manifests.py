@@ -1,0 +1,105 @@
+"""Manifests and a cluster for the tests of the engine."""
+
+from __future__ import annotations
+
+from typing import Any
+
+from hooks.component.engine.dependent import Dependent
+from hooks.component.engine.faults import Faults
+from hooks.component.engine.ownership import OwnerId
+from hooks.component.engine.validation import Defaults, read_defaults, read_dependents
+from hooks.component.model.names import DIGEST, OWNER_ID, PREFIX
+from hooks.component.model.spec import ComponentSpec
+from hooks.component.model.status import Item
+from hooks.meta.objects import Raw
+from hooks.meta.resources import Resource, Resources
+
+SERVED = (
+    Resource("", "v1", "ConfigMap", "configmaps", True),
+    Resource("", "v1", "Secret", "secrets", True),
+    Resource("", "v1", "Namespace", "namespaces", False),
+    Resource("apps", "v1", "Deployment", "deployments", True),
+    Resource("rbac.authorization.k8s.io", "v1", "ClusterRole", "clusterroles", False),
+    Resource("apiextensions.k8s.io", "v1", "CustomResourceDefinition", "customresourcedefinitions", False),
+    Resource("apiregistration.k8s.io", "v1", "APIService", "apiservices", False),
+)
+CLUSTER = Resources(SERVED)
+
+
+def manifest(kind: str, name: str, api_version: str = "v1", namespace: str = "", **fields: Any) -> Raw:
+    """Returns a manifest. Fields with underscores are annotations of the operator: `apply_order="1"`."""
+    meta: Raw = {"name": name} | ({"namespace": namespace} if namespace else {})
+    notes = {PREFIX + key.replace("_", "-"): fields.pop(key) for key in list(fields) if "_" in key}
+    return {
+        "apiVersion": api_version,
+        "kind": kind,
+        "metadata": meta | ({"annotations": notes} if notes else {}),
+        **fields,
+    }
+
+
+def config_map(name: str = "a", **fields: Any) -> Raw:
+    return manifest("ConfigMap", name, **fields)
+
+
+def crd(scope: str = "Namespaced", **fields: Any) -> Raw:
+    """Defines the kind Widget in the group x.io."""
+    versions = [{"name": "v1", "served": True}, {"name": "v0", "served": False}]
+    spec = {"group": "x.io", "names": {"kind": "Widget"}, "scope": scope, "versions": versions}
+    return manifest("CustomResourceDefinition", "widgets.x.io", "apiextensions.k8s.io/v1", spec=spec, **fields)
+
+
+def api_service(**fields: Any) -> Raw:
+    """Serves all kinds of y.io/v1."""
+    spec = {"group": "y.io", "version": "v1"}
+    return manifest("APIService", "v1.y.io", "apiregistration.k8s.io/v1", spec=spec, **fields)
+
+
+def widget(**fields: Any) -> Raw:
+    return manifest("Widget", "w", "x.io/v1", **fields)
+
+
+def defaults(**spec: Any) -> Defaults:
+    """Returns the defaults of a Component in the Namespace `home`."""
+    found = read_defaults(ComponentSpec.model_validate({"sourceRef": {}} | spec), "home", "c0ffee")
+    assert isinstance(found, Defaults)
+    return found
+
+
+def read(*objects: Any, cluster: Resources = CLUSTER, **spec: Any) -> tuple[Dependent, ...]:
+    """Returns the dependents of valid manifests."""
+    found = read_dependents(objects, defaults(**spec), cluster)
+    assert not isinstance(found, Faults), found.text
+    return found
+
+
+def faults(*objects: Any, cluster: Resources = CLUSTER, **spec: Any) -> Faults:
+    """Returns the faults of invalid manifests."""
+    found = read_dependents(objects, defaults(**spec), cluster)
+    assert isinstance(found, Faults), found
+    return found
+
+
+def stored(dependent: Dependent) -> Item:
+    """Returns the record of a dependent in the inventory."""
+    return Item(
+        **dependent.key._asdict(),
+        version=dependent.version,
+        adoptionPolicy=dependent.adoption,
+        reconcilePolicy=dependent.reconcile,
+        updatePolicy=dependent.update,
+        deletePolicy=dependent.delete,
+        applyOrder=dependent.apply_order,
+        deleteOrder=dependent.delete_order,
+        managedTypes=dependent.managed_types,
+        digest=dependent.digest,
+    )
+
+
+def written(dependent: Dependent, owner: OwnerId) -> Raw:
+    """Returns the live object after this owner has applied the manifest."""
+    meta = dependent.body["metadata"]
+    marks = {OWNER_ID: owner.text, DIGEST: dependent.digest}
+    labels = {**(meta.get("labels") or {}), OWNER_ID: owner.label}
+    annotations = {**(meta.get("annotations") or {}), **marks}
+    return {**dependent.body, "metadata": {**meta, "labels": labels, "annotations": annotations}}

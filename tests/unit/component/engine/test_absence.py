@@ -1,0 +1,106 @@
+"""What proves to a pass that an object does not exist."""
+
+from __future__ import annotations
+
+import asyncio
+from datetime import timedelta
+from typing import Any
+
+from hooks.component.engine.advance import advance, find_foreign
+from hooks.component.engine.component import Component, read_component
+from hooks.component.engine.ownership import OwnerId, owner_id
+from hooks.component.engine.plan import SETTLED
+from hooks.component.engine.steps import Plan
+from hooks.component.model.names import API_VERSION, GROUP, NAME, VERSION
+from hooks.component.model.status import Item
+from hooks.http import AsyncClient
+from hooks.kube import Kube
+from hooks.kube.objects import Objects
+from hooks.meta.objects import Raw
+from tests.support.component_cluster import KUBE, Cluster
+from tests.unit.component.engine.manifests import config_map, crd, manifest, read, stored, written
+
+WIDGET = manifest("Widget", "w", "x.io/v1", namespace="default")
+
+
+def deleted(cluster: Cluster, *items: Item) -> Component:
+    """Returns a Component that is being deleted and has these records."""
+    now = cluster.clock.now().isoformat()
+    meta = {"name": "app", "namespace": "default", "uid": "u", "deletionTimestamp": now}
+    status = {"inventory": [item.model_dump(mode="json") for item in items]}
+    found = read_component({"apiVersion": API_VERSION, "metadata": meta, "spec": {"sourceRef": {}}, "status": status})
+    assert isinstance(found, Component)
+    return found
+
+
+async def create(cluster: Cluster, path: str, body: Raw) -> None:
+    answer = await cluster.client.post(path, json=body)
+    assert answer.status_code == 201, answer.text
+
+
+async def define_widgets(cluster: Cluster, kube: Kube) -> OwnerId:
+    """Creates the definition as the Component `app` does. Returns the owner ID."""
+    uid = await kube.cluster_id(cluster.soon())
+    assert isinstance(uid, str)
+    owner = owner_id(uid, "default", "app")
+    definition = written(read(crd())[0], owner)
+    schema = {"schema": {"openAPIV3Schema": {"type": "object", "x-kubernetes-preserve-unknown-fields": True}}}
+    spec = definition["spec"]
+    versions = [{**version, "storage": version["name"] == "v1", **schema} for version in spec["versions"]]
+    names = {"kind": "Widget", "plural": "widgets"}
+    body = {**definition, "spec": {**spec, "names": names, "versions": versions}}
+    await create(cluster, "/apis/apiextensions.k8s.io/v1/customresourcedefinitions", body)
+    await asyncio.sleep(1)
+    return owner
+
+
+async def test_a_read_that_began_too_early_proves_nothing() -> None:
+    """While the answer is on its way, an abandoned pass can still create the object."""
+    cluster = await Cluster().prepare()
+
+    async def slow(scope: Any, receive: Any, send: Any) -> None:
+        async def late(message: Any) -> None:
+            if scope["path"].endswith("/configmaps"):
+                await asyncio.sleep(SETTLED.total_seconds())
+            await send(message)
+
+        await cluster.api.app(scope, receive, late)
+
+    cluster.net.hosts["slow.test"] = slow
+    client = AsyncClient(transport=cluster.net, base_url="http://slow.test")
+    kube = Kube(client, cluster.clock, GROUP, VERSION, NAME)
+    record = stored(read(config_map(namespace="default"))[0]).model_copy(
+        update={"since": cluster.clock.now() - timedelta(seconds=1)}
+    )
+    objects = Objects(client, cluster.clock, NAME)
+    plan = await advance(deleted(cluster, record), {}, objects, kube, cluster.soon())
+    assert isinstance(plan, Plan)
+    assert [item.name for item in plan.inventory] == ["a"]
+
+
+async def test_objects_of_a_kind_that_is_new_are_found() -> None:
+    """Another replica has created them. This one still uses its list of the served kinds."""
+    cluster = await Cluster().prepare()
+    client = AsyncClient(transport=cluster.net, base_url=f"http://{KUBE}")
+    kube = Kube(client, cluster.clock, GROUP, VERSION, NAME)
+    await cluster.objects.resources(cluster.soon())
+    owner = await define_widgets(cluster, kube)
+    _, widget = read(crd(), WIDGET)
+    await create(cluster, "/apis/x.io/v1/namespaces/default/widgets", written(widget, owner))
+    since = cluster.clock.now() - SETTLED
+    record = stored(widget).model_copy(update={"since": since})
+    plan = await advance(deleted(cluster, record), {}, cluster.objects, kube, cluster.soon())
+    assert isinstance(plan, Plan)
+    assert (await cluster.client.get("/apis/x.io/v1/namespaces/default/widgets")).json()["items"] == []
+
+
+async def test_foreign_objects_of_a_kind_that_is_new_are_found() -> None:
+    cluster = await Cluster().prepare()
+    client = AsyncClient(transport=cluster.net, base_url=f"http://{KUBE}")
+    kube = Kube(client, cluster.clock, GROUP, VERSION, NAME)
+    await cluster.objects.resources(cluster.soon())
+    await define_widgets(cluster, kube)
+    await create(cluster, "/apis/x.io/v1/namespaces/default/widgets", WIDGET)
+    component = deleted(cluster, stored(read(crd())[0]))
+    found = await find_foreign(component, cluster.objects, kube, cluster.soon())
+    assert str(found).startswith("Widget default/w belongs to somebody else")

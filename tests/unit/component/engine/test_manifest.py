@@ -1,0 +1,175 @@
+"""Manifests with fields of wrong types. Rendered objects can be any JSON."""
+
+from __future__ import annotations
+
+import copy
+from contextlib import suppress
+
+import pytest
+from hypothesis import given
+from hypothesis import strategies as st
+
+from hooks.component.engine.faults import Faults
+from hooks.component.engine.validation import check_against, read_dependents
+from hooks.component.model.names import PREFIX
+from tests.unit.component.engine.manifests import CLUSTER, api_service, config_map, crd, defaults, faults, manifest
+
+
+def changed(**meta):
+    found = config_map()
+    found["metadata"] |= meta
+    return found
+
+
+@pytest.mark.parametrize(
+    ("raw", "text"),
+    [
+        ("x", 'the object at position 1 is "x": write one with apiVersion, kind and metadata'),
+        ({**config_map(), "apiVersion": 1}, "ConfigMap a: apiVersion is 1: write a version such as v1 or apps/v1"),
+        ({**config_map(), "kind": None}, "object a: kind is null: write a kind such as ConfigMap"),
+        ({**config_map(), "metadata": []}, "ConfigMap at position 1: metadata is a list: write an object with a name"),
+        (
+            changed(name=12),
+            "ConfigMap at position 1: metadata.name is 12: write a text without / and %, in quotes if it is a number",
+        ),
+        (
+            changed(generateName="a-"),
+            (
+                "ConfigMap a: metadata.generateName is set: write metadata.name instead, "
+                "since each pass needs the same object"
+            ),
+        ),
+        (
+            changed(namespace=12),
+            (
+                "ConfigMap a: metadata.namespace is 12: write up to 63 lower-case letters, digits and hyphens, "
+                "in quotes if it is a number"
+            ),
+        ),
+        (
+            changed(namespace="n", labels={"on": True}),
+            'ConfigMap n/a: metadata.labels has true for "on": write the value in quotes',
+        ),
+        (
+            changed(annotations={f"{PREFIX}apply-order": 1}),
+            f'ConfigMap a: metadata.annotations has 1 for "{PREFIX}apply-order": write the value in quotes',
+        ),
+        (changed(labels="x"), 'ConfigMap a: metadata.labels is "x": write an object with texts as values'),
+        (config_map(data={"port": 80}), 'ConfigMap a: data has no text for "port": write the value in quotes'),
+    ],
+)
+def test_fields_of_wrong_types(raw, text):
+    assert faults(raw).texts == (text,)
+
+
+@pytest.mark.parametrize("name", ["", ".", "..", "a/b", "a%b", "a\nb", "\ud800", "a" * 254, None, {}])
+def test_invalid_names(name):
+    assert "metadata.name is" in str(faults(changed(name=name)))
+
+
+def test_unusual_names_that_kubernetes_accepts():
+    role = manifest("ClusterRole", "system:a b_C", "rbac.authorization.k8s.io/v1")
+    assert not isinstance(read_dependents([role], defaults(), CLUSTER), Faults)
+
+
+@pytest.mark.parametrize("namespace", ["A", "a.b", "-a", "a/b", "a" * 64, [], False])
+def test_invalid_namespaces(namespace):
+    assert "metadata.namespace is" in str(faults(changed(namespace=namespace)))
+
+
+@pytest.mark.parametrize("field", ["data", "stringData"])
+def test_messages_do_not_contain_secrets(field):
+    for value in (12345, {"password": 12345}, {"password": {"a": 12345}}, [12345]):
+        text = str(faults(manifest("Secret", "s", **{field: value})))
+        assert field in text
+        assert "12345" not in text
+
+
+def test_an_object_of_too_many_levels():
+    deep: list[object] = []
+    for _ in range(100_000):
+        deep = [deep]
+    assert "too many levels" in str(faults(config_map(more=deep)))
+
+
+# Any JSON
+
+TEXTS = st.sampled_from(["", "v1", "x.io/v1", "Widget", "Secret", "a", "*", "\ud800", "9" * 30, "Cluster"]) | st.text(
+    max_size=3
+)
+JSON = st.recursive(
+    st.none() | st.booleans() | st.integers() | st.floats() | TEXTS,
+    lambda inner: st.lists(inner, max_size=3) | st.dictionaries(TEXTS, inner, max_size=3),
+    max_leaves=5,
+)
+PATHS = [
+    (),
+    *((field,) for field in ("apiVersion", "kind", "metadata", "spec", "data", "stringData", "status")),
+    *(("metadata", field) for field in ("name", "namespace", "generateName", "labels", "annotations", "uid")),
+    *(("metadata", "annotations", PREFIX + name) for name in ("apply-order", "purge-order", "reapply-interval")),
+    *(("metadata", "annotations", PREFIX + name) for name in ("adoption-policy", "reconcile-policy", "status-hint")),
+    *(("spec", field) for field in ("group", "version", "names", "scope", "versions")),
+    ("spec", "names", "kind"),
+    ("spec", "versions", 0),
+    ("spec", "versions", 0, "name"),
+]
+OBJECTS = [
+    crd(apply_order="0"),
+    api_service(apply_order="0"),
+    config_map(apply_order="0"),
+    manifest("Secret", "s", stringData={}, apply_order="0"),
+    manifest("Namespace", "a", apply_order="0"),
+]
+
+
+VALUES = [
+    None,
+    True,
+    0,
+    -1.5,
+    float("nan"),
+    "",
+    "x",
+    "\ud800",
+    "\x1b[31m",
+    "9" * 30,
+    "*",
+    [],
+    [1],
+    {},
+    {"a": 1},
+    {"": [{}]},
+]
+
+
+def put(raw, path, value):
+    """Returns a copy with another value at the path, or without a change if the object has no such part."""
+    root = [copy.deepcopy(raw)]
+    at, key = root, 0
+    with suppress(KeyError):
+        for step in path:
+            at, key = at[key], step
+        at[key] = value
+    return root[0]
+
+
+def check(objects):
+    before = repr(objects)
+    found = read_dependents(objects, defaults(), CLUSTER)
+    assert repr(objects) == before
+    if isinstance(found, Faults):
+        assert found.text.isprintable()
+    else:
+        check_against([], found)
+
+
+def test_wrong_values_in_any_field_give_dependents_or_faults():
+    for raw in OBJECTS:
+        for path in PATHS:
+            for value in VALUES:
+                check([put(raw, path, value)])
+
+
+@given(st.lists(st.tuples(st.sampled_from(OBJECTS), st.sampled_from(PATHS), JSON), min_size=1, max_size=3))
+def test_any_json_gives_dependents_or_faults(changes):
+    check([put(*change) for change in changes])

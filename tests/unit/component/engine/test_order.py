@@ -1,0 +1,116 @@
+"""The order of applying and deleting inside a wave."""
+
+from __future__ import annotations
+
+import pytest
+
+from hooks.component.engine.order import apply_key, delete_key, manages, selected_types
+from hooks.component.model.spec import TypeSelector
+from hooks.component.model.status import ManagedType
+from hooks.meta.resources import Resource, Resources
+from tests.unit.component.engine.manifests import SERVED, api_service, config_map, crd, manifest, read, stored, widget
+
+RBAC = "rbac.authorization.k8s.io"
+OTHERS = [
+    Resource("admissionregistration.k8s.io", "v1", "MutatingWebhookConfiguration", "x", False),
+    Resource("storage.k8s.io", "v1", "StorageClass", "storageclasses", False),
+    Resource("", "v1", "Service", "services", True),
+    Resource("", "v1", "Pod", "pods", True),
+    Resource(RBAC, "v1", "RoleBinding", "rolebindings", True),
+]
+OBJECTS = (
+    widget(),
+    manifest("Gadget", "g", "y.io/v1"),
+    api_service(),
+    manifest("Deployment", "d", "apps/v1"),
+    manifest("Pod", "p"),
+    manifest("Service", "s"),
+    config_map(),
+    manifest("RoleBinding", "r", f"{RBAC}/v1"),
+    manifest("StorageClass", "c", "storage.k8s.io/v1"),
+    manifest("ClusterRole", "r", f"{RBAC}/v1"),
+    crd(),
+    manifest("MutatingWebhookConfiguration", "m", "admissionregistration.k8s.io/v1"),
+    manifest("Namespace", "n"),
+    config_map("early", apply_order="-1", delete_order="-1"),
+    config_map("late", apply_order="1", delete_order="1"),
+)
+
+
+def dependents():
+    found = read(*OBJECTS, cluster=Resources([*SERVED, *OTHERS]))
+    return found, [managed for dependent in found for managed in dependent.managed_types]
+
+
+def test_cs_46_47_instances_and_api_services_are_applied_last_in_their_wave():
+    found, managed = dependents()
+    assert [dependent.key.kind for dependent in sorted(found, key=lambda each: apply_key(each, managed))] == [
+        "ConfigMap",  # wave -1
+        "Namespace",
+        "MutatingWebhookConfiguration",
+        "StorageClass",
+        "ClusterRole",
+        "CustomResourceDefinition",
+        "ConfigMap",
+        "RoleBinding",
+        "Deployment",
+        "Pod",
+        "Service",
+        "APIService",
+        "Widget",
+        "Gadget",
+        "ConfigMap",  # wave 1
+    ]
+
+
+def test_instances_are_deleted_first_in_their_wave():
+    found, managed = dependents()
+    inventory = [stored(dependent) for dependent in reversed(found)]
+    assert [item.kind for item in sorted(inventory, key=lambda item: delete_key(item, managed))] == [
+        "ConfigMap",  # wave -1
+        "Gadget",
+        "Widget",
+        "CustomResourceDefinition",
+        "APIService",
+        "ClusterRole",
+        "RoleBinding",
+        "Pod",
+        "Deployment",
+        "MutatingWebhookConfiguration",
+        "ConfigMap",
+        "Service",
+        "Namespace",
+        "StorageClass",
+        "ConfigMap",  # wave 1
+    ]
+
+
+@pytest.mark.parametrize(
+    ("pattern", "group", "matches"),
+    [
+        ("*.x.io", "a.x.io", True),
+        ("*.x.io", "a.b.x.io", True),
+        ("*.x.io", "x.io", False),
+        ("*.x.io", "ax.io", False),
+        ("x.io", "x.io", True),
+        ("x.io", "a.x.io", False),
+        ("*", "", True),
+        ("*", "x.io", True),
+        ("a.*.io", "a.b.io", False),
+        ("*.*.io", "a.b.io", False),
+        ("*x.io", "ax.io", False),
+        ("", "x.io", False),
+    ],
+)
+def test_cs_73_wildcards_of_groups(pattern, group, matches):
+    types = selected_types([TypeSelector(group=pattern, kind="*")])
+    assert manages(types, group, "v1", "Widget") is matches
+
+
+def test_kinds_and_versions_must_match_too():
+    types = [ManagedType(group="x.io", version="*", kind="Widget"), ManagedType(group="y.io", version="v1", kind="*")]
+    assert manages(types, "x.io", "v9", "Widget")
+    assert not manages(types, "x.io", "v9", "Gadget")
+    assert manages(types, "y.io", "v1", "Gadget")
+    assert not manages(types, "y.io", "v2", "Gadget")
+    assert not manages([], "y.io", "v1", "Gadget")

@@ -1,0 +1,68 @@
+"""Whose an object is, and when a Component may take it over."""
+
+from __future__ import annotations
+
+import re
+
+import pytest
+
+from hooks.component.engine.ownership import is_ours, judge, owner_id
+from hooks.component.model.names import ADOPTION_POLICY, OWNER_ID
+from hooks.component.model.policies import AdoptionPolicy
+
+OURS = owner_id("c1", "team", "shop")
+OTHER = owner_id("c1", "team", "bank")
+
+
+def live(owner=None):
+    marks = {} if owner is None else {"labels": {OWNER_ID: owner.label}, "annotations": {OWNER_ID: owner.text}}
+    return {"apiVersion": "v1", "kind": "ConfigMap", "metadata": {"name": "a", "namespace": "home", **marks}}
+
+
+def test_cs_5_the_ids_of_an_owner():
+    assert OURS.text == "c1/team/shop"
+    # A literal value: another hash would make all existing objects foreign.
+    assert OURS.label == "yklsnfsmvfrpqp6ofw2ju5oqylhrkimua7mxubu2nqulx3pjtjeq"
+    assert re.fullmatch("[a-z2-7]{52}", OURS.label)
+
+
+def test_the_label_decides_whose_an_object_is():
+    assert is_ours(live(OURS), OURS)
+    assert not is_ours(live(OTHER), OURS)
+    assert not is_ours(live(), OURS)
+    forged = live(OTHER)
+    forged["metadata"]["annotations"][OWNER_ID] = OURS.text
+    assert not is_ours(forged, OURS)
+
+
+@pytest.mark.parametrize("policy", AdoptionPolicy)
+def test_an_object_of_the_same_component_is_always_taken_over(policy):
+    assert judge(live(OURS), OURS, policy) is None
+
+
+def test_cs_66_an_object_without_owner():
+    assert judge(live(), OURS, AdoptionPolicy.IF_UNOWNED) is None
+    assert judge(live(), OURS, AdoptionPolicy.ALWAYS) is None
+    assert judge(live(), OURS, AdoptionPolicy.NEVER) == (
+        "ConfigMap home/a already exists without owner, and its adoption policy is never: delete it, "
+        f"or set its annotation {ADOPTION_POLICY} to if-unowned"
+    )
+
+
+@pytest.mark.parametrize("policy", [AdoptionPolicy.IF_UNOWNED, AdoptionPolicy.NEVER])
+def test_cs_67_an_object_of_another_component(policy):
+    assert judge(live(OTHER), OURS, AdoptionPolicy.ALWAYS) is None
+    assert judge(live(OTHER), OURS, policy) == (
+        "ConfigMap home/a already exists and is owned by c1/team/bank: remove it from one of the two Components, "
+        f"or set its annotation {ADOPTION_POLICY} to always"
+    )
+
+
+def test_an_owner_without_annotation_is_named_by_its_label():
+    found = live(OTHER)
+    found["metadata"]["annotations"] = None
+    assert OTHER.label in str(judge(found, OURS, AdoptionPolicy.IF_UNOWNED))
+
+
+def test_cs_68_components_of_one_name_in_two_clusters_are_two_owners():
+    assert "c2/team/shop" in str(judge(live(owner_id("c2", "team", "shop")), OURS, AdoptionPolicy.IF_UNOWNED))

@@ -1,0 +1,215 @@
+from __future__ import annotations
+
+from datetime import UTC, datetime, timedelta
+from typing import Any
+
+import pytest
+
+from hooks.component.engine.kstatus import Assessment
+from hooks.component.engine.readiness import HintFault, assess, check_hints
+from hooks.component.model.names import STATUS_HINT
+from hooks.component.model.status import Readiness
+from tests.support.live import READY, live
+
+CREATED = datetime(2026, 7, 1, 8, tzinfo=UTC)
+LATER = CREATED + timedelta(hours=1)
+CURRENT, WAITS, FAILED, UNKNOWN = Readiness.CURRENT, Readiness.IN_PROGRESS, Readiness.FAILED, Readiness.UNKNOWN
+
+OBSERVED, READY_CONDITION, TEST = "has-observed-generation", "has-ready-condition", "conditions=Test"
+
+
+def checked(obj: dict[str, Any], hints: str | None = None) -> Assessment:
+    if hints is not None:
+        obj["metadata"]["annotations"] = {STATUS_HINT: hints}
+    found = assess(obj, LATER)
+    assert isinstance(found, Assessment)
+    assert found.ready is (found.readiness is CURRENT)
+    assert bool(found.text) is not found.ready
+    return found
+
+
+@pytest.mark.parametrize("kind", READY)
+def test_the_sample_of_each_kind_is_ready(kind: str) -> None:
+    assert checked(live(kind)) == Assessment(CURRENT)
+
+
+@pytest.mark.parametrize(
+    ("hints", "observed", "condition", "ready"),
+    [
+        (None, None, None, True),
+        (None, 1, None, False),
+        (None, 3, None, True),
+        (None, None, ("Ready", "Unknown"), False),
+        (None, 3, ("Ready", "False"), False),
+        (None, 1, ("Ready", "True"), False),
+        (None, 3, ("Ready", "True"), True),
+        (OBSERVED, None, None, False),
+        (OBSERVED, 1, None, False),
+        (OBSERVED, 3, None, True),
+        (OBSERVED, None, ("Ready", "True"), False),
+        (OBSERVED, None, ("Ready", "True", 1), False),
+        (OBSERVED, None, ("Ready", "True", 3), True),
+        (OBSERVED, None, ("Ready", "False", 3), False),
+        (OBSERVED, 1, ("Ready", "True", 3), False),
+        (READY_CONDITION, None, None, False),
+        (READY_CONDITION, 3, None, False),
+        (READY_CONDITION, 3, ("Test", "True"), False),
+        (READY_CONDITION, 3, ("Ready", "True"), True),
+        (f"{OBSERVED},{READY_CONDITION}", 3, None, False),
+        (f"{OBSERVED},{READY_CONDITION}", None, ("Ready", "True", 3), True),
+        (TEST, None, None, False),
+        (TEST, 3, ("Test", "Unknown"), False),
+        (TEST, 3, ("Test", "False"), False),
+        (TEST, None, ("Test", "True"), True),
+        (TEST, 1, ("Test", "True"), False),
+        (TEST, 3, ("Test", "True"), True),
+        (f"{OBSERVED},{TEST}", None, ("Test", "True"), False),
+    ],
+)
+def test_hints_and_generations(
+    hints: str | None, observed: int | None, condition: tuple[Any, ...] | None, ready: bool
+) -> None:
+    """The generation of the object is 3. The third part of a condition is its own `observedGeneration`."""
+    obj = live("Ingress")
+    names = ("type", "status", "observedGeneration")
+    obj["status"] = {"conditions": [dict(zip(names, condition, strict=False))]} if condition else {}
+    if observed is not None:
+        obj["status"]["observedGeneration"] = observed
+    assert checked(obj, hints).ready is ready
+
+
+def test_an_object_without_status_waits_for_what_the_hints_promise() -> None:
+    fresh = {"status": ...}
+    assert checked(live("Certificate", fresh)).ready
+    assert checked(live("Certificate", fresh), OBSERVED).text == "its controller has not yet seen the latest change"
+    assert checked(live("Certificate", fresh), READY_CONDITION).text == "condition Ready is Unknown"
+
+
+def test_all_conditions_of_the_hint_are_needed() -> None:
+    healthy = {"type": "Healthy", "status": "True"}
+    obj = live("Certificate", {"status.conditions": [healthy]})
+    assert checked(obj, "conditions=Healthy") == Assessment(CURRENT)
+    assert checked(obj, "conditions=Healthy;Synced") == Assessment(WAITS, "condition Synced is not True")
+    assert checked(obj, "conditions=Healthy,conditions=Synced") == Assessment(WAITS, "condition Synced is not True")
+
+
+@pytest.mark.parametrize(
+    "text", ["", OBSERVED, "hasObservedGeneration", "HasReadyCondition, Conditions=A;B", "conditions=A; B,"]
+)
+def test_valid_hints(text: str) -> None:
+    assert check_hints(text) is None
+
+
+@pytest.mark.parametrize(
+    "text", ["ready", "conditions", "conditions=", "conditions=;", f"{OBSERVED}=1", f"{READY_CONDITION}=", "=A"]
+)
+def test_invalid_hints_are_a_fault_that_names_the_annotation(text: str) -> None:
+    fault = assess(live("Ingress", {"metadata.annotations": {STATUS_HINT: f"{OBSERVED},{text}"}}), LATER)
+    assert fault == HintFault(
+        f'the annotation component-operator.cs.sap.com/status-hint contains "{text}": expected a '
+        "comma-separated list of has-observed-generation, has-ready-condition and conditions=A;B"
+    )
+    assert check_hints(text) == fault.text
+
+
+STATUS_0, STATUS_1 = "status.conditions.0.status", "status.conditions.1.status"
+REASON_0, REASON_1 = "status.conditions.0.reason", "status.conditions.1.reason"
+PHASE = "status.phase"
+CRASH = {"status.containerStatuses.0.state.waiting.reason": "CrashLoopBackOff"}
+CHANGES: list[tuple[str, dict[str, Any], Readiness, str]] = [
+    ("Certificate", {"metadata.deletionTimestamp": "2026-07-01T08:00:00Z"}, Readiness.TERMINATING, "is being deleted"),
+    ("Certificate", {"metadata.generation": 4}, WAITS, "its controller has not yet seen the latest change"),
+    ("Certificate", {"metadata.generation": ...}, CURRENT, ""),
+    (
+        "Certificate",
+        {STATUS_0: "False", "status.conditions.0.message": "no\nissuer"},
+        WAITS,
+        "is False (Any: no issuer)",
+    ),
+    ("ConfigMap", {"status.conditions": [{"type": "Reconciling", "status": "True"}]}, WAITS, "Reconciling is True"),
+    ("ConfigMap", {"status.conditions": [{"type": "Stalled", "status": "True"}]}, FAILED, "condition Stalled is True"),
+    ("ConfigMap", {"status.conditions": [{"type": "Ready", "status": "False"}]}, CURRENT, ""),
+    ("Secret", {"status.conditions": [{"type": "Ready", "status": "False"}]}, CURRENT, ""),
+    ("CronJob", {"status.conditions": [{"type": "Ready", "status": "False"}]}, CURRENT, ""),
+    ("PodDisruptionBudget", {"status.conditions": [{"type": "Ready", "status": "False"}]}, CURRENT, ""),
+    ("PodDisruptionBudget", {"status.observedGeneration": 2}, WAITS, "has not yet seen the latest change"),
+    ("Service", {"spec.clusterIP": ...}, WAITS, "it has no cluster IP yet"),
+    ("Service", {"spec.clusterIP": ..., "spec.type": "ExternalName"}, CURRENT, ""),
+    ("PersistentVolumeClaim", {PHASE: "Pending"}, WAITS, "no volume is bound to it (phase Pending)"),
+    ("Pod", {PHASE: "Succeeded", STATUS_1: "False"}, CURRENT, ""),
+    ("Pod", {PHASE: "Failed", STATUS_1: "False"}, CURRENT, ""),
+    ("Pod", {STATUS_1: "False"}, WAITS, "it is not ready"),
+    ("Pod", {STATUS_1: "False", **CRASH}, FAILED, "these containers crash repeatedly: app"),
+    ("Pod", CRASH, CURRENT, ""),
+    ("Pod", {PHASE: "Pending"}, WAITS, "its containers have not started"),
+    ("Pod", {PHASE: "Pending", STATUS_0: "False", REASON_0: "Unschedulable"}, FAILED, "no node can run it"),
+    ("Pod", {PHASE: ...}, WAITS, "it has not started"),
+    ("Pod", {PHASE: "Odd"}, UNKNOWN, "status.phase has the unknown value Odd"),
+    ("Deployment", {"status.replicas": 2}, WAITS, "2 of 3 replicas exist"),
+    ("Deployment", {"status.updatedReplicas": 1, "status.replicas": 4}, WAITS, "1 of 3 replicas are updated"),
+    ("Deployment", {"status.replicas": 4, "status.availableReplicas": 2}, WAITS, "old replicas still exist: 1"),
+    ("Deployment", {"status.availableReplicas": 2, "status.readyReplicas": 2}, WAITS, "2 of 3 replicas are available"),
+    ("Deployment", {"status.readyReplicas": ...}, WAITS, "0 of 3 replicas are ready"),
+    ("Deployment", {"spec.replicas": ...}, WAITS, "old replicas still exist: 2"),
+    ("Deployment", {STATUS_0: "False"}, WAITS, "condition Available is not True"),
+    ("Deployment", {REASON_1: "ReplicaSetUpdated"}, WAITS, "its new ReplicaSet is not available"),
+    ("Deployment", {REASON_1: "ReplicaSetUpdated", "spec.progressDeadlineSeconds": 2**31 - 1}, CURRENT, ""),
+    ("Deployment", {REASON_1: "ProgressDeadlineExceeded"}, FAILED, "its rollout has exceeded the progress deadline"),
+    ("ReplicaSet", {STATUS_0: "True"}, WAITS, "condition ReplicaFailure is True (Any)"),
+    ("ReplicaSet", {"status.fullyLabeledReplicas": 2}, WAITS, "2 of 3 replicas have all labels"),
+    ("ReplicaSet", {"status.availableReplicas": 2}, WAITS, "2 of 3 replicas are available"),
+    ("ReplicaSet", {"status.readyReplicas": 2}, WAITS, "2 of 3 replicas are ready"),
+    ("ReplicaSet", {"status.replicas": 5}, WAITS, "old replicas still exist: 2"),
+    ("StatefulSet", {"status": {}}, WAITS, "0 of 3 replicas exist"),
+    ("StatefulSet", {"status": {}, "spec.updateStrategy.type": "OnDelete"}, CURRENT, ""),
+    ("StatefulSet", {"status.readyReplicas": 2}, WAITS, "2 of 3 replicas are ready"),
+    ("StatefulSet", {"status.replicas": 4}, WAITS, "old replicas still exist: 1"),
+    ("StatefulSet", {"status.currentReplicas": 2}, WAITS, "2 of 3 replicas have the current revision"),
+    ("StatefulSet", {"status.updateRevision": "web-2"}, WAITS, "its rollout has not ended"),
+    ("partitioned StatefulSet", {"status.updatedReplicas": 0}, WAITS, "0 of 1 replicas are updated"),
+    ("DaemonSet", {"status.observedGeneration": ...}, WAITS, "its controller has not yet seen it"),
+    ("DaemonSet", {"metadata.generation": ...}, WAITS, "its controller has not yet seen it"),
+    ("DaemonSet", {"status.desiredNumberScheduled": ...}, WAITS, "its controller has not yet seen it"),
+    ("DaemonSet", {"status.currentNumberScheduled": 2}, WAITS, "2 of 3 nodes have a Pod"),
+    ("DaemonSet", {"status.updatedNumberScheduled": 2}, WAITS, "2 of 3 Pods are updated"),
+    ("DaemonSet", {"status.numberAvailable": 2}, WAITS, "2 of 3 Pods are available"),
+    ("DaemonSet", {"status.numberReady": 2}, WAITS, "2 of 3 Pods are ready"),
+    ("Job", {"status.conditions": []}, WAITS, "condition Complete is not True"),
+    ("Job", {STATUS_1: "False", "status.startTime": ...}, WAITS, "it has not started"),
+    ("Job", {STATUS_0: "True", STATUS_1: "False"}, FAILED, "condition Failed is True (Any)"),
+    ("CustomResourceDefinition", {STATUS_0: "False"}, FAILED, "condition NamesAccepted is False (Any)"),
+    ("CustomResourceDefinition", {STATUS_0: "Unknown"}, WAITS, "condition NamesAccepted is Unknown (Any)"),
+    ("CustomResourceDefinition", {STATUS_1: "False"}, FAILED, "condition Established is False (Any)"),
+    ("CustomResourceDefinition", {STATUS_1: "False", REASON_1: "Installing"}, WAITS, "it is not established"),
+    ("CustomResourceDefinition", {"status": {}}, WAITS, "it is not established"),
+    ("APIService", {STATUS_0: "False"}, WAITS, "condition Available is False (Any)"),
+    ("APIService", {"status": {}}, WAITS, "condition Available is not True"),
+    ("Certificate", {"metadata": None}, CURRENT, ""),
+    ("Certificate", {"metadata": "web"}, UNKNOWN, "metadata.deletionTimestamp is not text"),
+    ("Certificate", {"metadata.generation": "3"}, UNKNOWN, "metadata.generation is not a whole number"),
+    ("Certificate", {"status.observedGeneration": 3.0}, UNKNOWN, "status.observedGeneration is not a whole number"),
+    ("Certificate", {"status.conditions": {}}, UNKNOWN, "status.conditions is not a list"),
+    ("Certificate", {"status.conditions.0": "Ready"}, UNKNOWN, "status.conditions contains something else"),
+    ("Certificate", {STATUS_0: True}, UNKNOWN, "status.conditions has a field that is not text"),
+]
+
+
+@pytest.mark.parametrize(("kind", "changes", "readiness", "text"), CHANGES)
+def test_what_an_object_waits_for(kind: str, changes: dict[str, Any], readiness: Readiness, text: str) -> None:
+    found = checked(live(kind, changes))
+    assert found.readiness is readiness
+    assert text in found.text
+
+
+def test_a_new_pod_has_15_seconds_to_find_a_node() -> None:
+    pod = live("Pod", {PHASE: "Pending", STATUS_0: "False", REASON_0: "Unschedulable"})
+    early, late = (assess(pod, CREATED + timedelta(seconds=age)) for age in (14, 15))
+    assert early == Assessment(WAITS, "no node was found for it yet")
+    assert late == Assessment(FAILED, "no node can run it: condition PodScheduled is False (Unschedulable)")
+
+
+@pytest.mark.parametrize("value", [None, 1, "text", [None], {"conditions": 1}, {"conditions": [1]}])
+@pytest.mark.parametrize("field", ["apiVersion", "kind", "metadata", "status"])
+def test_hints_on_a_malformed_object_raise_nothing(field: str, value: object) -> None:
+    obj = live("Ingress", {"metadata.annotations": {STATUS_HINT: f"{OBSERVED},{READY_CONDITION},{TEST}"}})
+    assert isinstance(assess({**obj, field: value}, LATER), Assessment)

@@ -1,0 +1,350 @@
+"""From manifests to dependents, and the faults that prevent it."""
+
+from __future__ import annotations
+
+import copy
+from base64 import b64encode
+from datetime import timedelta
+
+import pytest
+
+from hooks.component.engine.faults import Faults
+from hooks.component.engine.validation import MOST, check_against, read_defaults
+from hooks.component.model.names import DIGEST, OWNER_ID, PREFIX
+from hooks.component.model.policies import AdoptionPolicy, DeletePolicy, ReconcilePolicy, UpdatePolicy
+from hooks.component.model.spec import ComponentSpec
+from hooks.component.model.status import Key, ManagedType
+from hooks.meta.resources import Resource, Resources
+from tests.unit.component.engine.manifests import (
+    CLUSTER,
+    SERVED,
+    api_service,
+    config_map,
+    crd,
+    faults,
+    manifest,
+    read,
+    stored,
+    widget,
+)
+
+
+def gadget(**fields):
+    return manifest("Gadget", "g", "y.io/v1", **fields)
+
+
+def role(**fields):
+    return manifest("ClusterRole", "r", "rbac.authorization.k8s.io/v1", **fields)
+
+
+# Namespaces and scopes
+
+
+def test_cs_65_namespaces_are_completed_and_removed():
+    absent, named, role_ = read(
+        config_map(), config_map("b", namespace="shop"), role(namespace="shop"), namespace="apps"
+    )
+    assert absent.key == Key("", "ConfigMap", "apps", "a")
+    assert absent.body["metadata"]["namespace"] == "apps"
+    assert named.key.namespace == "shop"
+    assert role_.key == Key("rbac.authorization.k8s.io", "ClusterRole", "", "r")
+    assert "namespace" not in role_.body["metadata"]
+
+
+def test_the_namespace_of_the_component_is_the_default():
+    assert read(config_map())[0].key.namespace == "home"
+
+
+@pytest.mark.parametrize(("scope", "namespace"), [("Namespaced", "home"), ("Cluster", "")])
+def test_a_definition_in_the_set_decides_about_the_scope(scope, namespace):
+    other = Resource("x.io", "v1", "Widget", "widgets", scope == "Cluster")
+    for cluster in (CLUSTER, Resources([*SERVED, other])):
+        assert read(widget(), crd(scope), cluster=cluster)[0].key.namespace == namespace
+
+
+def test_objects_of_an_api_service_in_the_set_keep_the_namespace_that_they_name():
+    first, second, _ = read(gadget(), gadget(namespace="shop"), api_service())
+    assert (first.key.namespace, second.key.namespace) == ("", "shop")
+
+
+def test_objects_of_additional_types_can_come_before_their_kind():
+    selector = {"group": "*.z.io", "kind": "*"}
+    early = manifest("Thing", "t", "a.z.io/v1")
+    assert read(early, additionalManagedTypes=[selector])[0].key == Key("a.z.io", "Thing", "", "t")
+    assert faults(manifest("Thing", "t", "z.io/v1"), additionalManagedTypes=[selector])
+
+
+def test_unknown_kinds():
+    assert faults(widget(), manifest("Deployment", "d", "apps/v1beta1")).texts == (
+        (
+            "Widget w: the cluster has no Widget in apiVersion x.io/v1: correct apiVersion and kind, "
+            "or install the CustomResourceDefinition, which can be in these manifests"
+        ),
+        "Deployment d: the cluster has no Deployment in apiVersion apps/v1beta1: write apps/v1",
+    )
+    assert faults(crd(), manifest("Widget", "w", "x.io/v0")).texts == (
+        "Widget w: its CustomResourceDefinition in these manifests serves v1, not v0: correct one",
+    )
+
+
+def test_a_kind_that_the_api_server_cannot_describe_now_is_no_fault_of_the_manifests():
+    cluster = Resources(SERVED, frozenset({"y.io"}))
+    found = faults(gadget(), config_map(), cluster=cluster)
+    assert found == Faults(("Gadget g: the API server cannot say now whether it serves Gadget in y.io/v1",), retry=True)
+    assert not faults(gadget(), config_map(apply_order="x"), cluster=cluster).retry
+    assert read(gadget(), api_service(), cluster=cluster)  # else the set could not install the server of the kind
+
+
+# Annotations
+
+
+def test_policies_come_from_the_component_and_annotations_take_precedence():
+    spec = {"adoptionPolicy": "Never", "updatePolicy": "Replace", "deletePolicy": "Orphan", "reapplyInterval": "5m"}
+    other = {"adoption_policy": "Always", "update_policy": "ssa-merge", "delete_policy": "orphan-on-apply"}
+    first, second = read(config_map(), config_map("b", reapply_interval="1h30m", **other), **spec)
+    assert (first.adoption, first.update, first.delete) == (
+        AdoptionPolicy.NEVER,
+        UpdatePolicy.REPLACE,
+        DeletePolicy.ORPHAN,
+    )
+    assert (second.adoption, second.update, second.delete) == (
+        AdoptionPolicy.ALWAYS,
+        UpdatePolicy.SSA_MERGE,
+        DeletePolicy.ORPHAN_ON_APPLY,
+    )
+    assert (first.reapply_interval, second.reapply_interval) == (timedelta(minutes=5), timedelta(minutes=90))
+
+
+def test_defaults_without_any_policy():
+    found = read(config_map(apply_order="", reapply_interval="0"))[0]
+    assert (found.adoption, found.reconcile) == (AdoptionPolicy.IF_UNOWNED, ReconcilePolicy.ON_OBJECT_CHANGE)
+    assert (found.update, found.delete) == (UpdatePolicy.SSA_OVERRIDE, DeletePolicy.DELETE)
+    assert (found.apply_order, found.delete_order, found.purge_order) == (0, 0, None)
+    assert found.reapply_interval == timedelta(hours=1)
+
+
+def test_a_wrong_reapply_interval_of_the_component():
+    spec = ComponentSpec.model_validate({"sourceRef": {}, "reapplyInterval": "soon"})
+    assert read_defaults(spec, "home", "") == Faults(
+        ('spec.reapplyInterval is "soon": expected a duration such as 90s, 10m or 1h30m, at most 8760h',)
+    )
+
+
+def test_orders():
+    found = read(config_map(apply_order="-32768", delete_order="+7", purge_order="32767"))[0]
+    assert (found.apply_order, found.delete_order, found.purge_order) == (-32768, 7, 32767)
+
+
+@pytest.mark.parametrize("order", ["40000", "-32769", "abc", "1.0", "1_0", "٣", "9" * 5000])
+@pytest.mark.parametrize("name", ["apply-order", "delete-order", "purge-order"])
+def test_cs_52_invalid_orders(order, name):
+    (text,) = faults(config_map(**{name.replace("-", "_"): order})).texts
+    assert text.startswith(f'ConfigMap a: the annotation {PREFIX}{name} is "{order[:50]}')
+    assert text.endswith(": expected an integer from -32768 to 32767")
+    assert len(text) < 250
+
+
+@pytest.mark.parametrize(
+    ("name", "expected"),
+    [
+        ("adoption-policy", "one of never, if-unowned, always"),
+        ("reconcile-policy", "one of on-object-change, on-object-or-component-change, once"),
+        ("update-policy", "one of recreate, replace, ssa-merge, ssa-override"),
+        ("delete-policy", "one of delete, orphan, orphan-on-apply, orphan-on-delete"),
+        ("reapply-interval", "a duration such as 90s, 10m or 1h30m, at most 8760h"),
+    ],
+)
+def test_invalid_policies(name, expected):
+    assert faults(config_map(**{name.replace("-", "_"): "Foo"})).texts == (
+        f'ConfigMap a: the annotation {PREFIX}{name} is "Foo": expected {expected}',
+    )
+
+
+def test_cs_49_unknown_status_hints():
+    read(config_map(status_hint="has-ready-condition,conditions=Synced;Healthy"))
+    (text,) = faults(config_map(status_hint="has-ready-condition,ready")).texts
+    assert text.startswith(f'ConfigMap a: the annotation {PREFIX}status-hint contains "ready": expected ')
+
+
+def test_cs_51_purge_orders_of_objects_that_others_need():
+    assert read(config_map(purge_order="0"))[0].purge_order == 0
+    for needed in (manifest("Namespace", "n", purge_order="0"), crd(purge_order="0"), api_service(purge_order="0")):
+        (text,) = faults(needed).texts
+        assert text.endswith(f"objects of this kind cannot have the annotation {PREFIX}purge-order: remove it")
+
+
+def test_the_reconcile_policy_decides_about_the_digest():
+    plain, once, both = read(
+        config_map(),
+        config_map("b", reconcile_policy="once"),
+        config_map("c", reconcile_policy="on-object-or-component-change"),
+    )
+    assert (len(plain.digest), once.digest, both.digest[64:]) == (64, "__once__", "@c0ffee")
+
+
+# Several objects
+
+
+def test_cs_63_duplicate_objects():
+    # The second one has no Namespace, and the third one another version.
+    found = faults(config_map(namespace="home"), config_map(), crd(), crd())
+    assert found.texts == (
+        "ConfigMap home/a is a duplicate object, 2 times in the manifests: remove or rename all but one",
+        (
+            "CustomResourceDefinition widgets.x.io is a duplicate object, 2 times in the manifests: "
+            "remove or rename all but one"
+        ),
+    )
+
+
+def test_one_object_in_two_versions_is_a_duplicate():
+    cluster = Resources([*SERVED, Resource("apps", "v2", "Deployment", "deployments", True)])
+    deployments = [manifest("Deployment", "d", f"apps/{version}") for version in ("v1", "v2")]
+    assert "duplicate object" in str(faults(*deployments, cluster=cluster))
+
+
+@pytest.mark.parametrize(
+    ("needed", "member", "names"),
+    [
+        (crd, widget, "Widget home/w needs CustomResourceDefinition widgets.x.io"),
+        (api_service, gadget, "Gadget g needs APIService v1.y.io"),
+        (
+            lambda **order: manifest("Namespace", "n", **order),
+            lambda **order: config_map(namespace="n", **order),
+            "ConfigMap n/a needs Namespace n",
+        ),
+    ],
+)
+def test_cs_48_orders_upside_down(needed, member, names):
+    read(needed(apply_order="1", delete_order="1"), member(apply_order="1", delete_order="1"))
+    read(needed(apply_order="0", delete_order="1"), member(apply_order="1", delete_order="0"))
+    assert faults(needed(), member(apply_order="-1", delete_order="1")).texts == (
+        f"{names}, but has apply order -1: set its annotation {PREFIX}apply-order to at least 0",
+        f"{names}, but has delete order 1: set its annotation {PREFIX}delete-order to at most 0",
+    )
+
+
+def test_a_wrong_order_is_reported_once():
+    assert len(faults(crd(apply_order="abc"), widget(apply_order="-5")).texts) == 1
+
+
+def test_definitions_in_the_set():
+    first, second = read(crd(), api_service())
+    assert first.managed_types == (ManagedType(group="x.io", version="*", kind="Widget"),)
+    assert second.managed_types == (ManagedType(group="y.io", version="v1", kind="*"),)
+
+
+def test_a_definition_that_defines_nothing():
+    broken = crd()
+    broken["spec"] |= {"scope": "namespaced", "names": {}}
+    assert faults(broken).texts == (
+        (
+            "CustomResourceDefinition widgets.x.io: the object does not say which kinds it defines: "
+            "set or correct spec.names.kind, spec.scope"
+        ),
+    )
+    everything = api_service()
+    everything["spec"] |= {"group": "*", "version": "*"}
+    assert "spec.group, spec.version" in str(faults(everything))
+
+
+def test_no_objects_are_a_valid_set():
+    assert read() == ()
+
+
+def test_too_many_objects():
+    many = [config_map(f"a{number}") for number in range(MOST + 1)]
+    assert faults(*many).texts == ("the manifests have 3501 objects: use several Components with at most 3500 each",)
+    assert len(read(*many[1:])) == MOST
+
+
+def test_all_faults_come_together_and_the_status_names_the_first_ones():
+    found = faults(*[config_map(f"a{number}", apply_order="x", delete_order="y") for number in range(4)])
+    assert len(found.texts) == 8
+    assert found.text.count("expected an integer") == 5
+    assert found.text.startswith("ConfigMap a0: the annotation")
+    assert found.text.endswith(". 3 more faults")
+    assert Faults(("one", "two")).text == "One. Two"
+
+
+# The stored inventory
+
+
+@pytest.mark.parametrize("needed", [crd(), api_service(), manifest("Namespace", "n")], ids=lambda each: each["kind"])
+def test_what_others_need_cannot_be_dropped(needed):
+    members = [widget(namespace="n"), gadget(namespace="n")]
+    known = Resources(
+        [*SERVED, *(Resource(group, "v1", kind, "x", True) for group, kind in (("x.io", "Widget"), ("y.io", "Gadget")))]
+    )
+    inventory = [stored(dependent) for dependent in read(needed, *members, cluster=known)]
+    found = check_against(inventory, read(*members, cluster=known))
+    assert found is not None
+    assert len(found.texts) == 1
+    assert (
+        f"{inventory[0].key} is no longer in the manifests, but objects that need it are: add it again, or remove "
+        in found.text
+    )
+    assert check_against(inventory, read(needed, *members, cluster=known)) is None
+    assert check_against(inventory, read()) is None
+
+
+def test_a_namespace_that_stays_can_leave_the_manifests():
+    inside = config_map(namespace="n")
+    for policy, stays in (("orphan", True), ("orphan-on-apply", True), ("orphan-on-delete", False)):
+        inventory = [stored(dependent) for dependent in read(manifest("Namespace", "n", delete_policy=policy), inside)]
+        assert (check_against(inventory, read(inside)) is None) is stays
+
+
+def test_objects_that_are_still_to_be_deleted_count_too():
+    inventory = [stored(dependent) for dependent in read(*(config_map(f"old{number}") for number in range(3000)))]
+    wanted = read(*(config_map(f"new{number}") for number in range(501)))
+    assert "501 objects in the manifests and 3000 that are still to be deleted" in str(check_against(inventory, wanted))
+    assert check_against(inventory, wanted[1:]) is None
+
+
+# What is applied
+
+
+def test_own_marks_and_those_of_the_api_server_are_removed():
+    exported = config_map(spec={})
+    exported["metadata"] |= {
+        "labels": {OWNER_ID: "x", "app": "a"},
+        "annotations": {OWNER_ID: "x", DIGEST: "x", "note": "a"},
+        "uid": "u",
+        "resourceVersion": "1",
+        "generation": 1,
+        "managedFields": [],
+        "creationTimestamp": None,
+    }
+    before = copy.deepcopy(exported)
+    (found,) = read(exported)
+    assert found.body["metadata"] == {
+        "name": "a",
+        "namespace": "home",
+        "labels": {"app": "a"},
+        "annotations": {"note": "a"},
+    }
+    assert exported == before
+
+
+def test_labels_and_annotations_without_value_are_empty():
+    empty = config_map()
+    empty["metadata"] |= {"labels": {"app": None}, "annotations": None}
+    assert read(empty)[0].body["metadata"]["labels"] == {"app": ""}
+    assert read(empty)[0].body["metadata"]["annotations"] == {}
+
+
+def test_cs_61_string_data_of_a_secret_is_folded_into_data():
+    plain = manifest("Secret", "s", stringData={"a": "ü", "b": "2"}, data={"b": "MQ==", "c": "MQ=="})
+    folded = manifest("Secret", "s", data={"a": b64encode("ü".encode()).decode(), "b": "Mg==", "c": "MQ=="})
+    before = copy.deepcopy(plain)
+    (first,), (second,) = read(plain), read(folded)
+    assert first.body == second.body
+    assert first.digest == second.digest
+    assert plain == before
+
+
+def test_string_data_of_other_kinds_stays():
+    known = Resources([*SERVED, Resource("x.io", "v1", "Secret", "secrets", True)])
+    (found,) = read(manifest("Secret", "s", "x.io/v1", stringData={"a": 1}), cluster=known)
+    assert found.body["stringData"] == {"a": 1}

@@ -1,0 +1,196 @@
+"""YAML files are read as Kubernetes reads them."""
+
+from __future__ import annotations
+
+import json
+
+import pytest
+
+from hooks.component.render.documents import read
+from hooks.component.render.parser import DEPTH
+
+HEAD = "apiVersion: v1\nkind: Thing\n"
+
+
+def thing(**fields):
+    return {"apiVersion": "v1", "kind": "Thing", **fields}
+
+
+def objects(text):
+    found, faults = read({"a.yaml": text})
+    assert not faults
+    return found
+
+
+def fault(text):
+    found, faults = read({"a.yaml": text})
+    assert not found
+    (only,) = faults
+    return only
+
+
+@pytest.mark.parametrize(
+    ("text", "value"),
+    [
+        ("12:30", "12:30"),  # PyYAML: 750
+        ("1e-05", 1e-05),  # PyYAML: a text
+        ("2026-07-01", "2026-07-01"),  # PyYAML: a date
+        ("2026-07-01T08:00:00Z", "2026-07-01T08:00:00Z"),
+        ("on", True),
+        ("y", True),
+        ("'on'", "on"),
+        ("0644", 420),
+        ("0x10", 16),
+        ("1.0", 1),
+        ("1.5", 1.5),
+        ("~", None),
+        ("<b> & é", "<b> & é"),
+        ("!!binary aGk=", "hi"),
+        ("!mine 5", "5"),
+    ],
+)
+def test_scalars(text, value):
+    (found,) = objects(f"{HEAD}a: {text}\n")
+    assert found == thing(a=value)
+    assert type(found["a"]) is type(value)
+
+
+def test_keys_are_texts():
+    assert objects(f"{HEAD}data: {{8080: a, on: b}}") == [thing(data={"8080": "a", "true": "b"})]
+
+
+@pytest.mark.parametrize("number", [2**53 + 1, -(2**53) - 1, 2**63 - 1, -(2**63)])
+@pytest.mark.parametrize("form", ["a: {}", "a: {} # at most", "a: [{}]", "a:\n- {}", '{{"b":{}}}', "a: {}\r"])
+def test_long_integers_keep_their_digits(number, form):
+    text = form.format(number)
+    text = f'{{"apiVersion": "v1", "kind": "Thing", "a": {text}}}' if text[0] == "{" else HEAD + text
+    (found,) = objects(text)
+    assert found["a"] in (number, [number], {"b": number})
+
+
+@pytest.mark.parametrize(
+    "text",
+    [
+        "id: 9007199254740993",
+        "uid-9007199254740993",
+        "9007199254740993",
+        "- 9007199254740993\n  9007199254740993, 9007199254740993",
+    ],
+)
+def test_digits_in_texts_stay_text(text):
+    assert objects(f"{HEAD}a: |-\n  {text}\nb: {json.dumps(text)}") == [
+        thing(a=text.replace("\n  ", "\n"), b=text),
+    ]
+
+
+def test_documents_are_separated_at_markers():
+    text = f"""%YAML 1.1
+---# cert-manager writes its comments like this
+{HEAD}a: |
+  ---
+  last line
+--- # nothing
+---
+
+---
+{HEAD}a: |+
+  kept
+
+...
+{HEAD}a: 3
+--- {{apiVersion: v1, kind: Thing, a: 4}}
+---
+null
+---"""
+    assert objects(text) == [thing(a="---\nlast line\n"), thing(a="kept\n\n"), thing(a=3), thing(a=4)]
+
+
+def test_a_dashed_line_inside_a_text_is_no_marker():
+    assert objects(f'{HEAD}a: "\n-----BEGIN X\n"') == [thing(a=" -----BEGIN X ")]
+
+
+def test_windows_line_ends_and_byte_order_mark():
+    text = f"\ufeff---\n{HEAD}a: |\n  x\n---\n{HEAD}".replace("\n", "\r\n")
+    assert objects(text) == [thing(a="x\n"), thing()]
+
+
+@pytest.mark.parametrize("text", ["", "\n\n", "# only a comment", "---\n---\n", "null", "{}"])
+def test_empty_documents_are_skipped(text):
+    assert objects(text) == []
+
+
+def test_lists_are_opened():
+    nested = {
+        "apiVersion": "v1",
+        "kind": "List",
+        "items": [
+            thing(a=1),
+            {"apiVersion": "v1", "kind": "List", "items": [thing(a=2)]},
+            {"apiVersion": "v1", "kind": "List", "items": None},
+            {"apiVersion": "v1", "kind": "ThingList", "items": [{"a": 3}, thing(a=4)]},
+            {"apiVersion": "v1", "kind": "AllowList", "spec": {}},
+        ],
+    }
+    assert objects(json.dumps(nested)) == [
+        *(thing(a=number) for number in (1, 2, 3, 4)),
+        {"apiVersion": "v1", "kind": "AllowList", "spec": {}},
+    ]
+
+
+@pytest.mark.parametrize(
+    ("text", "said"),
+    [
+        (f"{HEAD}a: b: c", "a.yaml, document 1, near line 3: mapping values are not allowed in this context"),
+        ("- a", "a.yaml, document 1: this is a list, but an object is needed"),
+        ("hello", "a.yaml, document 1: this is a single value, but an object is needed"),
+        ("a: {{ .Values.a }}", "a.yaml, document 1: a key is no text; a value that begins with { needs quotes"),
+        ("a: 1", "a.yaml, document 1: apiVersion and kind must be set, as in every Kubernetes object"),
+        ("apiVersion: v1\nkind: 5", "a.yaml, document 1: kind must be set, as in every Kubernetes object"),
+        (f"{HEAD}items: 5".replace("Thing", "List"), "a.yaml, document 1: items of the List must be a list"),
+        (f"{HEAD}items: [5]".replace("Thing", "List"), "a.yaml, document 1: an item of the list is no object"),
+        (
+            "{apiVersion: v1, kind: Thing}\na: 1",
+            "a.yaml, document 1: text follows after the closing brace; begin a new document with ---",
+        ),
+        (f"{HEAD}a: \0", "a.yaml: the file contains a NUL character, so it is no YAML"),
+        (f"{HEAD}a: \udcff", "a.yaml: the file is not encoded in UTF-8"),
+        (f"{HEAD}a: .inf", "a.yaml, document 1: infinity and NaN need quotes, since JSON has no such numbers"),
+    ],
+)
+def test_faults_name_the_place(text, said):
+    assert fault(text) == said
+
+
+def test_lines_count_from_the_start_of_the_file():
+    text = f"---\n---\n{HEAD}---\n\n{HEAD}a: [1\nb: 2"
+    said = "a.yaml, document 2, near line 9: did not find expected ',' or ']'"
+    assert read({"a.yaml": text}) == ([thing()], [said])
+
+
+def deep(levels):
+    return f"{HEAD}a: {'[' * levels}{']' * levels}"
+
+
+@pytest.mark.parametrize("levels", [DEPTH, 5_000])
+def test_deep_objects_are_refused(levels):
+    assert fault(deep(levels)) == f"a.yaml, document 1: the object has more than {DEPTH} levels"
+
+
+def test_the_parser_refuses_still_deeper_ones():
+    assert fault(deep(50_000)) == "a.yaml, document 1, near line 3: exceeded max depth of 10000"
+
+
+def test_the_deepest_object():
+    assert len(objects(deep(DEPTH - 1))) == 1
+
+
+def test_aliases_cannot_fill_the_memory():
+    rows = ["a: &a [x, x, x, x, x, x, x, x, x]"]
+    rows += [f"{new}: &{new} [{', '.join([f'*{old}'] * 9)}]" for old, new in zip("abcdefgh", "bcdefghi", strict=True)]
+    assert fault(HEAD + "\n".join(rows)) == "a.yaml, document 1: document contains excessive aliasing"
+
+
+def test_faults_of_all_files_are_reported():
+    found, faults = read({"a.yaml": "a: [", "b.yaml": HEAD, "c.yaml": "- 1"})
+    assert found == [thing()]
+    assert [text.partition(",")[0] for text in faults] == ["a.yaml", "c.yaml"]

@@ -1,0 +1,233 @@
+"""The files of a Blueprint, and the BlueprintVersions that keep them."""
+
+from __future__ import annotations
+
+import asyncio
+
+import pytest
+from starlette.responses import JSONResponse
+
+from hooks.component.model.resources import BLUEPRINT, BLUEPRINT_VERSION
+from hooks.component.model.spec import ComponentSpec
+from hooks.component.sources.resolve import resolve, watched
+from hooks.component.sources.source import Missing, Refused, Source
+from hooks.meta.outcomes import KubeFailure
+from tests.support.component_cluster import KUBE, Cluster
+
+
+def spec(blueprint="web", **more):
+    ref = {"name": blueprint} if isinstance(blueprint, str) else blueprint
+    return ComponentSpec.model_validate({"sourceRef": {"blueprint": ref}, **more})
+
+
+async def look(cluster, wanted=None, **more):
+    return await resolve("default", wanted or spec(), cluster.objects, cluster.soon(), **more)
+
+
+async def test_the_files_and_what_identifies_them():
+    cluster = await Cluster().prepare()
+    await cluster.blueprint("web", a="one: 1\n", b="ü: 2\n")
+    source = await look(cluster)
+    assert source.files == {"a.yaml": "one: 1\n", "b.yaml": "ü: 2\n"}
+    artifact = source.status.artifact
+    assert len(artifact.digest) == 64
+    assert artifact.url == f"blueprint://default/web/{artifact.digest}"
+    assert artifact.revision == "generation:1"
+    (version,) = await cluster.list(BLUEPRINT_VERSION)
+    assert version["metadata"]["name"] == f"web--{artifact.digest}"
+    assert version["spec"] == {
+        "blueprint": "web",
+        "digest": artifact.digest,
+        "revision": "generation:1",
+        "files": {"a.yaml": "one: 1\n", "b.yaml": "ü: 2\n"},
+    }
+
+
+async def test_the_same_content_again_has_a_new_revision_but_the_same_version():
+    cluster = await Cluster().prepare()
+    seen = []
+    for text in ("1", "2", "1"):
+        await cluster.blueprint("web", a=text)
+        seen.append((await look(cluster)).status)
+    assert [status.artifact.revision for status in seen] == ["generation:1", "generation:2", "generation:3"]
+    assert seen[0].artifact.digest == seen[2].artifact.digest != seen[1].artifact.digest
+    assert len({status.digest for status in seen}) == 3
+    assert await cluster.versions() == ["1", "2"]
+
+
+async def test_a_second_pass_writes_nothing():
+    cluster = await Cluster().prepare()
+    await cluster.blueprint("web", a="1")
+    first = await look(cluster)
+    before = await cluster.list(BLUEPRINT_VERSION)
+    cluster.net.hosts[KUBE] = refusing(cluster.api.app, 403, "no writes")
+    assert await look(cluster) == first
+    assert await cluster.list(BLUEPRINT_VERSION) == before
+
+
+async def test_two_components_can_store_a_version_at_once():
+    cluster = await Cluster().prepare()
+    cluster.net.latency = 0.01
+    await cluster.blueprint("web", a="1")
+    one, other = await asyncio.gather(look(cluster), look(cluster))
+    assert isinstance(one, Source)
+    assert one == other
+    assert await cluster.versions() == ["1"]
+
+
+async def test_a_changed_version_is_repaired():
+    cluster = await Cluster().prepare()
+    await cluster.blueprint("web", a="1")
+    source = await look(cluster)
+    (version,) = await cluster.list(BLUEPRINT_VERSION)
+    version["spec"]["files"]["a.yaml"] = "forged"
+    await cluster.objects.replace(BLUEPRINT_VERSION, version, cluster.soon())
+    assert await look(cluster, keep=source.status.artifact) == source
+    assert await cluster.versions() == ["1"]
+
+
+async def test_a_blueprint_without_files_is_an_empty_source():
+    cluster = await Cluster().prepare()
+    await cluster.create(BLUEPRINT, "web", {})
+    assert (await look(cluster)).files == {}
+
+
+async def test_a_blueprint_in_another_namespace():
+    cluster = await Cluster().prepare()
+    await cluster.create(BLUEPRINT, "web", {"files": {"a.yaml": "1"}}, namespace="kube-system")
+    wanted = spec({"name": "web", "namespace": "kube-system"})
+    assert (await look(cluster, wanted)).files == {"a.yaml": "1"}
+    assert (await cluster.list(BLUEPRINT_VERSION))[0]["metadata"]["namespace"] == "kube-system"
+    (rule,) = watched("default", wanted.sourceRef)
+    assert (rule.resource, rule.namespace, rule.names) == ("blueprints", "kube-system", ["web"])
+
+
+async def test_a_missing_blueprint_is_waited_for():
+    cluster = await Cluster().prepare()
+    missing = await look(cluster)
+    assert isinstance(missing, Missing)
+    assert "Blueprint default/web does not exist" in missing.text
+    await cluster.blueprint("web", a="1")
+    assert isinstance(await look(cluster), Source)
+
+
+async def test_a_blueprint_that_is_being_deleted_is_no_source():
+    cluster = await Cluster().prepare()
+    live = await cluster.blueprint("web", a="1")
+    await cluster.objects.patch(BLUEPRINT, live, {"metadata": {"finalizers": ["example.com/wait"]}}, cluster.soon())
+    await cluster.delete(BLUEPRINT, "web")
+    missing = await look(cluster)
+    assert isinstance(missing, Missing)
+    assert "being deleted" in missing.text
+    assert await cluster.versions() == []
+
+
+@pytest.mark.parametrize(("field", "found"), [("revision", "generation:1"), ("digest", "")])
+async def test_cs_15_and_16_a_pin_waits_for_its_version_and_names_both(field, found):
+    cluster = await Cluster().prepare()
+    await cluster.blueprint("web", a="1")
+    missing = await look(cluster, spec(**{field: "another"}))
+    assert isinstance(missing, Missing)
+    assert f"spec.{field} is another, but the source has {found}" in missing.text
+    assert await cluster.versions() == []
+    artifact = (await look(cluster)).status.artifact
+    assert isinstance(await look(cluster, spec(**{field: getattr(artifact, field)})), Source)
+
+
+async def test_a_kept_version_is_read_again_after_the_blueprint_has_changed_or_is_gone():
+    cluster = await Cluster().prepare()
+    await cluster.blueprint("web", a="1")
+    first = await look(cluster)
+    await cluster.blueprint("web", a="2")
+    keep = first.status.artifact
+    assert await look(cluster, keep=keep) == first
+    await cluster.delete(BLUEPRINT, "web")
+    assert await look(cluster, keep=keep) == first
+    assert isinstance(await look(cluster), Missing)
+
+
+async def test_a_kept_version_yields_to_another_source_another_pin_and_its_own_deletion():
+    cluster = await Cluster().prepare()
+    await cluster.blueprint("web", a="1")
+    first = await look(cluster)
+    keep = first.status.artifact
+    await cluster.blueprint("web", a="2")
+    await cluster.blueprint("shop", a="3")
+    assert (await look(cluster, spec("shop"), keep=keep)).files == {"a.yaml": "3"}
+    assert (await look(cluster, spec(revision="generation:2"), keep=keep)).files == {"a.yaml": "2"}
+    for version in await cluster.list(BLUEPRINT_VERSION):
+        await cluster.delete(BLUEPRINT_VERSION, version["metadata"]["name"])
+    assert (await look(cluster, keep=keep)).files == {"a.yaml": "2"}
+
+
+@pytest.mark.parametrize("path", ["../a", "/a", "a//b", "a/./b", "a/../b", "", ".", "a/", "a\0"])
+async def test_a_path_outside_of_the_source_is_refused(path):
+    cluster = await Cluster().prepare()
+    await cluster.create(BLUEPRINT, "web", {"files": {"good/a.yaml": "1", path: "2"}})
+    refused = await look(cluster)
+    assert isinstance(refused, Refused)
+    assert f"Blueprint default/web: {path!r} in spec.files" in refused.text
+
+
+async def test_a_file_cannot_be_a_folder():
+    cluster = await Cluster().prepare()
+    await cluster.create(BLUEPRINT, "web", {"files": {"a": "1", "a/b/c": "2"}})
+    refused = await look(cluster)
+    assert isinstance(refused, Refused)
+    assert "'a' in spec.files is a file and the folder of 'a/b/c'" in refused.text
+
+
+async def test_other_sources_are_refused_by_name():
+    cluster = await Cluster().prepare()
+    wanted = ComponentSpec.model_validate({"sourceRef": {"fluxGitRepository": {"name": "web"}}})
+    refused = await look(cluster, wanted)
+    assert isinstance(refused, Refused)
+    assert "spec.sourceRef.fluxGitRepository" in refused.text
+    assert watched("default", wanted.sourceRef) == []
+
+
+def refusing(app, code, message):
+    """Returns the app with this answer to each write."""
+
+    async def run(scope, receive, send):
+        if scope["method"] == "GET":
+            await app(scope, receive, send)
+            return
+        answer = JSONResponse({"kind": "Status", "status": "Failure", "message": message, "code": code}, code)
+        await answer(scope, receive, send)
+
+    return run
+
+
+@pytest.mark.parametrize(
+    ("code", "message", "result", "told"),
+    [
+        (500, "etcdserver: request is too large", Refused, "Blueprint default/web is too large"),
+        (413, "Request entity too large: limit is 3145728", Refused, "Blueprint default/web is too large"),
+        (403, "quota", KubeFailure, "cannot store a copy of this version of Blueprint default/web"),
+        (409, "busy", KubeFailure, "cannot store a copy of this version of Blueprint default/web"),
+    ],
+)
+async def test_without_a_stored_version_no_files_are_handed_out(code, message, result, told):
+    cluster = await Cluster().prepare()
+    await cluster.blueprint("web", a="1")
+    cluster.net.hosts[KUBE] = refusing(cluster.api.app, code, message)
+    answer = await look(cluster)
+    assert isinstance(answer, result)
+    assert told in answer.text
+    assert message in answer.text
+    if isinstance(answer, KubeFailure):
+        assert answer.permanent == (code == 403)
+
+
+async def test_long_names_of_blueprints():
+    cluster = await Cluster().prepare()
+    names = ["a" * 169 + "." + "b" * length for length in (17, 18, 60, 83)]
+    for name in names:
+        await cluster.blueprint(name, a="1")
+        assert isinstance(await look(cluster, spec(name)), Source)
+    stored = {
+        version["spec"]["blueprint"]: version["metadata"]["name"] for version in await cluster.list(BLUEPRINT_VERSION)
+    }
+    assert sorted(stored) == names
+    assert max(map(len, stored.values())) <= 253

@@ -1,0 +1,155 @@
+"""The controller of Blueprints, called by the small Metacontroller: unused versions, and deletion while in use."""
+
+from __future__ import annotations
+
+import asyncio
+import io
+from contextlib import asynccontextmanager
+
+from hooks.component.blueprints import Blueprints
+from hooks.component.model.names import API_VERSION, GROUP, NAME, VERSION
+from hooks.component.model.resources import BLUEPRINT, COMPONENT
+from hooks.edge import Gate, Limits, build
+from hooks.http import AsyncClient
+from hooks.kube import Kube
+from hooks.local.metacontroller import Metacontroller
+from hooks.telemetry import Telemetry
+from hooks.telemetry.log import logger
+from hooks.telemetry.metrics import Metrics
+from tests.support.component_cluster import Cluster
+
+HOOKS = "hooks.test"
+
+
+def composite():
+    """Returns the CompositeController of Blueprints."""
+    hooks = {
+        hook: {"version": "v2", "webhook": {"url": f"http://{HOOKS}/v2/blueprints/{hook}", "timeout": "30s"}}
+        for hook in ("sync", "finalize", "customize")
+    }
+    parent = {"apiVersion": API_VERSION, "resource": "blueprints"}
+    return {
+        "apiVersion": "metacontroller.k8s.io/v1alpha1",
+        "kind": "CompositeController",
+        "metadata": {"name": f"blueprints.{GROUP}"},
+        "spec": {"generateSelector": True, "resyncPeriodSeconds": 3600, "parentResource": parent, "hooks": hooks},
+    }
+
+
+@asynccontextmanager
+async def running():
+    cluster = await Cluster().prepare()
+    kube = Kube(cluster.client, cluster.clock, GROUP, VERSION, NAME)
+    telemetry = Telemetry(logger(io.StringIO(), "error", cluster.clock.now), Metrics("component"))
+    controller = Blueprints(cluster.objects, kube).controller()
+    gate = Gate(Limits())
+    cluster.net.hosts[HOOKS] = build({"blueprints": controller}, gate=gate, clock=cluster.clock, telemetry=telemetry)
+    hooks = AsyncClient(transport=cluster.net, timeout=None)
+    metacontroller = Metacontroller([composite()], kube=cluster.client, hooks=hooks, clock=cluster.clock)
+    task = asyncio.ensure_future(metacontroller.run())
+    try:
+        await metacontroller.started()
+        yield cluster
+    finally:
+        task.cancel()
+        await asyncio.gather(task, return_exceptions=True)
+        await cluster.api.aclose()
+        gate.cut_off()
+        await asyncio.sleep(0)
+
+
+async def message(cluster):
+    live = await cluster.get(BLUEPRINT, "web")
+    return (live or {}).get("status", {}).get("message", "")
+
+
+async def test_a_version_goes_when_no_component_uses_it():
+    async with running() as cluster:
+        await cluster.blueprint("web", a="1")
+        await cluster.blueprint("other", a="other")
+        for name in ("one", "two"):
+            await cluster.component(name, "web")
+            await cluster.run_component(name)
+        await cluster.component("three", "other")
+        await cluster.run_component("three")
+        await cluster.blueprint("web", a="2")
+        await cluster.run_component("one")
+        await asyncio.sleep(1000)
+        assert await cluster.versions() == ["1", "2", "other"]  # component two still has the first one
+        await cluster.run_component("two")
+        await asyncio.sleep(601)
+        assert await cluster.versions() == ["2", "other"]
+
+
+async def test_the_old_version_goes_soon_after_an_edit():
+    async with running() as cluster:
+        await cluster.blueprint("web", a="1")
+        await cluster.component("one", "web")
+        await cluster.run_component("one")
+        await asyncio.sleep(700)
+        await cluster.blueprint("web", a="2")
+        await asyncio.sleep(1)
+        await cluster.run_component("one")
+        await asyncio.sleep(61)
+        assert await cluster.versions() == ["2"]
+
+
+async def test_a_version_is_kept_until_its_component_has_stored_it():
+    async with running() as cluster:
+        await cluster.blueprint("web", a="0")
+        await asyncio.sleep(700)
+        live = await cluster.component("slow", "web")
+        source = await cluster.resolve(live)
+        await cluster.blueprint("web", a="1")  # starts a search for unused versions at once
+        await asyncio.sleep(30)
+        assert await cluster.versions() == ["0"]
+        await cluster.store(live, source)
+        await asyncio.sleep(1300)
+        assert await cluster.versions() == ["0"]
+
+
+async def test_a_component_that_is_being_deleted_needs_no_version():
+    async with running() as cluster:
+        await cluster.blueprint("web", a="1")
+        live = await cluster.component("one", "web")
+        await cluster.run_component("one")
+        await cluster.objects.patch(COMPONENT, live, {"metadata": {"finalizers": ["example.com/wait"]}}, cluster.soon())
+        await cluster.delete(COMPONENT, "one")
+        await cluster.blueprint("web", a="2")
+        await asyncio.sleep(700)
+        assert await cluster.versions() == []
+        await cluster.delete(BLUEPRINT, "web")
+        await asyncio.sleep(1)
+        assert await cluster.get(BLUEPRINT, "web") is None
+
+
+async def test_a_blueprint_stays_while_components_use_it():
+    async with running() as cluster:
+        await cluster.blueprint("web", a="1")
+        await cluster.blueprint("next", a="2")
+        live = await cluster.component("moved", "web")
+        await cluster.run_component("moved")
+        await cluster.component("waiting", "web", suspend=True)
+        await cluster.component("other", "next")
+        await cluster.run_component("other")
+        moved = {"spec": {"sourceRef": {"blueprint": {"name": "next"}}}}
+        await cluster.objects.patch(COMPONENT, live, moved, cluster.soon())
+        await asyncio.sleep(1)
+        await cluster.delete(BLUEPRINT, "web")
+        await asyncio.sleep(1)
+        assert "source of the Components default/moved, default/waiting." in await message(cluster)
+        (event,) = (await cluster.client.get("/api/v1/namespaces/default/events")).json()["items"]
+        assert (event["type"], event["reason"], event["involvedObject"]["name"]) == (
+            "Warning",
+            "DeletionBlocked",
+            "web",
+        )
+        assert "default/moved, default/waiting" in event["message"]
+        await cluster.run_component("moved")
+        await asyncio.sleep(10)
+        assert "source of the Components default/waiting." in await message(cluster)
+        assert await cluster.versions() == ["1", "2"]
+        await cluster.delete(COMPONENT, "waiting")
+        await asyncio.sleep(10)
+        assert await cluster.get(BLUEPRINT, "web") is None
+        assert await cluster.versions() == ["2"]

@@ -1,0 +1,35 @@
+"""The client for objects of any kind, connected to the Kubernetes API of local mode."""
+
+from __future__ import annotations
+
+from hooks.clock import seeded
+from hooks.http import AsyncClient
+from hooks.kube.objects import Objects
+from hooks.local.kubernetes import KubernetesApi
+from hooks.meta.deadline import Deadline
+from tests.support.loopback import Loopback
+from tests.support.time import LoopClock
+
+
+class World:
+    """`seen` are the calls of `objects`: verb, resource, status and seconds."""
+
+    def __init__(self):
+        self.clock = LoopClock()
+        self.api = KubernetesApi(self.clock, seeded(1))
+        self.seen = []
+        self._scripted = []
+        self.client = AsyncClient(transport=Loopback({"kube": self.api.app}), base_url="http://kube")
+        scripted = AsyncClient(transport=Loopback({"kube": self._serve}), base_url="http://kube")
+        self.objects = Objects(scripted, self.clock, "maker", lambda *call: self.seen.append(call))
+
+    def script(self, *answers):
+        """Sets the responses to the next calls of `objects`; the API answers later ones."""
+        self._scripted = list(answers)
+
+    async def _serve(self, scope, receive, send):
+        app = self._scripted.pop(0) if self._scripted else self.api.app
+        await app(scope, receive, send)
+
+    def soon(self, seconds=10.0):
+        return Deadline(self.clock.monotonic() + seconds)
