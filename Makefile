@@ -32,7 +32,7 @@ test: check ## everything that a change must pass
 	$(RUN) -m pytest -n $(WORKERS) --dist worksteal -m "not sweep"
 
 sweep: $(VENV)/.test ## what `test` leaves out: field cases for the other kinds, and the longest; PART=1/3 runs a third
-	$(RUN) -m pytest -n auto --dist worksteal -m sweep --part $(PART)
+	$(RUN) -m pytest -n $(WORKERS) --dist worksteal -m sweep --part $(PART)
 
 check: $(VENV)/.test ## lint, types, import contracts, drift of generated files
 	$(BIN)/ruff check

@@ -133,7 +133,8 @@ def _parent(obj: Obj) -> Parent:
             if obj.mark != INTENT
             else mark_intent(plain, "")
         )
-        annotations |= tried | (mark_refused(plain, at_tick(obj.mark)) if obj.refused else {})
+        refused_at = at_tick(obj.mark) - timedelta(milliseconds=1)  # `mark_refused` rounds up to the next millisecond
+        annotations |= tried | (mark_refused(plain, refused_at) if obj.refused else {})
     if obj.created is not None:
         annotations |= mark_created(plain, str(obj.created))
     meta["annotations"] = annotations

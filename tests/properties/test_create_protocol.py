@@ -37,7 +37,7 @@ def test_the_engine_never_creates_duplicates_and_never_loses_a_resource() -> Non
 
 
 @pytest.mark.usefixtures("small")
-@pytest.mark.parametrize("rule", ["fence", "act_within", "reply_proven"])
+@pytest.mark.parametrize("rule", ["fence", "act_within", "reply_proven", "refusal_waits"])
 def test_without_a_rule_outside_the_decision_the_search_finds_a_fault(rule: str) -> None:
     _, verdict, _ = search(Rules()._replace(**{rule: False}), LIMIT, by_engine)
     assert verdict is not None

@@ -162,6 +162,23 @@ def brought_home(world: World) -> None:
         row.pop("strayed", None)
 
 
+def unprotected(world: World) -> None:
+    """Removes the protection of the objects that the message names."""
+    for name, item in world.others.items():
+        if f"/{name} is protected" in str(world.status["message"]):
+            item["metadata"].setdefault("annotations", {}).pop(PROTECTION, None)
+    world.touched()
+
+
+def unnamed(world: World) -> None:
+    """Removes a volume from the spec that is being deleted: its deletion waits as long as the spec names it."""
+    assert world.subject is not None
+    volumes = world.subject["spec"].get("dataVolumeReferences") or ()
+    staying = [one for one in volumes if "deletionTimestamp" not in world.others[one["name"]]["metadata"]]
+    world.subject["spec"]["dataVolumeReferences"] = staying or None
+    world.edited()
+
+
 def handed_over(world: World) -> None:
     world.annotations[INSTALLATION] = THIS
     world.touched()
@@ -186,9 +203,11 @@ FIXES = {
     "Observing": Fix("arubacloud.com/mode is observe", managed),
     "ManagedElsewhere": Fix("arubacloud.com/installation=this", handed_over),
     "DeletionBlocked": Fix("The deletion waits", unblocked),
+    "DetachBlocked": Fix("remove arubacloud.com/deletion-protection from it", unprotected),
+    "A volume leaves": Fix("Name another object in spec.dataVolumeReferences", unnamed),
 }
 """By the reason of Ready. After a timeout the reason differs, but the text is the same."""
-ASKING = frozenset({"Drifted", "InUse", "Timeout", "Observing", "Suspended"})
+ASKING = frozenset({"Drifted", "InUse", "Timeout", "Observing", "Suspended", "DetachBlocked", "WaitingForReferences"})
 """Reasons that a person can resolve although Stalled is False."""
 PASSING = frozenset(
     {

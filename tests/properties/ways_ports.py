@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+import json
 from collections.abc import Coroutine, Mapping
 from typing import Any
 
@@ -181,12 +182,13 @@ def _answered(world: World, reply: Reply) -> None:
 
 def _related(world: World) -> Related:
     """Returns what `customize` selects: objects in the spec, and during a deletion those that use the subject."""
+    assert world.subject is not None
     found: Related = {}
-    for item in world.others.values():
-        labels = item["metadata"].get("labels") or {}
-        by_label = any(key.startswith((OWNER_LABEL, USER_LABEL)) for key in labels)
-        if by_label == world.deleting:
-            meta = item["metadata"]
+    spec = json.dumps(world.subject["spec"])
+    for name, item in world.others.items():
+        meta = item["metadata"]
+        by_label = any(key.startswith((OWNER_LABEL, USER_LABEL)) for key in meta.get("labels") or {})
+        if by_label if world.deleting else f'"{name}"' in spec:
             group = found.setdefault(f"{item['kind']}.arubacloud.com/v1alpha1", {})
             group[f"{meta['namespace']}/{meta['name']}"] = item
     return found

@@ -44,6 +44,7 @@ def classify(status: int, headers: Mapping[str, str], body: bytes, now: datetime
     detail = _detail(problem)
     tail = f" (HTTP {status}, trace {problem.trace})" if problem.trace else f" (HTTP {status})"
     text = f"{problem.title.rstrip('.')}: {detail}" if detail else problem.title
+    sent = not 400 <= status < 500 or status == 408 or not (problem.own or status in _REJECTED_EARLY)
     return Failure(
         _cause(status, problem),
         one_line(text, LIMIT - len(tail)) + tail,
@@ -52,7 +53,8 @@ def classify(status: int, headers: Mapping[str, str], body: bytes, now: datetime
         detail=detail,
         trace=problem.trace,
         retry_after=_retry_after(lower, now),
-        sent=not 400 <= status < 500 or status == 408 or not (problem.own or status in _REJECTED_EARLY),
+        sent=sent,
+        unexplained=not (sent or problem.errors or status in _REJECTED_EARLY),
     )
 
 

@@ -1,7 +1,8 @@
 """Checks whether the project of a missing resource is visible (protocol §7.3, cases 14, 55).
 
 A 404 does not prove that the resource is gone: a misconfigured gateway returns it for everything. So the project itself
-must respond, or at least other projects must be listed. The engine decides what follows.
+must respond, or at least other projects must be listed. Since the gateway may have been repaired in between, the
+resource is read once more afterwards. The engine decides what follows.
 """
 
 from __future__ import annotations
@@ -16,6 +17,8 @@ from hooks.aruba.model.failure import Cause, Failure
 from hooks.aruba.model.wire import ProjectVisibility
 from hooks.meta.deadline import Deadline
 
+LATER = timedelta(microseconds=1)
+
 
 class VisibilityCheck:
     """The check, for one credential."""
@@ -28,7 +31,10 @@ class VisibilityCheck:
     async def run(
         self, path: str, resource_id: str, since: timedelta, deadline: Deadline
     ) -> ProjectVisibility | Failure:
-        """Checks the project that contains `path`; for a missing Project, the other projects."""
+        """Checks the project that contains `path`; for a missing Project, the other projects.
+
+        `resource_id` is empty if a listing of `path` was empty.
+        """
         project = paths.project(path)
         if not project:
             return await self._missing_project(resource_id, since, deadline)
@@ -36,9 +42,23 @@ class VisibilityCheck:
         if isinstance(read, Failure):
             return read
         if read.live is not None:
-            return ProjectVisibility.PROJECT_ANSWERS
+            appeared = await self._appeared(path, resource_id, read.started + LATER, deadline)
+            return appeared or ProjectVisibility.PROJECT_ANSWERS
         others = await self._others(project, since, deadline)
         return ProjectVisibility.PROJECT_GONE if others is ProjectVisibility.PROJECT_ANSWERS else others
+
+    async def _appeared(self, path: str, resource_id: str, since: timedelta, deadline: Deadline) -> Failure | None:
+        """Reads what was missing again, now that the project has answered."""
+        if resource_id:
+            item = await self._items.get(path, resource_id, since, deadline)
+            found = item if isinstance(item, Failure) else item.live
+        else:
+            listing = await self._listings.get(path, since, deadline, proof=True)
+            found = listing if isinstance(listing, Failure) else next(iter(listing.rows), None)
+        if found is None or isinstance(found, Failure):
+            return found
+        text = f"the Aruba API did not show {path}/{found.id} at first, and shows it now"
+        return Failure(Cause.TECHNICAL, text, retry_after=1)
 
     async def _missing_project(self, project: str, since: timedelta, deadline: Deadline) -> ProjectVisibility | Failure:
         """An account may delete its only project, but the API refuses that while the project contains anything."""

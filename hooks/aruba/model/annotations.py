@@ -106,10 +106,16 @@ MAX_SKEW = timedelta(seconds=5)
 """The largest clock error that the create window allows for (protocol §6)."""
 
 
+def listing_delay(window: timedelta) -> timedelta:
+    """Returns the part of the create window after which a listing shows every resource that exists (protocol §6)."""
+    return window / 4
+
+
 class CreateAttempt(NamedTuple):
     """The annotation `create-pending`. `at` is the time of the last attempt, or None if only the intent is recorded.
 
-    `refused`: the API refused that attempt, or it never left; `at` is then the time at which this was known.
+    `refused`: the API refused that attempt, or it never left. `at` is then the time from which a lookup shows whether
+    it created something anyway.
     """
 
     present: bool
@@ -118,7 +124,8 @@ class CreateAttempt(NamedTuple):
 
     def mark(self, now: datetime, window: timedelta) -> CreateMark:
         """Returns the state of the attempt. With a time in the future, from a wrong clock, the mark counts as lost."""
-        if not self.present or (self.at is not None and self.at - now > MAX_SKEW):
+        ahead = MAX_SKEW + listing_delay(window) if self.refused else MAX_SKEW
+        if not self.present or (self.at is not None and self.at - now > ahead):
             return CreateMark.MISSING
         if self.at is None:
             return CreateMark.INTENT
@@ -169,7 +176,7 @@ def restore_mark(meta: ObjectMeta, now: datetime, path: str | None) -> dict[str,
 
 
 def mark_refused(meta: ObjectMeta, now: datetime) -> dict[str, str | None]:
-    """Returns the annotation after an attempt that was refused or never left: only a later lookup counts.
+    """Returns the annotation after an attempt that was refused or never left: only a lookup after this time counts.
 
     The time is cut to milliseconds, so it is the next one.
     """

@@ -39,8 +39,9 @@ class Failure(NamedTuple):
     """One failed request.
 
     `text` is the message for users, in one line. `sent` is False if the request never left, or if the API itself says
-    that it refused it. Even then a create may have had an effect, so a later lookup must agree. `retry_after` is in
-    seconds.
+    that it refused it. Even then a create may have had an effect, so a later lookup must agree. `unexplained`: the API
+    refused it without naming a faulty field, as gateways do when they repeat a request that succeeded. `retry_after` is
+    in seconds.
     """
 
     cause: Cause
@@ -51,6 +52,7 @@ class Failure(NamedTuple):
     trace: str = ""
     retry_after: float | None = None
     sent: bool = True
+    unexplained: bool = False
     reason: str = ""
     """Replaces the default `Ready.reason` of the class."""
 

@@ -37,6 +37,11 @@ def _check_keys(found: SettingsSources) -> Iterator[Finding]:
         if not found.value(key) and key not in found.hidden:
             what = f"settings of {found.where}: {key} is not set, the default {_default(key)} applies"
             yield warn(what, "set it if the default is wrong; the Go operator does not start without it")
+    if not found.value("cluster-name") and "cluster-name" not in found.hidden:
+        yield ok(
+            "cluster-name is not set, so a complete copy of this cluster (a restored etcd snapshot) looks like this "
+            "installation: give the operator there a cluster-name before it starts"
+        )
     if not faults:
         yield ok(f"settings: {found.where} are complete")
 

@@ -74,6 +74,28 @@ async def test_the_object_is_deleted_right_after_the_refusal(kind: str, refusal:
         assert made["deletedAt"]
 
 
+@pytest.mark.parametrize("refusal", ["400", "403", "409", "422"])
+@pytest.mark.parametrize("then", ["wait", "edit", "delete"])
+async def test_lists_show_the_resource_of_a_refused_request_late(then: str, refusal: str) -> None:
+    """A refusal that names no faulty field counts only with a listing that began some time after it (protocol §5)."""
+    async with running_house() as house:
+        item = await kinds.prepared(house, "ElasticIP")
+        await asyncio.sleep(20)  # what the object needs is visible by now
+        await house.quirks(readLag=12, listLag=12)
+        await refuse_but_create(house, "ElasticIP", refusal)
+        await house.apply(item)
+        await house.until(lambda: kinds.ever(house, "ElasticIP"), within=20, every=0.05)
+        if then == "edit":
+            await house.patch("ElasticIP", kinds.name("ElasticIP"), {"spec": {"tags": ["edited"]}})
+        if then == "delete":
+            await house.delete("ElasticIP", kinds.name("ElasticIP"))
+            await house.until(lambda: absent(house, "ElasticIP"), within=60)
+        else:
+            await house.until(house.all_active, within=60)
+        [made] = await kinds.ever(house, "ElasticIP")
+        assert bool(made.get("deletedAt")) == (then == "delete")
+
+
 @pytest.mark.parametrize("kind", kinds.ALL)
 async def test_the_reply_names_a_resource_of_somebody_else(kind: str) -> None:
     """The object does not take it: only the owner tag in a reply proves which resource the request created."""

@@ -85,7 +85,8 @@ async def test_case_06_every_way_to_report_a_deleted_resource(kind: str) -> None
             await house.until(house.all_active)
             await asyncio.sleep(70)  # a 404 for a new resource proves nothing
             seen[deleted, ended] = await _ending(house, kind, deleted, ended)
-        assert seen == {(deleted, ended): ("gone", ["DELETE", "GET"]) for deleted, ended in PAIRS}
+        for pair, (end, calls) in seen.items():  # an unexpected 404 is read again after the project has answered
+            assert (end, calls) in (("gone", ["DELETE", "GET"]), ("gone", ["DELETE", "GET", "GET"])), pair
 
 
 async def _ending(house: House, kind: str, deleted: str, ended: str) -> tuple[str, list[str]]:
@@ -155,7 +156,7 @@ async def test_case_09_an_object_without_a_resource_sends_no_delete(kind: str) -
         await house.delete(kind, kinds.name(kind))
         await house.until(lambda: absent(house, kind), within=30)
         assert await kinds.deletes(house) == []
-        assert len(await house.calls(since)) <= 1
+        assert len(await house.calls(since)) <= 2  # the project, and then the empty collection again
 
 
 async def _failed(house: House, kind: str) -> bool:

@@ -74,7 +74,7 @@ DELETING = {
     **WRITING,
     **dict.fromkeys(("not ready", "busy", "in use", "html 400", "409"), Meaning("DeleteRefused")),
     **dict.fromkeys(("invalid", "invalid and busy", "405", "413", "422"), Meaning("DeleteRefused", stalled=True)),
-    "404": Meaning("Deleting"),
+    "404": Meaning("ApiUnreachable"),
 }
 WHOLE = {"creating": "Subnet", "changing": "CloudServer", "deleting": "VPC"}
 """The kind that is tested with all responses. Other kinds get one response of each class."""
@@ -187,14 +187,9 @@ async def test_case_07_error_responses_to_an_update(kind: str) -> None:
 
 @pytest.mark.parametrize("kind", kinds.ALL)
 async def test_case_07_error_responses_to_a_delete(kind: str) -> None:
-    """The operator always retries. After a 404, it sends another DELETE a minute later if the resource still exists.
-
-    A Project that still appears in the list contradicts the 404, and the object says so.
-    """
-    listed = kind == "Project"
+    """The operator always retries. A resource that the API still shows contradicts a 404, and the object says so."""
     async with running_house() as house:
-        table = {**DELETING, "404": Meaning("ApiUnreachable")} if listed else DELETING
-        crowd = Trial(house, kind, "deleting", table)
+        crowd = Trial(house, kind, "deleting", DELETING)
         await crowd.apply()
         await house.until(house.all_active)
         await asyncio.sleep(LOOK_ON)  # a 404 for a new resource says that it is not known everywhere yet
@@ -203,8 +198,6 @@ async def test_case_07_error_responses_to_a_delete(kind: str) -> None:
             await crowd.delete(answer)
         await crowd.shows_reason(kept=True)
         await crowd.retries_are_paced(terminal=False)
-        first, second, *_ = await crowd.tries("404")
-        assert listed or second - first >= 60
         ids = [await crowd.id(answer) for answer in crowd.meanings]
         crowd.front.answers.clear()
         await house.until(crowd.gone, within=400, every=2)

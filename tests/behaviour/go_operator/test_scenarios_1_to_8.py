@@ -99,7 +99,7 @@ async def test_s04_the_spec_is_corrected_after_a_rejected_create(kind: str) -> N
 
 @pytest.mark.parametrize("kind", kinds.ALL)
 async def test_s05_the_create_is_rejected_without_field_errors(kind: str) -> None:
-    """The object stays in Creating with the cloud's message. The operator retries after a short, growing pause (W5)."""
+    """The object stays in Creating with the cloud's message. The operator retries when lists have caught up (W5)."""
     async with running_house() as house:
         item = await kinds.prepared(house, kind)
         body = {"title": "Conflict", "status": 409, "detail": "not now"}
@@ -112,7 +112,7 @@ async def test_s05_the_create_is_rejected_without_field_errors(kind: str) -> Non
     assert "Creating ShallSynchronize - ERROR [transient]: Conflict (status: 409, detail: not now)" in told
     assert "Failed" not in {frame.phase for frame in frames}
     times = [when(call) for call in film.calls if creates(call, kind)]
-    assert [0.5 < (later - before).total_seconds() < 15 for before, later in pairwise(times)] == [True, True]
+    assert [15 <= (later - before).total_seconds() < 30 for before, later in pairwise(times)] == [True, True]
 
 
 @pytest.mark.parametrize("kind", kinds.ALL)

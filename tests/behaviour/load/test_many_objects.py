@@ -221,7 +221,7 @@ async def test_case_92_an_edit_resets_the_pause(refusal: str, moment: str) -> No
         await asyncio.sleep(20)
         tries = (await crowd.tries("it"))[before:]
         assert tries[0] - edited < 3
-        assert tries[1] - tries[0] < 10
+        assert tries[1] - tries[0] < (16 if moment == "create" else 10)  # a create waits 15 s for the lists
         assert (await crowd.ready("it"))["reason"] == "DependencyNotReady"
         crowd.front.answers.clear()
         await house.until(house.all_active, within=40)

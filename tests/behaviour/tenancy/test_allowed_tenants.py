@@ -124,7 +124,8 @@ async def test_case_3_a_forged_tenant_annotation_gives_no_access(kind: str) -> N
         assert house.vault.asked[reads:] == []
         await tell(house, kind, delete_policy="orphan")
         await house.until(lambda: absent(house, kind))
-        assert await everything_since(house, since) == []
+        assert OTHER not in await clients(house, since)  # what a server used reads its own resource again
+        assert await house.writes(since) == []
         assert made in {row["id"] for row in await house.resources()}
 
 

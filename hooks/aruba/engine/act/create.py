@@ -18,6 +18,7 @@ from hooks.aruba.model.annotations import (
     RESOURCE_PATH,
     CreateMark,
     Place,
+    listing_delay,
     mark_attempt,
     mark_intent,
     mark_refused,
@@ -71,6 +72,10 @@ async def create(ctx: Assessment, ports: Ports, deadline: Deadline) -> Outcome:
         await _withdraw_attempt(ctx, ports, deadline, fence)
         return Stale("the object changed, or the fence took too long: nothing was sent")
     response = await ports.cloud.write(ctx.tenant, call, deadline, leave_by)
+    if isinstance(response, Failure) and response.unexplained:
+        delay = listing_delay(ctx.settings.create_window)
+        await _withdraw_attempt(ctx, ports, deadline, fence, delay)
+        return response._replace(retry_after=max(response.retry_after or 0.0, delay.total_seconds()))
     if isinstance(response, Failure):
         if not response.sent:
             await _withdraw_attempt(ctx, ports, deadline, fence)
@@ -102,9 +107,12 @@ def _unchanged(ctx: Assessment, live: Raw) -> bool:
     return bool(same and live.get("spec", {}) == ctx.parent.spec)
 
 
-async def _withdraw_attempt(ctx: Assessment, ports: Ports, deadline: Deadline, fence: Patched) -> None:
-    """Records that the attempt was refused or never left. Only a later lookup proves that nothing exists."""
-    await patch(ctx, ports, deadline, mark_refused(ctx.parent.metadata, ports.clock.now()), version=_version(fence))
+async def _withdraw_attempt(
+    ctx: Assessment, ports: Ports, deadline: Deadline, fence: Patched, delay: timedelta = timedelta(0)
+) -> None:
+    """Records that the attempt was refused or never left. Only a lookup after `delay` proves that nothing exists."""
+    mark = mark_refused(ctx.parent.metadata, ports.clock.now() + delay)
+    await patch(ctx, ports, deadline, mark, version=_version(fence))
 
 
 def _version(fence: Patched) -> str:

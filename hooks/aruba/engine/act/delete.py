@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 from collections.abc import AsyncIterator
+from datetime import datetime, timedelta
 
 from hooks.aruba.engine.act import requests
 from hooks.aruba.engine.act.outcome import Done, Outcome
@@ -82,8 +83,13 @@ async def _check_404(ctx: Assessment, ports: Ports, deadline: Deadline) -> Done 
     because a new resource may not be visible everywhere yet.
     """
     resource_id = ctx.resource_path.rpartition("/")[2]
-    doubt = await confirm_not_found(ctx, ports.cloud, resource_id, deadline, sent=ports.clock.now())
+    doubt = await confirm_not_found(ctx, ports.cloud, resource_id, _next_moment(ports), deadline, sent=True)
     return Done() if doubt is None else doubt._replace(sent=False)
+
+
+def _next_moment(ports: Ports) -> datetime:
+    """A reading since then began after the DELETE, also if the clock has not moved."""
+    return ports.clock.now() + timedelta(milliseconds=1)
 
 
 async def _check_refusal(ctx: Assessment, ports: Ports, deadline: Deadline) -> Done | Failure | None:
@@ -93,7 +99,7 @@ async def _check_refusal(ctx: Assessment, ports: Ports, deadline: Deadline) -> D
     if isinstance(seen, Failure):
         return None
     if seen.live is None:
-        doubt = await confirm_not_found(ctx, ports.cloud, resource_id, deadline, sent=ports.clock.now())
+        doubt = await confirm_not_found(ctx, ports.cloud, resource_id, _next_moment(ports), deadline, sent=True)
         return Done(gone=True) if doubt is None else doubt._replace(sent=False)
     return Done() if state_of(ctx, seen.live) in (StateClass.DELETING, StateClass.GONE) else None
 

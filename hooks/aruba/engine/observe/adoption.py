@@ -34,7 +34,7 @@ async def find_named(ctx: Context, path: str, resource_id: str, cloud: CloudPort
     if isinstance(seen, Failure):
         return Observation(ResourceState.UNREACHABLE, failure=seen)
     if seen.live is None or state_of(ctx, seen.live) is StateClass.GONE:
-        doubt = await confirm_not_found(ctx, cloud, resource_id, deadline)
+        doubt = await confirm_not_found(ctx, cloud, resource_id, seen.started, deadline)
         if doubt is not None:
             return Observation(ResourceState.UNREACHABLE, failure=doubt)
         return _no_such_resource(ctx, resource_id, path)

@@ -73,6 +73,8 @@ def fresh_since_by_tag(ctx: Context) -> datetime | None:
         return ctx.now
     if ctx.mark is CreateMark.RECENT:
         return shared_time(requeue.poll_times(ctx.attempt.at, ctx.now)[0])
+    if ctx.mark is CreateMark.REFUSED and ctx.now < ctx.attempt.at:
+        return None  # a listing may not show yet what the refused request created
     if ctx.mark is CreateMark.REFUSED:  # during the backoff one lookup is enough
         return max(ctx.attempt.at, recent) if ctx.retry_due else ctx.attempt.at
     # The phase may have begun long after the attempt, when a resource that existed was lost. Earlier listings may

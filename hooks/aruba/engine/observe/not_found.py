@@ -5,9 +5,8 @@ A misconfigured gateway or a wrong API key returns 404 for everything. So the pr
 
 from __future__ import annotations
 
-from datetime import datetime, timedelta
+from datetime import datetime
 
-from hooks.aruba.engine.observe.observation import MaxAge
 from hooks.aruba.engine.read.context import Context, Goal
 from hooks.aruba.model.annotations import NOTHING_PENDING, RESOURCE_ACCOUNT, recorded_value
 from hooks.aruba.model.failure import Cause, Failure
@@ -25,16 +24,16 @@ def deletion_accepted(ctx: Context) -> bool:
 
 
 async def confirm_not_found(
-    ctx: Context, cloud: CloudPort, resource_id: str, deadline: Deadline, sent: datetime | None = None
+    ctx: Context, cloud: CloudPort, resource_id: str, missing_at: datetime, deadline: Deadline, sent: bool = False
 ) -> Failure | None:
     """Returns None if the absence is proven, else the failure to report.
 
-    `sent` is the time at which this pass sent a DELETE: only a later reading of the project counts then.
+    `missing_at` is the start of the reading that did not show the resource: only a later one of the project counts,
+    since the API may have answered wrongly in between. `sent`: this pass sent a DELETE.
     """
     if deletion_accepted(ctx):
         return None
-    since = ctx.now - MaxAge.TO_CONFIRM if sent is None else sent + timedelta(milliseconds=1)
-    seen = await cloud.project_visibility(ctx.tenant, ctx.path or "", resource_id, since, deadline)
+    seen = await cloud.project_visibility(ctx.tenant, ctx.path or "", resource_id, missing_at, deadline)
     if isinstance(seen, Failure):
         return seen
     if seen is ProjectVisibility.PROJECT_ANSWERS and _project_id(ctx):
@@ -44,7 +43,7 @@ async def confirm_not_found(
         return account
     if _recorded_account(ctx) not in ("", account):
         return _other_account(ctx)
-    if seen is ProjectVisibility.PROJECT_ANSWERS or _accepted(ctx, seen, resource_id, sent is not None):
+    if seen is ProjectVisibility.PROJECT_ANSWERS or _accepted(ctx, seen, resource_id, sent):
         return None
     if _confirmed_later(ctx):
         return None

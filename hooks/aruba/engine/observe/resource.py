@@ -125,7 +125,7 @@ async def _by_id(ctx: Context, path: str, cloud: CloudPort, deadline: Deadline) 
     if isinstance(proven, Failure):
         return Observation(ResourceState.UNREACHABLE, failure=proven)
     if proven.live is None:
-        doubt = await confirm_not_found(ctx, cloud, resource_id, deadline)
+        doubt = await confirm_not_found(ctx, cloud, resource_id, proven.started, deadline)
         if doubt is not None:
             return Observation(ResourceState.UNREACHABLE, failure=doubt)
         expected = deletion_accepted(ctx)
@@ -196,14 +196,17 @@ async def _by_tag(ctx: Context, path: str, cloud: CloudPort, deadline: Deadline)
     since = fresh_since_by_tag(ctx)
     if since is None:
         return Observation(ResourceState.NOT_CHECKED)
+    # Nothing is sent before the backoff ends, so until then one listing is enough: it may show what a refused request
+    # created.
+    only_looks = ctx.mark is CreateMark.REFUSED and ctx.goal is Goal.KEEP and not ctx.retry_due
     proof = ctx.mark in (CreateMark.INTENT, CreateMark.EXPIRED, CreateMark.REFUSED)
-    tried = ctx.mark in (CreateMark.EXPIRED, CreateMark.REFUSED)
+    tried = ctx.mark in (CreateMark.EXPIRED, CreateMark.REFUSED) and not only_looks
     listing = await cloud.list_resources(ctx.tenant, path, since, deadline, proof=proof)
     if isinstance(listing, Listing) and not listing.rows and tried:
         since = max(since, ctx.now - MaxAge.TO_CONFIRM)
         listing = await cloud.list_resources(ctx.tenant, path, since, deadline, proof=proof)
-    if isinstance(listing, Failure) and ctx.mark is CreateMark.REFUSED and ctx.goal is Goal.KEEP and not ctx.retry_due:
-        return Observation(ResourceState.NOT_CHECKED)  # a later lookup will do: nothing is sent before the backoff ends
+    if isinstance(listing, Failure) and only_looks:
+        return Observation(ResourceState.NOT_CHECKED)
     if isinstance(listing, Failure):
         never_sent = ctx.goal is Goal.DELETE and ctx.mark is CreateMark.INTENT
         return Observation(ResourceState.GONE) if never_sent else Observation(ResourceState.UNREACHABLE, None, listing)
@@ -211,10 +214,12 @@ async def _by_tag(ctx: Context, path: str, cloud: CloudPort, deadline: Deadline)
     found = _from_tagged(ctx, rows) or _from_namesakes(ctx, rows)
     if found is not None:
         return found._replace(account=listing.account)
+    if only_looks:
+        return Observation(ResourceState.NOT_CHECKED)
     if not proof or not listing.complete:
         return Observation(ResourceState.NOT_FOUND)
     if tried and not (listing.rows and ctx.kind.collection.placeholders):
-        doubt = await confirm_not_found(ctx, cloud, "", deadline)
+        doubt = await confirm_not_found(ctx, cloud, "", listing.started, deadline)
         if doubt is not None:
             return Observation(ResourceState.UNREACHABLE, failure=doubt)
     return await check_neighbours(ctx, path, rows, cloud, deadline) or Observation(ResourceState.GONE)

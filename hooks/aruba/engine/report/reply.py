@@ -58,11 +58,18 @@ def report(step: Step, ctx: Assessment, outcome: Outcome, ended: datetime) -> Re
     if ctx.reconcile_requested and ctx.observation.failure is None and step is not Step.SUSPEND:
         status["lastHandledReconcileAt"] = reconcile_at(ctx.parent.metadata)
     released = step is Step.RELEASE and not isinstance(outcome, KubeFailure)
-    wait = MAX_WAIT if progress.requeue_after is None else progress.requeue_after
-    after = 0.0 if released else round(max(0.05, wait), 3)
+    after = 0.0 if released else round(max(0.05, _requeue_after(ctx, progress)), 3)
     if ctx.goal is Goal.KEEP:
         return SyncReply(status=status, resyncAfterSeconds=after)
     return FinalizeReply(status=status, resyncAfterSeconds=after, finalized=released)
+
+
+def _requeue_after(ctx: Assessment, progress: Progress) -> float:
+    """Returns the seconds until the next pass. After a refused request it is due as soon as a lookup counts."""
+    wait = MAX_WAIT if progress.requeue_after is None else progress.requeue_after
+    if ctx.mark is CreateMark.REFUSED and ctx.attempt.at is not None and ctx.attempt.at > ctx.now:
+        return min(wait, (ctx.attempt.at - ctx.now).total_seconds())
+    return wait
 
 
 def _progress(step: Step, ctx: Assessment, outcome: Outcome) -> Progress | RetryLater:

@@ -77,7 +77,7 @@ LISTS = {
 }
 """The response for the list of projects, the expected result if the project is missing, and the number of requests."""
 CASES = {
-    "the project is found": Case(THERE, FORBIDDEN, ProjectVisibility.PROJECT_ANSWERS, [P1]),
+    "the project is found": Case(THERE, FORBIDDEN, ProjectVisibility.PROJECT_ANSWERS, [P1, f"{VPCS}/v1"]),
     "others are listed": Case(GONE, listed("p2"), ProjectVisibility.PROJECT_GONE, [P1, PROJECTS]),
     "a 404 without a body, others are listed": Case(
         Reply(404, None, {}), listed("p2", "p3"), ProjectVisibility.PROJECT_GONE, [P1, PROJECTS]
@@ -265,16 +265,30 @@ async def test_a_recent_result_is_reused_if_it_is_new_enough() -> None:
     assert await visibility(world) is ProjectVisibility.PROJECT_ANSWERS
     await asyncio.sleep(2)
     assert await visibility(world, name="v2", age=2) is ProjectVisibility.PROJECT_ANSWERS
-    assert paths(world) == [P1]
+    assert paths(world) == [P1, f"{VPCS}/v1", f"{VPCS}/v2"]
     assert await visibility(world, name="v3", age=1) is ProjectVisibility.PROJECT_ANSWERS
-    assert paths(world) == [P1, P1]
+    assert paths(world)[3:] == [P1, f"{VPCS}/v3"]
+
+
+@pytest.mark.parametrize(("name", "shown"), [("v1", {f"{VPCS}/v1": Reply(200, row("v1"))}), ("", {VPCS: listed("v1")})])
+async def test_case_14_a_gateway_is_repaired_after_a_wrong_404(name: str, shown: dict[str, Reply]) -> None:
+    """The project answers, but by then the API shows the resource too."""
+    answer = await visibility(cloud(THERE, **shown), name=name)
+    text = f"the Aruba API did not show {VPCS}/v1 at first, and shows it now"
+    assert comparable(answer) == (Cause.TECHNICAL, text)
+
+
+async def test_an_empty_list_is_read_again_after_the_project_has_answered() -> None:
+    world = cloud(THERE, **{VPCS: EMPTY})
+    assert await visibility(world, name="") is ProjectVisibility.PROJECT_ANSWERS
+    assert paths(world) == [P1, VPCS]
 
 
 async def test_a_tenant_that_is_visible_again_is_detected_by_the_next_check() -> None:
     world = cloud()
     assert await visibility(world) is ProjectVisibility.NOTHING_VISIBLE
     await asyncio.sleep(1)
-    world.api.handler = lambda asked: THERE if asked.path == P1 else listed("p1")
+    world.api.handler = lambda asked: {P1: THERE, PROJECTS: listed("p1")}.get(asked.path, GONE)
     assert await visibility(world) is ProjectVisibility.PROJECT_ANSWERS
 
 
@@ -282,7 +296,7 @@ async def test_failures_are_not_cached() -> None:
     world = cloud(Reply(500))
     point = world.ago()
     assert isinstance(await world.cloud.project_visibility("t", VPCS, "v1", point, world.deadline()), Failure)
-    world.api.handler = lambda asked: THERE
+    world.api.handler = lambda asked: THERE if asked.path == P1 else GONE
     assert (
         await world.cloud.project_visibility("t", VPCS, "v1", point, world.deadline())
         is ProjectVisibility.PROJECT_ANSWERS

@@ -13,7 +13,7 @@ from hooks.aruba.engine.read.validation import Violation
 from hooks.aruba.model.failure import Cause, Failure
 from hooks.aruba.model.live import Live
 from hooks.aruba.model.wire import ProjectVisibility
-from tests.unit.aruba.engine.scene import DEADLINE, UID, FakeCloud, Scene, ago, live, scene
+from tests.unit.aruba.engine.scene import DEADLINE, NOW, UID, FakeCloud, Scene, ago, live, scene
 
 PATH = "/projects/prj-a-id/providers/Aruba.Network/vpcs"
 NOTHING = (
@@ -53,9 +53,9 @@ def deleting_vpc(seconds: float | None, reason: str = "ShallSynchronize", **stat
 async def reason_for_doubt(item: Scene, around: ProjectVisibility | Failure, calls: int = 1) -> str | None:
     """Returns why the absence is not accepted, and checks the number of calls for that."""
     cloud = FakeCloud(surroundings=around)
-    failure = await confirm_not_found(item.context(), cloud, "thing-id", DEADLINE)
+    failure = await confirm_not_found(item.context(), cloud, "thing-id", NOW, DEADLINE)
     assert [(what, path, age.total_seconds()) for what, path, age, _ in cloud.asked] == [
-        ("around", f"{PATH}/thing-id", 2.0)
+        ("around", f"{PATH}/thing-id", 0.0)
     ] * calls
     assert failure is None or failure.cause is Cause.BLIND
     return None if failure is None else failure.text
@@ -103,13 +103,14 @@ async def test_an_old_status_of_a_deletion_does_not_make_a_404_expected() -> Non
 async def test_if_the_visibility_check_fails_the_404_is_not_accepted() -> None:
     for item in (active_vpc(), deleting_vpc(3600)):
         failure = Failure(Cause.FORBIDDEN, "Forbidden")
-        assert await confirm_not_found(item.context(), FakeCloud(surroundings=failure), "thing-id", DEADLINE) is failure
+        cloud = FakeCloud(surroundings=failure)
+        assert await confirm_not_found(item.context(), cloud, "thing-id", NOW, DEADLINE) is failure
 
 
 async def test_the_check_for_a_project_uses_its_own_id() -> None:
     item = scene("Project", status={"phase": "Active", "resourceID": "prj-a-id"})
     cloud = FakeCloud(surroundings=ProjectVisibility.NOTHING_VISIBLE)
-    failure = await confirm_not_found(item.context(), cloud, "prj-a-id", DEADLINE)
+    failure = await confirm_not_found(item.context(), cloud, "prj-a-id", NOW, DEADLINE)
     assert failure is not None
     assert (failure.text, failure.title) == (NOTHING, "Nothing is visible")
     assert [path for _, path, _, _ in cloud.asked] == ["/projects/prj-a-id"]
