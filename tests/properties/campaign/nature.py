@@ -23,6 +23,8 @@ Object = dict[str, Any]
 App = Callable[[Any, Any, Any], Awaitable[None]]
 LONGEST_POST = 28.0
 LONGEST_LAG = 20.0
+LAG_AFTER_REFUSAL = 15.0
+"""Seconds that the operator waits for listings after a refusal that names no faulty field (protocol §5)."""
 HTML = "<html><body><h1>502 Bad Gateway</h1></body></html>"
 THIN = (None, "noUri", "noStatus", "noBody", "204")
 COPIED = ("ElasticIP", "KeyPair", "BlockStorage")
@@ -77,8 +79,8 @@ class Nature:
         self.copies: set[str] = set()
         """Resources that a person copied in the console, with the owner tags of the originals."""
         self.untagged: set[str] = set()
-        self._lagging = False
-        """Lists and reads show the state of some seconds ago."""
+        self._lag = 0.0
+        """Seconds by which lists or reads are behind."""
         self._kinds: list[tuple[int, Callable[[], Awaitable[None]]]] = [
             (4, self._slow_post),
             (4, self._lost_call),
@@ -130,7 +132,7 @@ class Nature:
             "networkFilter": self._chance.random() < 0.5,
             "secondDelete": self._chance.choice((None, 202, 400, 404)),
         }
-        self._lagging = bool(quirks["listLag"] or quirks["readLag"])
+        self._lag = max(quirks["listLag"], quirks["readLag"])
         self._note(f"quirks {quirks}")
         await self._house.quirks(**quirks)
 
@@ -159,9 +161,9 @@ class Nature:
         await self._fault({"status": status} | text, self._chance.randint(1, 4), self._method(), self._place())
 
     async def _done_but_refused(self) -> None:
-        """The API's own refusal proves that nothing was made if a later look agrees, so lists must be up to date."""
+        """The API's own refusal counts if a later listing agrees, so that listing must be able to show the resource."""
         status = self._chance.choice((400, 401, 403, 409, 422, 500, 502, 504))
-        own = self._chance.random() < 0.7 and not self._lagging
+        own = self._chance.random() < 0.7 and self._lag <= (0.0 if status == 401 else LAG_AFTER_REFUSAL)
         text: Object = {"body": {"title": "No", "status": status}} if own else {"text": HTML}
         await self._fault({"status": status, "work": True} | text, 1, "POST", f"{self._place()}$")
 

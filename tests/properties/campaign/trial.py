@@ -15,7 +15,7 @@ from hooks.simulator import FAST
 from tests.properties.campaign.nature import Lagging, Nature
 from tests.properties.campaign.replicas import Replicas
 from tests.properties.campaign.result import Result
-from tests.properties.campaign.user import User
+from tests.properties.campaign.user import USED, User
 from tests.support.checks import owner_tags, twins
 from tests.support.house import House, running_house
 from tests.support.manifests import fixture_set
@@ -27,6 +27,8 @@ ENVIRON = {"ARUBA_LISTING_AGE": "30s"}
 """The operator soon notices resources that were removed in the console."""
 PATIENCE = 900.0
 """Seconds without faults after which all objects must be correct. It is more than the timeout of a phase."""
+SECOND_KEY = "second-cluster"
+"""Another API key of the same account, so that the cloud's records show who sent a request."""
 REPLIES = {200, 429, 503}
 """Allowed statuses of responses to Metacontroller. Only a replica that is being stopped returns 503."""
 
@@ -65,7 +67,9 @@ async def _live(
     await _within(house, lambda: _whole(house, user, copies), result, "not all Active")
     _judge(result, await house.resources(everything=True), nature, copies)
     if chance.random() < 0.2:
-        await _restored_elsewhere(house, result, note)
+        await _restored_elsewhere(house, note)
+    if "CloudServer" in leaves and chance.random() < 0.5:
+        await _deleted_while_in_use(house, nature, user, result)
     length = chance.choice((6.0, 15.0, 40.0))
     await _together(nature.storm(length, chance.randint(0, 8)), user.delete_all(chance.uniform(0.0, 3.0)))
     await nature.calm()
@@ -74,6 +78,7 @@ async def _live(
     await _within(house, user.all_gone, result, "not all gone")
     _judge(result, await house.resources(everything=True), nature, copies)
     result.problems += [f"left over {row['kind']} {row['id']}" for row in await house.resources()]
+    _judge_writes(result, await house.writes(), copies)
     _hooks_were_well(house, replicas, result)
 
 
@@ -116,18 +121,36 @@ async def _whole(house: House, user: User, copies: set[str]) -> bool:
     return await user.complete() and len(rows) == len(user.wanted)
 
 
-async def _restored_elsewhere(house: House, result: Result, note: Callable[[str], None]) -> None:
+async def _restored_elsewhere(house: House, note: Callable[[str], None]) -> None:
     """Restores the database in a second cluster and deletes everything there. It must not reach the cloud."""
     note("the database is restored in a second cluster")
-    before = len(await house.resources())
-    async with second_cluster(house) as second:
+    await house.admin("POST", "tokens", {"clients": {SECOND_KEY: "secret"}})
+    async with second_cluster(house, ARUBA_CLIENT_ID=SECOND_KEY, ARUBA_CLIENT_SECRET="secret") as second:
         await restore_database(house, second)
         await asyncio.sleep(5)
         for item in await second.objects():
             await second.delete(item["kind"], item["metadata"]["name"], item["metadata"]["namespace"])
         await asyncio.sleep(60)
-    if len(await house.resources()) != before:
-        result.problems.append("a restored copy of the cluster deleted resources")
+
+
+async def _deleted_while_in_use(house: House, nature: Nature, user: User, result: Result) -> None:
+    """Deletes the objects that the server uses during a period with faults. Their resources must stay."""
+    used = {row["id"] for row in await house.resources() if row["kind"] in USED}
+    await _together(nature.storm(30.0, 4), user.delete_used())
+    taken = used - {row["id"] for row in await house.resources()}
+    result.problems += [f"taken from its server: {one}" for one in sorted(taken)]
+
+
+def _judge_writes(result: Result, writes: list[Object], copies: set[str]) -> None:
+    """Adds the requests that no operator may send. The user never edits a spec, so nothing may be detached."""
+    for call in writes:
+        request, body = f"{call['method']} {call['path']}", call["requestBody"] or {}
+        if call["clientId"] == SECOND_KEY:
+            result.problems.append(f"a restored copy of the cluster sent {request}")
+        if copies & set(call["path"].split("/")):
+            result.problems.append(f"a copy in the console got {request}")
+        if any(value for name, value in body.items() if name.endswith(("ToDetach", "ToDisassociate"))):
+            result.problems.append(f"detached from its server: {request} {body}")
 
 
 def _judge(result: Result, rows: list[Object], nature: Nature, copies: set[str]) -> None:

@@ -14,6 +14,7 @@ from tests.support.house import House
 from tests.support.manifests import name_of
 
 Object = dict[str, Any]
+USED = ("BlockStorage", "ElasticIP", "KeyPair", "Subnet")
 
 
 class User:
@@ -68,6 +69,12 @@ class User:
                 self._note(f"{item['kind']} {name_of(item)} gets {resource}")
                 answer = {"arubacloud.com/resource-id": resource, "arubacloud.com/delete-policy": "delete"}
                 await self._house.patch(item["kind"], name_of(item), {"metadata": {"annotations": answer}})
+
+    async def delete_used(self) -> None:
+        """Deletes the objects that the server uses, but not the server."""
+        for item in self.wanted:
+            if item["kind"] in USED:
+                await self._delete(item)
 
     async def delete_all(self, longest_pause: float) -> None:
         """Deletes the objects one by one in random order, or only the project, which deletes the others too."""
