@@ -4,10 +4,12 @@ VENV ?= .venv
 SEEDS ?= 20
 OPERATOR ?= aruba
 TENANTS ?=
-PART ?= 1/1
 IMAGE ?= aruba-cloud-operator
 # Twice as many as cores: tests that start processes wait most of the time.
 WORKERS ?= $(shell echo $$((2 * $$(getconf _NPROCESSORS_ONLN))))
+
+# Without cached byte code, each of the many processes in the tests would compile all modules again.
+unexport PYTHONDONTWRITEBYTECODE
 
 RUN := $(VENV)/bin/python
 BIN := $(VENV)/bin
@@ -31,8 +33,8 @@ local: $(VENV)/$(if $(filter component,$(OPERATOR)),.component,.local) ## stay u
 test: check ## everything that a change must pass
 	$(RUN) -m pytest -n $(WORKERS) --dist worksteal -m "not sweep"
 
-sweep: $(VENV)/.test ## what `test` leaves out: field cases for the other kinds, and the longest; PART=1/3 runs a third
-	$(RUN) -m pytest -n $(WORKERS) --dist worksteal -m sweep --part $(PART)
+sweep: $(VENV)/.test ## what `test` leaves out: field cases for the other kinds, and the longest
+	$(RUN) -m pytest -n $(WORKERS) --dist worksteal -m sweep
 
 check: $(VENV)/.test ## lint, types, import contracts, drift of generated files
 	$(BIN)/ruff check

@@ -3,20 +3,19 @@
 from __future__ import annotations
 
 import asyncio
+import gc
 import inspect
-from zlib import crc32
 
-import looptime
 import pytest
 from hypothesis import settings
+
+from tests.support.time import virtual_loop
 
 # Every run uses the same inputs. There is no deadline, since test machines can be busy.
 settings.register_profile("house", deadline=None, derandomize=True, database=None)
 settings.load_profile("house")
-
-
-def pytest_addoption(parser: pytest.Parser) -> None:
-    parser.addoption("--part", default="1/1", metavar="K/N", help="run only part K of N, always the same tests")
+# The simulated world creates many objects with a short life; the default of 700 starts a collection with each request.
+gc.set_threshold(50_000)
 
 
 def pytest_configure(config: pytest.Config) -> None:
@@ -32,14 +31,17 @@ CORE = ("Project", "BlockStorage", "SecurityRule")
 """One kind without a parent, one that keeps data, and the deepest one. These run with every change."""
 
 
-def pytest_collection_modifyitems(config: pytest.Config, items: list[pytest.Item]) -> None:
-    number, _, parts = config.getoption("--part").partition("/")
-    items[:] = [item for item in items if crc32(item.nodeid.encode()) % int(parts) == int(number) - 1]
+def pytest_collection_modifyitems(items: list[pytest.Item]) -> None:
     for item in items:
         kind = getattr(item, "callspec", None) and item.callspec.params.get("kind")
         marked = item.get_closest_marker("every_kind")
         if isinstance(kind, str) and marked is not None and kind not in (marked.args or CORE):
             item.add_marker(pytest.mark.sweep)
+
+
+def pytest_collection_finish() -> None:
+    """Keeps the garbage collector from visiting all modules and collected tests again and again."""
+    gc.freeze()
 
 
 @pytest.hookimpl(tryfirst=True)
@@ -48,7 +50,7 @@ def pytest_pyfunc_call(pyfuncitem: pytest.Function) -> bool | None:
         return None
     real = pyfuncitem.get_closest_marker("real_time") is not None
     wanted = {name: pyfuncitem.funcargs[name] for name in pyfuncitem._fixtureinfo.argnames}
-    factory = asyncio.new_event_loop if real else looptime.new_event_loop
+    factory = asyncio.new_event_loop if real else virtual_loop
     with asyncio.Runner(loop_factory=factory) as runner:
         runner.run(pyfuncitem.obj(**wanted))
     return True

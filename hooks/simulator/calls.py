@@ -8,7 +8,7 @@ from __future__ import annotations
 
 import json
 from collections.abc import Mapping
-from dataclasses import asdict, dataclass
+from dataclasses import dataclass
 from datetime import datetime
 from typing import Any
 from urllib.parse import parse_qs
@@ -46,7 +46,7 @@ class Calls:
         return call
 
     def since(self, n: int) -> list[dict[str, Any]]:
-        return [asdict(call) for call in self._calls[max(n, 0) :]]
+        return [vars(call).copy() for call in self._calls[max(n, 0) :]]
 
 
 def stamp(when: datetime) -> str:

@@ -9,13 +9,13 @@ from __future__ import annotations
 import asyncio
 import sys
 
-import looptime
 import uvloop
 
 from tests.bench.component import large_component
 from tests.bench.figures import Figure
 from tests.bench.life import whole_life
 from tests.bench.rest import at_rest
+from tests.support.time import virtual_loop
 
 
 async def figures() -> list[Figure]:
@@ -23,7 +23,7 @@ async def figures() -> list[Figure]:
 
 
 def main() -> int:
-    with asyncio.Runner(loop_factory=looptime.new_event_loop) as runner:
+    with asyncio.Runner(loop_factory=virtual_loop) as runner:
         for figure in runner.run(figures()):
             print(figure)
     with asyncio.Runner(loop_factory=uvloop.new_event_loop) as runner:

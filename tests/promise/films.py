@@ -8,12 +8,11 @@ from __future__ import annotations
 import asyncio
 from collections.abc import Awaitable, Callable
 
-import looptime
-
 from hooks.simulator import REALISTIC
 from tests.support.film import Film, filming
 from tests.support.house import House, running_house
 from tests.support.manifests import fixture_set, make, project, ref, vpc
+from tests.support.time import virtual_loop
 
 REST = 700.0
 """Seconds without any change while everything is Active. All objects are read at least twice in this time."""
@@ -21,7 +20,7 @@ MINUTE = 60.0
 
 
 def record(film: Callable[[], Awaitable[Film]]) -> Film:
-    with asyncio.Runner(loop_factory=looptime.new_event_loop) as runner:
+    with asyncio.Runner(loop_factory=virtual_loop) as runner:
         return runner.run(_finish(film))
 
 

@@ -9,7 +9,6 @@ import asyncio
 from contextlib import AsyncExitStack
 from typing import Any
 
-import looptime
 from hypothesis import strategies as st
 from hypothesis.stateful import RuleBasedStateMachine, initialize, rule
 
@@ -17,6 +16,7 @@ from hooks.simulator import ADMIN
 from tests.properties import lifecycle
 from tests.properties.lifecycle import ANNOTATIONS, EDITS, FIRST, SPECS, Watched
 from tests.support.house import House, running_house
+from tests.support.time import virtual_loop
 
 Object = dict[str, Any]
 NAMES = st.sampled_from(list(SPECS))
@@ -27,7 +27,7 @@ class Stage(RuleBasedStateMachine):
 
     def __init__(self) -> None:
         super().__init__()
-        self._runner = asyncio.Runner(loop_factory=looptime.new_event_loop)
+        self._runner = asyncio.Runner(loop_factory=virtual_loop)
         self._open = AsyncExitStack()
         self._foreign: set[str] = set()
         self._sound, self._idle = True, 0

@@ -17,11 +17,10 @@ from collections import Counter
 from pathlib import Path
 from typing import Any
 
-import looptime
-
 from hooks.aruba.kinds import discover
 from tests.support.house import House, running_house
 from tests.support.shared_scenarios import SCENARIOS
+from tests.support.time import virtual_loop
 from tests.support.watch_events import Event, watching
 
 Object = dict[str, Any]
@@ -90,7 +89,7 @@ async def _all() -> dict[str, Object]:
 
 def main() -> None:
     """Runs all scenarios and exits with 1 if a result differs from results.json. `--write` updates the file."""
-    with asyncio.Runner(loop_factory=looptime.new_event_loop) as runner:
+    with asyncio.Runner(loop_factory=virtual_loop) as runner:
         found = runner.run(_all())
     if "--write" in sys.argv[1:]:
         lives = (

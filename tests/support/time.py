@@ -5,7 +5,14 @@ from __future__ import annotations
 import asyncio
 from datetime import UTC, datetime, timedelta
 
+import looptime
+
 EPOCH = datetime(2026, 7, 1, 8, 0, 0, tzinfo=UTC)
+
+
+def virtual_loop() -> asyncio.AbstractEventLoop:
+    """Returns an event loop in virtual time. By default, looptime would idle for 42 cycles before each step."""
+    return looptime.new_event_loop(noop_cycles=0)
 
 
 class LoopClock:

@@ -7,6 +7,8 @@ from contextlib import AbstractAsyncContextManager
 from dataclasses import dataclass
 from typing import Any, TypeAlias
 
+from pydantic_core import to_json
+
 from hooks.clock import Clock
 from hooks.http import AsyncClient, HTTPError, Response, Timeout
 from hooks.local.metacontroller.errors import ApiError
@@ -118,7 +120,9 @@ class Api:
     ) -> Object:
         headers = {"Accept": "application/json"} | ({"Content-Type": media} if body is not None else {})
         try:
-            answer = await self._client.request(method, path, json=body, headers=headers)
+            answer = await self._client.request(
+                method, path, content=None if body is None else to_json(body), headers=headers
+            )
             if answer.is_success:
                 decoded: Object = answer.json()
                 return decoded

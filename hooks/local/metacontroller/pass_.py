@@ -138,4 +138,4 @@ def _finalizers(item: Object) -> list[str]:
 
 def _same(one: object, other: object) -> bool:
     """Compares values as Go does: 1, 1.0 and true are different."""
-    return json.dumps(one, sort_keys=True) == json.dumps(other, sort_keys=True)
+    return one == other and json.dumps(one, sort_keys=True) == json.dumps(other, sort_keys=True)

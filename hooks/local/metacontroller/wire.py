@@ -8,6 +8,8 @@ import re
 from collections.abc import Callable
 from datetime import UTC, datetime
 
+from pydantic_core import to_json
+
 from hooks.clock import Clock
 from hooks.http import AsyncClient, HTTPError, InvalidURL, Response
 from hooks.local.metacontroller.api import Object
@@ -17,6 +19,7 @@ from hooks.local.metacontroller.errors import HookError, RetryLater
 __all__ = ["Hook"]
 
 INTEGER = re.compile(r"[+-]?[0-9]+")
+JSON = {"Content-Type": "application/json"}
 HTTP_DATE = "%a, %d %b %Y %H:%M:%S GMT"
 
 
@@ -37,7 +40,9 @@ class Hook:
         self._count()
         try:
             async with asyncio.timeout(self._webhook.timeout):
-                answer = await self._client.post(self._webhook.url, json=body, timeout=None, follow_redirects=True)
+                answer = await self._client.post(
+                    self._webhook.url, content=to_json(body), headers=JSON, timeout=None, follow_redirects=True
+                )
         except TimeoutError:
             raise HookError(f"http error: no answer from {self._webhook.url} in {self._webhook.timeout:g} s") from None
         except (HTTPError, InvalidURL, ValueError) as error:  # ValueError: the body is no valid JSON

@@ -8,7 +8,6 @@ import re
 from pathlib import Path
 from typing import Any
 
-import looptime
 import pytest
 
 from hooks.aruba.kinds import discover
@@ -16,6 +15,7 @@ from hooks.aruba.manifests import crds
 from tests.fakes.kubernetes.real_kubectl import Kubectl, kubectl
 from tests.support import kinds
 from tests.support.running_house import running_house
+from tests.support.time import virtual_loop
 
 Object = dict[str, Any]
 SHOWN = ("CloudServer", "ElasticIP")
@@ -24,7 +24,7 @@ SHOWN = ("CloudServer", "ElasticIP")
 @pytest.fixture(scope="module")
 def ready() -> dict[str, Object]:
     """Returns a Ready server and its elastic IP, by kind."""
-    with asyncio.Runner(loop_factory=looptime.new_event_loop) as runner:
+    with asyncio.Runner(loop_factory=virtual_loop) as runner:
         return runner.run(_life())
 
 

@@ -45,6 +45,9 @@ PARTS = {
 }
 STAMPS = {"gitVersion": VERSION, "gitMajor": "1", "gitMinor": "36", "gitTreeState": "clean", "gitCommit": "unknown"}
 """The version that the binaries report. Clients reject a version that they cannot parse."""
+QUICK = "-gcflags=all=-dwarf=false -l"
+"""Without debug data and inlining, the compiler needs much less time."""
+GO = {"CGO_ENABLED": "0", "GOFLAGS": "-mod=readonly -buildvcs=false", "GOWORK": "off", "GOGC": "400"}
 NO_GO = "make e2e builds a real Kubernetes control plane, and needs Go 1.26 or newer on the path"
 
 
@@ -78,9 +81,8 @@ def _make(name: str, part: Part) -> None:
     """Builds a binary under a temporary name, so that an interrupted build leaves no incomplete file."""
     part.cache.mkdir(parents=True, exist_ok=True)
     draft = part.cache / f".{name}.{os.getpid()}"
-    command = ["go", "build", "-trimpath", "-ldflags", " ".join(_flags()), "-o", str(draft), part.package]
-    environ = {**os.environ, "CGO_ENABLED": "0", "GOFLAGS": "-mod=readonly -buildvcs=false", "GOWORK": "off"}
-    done = subprocess.run(command, cwd=part.module, env=environ, capture_output=True, text=True, check=False)
+    command = ["go", "build", "-trimpath", QUICK, "-ldflags", " ".join(_flags()), "-o", str(draft), part.package]
+    done = subprocess.run(command, cwd=part.module, env=os.environ | GO, capture_output=True, text=True, check=False)
     if done.returncode != 0:
         last = (done.stderr.strip() or done.stdout.strip()).splitlines()[-3:]
         raise CannotBuild(f"go build {part.package} failed: {' / '.join(last)}")

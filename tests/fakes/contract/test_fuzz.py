@@ -10,7 +10,6 @@ import re
 from collections.abc import Mapping
 from typing import Any
 
-import looptime
 import pytest
 import schemathesis
 from hypothesis import HealthCheck, Phase, given, settings
@@ -23,6 +22,7 @@ from tests.fakes.contract.exceptions import excuse
 from tests.fakes.contract.oracle import judge, load
 from tests.fakes.contract.session import build
 from tests.fakes.simulator.caller import Session
+from tests.support.time import virtual_loop
 
 EXAMPLES = 15
 FILES = ("project", "network-provider", "compute-provider", "compute-provider_v1.1", "storage-provider")
@@ -43,7 +43,7 @@ OPERATIONS = _operations()
 
 @pytest.mark.parametrize("operation", OPERATIONS, ids=lambda one: one.label)
 def test_only_declared_answers(operation: Any) -> None:
-    with asyncio.Runner(loop_factory=looptime.new_event_loop) as runner:
+    with asyncio.Runner(loop_factory=virtual_loop) as runner:
         session, made = runner.run(_furnished())
 
         @settings(

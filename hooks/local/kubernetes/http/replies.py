@@ -2,7 +2,6 @@
 
 from __future__ import annotations
 
-import json
 from collections.abc import AsyncIterator, Callable
 from contextlib import aclosing
 from datetime import datetime
@@ -10,6 +9,7 @@ from hashlib import sha256
 from typing import Any
 
 import yaml
+from pydantic_core import to_json
 from starlette.responses import Response, StreamingResponse
 from starlette.types import Receive, Scope, Send
 
@@ -23,7 +23,7 @@ from hooks.local.kubernetes.registry.watch import Event, Watch
 
 
 def encode(data: Any) -> bytes:
-    return json.dumps(data, ensure_ascii=False, separators=(",", ":"), allow_nan=False).encode()
+    return to_json(data)  # several times faster than the standard library
 
 
 def _body(data: Any, accepted: Format) -> bytes:

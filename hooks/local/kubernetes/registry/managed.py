@@ -79,9 +79,8 @@ def recorded(resource: Resource, new: Object, old: Object | None, manager: str, 
         return new if _whole(new) else with_owners(new, owners_of(new))
     mine = Owner(manager, "Update", resource.api_version, part, now, frozenset())
     owners = {owner.key: owner.without(changed | removed) for owner in owners_of(new)}
-    known = next((owner for owner in owners_of(new) if owner.key == mine.key), mine)
-    fields = (known.fields - removed) | changed
-    owners[mine.key] = replace(known, fields=fields, time=now)
+    known = owners.get(mine.key, mine)
+    owners[mine.key] = replace(known, fields=known.fields | changed, time=now)
     return with_owners(new, list(owners.values()))
 
 

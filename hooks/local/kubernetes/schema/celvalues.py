@@ -49,11 +49,10 @@ FUNCTIONS: dict[str, Callable[..., Any]] = {
 def to_cel(value: Any, schema: Object, root: bool = False) -> Any:
     """Converts a value: escapes field names, parses times, and of the metadata keeps only the names."""
     if isinstance(value, dict):
-        seen = {_escaped(name, schema): to_cel(item, member(schema, name) or {}) for name, item in value.items()}
         if root or schema.get(EMBEDDED):
             meta = value.get("metadata") or {}
-            seen["metadata"] = {name: meta[name] for name in ("name", "generateName") if name in meta}
-        return seen
+            value = {**value, "metadata": {name: meta[name] for name in ("name", "generateName") if name in meta}}
+        return {_escaped(name, schema): to_cel(item, member(schema, name) or {}) for name, item in value.items()}
     if isinstance(value, list):
         return [to_cel(item, schema.get("items") or {}) for item in value]
     if isinstance(value, str) and schema.get("format") == "date-time":

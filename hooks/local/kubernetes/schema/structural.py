@@ -9,11 +9,14 @@ from hooks.local.kubernetes.objects import Object
 
 KEEP = "x-kubernetes-preserve-unknown-fields"
 EMBEDDED = "x-kubernetes-embedded-resource"
+_STRUCTURE = frozenset({"properties", "additionalProperties", "items"})
 _ENVELOPE = frozenset({"apiVersion", "kind", "metadata"})
 
 
 def prune(value: Any, schema: Object, path: str, unknown: list[str]) -> Any:
-    """Returns a copy without unknown fields, and adds their paths to `unknown`."""
+    """Returns the value without unknown fields, and adds their paths to `unknown`."""
+    if schema.get(KEEP) and _STRUCTURE.isdisjoint(schema):
+        return value
     if isinstance(value, dict):
         return _prune_map(value, schema, path, unknown)
     if isinstance(value, list):
@@ -57,13 +60,13 @@ def member(schema: Object, name: str) -> Object | None:
 
 
 def fill(value: Any, schema: Object, applied: bool = False) -> Any:
-    """Returns a copy with defaults for missing fields. A field that is null, but not nullable, counts as missing.
+    """Returns the value with defaults for missing fields. A field that is null, but not nullable, counts as missing.
 
     Not so after a server-side apply (`applied`): then only a default replaces null, and the validation refuses others.
     """
     if isinstance(value, list) and schema.get("items"):
         return [fill(item, schema["items"], applied) for item in value]
-    if not isinstance(value, dict):
+    if not isinstance(value, dict) or _STRUCTURE.isdisjoint(schema):
         return value
     filled = {name: item for name, item in value.items() if not _yields(item, member(schema, name), applied)}
     for name, inner in (schema.get("properties") or {}).items():
