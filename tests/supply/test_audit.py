@@ -5,6 +5,7 @@ from __future__ import annotations
 import json
 import re
 import threading
+from functools import cache
 from http.server import BaseHTTPRequestHandler, ThreadingHTTPServer
 from pathlib import Path
 
@@ -19,9 +20,15 @@ ROOT = Path(__file__).parents[2]
 DEAF = ("", "Traceback\nConnectionError: could not resolve osv.example\n")
 
 
+@cache
+def versions():
+    return {pinned.file: {pin.name: pin.version for pin in pinned.pins} for pinned in offline.lists(ROOT)}
+
+
+@cache
 def here(name):
     """Returns the installed package. The audit's own packages always count as installed."""
-    listed = {pinned.file: {pin.name: pin.version for pin in pinned.pins} for pinned in offline.lists(ROOT)}
+    listed = versions()
     if name not in listed["test.txt"] and name in listed["audit.txt"]:
         return Installed(listed["audit.txt"][name], "MIT", "", ())
     return look(name)

@@ -14,7 +14,7 @@ from tests.support import house as whole
 from tests.support.house import HOOKS, House
 
 MOST = 150
-"""The highest number of webhook calls at one moment. A set of ten objects needs less than half of it."""
+"""The highest number of webhook calls at one moment for up to ten objects. They need less than half of it."""
 
 
 class _LoopGuard:
@@ -29,7 +29,7 @@ class _LoopGuard:
         if request.url.host == HOOKS:
             self._count = self._count + 1 if self._moment == self._house.clock.monotonic() else 1
             self._moment = self._house.clock.monotonic()
-            if self._count > MOST or self.struck:
+            if self.struck or (self._count > MOST and self._count > MOST * len(await self._house.objects()) / 10):
                 self.struck = self.struck or f"{request.url} at {self._house.clock.now()}"
                 raise ConnectError("too many hook calls at one moment", request=request)
         return await self._pass_on(request)

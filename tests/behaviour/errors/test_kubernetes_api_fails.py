@@ -54,22 +54,6 @@ LAMING: Mapping[str, Trouble] = MappingProxyType(
 """The operator can continue during these failures, but slowly. It reads objects again before it deletes."""
 ALL = {**BLINDING, **LAMING}
 MOMENTS = ("create", "delete", "rest")
-ALWAYS = {
-    ("away", "create"),
-    ("done, and the answer lost", "delete"),
-    ("done when nobody waits any more", "create"),
-    ("every write a conflict", "create"),
-    ("too many requests", "delete"),
-    ("writes refused", "rest"),
-    ("every version too old", "create"),
-    ("watches that say nothing", "delete"),
-}
-"""These run with every change, the others only with `make sweep`."""
-EVERY = [
-    pytest.param(kind, moment, marks=[] if (kind, moment) in ALWAYS else [pytest.mark.sweep], id=f"{kind} at {moment}")
-    for kind in ALL
-    for moment in MOMENTS
-]
 LASTING = 120.0
 UNDER_WAY = 25.0
 """Seconds in which the operator may still send what it verified before."""
@@ -118,7 +102,8 @@ async def finishes(house: House, moment: str) -> None:
 
 
 @pytest.mark.sweep
-@pytest.mark.parametrize(("kind", "moment"), EVERY)
+@pytest.mark.parametrize("moment", MOMENTS)
+@pytest.mark.parametrize("kind", ALL)
 async def test_the_kubernetes_api_fails(kind: str, moment: str) -> None:
     """During the failure nothing unverified is written. Afterwards everything finishes."""
     async with running_house() as house:
@@ -172,7 +157,7 @@ def apart(monkeypatch: pytest.MonkeyPatch) -> Any:
 
 @pytest.mark.sweep
 @pytest.mark.parametrize("moment", MOMENTS)
-@pytest.mark.parametrize("kind", ["away", "too many requests", pytest.param("errors", marks=pytest.mark.sweep)])
+@pytest.mark.parametrize("kind", ["away", "too many requests", "errors"])
 async def test_only_the_webhooks_cannot_reach_the_kubernetes_api(kind: str, moment: str, apart: Any) -> None:
     """A network policy can cause this. Nothing is written to the cloud, and the status claims nothing new."""
     async with running_house() as house:

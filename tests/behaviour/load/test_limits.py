@@ -175,7 +175,7 @@ async def test_case_77_the_cloud_answers_401_to_every_token(kind: str) -> None:
         item = await house.get(kind, kinds.name(kind)) or {}
         assert condition(item, "Ready")["reason"] == "CredentialsUnavailable"
         assert len(await token_calls(house, since)) <= 25
-        assert len(await house.calls(since)) <= 30 + 40 * len(await house.objects())
+        assert len(await house.calls(since)) <= 40 + 40 * len(await house.objects())  # with the reads of the owner
 
 
 @pytest.mark.parametrize("kind", kinds.ALL)

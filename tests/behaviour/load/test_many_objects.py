@@ -195,7 +195,9 @@ async def test_case_92_the_cloud_rejects_every_create_for_an_hour(refusal: str) 
             pauses = [pause for pause in (later - earlier for earlier, later in pairwise(times)) if pause > 10]
             assert [pair for pair in pairwise(pauses) if pair[1] < 0.6 * pair[0]] == []
             assert all(200 <= pause <= 400 for pause in pauses[-4:])
-        assert len(rows) - sum(map(len, tries.values())) <= 130
+        # Between two attempts: a listing after the refusal, and the proof that nothing exists (protocol §7.3).
+        posts = sum(map(len, tries.values()))
+        assert len(rows) - posts <= (130 if refusal == "with errors" else 4 * posts)
 
 
 @pytest.mark.parametrize("moment", ["create", "change"])

@@ -109,8 +109,9 @@ async def test_case_96_an_edited_object_is_current_only_when_the_cloud_has_the_c
         write = (await house.writes())[-1]
         assert write["method"] in ("PUT", "POST")
     verdicts = [kstatus(sample.item) for sample in film.samples]
-    assert verdicts[-1] == "Current"
-    assert set(verdicts[:-1]) == {"InProgress"}
+    done = verdicts.index("Current")  # a server then removes the label of what it no longer uses
+    assert set(verdicts[:done]) == {"InProgress"}
+    assert all(one.settled and one.item["status"] == film.samples[-1].item["status"] for one in film.samples[done:])
     assert condition(film.samples[-1].item, "Ready")["observedGeneration"] == 2
 
 
