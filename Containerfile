@@ -7,11 +7,13 @@ ENV PIP_DISABLE_PIP_VERSION_CHECK=1 \
     PIP_NO_CACHE_DIR=1 \
     PIP_ROOT_USER_ACTION=ignore
 WORKDIR /src
+# For the Component operator: --build-arg REQUIREMENTS=runtime-component
+ARG REQUIREMENTS=runtime
 # Lists before sources: a change of code does not download anything again. Wheels only: nothing foreign is run to build.
-COPY requirements/runtime.txt requirements/build.txt requirements/
+COPY requirements/${REQUIREMENTS}.txt requirements/build.txt requirements/
 RUN python -m venv --without-pip /opt/aruba-hooks \
  && python -m pip --python /opt/aruba-hooks/bin/python install --no-compile \
-        --require-hashes --only-binary :all: --requirement requirements/runtime.txt \
+        --require-hashes --only-binary :all: --requirement requirements/${REQUIREMENTS}.txt \
  && python -m pip install --no-compile --require-hashes --only-binary :all: --requirement requirements/build.txt
 COPY pyproject.toml README.md LICENSE ./
 COPY crds crds

@@ -4,7 +4,7 @@ VENV ?= .venv
 SEEDS ?= 20
 OPERATOR ?= aruba
 TENANTS ?=
-IMAGE ?= aruba-cloud-operator
+IMAGE ?= $(if $(filter component,$(OPERATOR)),component-operator,aruba-cloud-operator)
 # Twice as many as cores: tests that start processes wait most of the time.
 WORKERS ?= $(shell echo $$((2 * $$(getconf _NPROCESSORS_ONLN))))
 
@@ -16,7 +16,7 @@ BIN := $(VENV)/bin
 INSTALL := $(RUN) -m pip install --quiet --disable-pip-version-check --require-hashes
 
 .DEFAULT_GOAL := help
-.PHONY: help demo demo-component local test check sweep generate e2e bench campaign fmt requirements wheel image sbom audit clean
+.PHONY: help demo demo-component local test check sweep generate e2e compare-charts bench campaign fmt requirements wheel image sbom audit clean
 
 help: ## this list
 	@sed -n 's/^\([a-z0-9-]*\):.*## /\1\t/p' $(MAKEFILE_LIST) | expand -t 16
@@ -24,7 +24,7 @@ help: ## this list
 demo: $(VENV)/$(if $(filter vault,$(TENANTS)),.vault,.local) ## a full stack from apply to Active to gone, on this machine
 	@$(RUN) -m hooks demo $(if $(TENANTS),--tenants $(TENANTS))
 
-demo-component: $(VENV)/.component ## the Component operator: a Blueprint in three waves, a new version of it, and away
+demo-component: $(VENV)/.component ## the Component operator: a Helm chart in three waves, a new version of it, and away
 	@$(RUN) -m hooks demo --operator component
 
 local: $(VENV)/$(if $(filter component,$(OPERATOR)),.component,.local) ## stay up for hands-on use with kubectl: make local OPERATOR=component
@@ -51,6 +51,9 @@ e2e: $(VENV)/.test ## the same scenarios against a real control plane, built fro
 	@$(RUN) -m tests.e2e.controlplane.build
 	$(RUN) -m pytest tests/e2e -n auto --dist worksteal -o faulthandler_timeout=600
 
+compare-charts: $(VENV)/.test ## render charts here and with helm template: make compare-charts CHARTS=DIR [HELM=PROGRAM]
+	@$(RUN) -m tests.e2e.rendering "$(CHARTS)" $(if $(HELM),--helm "$(HELM)")
+
 bench: $(VENV)/.test ## figures, one NAME VALUE UNIT a line
 	@$(RUN) -m tests.bench
 
@@ -76,14 +79,15 @@ requirements: $(RUN) ## pin the newest allowed versions again; UPGRADE= keeps th
 	$(FOLLOW) --extra local --extra component --output-file requirements/component.txt
 	$(FOLLOW) --extra local --output-file requirements/local.txt
 	$(FOLLOW) --extra audit --output-file requirements/audit.txt
+	$(FOLLOW) --extra component --output-file requirements/runtime-component.txt
 	$(FOLLOW) --output-file requirements/runtime.txt
 	$(PIN) --group build --constraint requirements/test.txt --output-file requirements/build.txt
 
 wheel: $(VENV)/.test ## build dist/*.whl, without the network
 	$(RUN) -m hatchling build --target wheel
 
-image: | $(RUN) ## build the container image: make image IMAGE=registry.example/name:tag
-	@$(RUN) -m tests.supply image $(IMAGE) $(if $(BASE),--base $(BASE))
+image: | $(RUN) ## build the container image: make image IMAGE=registry.example/name:tag OPERATOR=component
+	@$(RUN) -m tests.supply image --operator $(OPERATOR) $(IMAGE) $(if $(BASE),--base $(BASE))
 
 sbom: $(VENV)/.audit ## what the image holds, as CycloneDX: dist/sbom.cdx.json
 	@$(RUN) -m tests.supply sbom

@@ -25,6 +25,7 @@ COMMANDS = MappingProxyType(
         "release": "remove the operator's finalizers from objects and leave the cloud resources as they are",
         "import": "write manifests that adopt the resources of an existing cloud project",
         "plan": "print the calls to Aruba Cloud that applying manifests would cause",
+        "render": "print the objects that a Component would apply, without a cluster",
         "graph": "print a diagram of all objects and their references",
         "new-kind": "create the source file of a new resource kind",
     }

@@ -402,6 +402,11 @@ spec:
                   description: Number of different versions that were processed. Charts see it as the release revision.
                   type: integer
                   format: int64
+                revisedAt:
+                  description: Time when this revision began, unless it is the first. The function now of templates returns
+                    it.
+                  type: string
+                  format: date-time
                 conditions:
                   description: The condition Ready.
                   type: array

@@ -78,3 +78,14 @@ rules:
       - get
       - list
       - watch
+  - apiGroups:
+      - source.toolkit.fluxcd.io
+    resources:
+      - gitrepositories
+      - ocirepositories
+      - buckets
+      - helmcharts
+    verbs:
+      - get
+      - list
+      - watch

@@ -6,7 +6,7 @@ being deleted uses neither: its deletion reads only the inventory.
 
 from __future__ import annotations
 
-from collections.abc import Iterable, Iterator
+from collections.abc import Callable, Iterable, Iterator
 from dataclasses import dataclass
 from datetime import timedelta
 
@@ -43,6 +43,8 @@ class Blueprints:
 
     objects: Objects
     kube: Kube
+    cross_namespace: Callable[[], bool] = lambda: True
+    """Returns whether Components of other Namespaces may use a Blueprint. If not, they cannot block its deletion."""
 
     def controller(self) -> Controller:
         return Controller(
@@ -82,7 +84,8 @@ class Blueprints:
         """Waits until no Component uses the Blueprint, then deletes its versions."""
         parent = call.parent
         status: Raw = {"observedGeneration": parent.metadata.generation}
-        components = await self.objects.list(COMPONENT, deadline)
+        namespace = "" if self.cross_namespace() else parent.metadata.namespace or ""
+        components = await self.objects.list(COMPONENT, deadline, namespace=namespace)
         if isinstance(components, KubeFailure):
             return self._retry(parent, components)
         if users := sorted(_users(components, parent.metadata.namespace or "", parent.metadata.name)):

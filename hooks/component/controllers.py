@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 from collections.abc import Mapping
+from functools import partial
 from types import MappingProxyType
 
 from hooks.component.blueprints import Blueprints
@@ -32,9 +33,8 @@ def controllers(ports: Ports) -> Mapping[str, Controller]:
         COMPONENT.api_version,
         sync=work,
         finalize=work,
-        customize=customize,
+        customize=partial(customize, ports.sources),
         ends_with_caller=True,
     )
-    return MappingProxyType(
-        {COMPONENT.plural: component, BLUEPRINT.plural: Blueprints(ports.objects, ports.kube).controller()}
-    )
+    blueprints = Blueprints(ports.objects, ports.kube, ports.sources.cross_namespace)
+    return MappingProxyType({COMPONENT.plural: component, BLUEPRINT.plural: blueprints.controller()})

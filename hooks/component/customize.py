@@ -1,20 +1,21 @@
-"""Tells Metacontroller which other objects start a pass of a Component. It makes no calls."""
+"""Tells Metacontroller which other objects start a pass of a Component."""
 
 from __future__ import annotations
 
 from pydantic import ValidationError
 
 from hooks.component.model.spec import ComponentSpec
-from hooks.component.sources.resolve import watched
+from hooks.component.sources.resolve import Sources
 from hooks.contract.replies import CustomizeReply
 from hooks.contract.requests import CustomizeCall
 
 
-def customize(call: CustomizeCall) -> CustomizeReply:
+async def customize(sources: Sources, call: CustomizeCall) -> CustomizeReply:
     """Selects the source. A deletion needs none, and an invalid spec names none."""
     meta = call.parent.metadata
     try:
         spec = ComponentSpec.model_validate(call.parent.spec)
     except ValidationError:
         return CustomizeReply(relatedResources=[])
-    return CustomizeReply(relatedResources=[] if meta.deleting else watched(meta.namespace or "", spec.sourceRef))
+    rules = [] if meta.deleting else await sources.watched(meta.namespace or "", spec.sourceRef)
+    return CustomizeReply(relatedResources=rules)

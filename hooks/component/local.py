@@ -10,8 +10,7 @@ from hooks import stack
 from hooks.clock import SystemClock, seeded
 from hooks.component.manifests import crds, names
 from hooks.component.model.names import GROUP
-from hooks.component.operator import METRICS, assemble
-from hooks.component.render.pool import Renderer
+from hooks.component.operator import METRICS, assemble, worker_pool
 from hooks.component.settings import Settings
 from hooks.stack.local import LocalOptions, install, load_settings, open_cluster
 
@@ -27,8 +26,8 @@ async def local(options: LocalOptions, environ: Mapping[str, str]) -> AsyncItera
     async with AsyncExitStack() as opened:
         cluster = await open_cluster(opened, options, clock, name="component-hooks-local", group=GROUP)
         settings = load_settings(Settings, environ, {})
-        renderer = Renderer()
-        opened.push_async_callback(renderer.aclose)
+        workers = worker_pool(settings)
+        opened.push_async_callback(workers.aclose)
         operator = assemble(
             settings,
             kube=cluster.kube,
@@ -36,7 +35,7 @@ async def local(options: LocalOptions, environ: Mapping[str, str]) -> AsyncItera
             clock=clock,
             chance=seeded(0),
             telemetry=stack.start_telemetry(settings, clock, METRICS),
-            renderer=renderer,
+            workers=workers,
         )
         yield await install(opened, cluster, operator, crds(), names, options)
         await operator.gate.drain(2.0)

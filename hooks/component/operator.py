@@ -8,9 +8,14 @@ from hooks import stack
 from hooks.clock import Clock, Random
 from hooks.component.controllers import controllers
 from hooks.component.model.names import GROUP, NAME, VERSION
+from hooks.component.monitoring import RenderMonitor, sandbox_warning
 from hooks.component.ports import Ports
-from hooks.component.render.pool import Renderer
+from hooks.component.render.pool import Pool
+from hooks.component.render.process import WorkerProcess
+from hooks.component.render.renderer import Renderer
+from hooks.component.render.sandbox import landlock_version
 from hooks.component.settings import Settings
+from hooks.component.sources.resolve import Sources
 from hooks.edge import OPEN, Front, Peer
 from hooks.http import AsyncClient
 from hooks.kube import Kube
@@ -28,6 +33,10 @@ async def serve(settings: Watched[Settings], args: Namespace) -> int:
     return await stack.serve(settings, args, assemble, user_agent=NAME, metrics=METRICS)
 
 
+def worker_pool(settings: Settings) -> Pool:
+    return Pool([WorkerProcess() for _ in range(settings.render_workers)])
+
+
 def assemble(
     settings: Watched[Settings] | Settings,
     *,
@@ -37,9 +46,9 @@ def assemble(
     chance: Random,
     telemetry: Telemetry,
     front: Front = OPEN,
-    renderer: Renderer | None = None,
+    workers: Pool | None = None,
 ) -> stack.Operator:
-    """Returns the operator. `renderer` replaces the worker process in tests."""
+    """Returns the operator. `workers` replaces the render processes in tests."""
     peer = Peer(clock)
 
     def observe(verb: str, resource: str, status: int, seconds: float) -> None:
@@ -47,12 +56,20 @@ def assemble(
         peer.answered(status)
 
     port = Kube(kube, clock, GROUP, VERSION, NAME, observe=observe)
-    worker = renderer or Renderer()
+    objects = Objects(kube, clock, NAME, observe)
+    current = stack.reader(settings)
+    sources = Sources(objects, http, clock, lambda: current().cross_namespace_sources)
+    renderer = Renderer(workers or worker_pool(current()))
+    monitor = RenderMonitor(renderer)
+    telemetry.metrics.registry.register(monitor)
+    if warning := sandbox_warning(landlock_version()):
+        telemetry.log.warning(warning)
 
     async def close(_deadline: Deadline) -> None:
-        await worker.aclose()
+        await sources.aclose()
+        await renderer.pool.aclose()
 
-    table = controllers(Ports(Objects(kube, clock, NAME, observe), port, worker))
+    table = controllers(Ports(objects, port, renderer, sources, current().namespace, clock))
     return stack.assemble(
         [table],
         settings,
@@ -60,6 +77,6 @@ def assemble(
         clock=clock,
         telemetry=telemetry,
         front=front,
-        peers={"kubernetes": peer},
+        peers={"kubernetes": peer, "render": monitor},
         closing=(close,),
     )

@@ -4,7 +4,9 @@ from __future__ import annotations
 
 from typing import NamedTuple
 
-from hooks.component.render.pool import Renderer
+from hooks.clock import Clock
+from hooks.component.render.renderer import Renderer
+from hooks.component.sources.resolve import Sources
 from hooks.kube import Kube
 from hooks.kube.objects import Objects
 
@@ -15,6 +17,11 @@ class Ports(NamedTuple):
     kube: Kube
     """Records Events, and knows the ID of the cluster."""
     renderer: Renderer
+    sources: Sources
+    namespace: str
+    """The Namespace of the hooks."""
+    timer: Clock
+    """This machine's clock, for requests to other clusters."""
 
     @property
     def clock(self) -> Kube:

@@ -22,7 +22,8 @@ from hooks.component.engine.report import report
 from hooks.component.model.resources import COMPONENT
 from hooks.component.model.status import State
 from hooks.component.ports import Ports
-from hooks.component.sources.resolve import resolve
+from hooks.component.sources.resolve import POLL, is_polled
+from hooks.component.sources.secrets import Secrets, read_secrets
 from hooks.component.sources.source import RETRY, Missing, Refused, Source
 from hooks.component.wanted import find_wanted
 from hooks.contract.replies import FinalizeReply, Reply, RetryLater, SyncReply
@@ -48,7 +49,16 @@ async def reconcile(call: SyncCall, ports: Ports, deadline: Deadline) -> Reply:
         outcome = failed(outcome.text)
     reply = report(component, outcome, ports.clock.now())
     _record_event(component, outcome, reply, ports)
-    return FinalizeReply(**dict(reply), finalized=outcome is GONE) if call.finalizing else reply
+    if call.finalizing:
+        return FinalizeReply(**dict(reply), finalized=outcome is GONE)
+    return _polling(reply, component, call)
+
+
+def _polling(reply: SyncReply, component: Component | Unreadable, call: SyncCall) -> SyncReply:
+    """Requeues the Component earlier if only a pass can notice a change of its source."""
+    if isinstance(component, Component) and component.spec and is_polled(component.spec.sourceRef, call.related):
+        return SyncReply(status=reply.status, resyncAfterSeconds=min(reply.resyncAfterSeconds or POLL, POLL))
+    return reply
 
 
 async def _read(parent: Parent, ports: Ports, deadline: Deadline) -> Component | Unreadable | RetryLater:
@@ -74,15 +84,18 @@ async def _apply(component: Component, ports: Ports, deadline: Deadline) -> Outc
         return SUSPENDED
 
     kept = component.kept_source(ports.clock.now())
-    source = await resolve(component.namespace, component.spec, ports.objects, deadline, kept)
+    source = await ports.sources.resolve(component.namespace, component.spec, deadline, kept)
     if not isinstance(source, Source):
         return _not_resolved(source)
-    digest = component_digest(component.raw, {"source": source.status.digest or ""})
+    secrets = await read_secrets(component.namespace, component.spec, ports.objects, deadline)
+    if not isinstance(secrets, Secrets):
+        return _not_resolved(secrets)
+    digest = component_digest(component.raw, {"source": source.status.digest or "", **secrets.digests})
     attempt = Attempt(digest, source.status)
     if component.status.processingDigest not in (None, digest):
         return RESTARTING._replace(attempt=attempt)
 
-    wanted = await find_wanted(component, source, digest, ports, deadline)
+    wanted = await find_wanted(component, source, secrets, digest, ports, deadline)
     if not isinstance(wanted, dict):
         return wanted if isinstance(wanted, KubeFailure) else failed(wanted.text)._replace(attempt=attempt)
     plan = await advance(component, wanted, ports.objects, ports.kube, deadline)

@@ -2,29 +2,41 @@
 
 from __future__ import annotations
 
+import asyncio
+from collections.abc import Mapping
+from datetime import datetime
+
+from hooks.component.answers import Answers
 from hooks.component.engine.component import Component
 from hooks.component.engine.dependent import Dependent
 from hooks.component.engine.faults import Faults
+from hooks.component.engine.outcome import Attempt
+from hooks.component.engine.report import attempted
 from hooks.component.engine.validation import check_against, read_defaults, read_dependents
+from hooks.component.model.spec import ComponentSpec, PostBuild
 from hooks.component.model.status import Key
 from hooks.component.ports import Ports
-from hooks.component.render.process import RenderFault
+from hooks.component.render.fault import BadInput
+from hooks.component.render.files import entry_folder, selected
+from hooks.component.render.job import Job
+from hooks.component.sources.secrets import Secrets
 from hooks.component.sources.source import Source
 from hooks.meta.deadline import Deadline
+from hooks.meta.objects import Raw
 from hooks.meta.outcomes import KubeFailure
+from hooks.meta.times import parse_time
 
 Wanted = dict[Key, Dependent]
 
 
 async def find_wanted(
-    component: Component, source: Source, digest: str, ports: Ports, deadline: Deadline
-) -> Wanted | RenderFault | Faults | KubeFailure:
+    component: Component, source: Source, secrets: Secrets, digest: str, ports: Ports, deadline: Deadline
+) -> Wanted | Faults | KubeFailure:
     """Returns the dependents by key. `digest` is that of the Component and everything that it refers to."""
-    spec, artifact = component.spec, source.status.artifact
+    spec = component.spec
     assert spec is not None, "the caller has checked the spec"
-    assert artifact is not None, "a resolved source has an artifact"
-    objects = await ports.renderer.render(artifact.digest or "", source.files, spec.path or "")
-    if isinstance(objects, RenderFault):
+    objects = await _render(component, source, secrets, digest, ports, deadline)
+    if not isinstance(objects, list):
         return objects
     defaults = read_defaults(spec, component.namespace, digest)
     if isinstance(defaults, Faults):
@@ -40,3 +52,48 @@ async def find_wanted(
             return faulty or {one.key: one for one in dependents}
         faults = dependents
     return faults
+
+
+async def _render(
+    component: Component, source: Source, secrets: Secrets, digest: str, ports: Ports, deadline: Deadline
+) -> list[Raw] | Faults | KubeFailure:
+    now = ports.clock.now()
+    # Templates see the status with the version that they are rendered for, also in the first pass.
+    status = component.raw["status"] | attempted(component.raw["status"], Attempt(digest, source.status), now)
+    raw = {**component.raw, "status": status}
+    try:
+        job = build_job(raw, source.files, secrets, now)
+        async with asyncio.timeout(deadline.remaining(ports.clock.monotonic())):
+            result = await ports.renderer.render(component.uid, job, Answers(raw, source.files, ports, deadline).ask)
+    except BadInput as fault:
+        return Faults((str(fault),))
+    except TimeoutError:
+        return KubeFailure("the render workers are busy with other Components")
+    if isinstance(result, KubeFailure):
+        return result
+    return Faults((f"cannot render the manifests: {result.fault}",)) if result.fault else result.objects
+
+
+def build_job(component: Raw, files: Mapping[str, str | bytes], secrets: Secrets, now: datetime) -> Job:
+    """Returns the job for a Component with a valid spec. Raises BadInput if `spec.path` is wrong."""
+    meta, status, spec = component["metadata"], component["status"], ComponentSpec.model_validate(component["spec"])
+    folder, post_build = entry_folder(files, spec.path or ""), spec.postBuild or PostBuild()
+    created = parse_time(meta.get("creationTimestamp")) or now
+    changes = post_build.model_dump(mode="json", include={"patches", "images"}, exclude_none=True)
+    return Job(
+        folder=folder,
+        files=selected(files, folder),
+        name=spec.name or meta["name"],
+        namespace=spec.namespace or meta["namespace"],
+        revision=status.get("revision") or 1,
+        digest=status["processingDigest"],
+        created=created.timestamp(),
+        revised=(parse_time(status.get("revisedAt")) or created).timestamp(),
+        now=now.timestamp(),
+        values_from=secrets.values,
+        values=spec.values,
+        keys=secrets.keys if spec.decryption else None,
+        variables=secrets.variables | (post_build.substitute or {}),
+        changes={name: entries for name, entries in changes.items() if entries},
+        answers={},
+    )

@@ -19,6 +19,6 @@ class Controller:
     api_version: str
     sync: Callable[[SyncCall, Deadline], Awaitable[Reply]]
     finalize: Callable[[SyncCall, Deadline], Awaitable[Reply]]
-    customize: Callable[[CustomizeCall], CustomizeReply]
+    customize: Callable[[CustomizeCall], CustomizeReply | Awaitable[CustomizeReply]]
     ends_with_caller: bool = False
     """Whether a pass makes no further calls once its caller has closed the connection. Otherwise it runs to its end."""

@@ -8,11 +8,16 @@ from __future__ import annotations
 
 from collections.abc import Callable, Mapping
 from dataclasses import dataclass, field
-from typing import Any
+from typing import Any, Protocol
 
 from hooks.clock import Clock
 
 Reasons = Callable[[], tuple[str, ...]]
+
+
+class Viewed(Protocol):
+    def view(self) -> dict[str, Any]:
+        """Returns what `/readyz` shows of something that the operator calls."""
 
 
 class Peer:
@@ -63,7 +68,7 @@ class Health:
 
     own: Reasons = nothing
     notes: Reasons = nothing
-    peers: Mapping[str, Peer] = field(default_factory=dict)
+    peers: Mapping[str, Viewed] = field(default_factory=dict)
 
     def report(self, draining: bool) -> tuple[bool, dict[str, Any]]:
         """Returns whether the process is ready, and the body of `/readyz`."""

@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 import asyncio
+from collections.abc import Awaitable
 from typing import Any, NamedTuple
 
 from starlette.requests import Request
@@ -59,7 +60,8 @@ class Passes:
         if isinstance(call, Refused):
             return self._refused(controller, "customize", call)
         try:
-            return _Result("ok", answers.related(controller.customize(call)))
+            reply = controller.customize(call)
+            return _Result("ok", answers.related(await reply if isinstance(reply, Awaitable) else reply))
         except Exception as fault:  # noqa: BLE001 - callers get no details of an unexpected exception
             with about(**_names(controller, "customize", call.parent)):
                 return self._failed(fault)

@@ -11,7 +11,7 @@ from pathlib import Path
 from hooks.http import AsyncClient, Limits, Request, Timeout
 from hooks.kube.kubeconfig import Access, Unusable, read_kubeconfig
 
-__all__ = ["ACCOUNT", "Unusable", "connect"]
+__all__ = ["ACCOUNT", "Unusable", "client_for", "connect"]
 
 ACCOUNT = Path("/var/run/secrets/kubernetes.io/serviceaccount")
 
@@ -23,7 +23,11 @@ def connect(
 
     Raises `Unusable` with the reason and what to do.
     """
-    access = read_kubeconfig(kubeconfig) if kubeconfig else _in_cluster(environ, account)
+    return client_for(read_kubeconfig(kubeconfig) if kubeconfig else _in_cluster(environ, account), user_agent)
+
+
+def client_for(access: Access, user_agent: str) -> AsyncClient:
+    """Returns a client with the server as its base URL. Raises `Unusable`."""
     token = access.token
     return AsyncClient(
         base_url=access.server,

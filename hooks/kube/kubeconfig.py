@@ -12,6 +12,10 @@ from typing import Any, NamedTuple
 
 import yaml
 
+from hooks.http import URL, InvalidURL
+
+_FILES = ("tokenFile", "certificate-authority", "client-certificate", "client-key")
+
 
 class Unusable(Exception):
     """The configuration does not lead to an API server; the text says why and what to do."""
@@ -30,10 +34,29 @@ class Access(NamedTuple):
 
 def read_kubeconfig(file: Path) -> Access:
     """Returns the server and user of the current context. Raises `Unusable`."""
-    whole = _load(file)
+    return _access(_load(file), file)
+
+
+def read_foreign(text: str) -> Access:
+    """Reads the kubeconfig of a user, which must not name files of this machine. Raises `Unusable`."""
+    try:
+        # With aliases, a short text can become a huge value.
+        if len(text) > 2**17 or any(isinstance(event, yaml.AliasEvent) for event in yaml.parse(text, yaml.SafeLoader)):
+            raise Unusable("kubeconfig: it must be smaller than 128 KiB and have no YAML aliases")
+        access = _access(yaml.safe_load(text), Path("kubeconfig"), _FILES)
+        URL(access.server)
+        str(access.token).encode("ascii")
+    except (yaml.YAMLError, AttributeError, TypeError, ValueError, RecursionError, InvalidURL):
+        raise Unusable("the text is no valid kubeconfig") from None
+    return access
+
+
+def _access(whole: dict[str, Any], file: Path, forbidden: tuple[str, ...] = ()) -> Access:
     context = _named(whole, "contexts", "context", whole.get("current-context"), file)
     cluster = _named(whole, "clusters", "cluster", context.get("cluster"), file)
     user = _named(whole, "users", "user", context.get("user"), file) if context.get("user") else {}
+    if named := [member for member in forbidden if cluster.get(member) or user.get(member)]:
+        raise Unusable(f"{file}: {named[0]!r} names a file: put its content into the kubeconfig")
     _refuse(file, cluster, ("proxy-url", "tls-server-name"))
     _refuse(file, user, ("exec", "auth-provider", "username", "password", "as", "as-groups", "as-uid"))
     server = cluster.get("server")

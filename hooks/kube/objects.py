@@ -42,6 +42,13 @@ class Objects:
         """Returns the kinds that the API server serves. `fresh` asks it in any case."""
         return await self._discovery.resources(deadline, fresh)
 
+    async def version(self, deadline: Deadline) -> Raw | KubeFailure:
+        """Returns the version of the API server."""
+        answer = await self._wire.ask("GET", "/version", deadline, what="discovery")
+        if isinstance(answer, KubeFailure):
+            return answer
+        return _object(answer) if answer.status_code == 200 else trouble(answer)
+
     async def get(self, resource: Resource, namespace: str, name: str, deadline: Deadline) -> Raw | KubeFailure | None:
         """Returns the live object, or None if it does not exist."""
         answer = await self._ask("GET", resource, namespace, name, deadline)

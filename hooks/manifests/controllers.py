@@ -13,7 +13,7 @@ from hooks.manifests.names import OperatorNames
 HOOK_TIMEOUT = 30
 """Seconds that Metacontroller waits for sync and finalize. A pass must end earlier."""
 CUSTOMIZE_TIMEOUT = 5
-"""Seconds that Metacontroller waits for customize, which does no I/O."""
+"""Seconds that Metacontroller waits for customize, which reads at most the list of kinds."""
 RESYNC_PERIOD = 300
 """Seconds between two syncs of an object if neither a watch event nor `resyncAfterSeconds` triggers one earlier."""
 

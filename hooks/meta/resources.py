@@ -35,6 +35,9 @@ class Resources:
         """Yields each kind once, in its preferred version."""
         return (versions[0] for versions in self._by_kind.values())
 
+    def all_versions(self) -> Iterator[Resource]:
+        return (resource for versions in self._by_kind.values() for resource in versions)
+
     def find(self, group: str, kind: str, version: str = "") -> Resource | None:
         """Returns the kind in this version; without a version, in the preferred one."""
         versions = self._by_kind.get((group, kind), [])

@@ -10,7 +10,8 @@ from starlette.applications import Starlette
 
 from hooks.clock import Clock
 from hooks.contract.controller import Controller
-from hooks.edge import OPEN, Front, Gate, Health, Limits, Peer, build
+from hooks.edge import OPEN, Front, Gate, Health, Limits, build
+from hooks.edge.health import Viewed
 from hooks.http import AsyncClient
 from hooks.http import Limits as Pool
 from hooks.kube import Kube
@@ -47,7 +48,7 @@ def assemble(
     kube: Kube,
     clock: Clock,
     telemetry: Telemetry,
-    peers: Mapping[str, Peer],
+    peers: Mapping[str, Viewed],
     front: Front = OPEN,
     closing: tuple[Close, ...] = (),
 ) -> Operator:

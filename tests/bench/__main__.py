@@ -14,6 +14,7 @@ import uvloop
 from tests.bench.component import large_component
 from tests.bench.figures import Figure
 from tests.bench.life import whole_life
+from tests.bench.rendering import rendering
 from tests.bench.rest import at_rest
 from tests.support.time import virtual_loop
 
@@ -27,7 +28,7 @@ def main() -> int:
         for figure in runner.run(figures()):
             print(figure)
     with asyncio.Runner(loop_factory=uvloop.new_event_loop) as runner:
-        for figure in runner.run(large_component()):
+        for figure in (*runner.run(large_component()), *runner.run(rendering())):
             print(figure)
     print("bench: done")
     return 0

@@ -15,7 +15,7 @@ from hooks.component.manifests.rights import hooks_rights, metacontroller_rights
 from hooks.component.model.names import API_VERSION
 from hooks.component.names import ACCOUNT, NAMESPACE, operator_names
 from hooks.component.operator import assemble
-from hooks.component.render.pool import Renderer
+from hooks.component.render.pool import Pool
 from hooks.component.settings import Settings
 from hooks.http import AsyncClient
 from hooks.kube.wire import MERGE_PATCH
@@ -57,7 +57,7 @@ class Replica:
             clock=clock,
             chance=unpredictable(),
             telemetry=Telemetry(logger(self.log, "info", clock.now), Metrics("component")),
-            renderer=Renderer(InProcess()),
+            workers=Pool([InProcess()]),
         )
 
 

@@ -13,12 +13,21 @@ from hooks.component.manifests.samples import BLUEPRINTS, COMPONENTS
 from hooks.component.model.names import API_VERSION
 from tests.e2e.components import install_components, real_components
 from tests.e2e.controlplane.cluster import Cluster
-from tests.support import component_scenarios, component_scenarios_ownership, component_scenarios_server
+from tests.support import (
+    component_scenarios,
+    component_scenarios_ownership,
+    component_scenarios_rendering,
+    component_scenarios_server,
+)
 from tests.support.component_user import component
 
 pytestmark = pytest.mark.real_time
 
-SCENARIOS = {**component_scenarios.SCENARIOS, **component_scenarios_server.SCENARIOS}
+SCENARIOS = {
+    **component_scenarios.SCENARIOS,
+    **component_scenarios_server.SCENARIOS,
+    **component_scenarios_rendering.SCENARIOS,
+}
 ODD = (
     {"values": None, "postBuild": {}, "digest": "", "revision": "", "path": "", "suspend": None},
     {"values": {"a": [1, {"b": None}]}, "valuesFrom": [], "dependencies": [], "additionalManagedTypes": []},
@@ -57,7 +66,7 @@ async def test_a_component_with_all_fields(cluster: Cluster, tmp_path: Path) -> 
     """The operator does not support all fields yet. It says so, and such a Component can be deleted."""
     async with real_components(cluster, tmp_path) as user:
         await user.apply(deepcopy(BLUEPRINTS["full"]), deepcopy(COMPONENTS["full"]))
-        await user.until_state("Error", "component-sample", "does not support spec.decryption")
+        await user.until_state("Error", "component-sample", "does not support spec.dependencies")
         for kind in ("Component", "Blueprint"):
             await user.delete(kind, f"{kind.lower()}-sample")
             await user.until_gone(kind, f"{kind.lower()}-sample")

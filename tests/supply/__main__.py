@@ -25,7 +25,7 @@ def _audit(args: Namespace) -> int:
 def _image(args: Namespace) -> int:
     from tests.supply.image import build
 
-    return build(ROOT, args.tag, args.base)
+    return build(ROOT, args.tag, args.base, operator=args.operator)
 
 
 def main() -> int:
@@ -38,6 +38,7 @@ def main() -> int:
     image = commands.add_parser("image", help="build the container image")
     image.add_argument("tag", metavar="NAME[:TAG]")
     image.add_argument("--base", metavar="IMAGE", help="another base image, for example one pinned by digest")
+    image.add_argument("--operator", choices=("aruba", "component"), default="aruba")
     image.set_defaults(run=_image)
     args = parser.parse_args()
     return int(args.run(args))

@@ -16,13 +16,13 @@ PROBES = MappingProxyType({"docker": ("version",), "podman": ("info",), "buildah
 Find = Callable[[str], str | None]
 
 
-def build(root: Path, tag: str, base: str | None = None, find: Find = shutil.which) -> int:
+def build(root: Path, tag: str, base: str | None = None, find: Find = shutil.which, operator: str = "aruba") -> int:
     """Builds the image. Returns 0, 1 if the build fails, or 2 with one line if there is no engine."""
     engine, why = choose(find)
     if engine is None:
         print(f"image: {why}", file=sys.stderr)
         return 2
-    words = command(engine, root, tag, base)
+    words = command(engine, root, tag, base, operator)
     print(f"image: {' '.join(words)}", flush=True)
     return int(subprocess.run(words, check=False).returncode != 0)
 
@@ -55,10 +55,12 @@ def _complaint(words: Sequence[str]) -> str | None:
     return lines[-1][:200] if lines else f"exit {done.returncode}"
 
 
-def command(engine: str, root: Path, tag: str, base: str | None) -> list[str]:
+def command(engine: str, root: Path, tag: str, base: str | None, operator: str) -> list[str]:
     """Returns a build command that all three engines accept."""
     version = tomllib.loads((root / "pyproject.toml").read_text("utf-8"))["project"]["version"]
     told = {"VERSION": version, "REVISION": _revision(root), **({"BASE": base} if base else {})}
+    if operator == "component":
+        told["REQUIREMENTS"] = "runtime-component"
     arguments = [word for name, value in told.items() for word in ("--build-arg", f"{name}={value}")]
     return [engine, "build", "--file", str(root / "Containerfile"), *arguments, "--tag", tag, str(root)]
 

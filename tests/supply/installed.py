@@ -31,6 +31,9 @@ ALIASES = MappingProxyType(
 `BSD License` is ambiguous; the pinned packages have the version with three clauses.
 """
 
+UNDECLARED = MappingProxyType({"pyrage": "MIT"})
+"""Packages whose metadata name no licence, with what their licence file says."""
+
 
 @dataclass(frozen=True)
 class Installed:
@@ -56,6 +59,7 @@ def look(name: str) -> Installed | None:
     needs = tuple(Requirement(entry) for entry in told.get_all("Requires-Dist") or ())
     written = (told.get_all(key) or () for key in ("License-Expression", "License"))
     offered = [*chain.from_iterable(written), " OR ".join(ALIASES.get(name, name) for name in named)]
+    offered.append(UNDECLARED.get(name, ""))
     return Installed(told["Version"], licence(offered), ", ".join(told.get_all("Requires-Python") or ()), needs)
 
 

@@ -14,7 +14,7 @@ from packaging.utils import canonicalize_name
 from tests.supply.installed import Installed, Look
 from tests.supply.pins import Pin, Pinned, read
 
-AUDITED = ("runtime", "local", "vault", "test", "build", "audit")
+AUDITED = ("runtime", "local", "vault", "component", "runtime-component", "test", "build", "audit")
 
 ALLOWED = frozenset({"Apache-2.0", "BSD-2-Clause", "BSD-3-Clause", "ISC", "MIT", "MIT-0", "MPL-2.0", "PSF-2.0"})
 """Licences that are compatible with Apache-2.0 and put no conditions on this repository's code."""
@@ -50,7 +50,7 @@ def _unmet(project: dict[str, Any], listed: list[Pinned]) -> Iterator[str]:
     """Yields requirements of pyproject.toml that are missing in their list, or have a wrong version there."""
     extras = project["optional-dependencies"]
     for pinned in listed:
-        name = pinned.file.removesuffix(".txt")
+        name = pinned.file.removesuffix(".txt").removeprefix("runtime-")
         held = {pin.name: pin.version for pin in pinned.pins}
         wishes = extras.get(name, []) if name != "runtime" else project["dependencies"]
         for wish in map(Requirement, wishes):

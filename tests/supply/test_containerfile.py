@@ -11,7 +11,7 @@ from tests.supply.pins import IMAGE, read
 
 ROOT = Path(__file__).parents[2]
 FILE = ROOT / "Containerfile"
-ARGUMENTS, STAGES = stages(FILE.read_text("utf-8"))
+ARGUMENTS, STAGES = stages(FILE.read_text("utf-8").replace("${REQUIREMENTS}", "runtime"))
 BUILD, RUNTIME = STAGES
 RULES = (ROOT / ".dockerignore").read_text("utf-8")
 
@@ -31,6 +31,12 @@ def test_the_python_version_matches_the_bill_of_materials_and_the_project():
     project = tomllib.loads((ROOT / "pyproject.toml").read_text("utf-8"))["project"]
     assert IMAGE["python_version"] == python
     assert f"Programming Language :: Python :: {python}" in project["classifiers"]
+
+
+def test_a_build_argument_chooses_the_list():
+    build = stages(FILE.read_text("utf-8"))[1][0]
+    assert build.pairs("ARG") == {"REQUIREMENTS": "runtime"}
+    assert [word for word, rest in build.steps if "requirements/${REQUIREMENTS}.txt" in rest] == ["COPY", "RUN"]
 
 
 def test_only_wheels_with_hashes_are_installed():

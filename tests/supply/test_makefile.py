@@ -36,8 +36,9 @@ def test_the_demo_with_vault_installs_openbao(tmp_path):
     [
         (["sbom"], ["audit"], "-m tests.supply sbom"),
         (["audit"], ["test", "audit"], "-m tests.supply audit"),
-        (["image", "IMAGE=a/b:1"], [], "-m tests.supply image a/b:1"),
-        (["image", "BASE=c@sha256:d"], [], "-m tests.supply image aruba-cloud-operator --base c@sha256:d"),
+        (["image", "IMAGE=a/b:1"], [], "-m tests.supply image --operator aruba a/b:1"),
+        (["image", "OPERATOR=component"], [], "-m tests.supply image --operator component component-operator"),
+        (["image", "BASE=c@sha256:d"], [], "image --operator aruba aruba-cloud-operator --base c@sha256:d"),
     ],
 )
 def test_each_target_installs_its_lists_with_hashes(tmp_path, words, lists, command):

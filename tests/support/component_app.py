@@ -41,6 +41,10 @@ class AppUser(User):
         await self.provide(*manifests)
         await self.apply(component("app", **spec))
 
+    async def deploy_files(self, files: Object, **spec: Any) -> None:
+        """Creates or changes the Component, with these files by their path."""
+        await self.apply(blueprint("app") | {"spec": {"files": files}}, component("app", **spec))
+
     async def status(self) -> Object:
         status: Object = (await self.live("Component", "app")).get("status") or {}
         return status

@@ -10,7 +10,7 @@ from hooks.component.manifests import crds
 from hooks.component.model.names import API_VERSION, NAME
 from hooks.component.model.resources import BLUEPRINT, BLUEPRINT_VERSION, COMPONENT
 from hooks.component.model.spec import ComponentSpec
-from hooks.component.sources.resolve import resolve
+from hooks.component.sources.resolve import Sources
 from hooks.component.sources.source import Source
 from hooks.http import AsyncClient
 from hooks.kube.objects import Objects
@@ -33,6 +33,7 @@ class Cluster:
         self.net = Loopback({KUBE: self.api.app})
         self.client = AsyncClient(transport=self.net, base_url=f"http://{KUBE}", timeout=30)
         self.objects = Objects(self.client, self.clock, NAME)
+        self.sources = Sources(self.objects, AsyncClient(transport=self.net), self.clock, lambda: True)
 
     async def prepare(self) -> Cluster:
         for crd in _crds():
@@ -69,7 +70,7 @@ class Cluster:
 
     async def resolve(self, component: Object) -> Source:
         spec = ComponentSpec.model_validate(component["spec"])
-        source = await resolve(component["metadata"]["namespace"], spec, self.objects, self.soon())
+        source = await self.sources.resolve(component["metadata"]["namespace"], spec, self.soon())
         assert isinstance(source, Source), source
         return source
 

@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+from base64 import b64encode
 from collections.abc import Awaitable, Callable
 from typing import Any
 
@@ -134,7 +135,7 @@ def blueprint(name: str, *manifests: str) -> Object:
     return {"apiVersion": API_VERSION, "kind": "Blueprint", "metadata": {"name": name}, "spec": {"files": files}}
 
 
-def component(name: str, **spec: Any) -> Object:
+def component(name: str, /, **spec: Any) -> Object:
     """Returns a Component whose source is the Blueprint of the same name."""
     spec = {"sourceRef": {"blueprint": {"name": name}}, **spec}
     return {"apiVersion": API_VERSION, "kind": "Component", "metadata": {"name": name}, "spec": spec}
@@ -149,6 +150,11 @@ def config_map(name: str, namespace: str = "", text: str = "hello", **annotation
     """Returns a ConfigMap. `adoption_policy="never"` becomes the operator's annotation adoption-policy."""
     metadata = {"name": name, **({"namespace": namespace} if namespace else {}), "annotations": marks(annotations)}
     return yaml.safe_dump({"apiVersion": "v1", "kind": "ConfigMap", "metadata": metadata, "data": {"text": text}})
+
+
+def secret(name: str, **texts: str) -> Object:
+    data = {key: b64encode(text.encode()).decode() for key, text in texts.items()}
+    return {"apiVersion": "v1", "kind": "Secret", "metadata": {"name": name}, "data": data}
 
 
 def definition(group: str, kind: str = "Widget", **annotations: object) -> str:

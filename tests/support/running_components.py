@@ -14,7 +14,7 @@ from hooks.clock import seeded
 from hooks.component.model.resources import COMPONENT
 from hooks.component.names import operator_names
 from hooks.component.operator import assemble
-from hooks.component.render.pool import Renderer
+from hooks.component.render.pool import Pool
 from hooks.component.settings import Settings
 from hooks.http import AsyncClient, Request
 from hooks.local.metacontroller import Delivery, Metacontroller
@@ -53,16 +53,16 @@ class RunningCluster(Cluster):
             delivery=self._delivery,
         )
 
-    def start_hooks(self, host: str = HOOKS) -> stack.Operator:
+    def start_hooks(self, host: str = HOOKS, **settings: Any) -> stack.Operator:
         """Starts a new replica of the webhooks under a host name."""
         operator = assemble(
-            Settings(),
+            Settings(**settings),
             kube=self._client(BEHIND, self._note),
             http=AsyncClient(transport=self.net),
             clock=self.clock,
             chance=seeded(1),
             telemetry=Telemetry(logger(self.log, "info", self.clock.now), Metrics("component")),
-            renderer=Renderer(InProcess()),
+            workers=Pool([InProcess()]),
         )
         self.net.hosts[host] = operator.app
         return operator

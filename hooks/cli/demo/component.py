@@ -1,7 +1,8 @@
-"""The demo of the Component operator: a Blueprint in three waves, a new version of it, and its deletion."""
+"""The demo of the Component operator: a Helm chart in three waves, a new version of it, and its deletion."""
 
 from __future__ import annotations
 
+import json
 from collections.abc import Iterable
 from pathlib import Path
 
@@ -11,7 +12,9 @@ from hooks.clock import Clock
 from hooks.meta.objects import Raw
 
 MANIFESTS = Path(__file__).parent / "component.yaml"
-OLD, NEW = "registry.example/web:1", "registry.example/web:2"
+CHART = Path(__file__).parent / "chart"
+DISHES = "risotto tiramisu"
+"""The value in the Secret. The chart has another default."""
 WRITES = 'component_kubernetes_request_duration_seconds_count(?=.*verb="(POST|PUT|PATCH|DELETE)").*'
 DONE = ("Ready", "Completed")
 SHORT = {"CustomResourceDefinition": "CRD"}
@@ -27,27 +30,25 @@ async def play(folder: Path, _timings: str, _seed: int, clock: Clock) -> int:
         before = await _objects(kubectl)
         seconds = {}
 
-        view.say("kubectl apply -f component.yaml (a Blueprint in three waves, and a Component)")
+        view.say("kubectl apply -f blueprint.json -f component.yaml (a Helm chart, a Secret with values, a Component)")
         began = clock.monotonic()
-        view.quote(await kubectl("apply", "-f", str(MANIFESTS)))
+        view.quote(await kubectl("apply", "-f", _blueprint(folder, 1), "-f", str(MANIFESTS)))
         await view.until(kubectl, _ready(1), began, "the Component did not become Ready")
         seconds["ready after"] = clock.monotonic() - began
-        await _check_cluster(kubectl, OLD)
+        view.quote(await _check_cluster(kubectl, 1))
 
-        view.say("kubectl apply -f component.yaml (now with version 2 of the image)")
+        view.say("kubectl apply -f blueprint.json (now with appVersion 2 in Chart.yaml)")
         began = clock.monotonic()
-        newer = folder / "component.yaml"
-        newer.write_text(MANIFESTS.read_text().replace(OLD, NEW))
-        view.quote(await kubectl("apply", "-f", str(newer)))
+        view.quote(await kubectl("apply", "-f", _blueprint(folder, 2)))
         await view.until(kubectl, _ready(2), began, "the new version did not become Ready")
         seconds["new version ready after"] = clock.monotonic() - began
-        await _check_cluster(kubectl, NEW)
+        view.quote(await _check_cluster(kubectl, 2))
 
-        view.say("kubectl delete component shop (and then the Blueprint)")
+        view.say("kubectl delete component shop (and then the Blueprint and the Secret)")
         began = clock.monotonic()
         view.quote(await kubectl("delete", "component", "shop", "--wait=false"))
         await view.until(kubectl, _gone, began, "the Component was not deleted")
-        view.quote(await kubectl("delete", "blueprint", "shop"))
+        view.quote(await kubectl("delete", "blueprint/shop", "secret/shop-values"))
         seconds["all gone after"] = clock.monotonic() - began
 
         writes = await requests(endpoints, f'{WRITES}resource="(?!events)')
@@ -64,6 +65,18 @@ async def play(folder: Path, _timings: str, _seed: int, clock: Clock) -> int:
     return 0
 
 
+def _blueprint(folder: Path, version: int) -> str:
+    """Writes a Blueprint with the files of the chart, and returns its path."""
+    files = {path.relative_to(CHART).as_posix(): path.read_text() for path in CHART.rglob("*") if path.is_file()}
+    files["Chart.yaml"] = files["Chart.yaml"].replace('appVersion: "1"', f'appVersion: "{version}"')
+    head = {"apiVersion": "core.cs.sap.com/v1alpha1", "kind": "Blueprint"}
+    file = folder / "blueprint.json"
+    file.write_text(
+        json.dumps({**head, "metadata": {"name": "shop", "namespace": "default"}, "spec": {"files": files}})
+    )
+    return str(file)
+
+
 def rows(components: list[Raw]) -> list[Row]:
     """Returns what the view shows: each Component, and its objects in the order in which they are applied."""
     found = []
@@ -73,7 +86,7 @@ def rows(components: list[Raw]) -> list[Row]:
         for item in sorted(status.get("inventory", ()), key=lambda item: item["applyOrder"]):
             phase = PHASES.get(item["phase"], item["phase"])
             kind = SHORT.get(item["kind"], item["kind"])
-            found.append(Row(f"  wave {item['applyOrder']}: {kind} {item['name']}", phase))
+            found.append(Row(f"  wave {item['applyOrder']:4}: {kind} {item['name']}", phase))
     return found
 
 
@@ -107,14 +120,24 @@ async def _gone(components: list[Raw]) -> bool:
     return not components
 
 
-async def _check_cluster(kubectl: Kubectl, image: str) -> None:
-    """Checks that the Deployment has the image of this version, and that the Job was deleted after its end."""
+async def _check_cluster(kubectl: Kubectl, version: int) -> str:
+    """Checks the image, the values, and that the Job was deleted after its end. Returns a line about them."""
+    image = f"registry.example/web:{version}"
     path = "jsonpath={.spec.template.spec.containers[0].image}"
     found = await kubectl("get", "deployment", "web", "--namespace=shop", "-o", path)
     if found != image:
         raise DemoFailed(f"the Deployment has the image {found} instead of {image}")
     if jobs := await kubectl("get", "jobs", "--all-namespaces", "-o", "name"):
         raise DemoFailed(f"{jobs.strip()} still exists")
+    dishes = await kubectl(
+        "get", "menus.shop.example.com/lunch", "--namespace=shop", "-o", "jsonpath={.spec.dishes[*]}"
+    )
+    if dishes != DISHES:
+        raise DemoFailed(f"the Menu has the dishes {dishes} instead of {DISHES}")
+    phase = await kubectl("get", "component/shop", "-o", 'jsonpath={.status.inventory[?(@.kind=="Job")].phase}')
+    if phase != "Completed":
+        raise DemoFailed(f"the hook Job is {phase or 'missing'} instead of Completed")
+    return f"checked: image {image}; dishes from the Secret ({dishes}); the hook Job ran and is gone"
 
 
 async def _objects(kubectl: Kubectl) -> set[str]:

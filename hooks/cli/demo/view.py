@@ -27,7 +27,7 @@ COLOURS = {
     "waiting": "dim",
 }
 GONE = "gone"
-WIDTH = 36
+WIDTH = 40
 """Width of the name column."""
 PATIENCE = 300.0
 """Seconds to wait for a state. The slowest takes about a minute, with `realistic` timings of the cloud."""

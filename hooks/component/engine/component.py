@@ -9,14 +9,14 @@ from pydantic import ValidationError
 
 from hooks.component.engine.order import selected_types
 from hooks.component.model.spec import ComponentSpec
-from hooks.component.model.status import Artifact, ComponentStatus, ManagedType
+from hooks.component.model.status import ComponentStatus, ManagedType, SourceStatus
 from hooks.meta.objects import Raw
 from hooks.meta.text import some_of
 from hooks.meta.times import parse_duration
 
 REQUEUE = timedelta(minutes=10)
 METACONTROLLER = "metacontroller.io/"
-UNSUPPORTED = ("decryption", "postBuild", "dependencies", "serviceAccountName", "kubeConfig")
+UNSUPPORTED = ("dependencies", "serviceAccountName", "kubeConfig")
 """Fields of the spec without which the objects would be others, in another cluster, or written with other rights."""
 
 
@@ -56,11 +56,11 @@ class Component(NamedTuple):
         """Time in which the objects should become ready."""
         return read_interval(self.spec.timeout if self.spec else None, self.requeue_interval)
 
-    def kept_source(self, now: datetime) -> Artifact | None:
+    def kept_source(self, now: datetime) -> SourceStatus | None:
         """Returns the version of the source that a sticky Component finishes before it takes a newer one."""
         since, source = self.status.processingSince, self.status.sourceRef
         busy = since is not None and now < since + self.timeout
-        return source.artifact if source and busy and self.spec and self.spec.sticky else None
+        return source if busy and self.spec and self.spec.sticky else None
 
     @property
     def additional_types(self) -> tuple[ManagedType, ...]:

@@ -26,7 +26,7 @@ _READY = {State.READY: "True", State.ERROR: "False"}
 def report(component: Component | Unreadable, outcome: Outcome, now: datetime) -> SyncReply:
     """Returns the status and the seconds until the next pass."""
     before: Raw = component.raw.get("status") or {}
-    changes = _attempted(before, outcome.attempt) | _inventory(component, outcome)
+    changes = attempted(before, outcome.attempt, now) | _inventory(component, outcome)
     changes["processingSince"] = since = _processing_since({**before, **changes}, outcome, now)
     if isinstance(component, Component):
         outcome = _timed_out(outcome, parse_time(since), component.timeout, now)
@@ -45,7 +45,7 @@ def report(component: Component | Unreadable, outcome: Outcome, now: datetime) -
     return SyncReply(status=status, resyncAfterSeconds=_next_pass(component, status, outcome, now))
 
 
-def _attempted(before: Raw, attempt: Attempt | None) -> Raw:
+def attempted(before: Raw, attempt: Attempt | None, now: datetime) -> Raw:
     """Returns the fields about the version that the pass worked with."""
     if attempt is None:
         return {}
@@ -58,6 +58,7 @@ def _attempted(before: Raw, attempt: Attempt | None) -> Raw:
     if before.get("processingDigest") != attempt.digest:
         revision = before.get("revision") or 0
         changes |= {"processingDigest": attempt.digest, "processingSince": None, "revision": revision + 1}
+        changes["revisedAt"] = format_time(now) if revision else None
     return {**changes, "lastProcessingDigest": attempt.digest}
 
 
@@ -118,6 +119,8 @@ def _next_pass(component: Component | Unreadable, status: Raw, outcome: Outcome,
     if outcome.at is not None:
         return max((outcome.at - now).total_seconds(), AT_ONCE)
     if outcome.state is State.READY and isinstance(component, Component):
+        if component.kept_source(now):  # a newer version may be waiting, and its event is over
+            return AT_ONCE
         after = component.requeue_interval.total_seconds()
     else:
         lasting = _since(status["conditions"][0].get("lastTransitionTime"), now)

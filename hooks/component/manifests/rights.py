@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+from hooks.component.sources import flux
 from hooks.manifests import OperatorNames, metacontroller_rbac
 from hooks.manifests.rbac import account_rbac
 from hooks.meta.objects import Raw
@@ -20,4 +21,4 @@ def hooks_rights(names: OperatorNames) -> list[Raw]:
 
 
 def metacontroller_rights(names: OperatorNames) -> list[Raw]:
-    return metacontroller_rbac(names, _WATCHED)
+    return metacontroller_rbac(names, (*_WATCHED, (flux.GROUP, [kind.plural for kind in flux.KINDS])))

@@ -196,6 +196,8 @@ class ComponentStatus(Part):
     """The digest for which revision was last increased."""
     revision: int | None = None
     """Number of different versions that were processed. Charts see it as the release revision."""
+    revisedAt: datetime | None = None
+    """Time when this revision began, unless it is the first. The function now of templates returns it."""
     conditions: tuple[ConditionSchema, ...] = ()
     """The condition Ready."""
     state: State | None = None

@@ -6,12 +6,35 @@ import re
 from collections.abc import Iterator, Mapping
 from typing import TYPE_CHECKING, Any
 
+from hooks.component.render.fault import BadInput
+from hooks.component.render.files import as_text
 from hooks.component.render.parser import Fault, parse
 
 if TYPE_CHECKING:
     from hooks.meta.objects import Raw  # pydantic would double the worker's start time
 
 _MARKER = re.compile(r"^(?:---|\.\.\.)(?=[\s#]|\Z)", re.MULTILINE)
+NAMED = 5
+"""How many faults a message contains."""
+
+
+def read_objects(files: Mapping[str, str]) -> list[Raw]:
+    """Returns the objects of all files in their order. Raises BadInput with the first faults."""
+    objects, faults = read(files)
+    if faults:
+        more = f"; and {len(faults) - NAMED} more" if len(faults) > NAMED else ""
+        raise BadInput("; ".join(faults[:NAMED]) + more)
+    return objects
+
+
+def read_map(name: str, content: bytes, secret: bool = False) -> Raw:
+    """Reads a file with one YAML map. The parser may quote a value, so its words are not shown for a `secret`."""
+    text = as_text(content)
+    found = Fault(wrong) if (wrong := _no_text(text)) else parse(text)
+    if isinstance(found, Fault):
+        near = f", near line {found.line}" if found.line else ""
+        raise BadInput(f"{name}{near}: {'this is no valid YAML object' if secret else found.text}")
+    return found
 
 
 def read(files: Mapping[str, str]) -> tuple[list[Raw], list[str]]:

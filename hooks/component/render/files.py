@@ -1,27 +1,76 @@
-"""Selects the manifests below a folder of a source."""
+"""Paths and folders of a source, which is a mapping from paths to contents."""
 
 from __future__ import annotations
 
 import posixpath
 from collections.abc import Mapping
+from typing import TypeVar
 
-Content = str | bytes
+from hooks.component.render.fault import BadInput
 
-
-def manifests(files: Mapping[str, Content], path: str) -> dict[str, Content] | str:
-    """Returns the YAML files below the path, sorted by name, or says what is wrong with the path.
-
-    Files whose name begins with a dot are no manifests.
-    """
-    folder = posixpath.normpath(path.strip("/") or ".")
-    if folder == ".." or folder.startswith("../"):
-        return f'spec.path "{path}" leads out of the source; name a folder inside it'
-    prefix = "" if folder == "." else f"{folder}/"
-    below = sorted(name for name in files if name.startswith(prefix))
-    if prefix and not below:
-        return f'spec.path "{path}": no such folder in the source'
-    return {name: files[name] for name in below if _is_manifest(posixpath.basename(name))}
+T = TypeVar("T")
+MOST_BYTES = 64 * 2**20
+"""Largest folder that is sent to a worker."""
 
 
-def _is_manifest(name: str) -> bool:
-    return name.endswith((".yaml", ".yml")) and not name.startswith(".")
+def resolved(folder: str, path: str) -> str | None:
+    """Returns the normal form of a path that is relative to a folder; None if it leads out of the source."""
+    normal = posixpath.normpath(posixpath.join(folder, path))
+    if normal == ".." or normal.startswith(("../", "/")):
+        return None
+    return "" if normal == "." else normal
+
+
+def contains(folder: str, path: str) -> bool:
+    return folder in ("", path) or path.startswith(f"{folder}/")
+
+
+def below(files: Mapping[str, T], folder: str) -> dict[str, T]:
+    """Returns the files in a folder by their path relative to it."""
+    prefix = f"{folder}/" if folder else ""
+    return {name.removeprefix(prefix): content for name, content in files.items() if name.startswith(prefix)}
+
+
+def selected(files: Mapping[str, str | bytes], path: str) -> dict[str, bytes]:
+    """Returns the file with this path, or those in this folder, sorted by their path in the source."""
+    found = {name: files[name] for name in sorted(files) if contains(path, name)}
+    if sum(map(len, found.values())) > MOST_BYTES:
+        raise BadInput(f'the folder "{path or "."}" has more than {MOST_BYTES >> 20} MiB: name a smaller folder')
+    return {name: content.encode() if isinstance(content, str) else content for name, content in found.items()}
+
+
+def entry_folder(files: Mapping[str, object], path: str) -> str:
+    """Returns `spec.path` in its normal form."""
+    folder = resolved("", path.strip("/"))
+    if folder is None:
+        raise BadInput(f'spec.path "{path}" leads out of the source; name a folder inside it')
+    if folder and not any(name.startswith(f"{folder}/") for name in files):
+        raise BadInput(f'spec.path "{path}": no such folder in the source')
+    return folder
+
+
+def is_manifest(path: str) -> bool:
+    return path.endswith((".yaml", ".yml")) and not posixpath.basename(path).startswith(".")
+
+
+def as_text(content: bytes) -> str:
+    """Decodes a file without loss: `as_bytes` restores bytes that are no UTF-8."""
+    return content.decode(errors="surrogateescape")
+
+
+def as_bytes(text: str) -> bytes:
+    return text.encode(errors="surrogateescape")
+
+
+def not_ignored(files: Mapping[str, bytes], ignore_file: str, trim: bool = False) -> dict[str, bytes]:
+    """Returns the files that no pattern in the ignore file matches. It has the syntax of .gitignore."""
+    if ignore_file not in files:
+        return dict(files)
+    from pathspec import GitIgnoreSpec  # noqa: PLC0415 - the hooks import this module, but only the worker gets here
+
+    lines = as_text(files[ignore_file]).splitlines()
+    try:
+        ignored = GitIgnoreSpec.from_lines(map(str.strip, lines) if trim else lines)
+    except ValueError as error:
+        raise BadInput(f"{ignore_file}: {error}") from None
+    return {name: content for name, content in files.items() if not ignored.match_file(name)}

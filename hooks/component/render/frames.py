@@ -1,4 +1,4 @@
-"""What the hooks and the render worker send each other: JSON texts, each after its length."""
+"""What the hooks and the render worker send each other: messages, each after its length."""
 
 from __future__ import annotations
 

@@ -41,6 +41,8 @@ def parse(text: str) -> Raw | Fault:
     """Returns the object in the text; it is empty if the document is."""
     # The parser ignores what follows after a closing brace. Below a key, it reports it.
     wrapped = _FLOW.sub(r"\1root: {", text)
+    if wrapped != text:
+        wrapped = wrapped.replace("\n\t", "\n \t")  # below a key, no line may begin with a tab
     # The parser reads numbers as floats, which changes integers above 2^53. As texts, they keep their digits.
     kept = _LONG.sub(rf"\g<1>{_MARK}\g<2>", wrapped)
     try:

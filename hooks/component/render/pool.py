@@ -1,78 +1,82 @@
-"""Renders the objects of Components, and remembers them."""
+"""Runs jobs on a few workers, so that one slow chart does not stop all other Components."""
 
 from __future__ import annotations
 
 import asyncio
-import json
-from collections.abc import Mapping
+import marshal
+from collections.abc import Sequence
+from contextlib import AsyncExitStack
 from typing import Protocol
 
-from cachetools import LRUCache
+from hooks.component.render.job import Job
+from hooks.component.render.process import TOO_SLOW, Rendered, Stopped
 
-from hooks.component.render.files import Content, manifests
-from hooks.component.render.process import Rendered, RenderFault, WorkerProcess
-from hooks.meta.objects import Raw
-
-CACHE_BYTES = 64 * 2**20
-"""Memory for results that are kept."""
-
-_MEMORY_PER_BYTE = 8
-"""Python objects take about eight times the memory of their JSON text."""
+SECONDS = 10.0
+"""Time in the workers for one render, with all its rounds."""
+TRACE_SECONDS = 3.0
+"""Time for a second attempt, which finds out where the first one stopped."""
+PAUSE = 60.0
+"""Seconds for which a job that stopped a worker is not run again."""
 
 
 class Worker(Protocol):
-    async def ask(self, request: bytes) -> Rendered | RenderFault:
+    @property
+    def running(self) -> bool: ...
+
+    async def ask(self, request: bytes, seconds: float) -> Rendered | Stopped:
         """Returns the reply of the worker. Calls do not overlap."""
 
     async def aclose(self) -> None: ...
 
 
-class Renderer:
-    """Renders for all Components, one at a time. The same files are rendered once, as long as the cache has room."""
+class Pool:
+    """A worker starts only when all running ones are busy. `restarts` counts those that a job has stopped."""
 
-    def __init__(self, worker: Worker | None = None, cache_bytes: int = CACHE_BYTES) -> None:
-        self._worker = worker or WorkerProcess()
-        self._turn = asyncio.Lock()
-        self._results: LRUCache[tuple[str, str], Rendered | RenderFault] = LRUCache(cache_bytes, _memory)
+    def __init__(self, workers: Sequence[Worker], seconds: float = SECONDS, trace: float = TRACE_SECONDS) -> None:
+        self.workers = workers
+        self.restarts = 0
+        self._seconds = seconds
+        self._trace_seconds = trace
+        self._idle = list(workers)
+        self._free = asyncio.Semaphore(len(workers))
 
-    async def render(self, digest: str, files: Mapping[str, Content], path: str) -> list[Raw] | RenderFault:
-        """Returns the objects below the path. `digest` identifies the files.
+    @property
+    def running(self) -> int:
+        return sum(worker.running for worker in self.workers)
 
-        Several callers get the same objects: do not modify them.
-        """
-        key = (digest, path)
-        result = self._results.get(key)
-        if result is None:
-            async with self._turn:
-                # Another caller may have rendered the same files meanwhile.
-                result = self._results.get(key) or await self._render(files, path)
-                if _memory(result) <= self._results.maxsize and not _may_change(result):
-                    self._results[key] = result
-        return result if isinstance(result, RenderFault) else result.objects
+    async def run(self, job: Job, spent: float) -> tuple[Rendered, float]:
+        """Returns the result, and the seconds that the render has spent in workers, with those of earlier rounds."""
+        async with self._free:
+            worker, clock = self._idle.pop(), asyncio.get_running_loop().time
+            began = clock()
+            try:
+                result = await self._ask(worker, job, self._seconds - spent)
+                if isinstance(result, Stopped):
+                    result = await self._explain(worker, job, result)
+            finally:
+                self._idle.append(worker)
+        return result, spent + clock() - began
 
-    async def _render(self, files: Mapping[str, Content], path: str) -> Rendered | RenderFault:
-        selected = manifests(files, path)
-        if isinstance(selected, str):
-            return RenderFault(selected, permanent=True)
-        return await self._worker.ask(json.dumps({"manifests": _texts(selected)}).encode())
+    async def _ask(self, worker: Worker, job: Job, seconds: float) -> Rendered | Stopped:
+        result = await worker.ask(marshal.dumps(tuple(job)), seconds)
+        self.restarts += isinstance(result, Stopped)
+        return result
+
+    async def _explain(self, worker: Worker, job: Job, first: Stopped) -> Rendered:
+        """Runs the job again with a trace. It succeeds if something else had stopped the worker."""
+        second = await self._ask(worker, job._replace(trace=True), self._trace_seconds)
+        slow = first.text == TOO_SLOW
+        if isinstance(second, Rendered) and (not slow or job.answers.keys() >= set(second.questions)):
+            return second
+        text = f"rendering took longer than {self._seconds:g} s" if slow else first.text
+        if isinstance(second, Stopped) and second.place:
+            text += f", and stopped near {second.place}: check the loops and the sizes there"
+        return Rendered([], text, expires=job.now + PAUSE)
 
     async def aclose(self) -> None:
-        """Ends the worker, after the request that it is working on."""
-        async with self._turn:
-            await self._worker.aclose()
-
-
-def _texts(files: Mapping[str, Content]) -> dict[str, str]:
-    """Returns the files as texts for JSON. The worker reports bytes that are no UTF-8."""
-    return {
-        name: content if isinstance(content, str) else content.decode(errors="surrogateescape")
-        for name, content in files.items()
-    }
-
-
-def _may_change(result: Rendered | RenderFault) -> bool:
-    return isinstance(result, RenderFault) and not result.permanent
-
-
-def _memory(result: Rendered | RenderFault) -> int:
-    return len(result.text) if isinstance(result, RenderFault) else _MEMORY_PER_BYTE * result.size
+        """Ends the workers after their present jobs."""
+        async with AsyncExitStack() as held:
+            for _ in self.workers:
+                await held.enter_async_context(self._free)
+            for worker in self.workers:
+                await worker.aclose()

@@ -4,19 +4,25 @@ from __future__ import annotations
 
 import asyncio
 import json
+import os
+import shutil
+import signal
 import sys
 from asyncio.subprocess import PIPE, Process
 from collections.abc import Sequence
+from contextlib import suppress
 from pathlib import Path
+from tempfile import mkdtemp
 from typing import Any, NamedTuple
 
 import hooks
 from hooks.component.render.frames import LENGTH, REPLY_BYTES, framed
+from hooks.component.render.job import TRACE_FILE, Question
 from hooks.meta.objects import Raw
 from hooks.meta.text import one_line
 
-SECONDS = 10.0
-"""Time for one request. It includes the start of the process."""
+IDLE_BYTES = 200 * 2**20
+"""A worker that holds more memory after a job is replaced."""
 
 # -I ignores the working directory and PYTHONPATH, so the worker is told where this package is. It searches there for
 # nothing else.
@@ -29,61 +35,77 @@ from hooks.component.render.worker import main
 main()
 """
 COMMAND = (sys.executable, "-I", "-c", _START, str(Path(hooks.__file__).parents[1]))
-
-
-class RenderFault(NamedTuple):
-    """Why there are no objects."""
-
-    text: str
-    permanent: bool
-    """Whether the same files have the same fault again. If not, another attempt makes sense."""
+_FEW_THREADS = {"GOMAXPROCS": "2", "MALLOC_ARENA_MAX": "1"}
+"""On a machine with many cores, idle threads would use up the address space."""
+_NO_MEMORY = ("out of memory", "cannot allocate memory", "MemoryError", "stack overflow", "pthread_create failed")
 
 
 class Rendered(NamedTuple):
-    """The objects of a reply, and how many bytes it had."""
+    """The reply of a worker, and its size in bytes."""
 
     objects: list[Raw]
-    size: int
+    fault: str = ""
+    questions: tuple[Question, ...] = ()
+    expires: float | None = None
+    size: int = 0
+
+
+class Stopped(NamedTuple):
+    """The worker did not reply. `place` is where a job with `trace` was last."""
+
+    text: str
+    place: str = ""
+
+
+TOO_SLOW = "rendering took too long"
 
 
 class WorkerProcess:
     """A child process that starts with the first request, and anew after a failure. It takes one request at a time."""
 
-    def __init__(self, command: Sequence[str] = COMMAND, seconds: float = SECONDS) -> None:
+    def __init__(self, command: Sequence[str] = COMMAND) -> None:
         self._command = command
-        self._seconds = seconds
         self._process: Process | None = None
+        self._scratch: str | None = None
 
-    async def ask(self, request: bytes) -> Rendered | RenderFault:
-        """Sends the request and returns the reply."""
-        answered = False
+    @property
+    def running(self) -> bool:
+        return self._process is not None and self._process.returncode is None
+
+    async def ask(self, request: bytes, seconds: float) -> Rendered | Stopped:
+        """Sends the request and returns the reply. The time includes the start of the process."""
+        reusable = False
         try:
-            async with asyncio.timeout(self._seconds):
+            async with asyncio.timeout(seconds):
                 result = read_reply(await self._exchange(request))
-            answered = True
+            reusable = self.memory() <= IDLE_BYTES
         except TimeoutError:
-            return RenderFault(f"rendering took longer than {self._seconds:g} s", permanent=False)
+            return Stopped(TOO_SLOW, self._place())
         except (EOFError, OSError) as error:
-            said = await self._stop() or one_line(str(error))
-            return RenderFault(f"the render process stopped: {said}", permanent=False)
-        except (ValueError, RecursionError):
-            return RenderFault("the render process sent no valid reply", permanent=False)
+            return Stopped(_why_stopped(await self._kill() or str(error)), self._place())
+        except (ValueError, TypeError, RecursionError):
+            return Stopped("the render process sent no valid reply")
         finally:
             # After a cancellation too: the next request would get the reply to this one.
-            if not answered:
-                await self._stop()
+            if not reusable:
+                await self.aclose()
         return result
 
+    def memory(self) -> int:
+        """Returns the resident bytes of the process; 0 if they are not known."""
+        with suppress(OSError):
+            if self._process is not None:
+                return int(Path(f"/proc/{self._process.pid}/statm").read_text().split()[1]) * os.sysconf("SC_PAGE_SIZE")
+        return 0
+
     async def aclose(self) -> None:
-        await self._stop()
+        await self._kill()
+        scratch, self._scratch = self._scratch, None
+        if scratch:
+            shutil.rmtree(scratch, ignore_errors=True)
 
     async def _exchange(self, request: bytes) -> bytes:
-        if self._process is None or self._process.returncode is not None:
-            await self._stop()
-            self._process = await asyncio.create_subprocess_exec(
-                *self._command, stdin=PIPE, stdout=PIPE, stderr=PIPE, env={}, cwd="/"
-            )
-        process = self._process
+        process = self._process if self._process and self.running else await self._start()
         assert process.stdin is not None
         assert process.stdout is not None
         if process.stdin.is_closing():  # uvloop raises RuntimeError when one writes to it
@@ -95,29 +117,53 @@ class WorkerProcess:
             raise ValueError("the reply is too large")
         return await process.stdout.readexactly(length)
 
-    async def _stop(self) -> str:
-        """Kills the process, if there is one, and returns its last words."""
+    async def _start(self) -> Process:
+        """Starts the process in a session of its own, so that it can be killed together with kustomize."""
+        await self.aclose()
+        self._scratch = scratch = mkdtemp(prefix="component-render-")
+        environ = {"TMPDIR": scratch, "HOME": scratch, **_FEW_THREADS}
+        # Helm's library writes warnings, which would fill a pipe.
+        with Path(scratch, "errors").open("ab") as errors:  # noqa: ASYNC230 - a new, empty file
+            self._process = await asyncio.create_subprocess_exec(
+                *self._command, stdin=PIPE, stdout=PIPE, stderr=errors, env=environ, cwd=scratch, start_new_session=True
+            )
+        return self._process
+
+    async def _kill(self) -> str:
+        """Kills the process, if there is one, and returns what it wrote about errors."""
         process, self._process = self._process, None
         if process is None:
             return ""
-        if process.returncode is None:
-            process.kill()
-        _, errors = await process.communicate()
-        return _last_words(errors.decode(errors="replace")) or f"exit code {process.returncode}"
+        with suppress(ProcessLookupError, PermissionError):
+            os.killpg(process.pid, signal.SIGKILL)
+        await process.communicate()
+        return self._read("errors").strip() or f"exit code {process.returncode}"
+
+    def _place(self) -> str:
+        return one_line(self._read(TRACE_FILE))
+
+    def _read(self, name: str) -> str:
+        with suppress(OSError):
+            if self._scratch:
+                with Path(self._scratch, name).open(errors="replace") as file:
+                    return file.read(2**20)
+        return ""
 
 
-def _last_words(errors: str) -> str:
-    """Returns the line that names the error: Go writes it before its stack traces, and Python after them."""
-    lines = errors.strip().split("\n")
-    return one_line(next((line for line in lines if line.startswith(("fatal error: ", "panic: "))), lines[-1]))
+def _why_stopped(errors: str) -> str:
+    """Finds the line that names the error: Go writes it before its stack traces, and Python after them."""
+    if any(words in errors for words in _NO_MEMORY):
+        return "rendering needs more memory than it may use"
+    lines = errors.split("\n")
+    said = next((line for line in lines if line.startswith(("fatal error: ", "panic: "))), lines[-1])
+    return f"the render process stopped: {one_line(said)}"
 
 
-def read_reply(reply: bytes) -> Rendered | RenderFault:
-    """Reads a reply of the worker. Raises ValueError if it is none."""
+def read_reply(reply: bytes) -> Rendered:
+    """Reads a reply of the worker. Raises ValueError or TypeError if it is none."""
     message: Any = json.loads(reply)
     match message:
-        case {"objects": list(objects)}:
-            return Rendered(objects, len(reply))
-        case {"fault": str(text)}:
-            return RenderFault(text, permanent=True)
-    raise ValueError("neither objects nor a fault")
+        case {"questions": list(questions), "expires": expires}:
+            asked = tuple(map(tuple, questions))
+            return Rendered(message.get("objects", []), message.get("fault", ""), asked, expires, len(reply))
+    raise ValueError("no reply of a worker")

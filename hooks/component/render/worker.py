@@ -1,60 +1,32 @@
-"""The process that renders. It has no credentials, no environment and no open files, and its memory is limited.
-
-A request is an object with the input of one renderer, today `{"manifests": {name: text}}`. The reply is
-`{"objects": [...]}`, or `{"fault": text}` if something is wrong with the input.
-"""
+"""The process that renders. It has no access to the cluster, and nothing of the environment of the hooks."""
 
 from __future__ import annotations
 
-import json
-import resource
+import os
 import sys
+from pathlib import Path
 
-from hooks.component.render import documents
-from hooks.component.render.frames import LENGTH, REPLY_BYTES, framed
-
-MEMORY_BYTES = 2 * 2**30
-"""Address space. Helm's library does not start with less."""
-
-CPU_SECONDS = 60
-"""For one request. The hooks end a worker earlier; this ends one whose hooks are gone."""
-
-NAMED = 5
-"""How many faults a reply contains."""
-
-
-def answer(request: bytes) -> bytes:
-    """Returns the reply to a request. The same request always has the same reply."""
-    objects, faults = documents.read(json.loads(request)["manifests"])
-    if faults:
-        more = f"; and {len(faults) - NAMED} more" if len(faults) > NAMED else ""
-        return _fault("; ".join(faults[:NAMED]) + more)
-    reply = json.dumps({"objects": objects}).encode()
-    if len(reply) > REPLY_BYTES:
-        return _fault(
-            f"the objects have {len(reply) / 2**20:.0f} MiB as JSON, and a Component can have {REPLY_BYTES // 2**20}; "
-            "divide them among several Components"
-        )
-    return reply
-
-
-def _fault(text: str) -> bytes:
-    return json.dumps({"fault": text}).encode()
+from hooks.component.render import sandbox
+from hooks.component.render.frames import LENGTH, framed
+from hooks.component.render.gateway import Gateway
+from hooks.component.render.job import TRACE_FILE
 
 
 def main() -> None:
-    """Answers one request after the other, until the hooks close the pipe."""
-    if sys.platform == "linux":  # macOS refuses this limit
-        resource.setrlimit(resource.RLIMIT_AS, (MEMORY_BYTES, MEMORY_BYTES))
+    """Answers one job after the other, until the hooks close the pipe. The working directory is the scratch folder."""
+    gateway = Gateway()
+    sandbox.limit_memory()
+    sandbox.confine(Path.cwd(), gateway.port)
+    gateway.start()
+    # Helm's library starts threads when it is loaded, and they must be inside the sandbox.
+    from hooks.component.render.engine import Engine  # noqa: PLC0415
+    from hooks.component.render.pipeline import answer  # noqa: PLC0415
+
+    engine = Engine(gateway)
     while head := sys.stdin.buffer.read(LENGTH.size):
-        _allow_cpu()
+        sandbox.allow_cpu()
+        os.ftruncate(sys.stderr.fileno(), 0)  # what earlier jobs left there must not reach another Component
+        Path(TRACE_FILE).unlink(missing_ok=True)
         request = sys.stdin.buffer.read(*LENGTH.unpack(head))
-        sys.stdout.buffer.write(framed(answer(request)))
+        sys.stdout.buffer.write(framed(answer(request, engine)))
         sys.stdout.buffer.flush()
-
-
-def _allow_cpu() -> None:
-    """Sets the limit anew, since it counts from the start of the process."""
-    used = resource.getrusage(resource.RUSAGE_SELF)
-    _, hard = resource.getrlimit(resource.RLIMIT_CPU)
-    resource.setrlimit(resource.RLIMIT_CPU, (int(used.ru_utime + used.ru_stime) + CPU_SECONDS, hard))

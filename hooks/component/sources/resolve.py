@@ -2,35 +2,107 @@
 
 from __future__ import annotations
 
+from collections.abc import Callable, Iterable
+
+from hooks.clock import Clock
 from hooks.component.model.resources import BLUEPRINT
 from hooks.component.model.spec import ComponentSpec, SourceRef
-from hooks.component.model.status import Artifact
-from hooks.component.sources import blueprints
-from hooks.component.sources.source import Refused, Resolved, unmet_pin
+from hooks.component.model.status import SourceStatus
+from hooks.component.sources import blueprints, flux, http
+from hooks.component.sources.cache import Cache
+from hooks.component.sources.download import Address, Downloader, Gone
+from hooks.component.sources.source import Refused, Resolved, Source, unmet_pin
 from hooks.component.sources.versions import Version
 from hooks.contract.replies import RelatedRule
+from hooks.http import AsyncClient
 from hooks.kube.objects import Objects
 from hooks.meta.deadline import Deadline
+from hooks.meta.resources import Resource
+
+POLL = 30.0
+"""The most seconds between two passes of a Component whose source Metacontroller does not watch."""
+DISCOVERY_TIME = 2.0
+"""Seconds for finding a kind in `customize`. Metacontroller delivers no events meanwhile (mc §4.4)."""
 
 
-async def resolve(
-    namespace: str, spec: ComponentSpec, objects: Objects, deadline: Deadline, keep: Artifact | None = None
-) -> Resolved:
-    """Returns the files of the source that the spec of a Component in this Namespace names.
+class Sources:
+    """`cross_namespace` returns whether a Component may use a source in another Namespace."""
 
-    `keep` is the version in the status of a sticky Component that is still being processed. It is used again, unless
-    the spec now asks for another source or version, or the version is no longer stored.
-    """
-    named = blueprint_of(namespace, spec.sourceRef)
-    if named is None:
-        field = ", ".join(spec.sourceRef.model_dump(exclude_none=True))
-        return Refused(f"spec.sourceRef.{field}: this source is not supported yet; use spec.sourceRef.blueprint")
-    version = Version.parse(keep.url) if keep else None
-    if keep and version and version[:2] == named and unmet_pin(spec, keep) is None:
-        kept = await blueprints.stored(keep, objects, deadline)
-        if kept is not None:
-            return kept
-    return await blueprints.current(*named, spec, objects, deadline)
+    def __init__(
+        self, objects: Objects, client: AsyncClient, clock: Clock, cross_namespace: Callable[[], bool]
+    ) -> None:
+        self._objects = objects
+        self._client = client
+        self._clock = clock
+        self.cross_namespace = cross_namespace
+        self._cache = Cache(Downloader(client).download, clock)
+
+    async def resolve(
+        self, namespace: str, spec: ComponentSpec, deadline: Deadline, keep: SourceStatus | None = None
+    ) -> Resolved:
+        """Returns the files of the source that the spec of a Component in this Namespace names.
+
+        `keep` is the version in the status of a sticky Component that is still being processed. It is used again,
+        unless the spec now asks for another source or version, or the version is no longer stored.
+        """
+        named = _object_of(namespace, spec.sourceRef)
+        if named and named[0] != namespace and not self.cross_namespace():
+            return Refused(
+                f"spec.sourceRef names a source in Namespace {named[0]}, but the operator's setting "
+                f"cross-namespace-sources is false: use a source in {namespace}"
+            )
+        kept = await self._kept(namespace, spec, keep, deadline) if keep else None
+        return kept or await self._current(namespace, spec, deadline)
+
+    async def watched(self, namespace: str, ref: SourceRef) -> list[RelatedRule]:
+        """Returns the rules for `customize` that make a change of the source start a pass of the Component.
+
+        A rule for a kind that is not served would stop all its passes. In doubt there is none, and `is_polled` holds.
+        """
+        named, source = _object_of(namespace, ref), flux.source_of(namespace, ref)
+        deadline = Deadline(self._clock.monotonic() + DISCOVERY_TIME)
+        kind = await flux.served(source.kind, self._objects, deadline) if source else BLUEPRINT
+        if named is None or not isinstance(kind, Resource):
+            return []
+        return [RelatedRule(apiVersion=kind.api_version, resource=kind.plural, namespace=named[0], names=[named[1]])]
+
+    async def aclose(self) -> None:
+        """Ends the running downloads."""
+        await self._cache.aclose()
+
+    async def _current(self, namespace: str, spec: ComponentSpec, deadline: Deadline) -> Resolved:
+        ref = spec.sourceRef
+        if blueprint := blueprint_of(namespace, ref):
+            return await blueprints.current(*blueprint, spec, self._objects, deadline)
+        version: SourceStatus | Resolved = Refused("spec.sourceRef names no source: set one of its fields")
+        if source := flux.source_of(namespace, ref):
+            version = await flux.current(source, self._objects, deadline)
+        elif ref.httpRepository:
+            version = await http.current(ref.httpRepository, self._client)
+        return await self._load(namespace, spec, version, deadline) if isinstance(version, SourceStatus) else version
+
+    async def _kept(
+        self, namespace: str, spec: ComponentSpec, keep: SourceStatus, deadline: Deadline
+    ) -> Resolved | None:
+        artifact = keep.artifact
+        if artifact is None or unmet_pin(spec, artifact) or not _belongs(artifact.url or "", namespace, spec.sourceRef):
+            return None
+        if spec.sourceRef.blueprint:
+            return await blueprints.stored(artifact, self._objects, deadline)
+        found = await self._load(namespace, spec, keep, deadline)
+        return None if isinstance(found, Gone | Refused) else found
+
+    async def _load(self, namespace: str, spec: ComponentSpec, version: SourceStatus, deadline: Deadline) -> Resolved:
+        """Returns the files of a version that is an archive on a server."""
+        artifact, repository = version.artifact, spec.sourceRef.httpRepository
+        assert artifact is not None, "a version has an artifact"
+        if unmet := unmet_pin(spec, artifact):
+            return unmet
+        header = http.digest_header(repository) if repository else ""
+        files = await self._cache.files(Address(artifact.url or "", artifact.digest or "", header), deadline)
+        if isinstance(files, dict):
+            return Source(version, files)
+        return files._replace(text=f"{flux.source_of(namespace, spec.sourceRef) or http.FIELD}: {files.text}")
 
 
 def blueprint_of(namespace: str, ref: SourceRef) -> tuple[str, str] | None:
@@ -38,11 +110,25 @@ def blueprint_of(namespace: str, ref: SourceRef) -> tuple[str, str] | None:
     return (ref.blueprint.namespace or namespace, ref.blueprint.name) if ref.blueprint else None
 
 
-def watched(namespace: str, ref: SourceRef) -> list[RelatedRule]:
-    """Returns the rules for `customize` that make a change of the source start a pass of the Component."""
-    named = blueprint_of(namespace, ref)
-    if named is None:
-        return []
-    return [
-        RelatedRule(apiVersion=BLUEPRINT.api_version, resource=BLUEPRINT.plural, namespace=named[0], names=[named[1]])
-    ]
+def is_polled(ref: SourceRef, related: Iterable[str]) -> bool:
+    """Returns whether no change of the source starts a pass. `related` has the groups in Metacontroller's call.
+
+    Metacontroller keeps the rules for 20 minutes, also if Flux is installed meanwhile (mc §4.1).
+    """
+    return ref.blueprint is None and not any(f".{flux.GROUP}/" in group for group in related)
+
+
+def _object_of(namespace: str, ref: SourceRef) -> tuple[str, str] | None:
+    """Returns Namespace and name of the source, if it is an object."""
+    source = flux.source_of(namespace, ref)
+    return source[:2] if source else blueprint_of(namespace, ref)
+
+
+def _belongs(url: str, namespace: str, ref: SourceRef) -> bool:
+    """Returns whether the URL is that of a version of this source."""
+    if ref.httpRepository:
+        return url == ref.httpRepository.url
+    if source := flux.source_of(namespace, ref):
+        return source.serves(url)
+    version = Version.parse(url)
+    return version is not None and version[:2] == blueprint_of(namespace, ref)

@@ -24,7 +24,7 @@ class Source(NamedTuple):
 
 
 class Missing(NamedTuple):
-    """The source is not there yet, or not in the wanted version. The caller tries again after `RETRY` seconds."""
+    """The source or a Secret is not there yet, or not as wanted. The caller tries again after `RETRY` seconds."""
 
     text: str
 
@@ -39,9 +39,12 @@ Resolved = Source | Missing | Refused | KubeFailure
 
 
 def loaded(artifact: Artifact, files: Mapping[str, str | bytes]) -> Source:
-    """Returns the files with the digest of the reference, which changes with each field of the artifact."""
-    reference = sha256([artifact.url, artifact.digest, artifact.revision])
-    return Source(SourceStatus(artifact=artifact, digest=reference), files)
+    return Source(identified(artifact), files)
+
+
+def identified(artifact: Artifact, *more: Any) -> SourceStatus:
+    """Adds the digest of the reference, which changes with each field of the artifact and with `more`."""
+    return SourceStatus(artifact=artifact, digest=sha256([*more, artifact.url, artifact.digest, artifact.revision]))
 
 
 def unmet_pin(spec: ComponentSpec, artifact: Artifact) -> Missing | None:

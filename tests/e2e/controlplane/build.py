@@ -42,6 +42,8 @@ PARTS = {
     "kube-apiserver": Part(HERE, "k8s.io/kubernetes/cmd/kube-apiserver"),
     "helm": Part(HELM, "helm.sh/helm/v4/cmd/helm"),
     "kstatus": Part(ORACLES / "kstatus", "."),
+    "flux": Part(ORACLES / "flux", "."),
+    "envsubst": Part(ORACLES / "envsubst", "."),
 }
 STAMPS = {"gitVersion": VERSION, "gitMajor": "1", "gitMinor": "36", "gitTreeState": "clean", "gitCommit": "unknown"}
 """The version that the binaries report. Clients reject a version that they cannot parse."""

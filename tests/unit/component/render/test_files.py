@@ -2,11 +2,12 @@ from __future__ import annotations
 
 import pytest
 
-from hooks.component.render.files import manifests
+from hooks.component.render import files
+from hooks.component.render.fault import BadInput
+from tests.support.rendering import fault_of, job_of, objects_of
 
-FILES = {
-    name: name for name in ["z.yaml", "b/c/d.yml", "b/a.yaml", "b/.hidden.yaml", "b/README.md", "bc/e.yaml", "x/y"]
-}
+NAMES = ["z.yaml", "b/c/d.yml", "b/a.yaml", "b/.hidden.yaml", "b/README.md", "bc/e.yaml", "x/y"]
+FILES = {name: f"{{apiVersion: v1, kind: {name}}}" for name in NAMES}
 
 
 @pytest.mark.parametrize(
@@ -22,18 +23,31 @@ FILES = {
     ],
 )
 def test_yaml_files_below_the_path(path, names):
-    assert list(manifests(FILES, path)) == names
+    assert [item["kind"] for item in objects_of(FILES, path=path)] == names
 
 
 def test_an_empty_source_is_an_empty_set():
-    assert manifests({}, "") == {}
+    assert objects_of({}) == []
 
 
 @pytest.mark.parametrize("path", ["c", "b/a", "z.yaml", "b/cc"])
 def test_a_missing_folder_is_named(path):
-    assert manifests(FILES, path) == f'spec.path "{path}": no such folder in the source'
+    with pytest.raises(BadInput, match=f'spec.path "{path}": no such folder in the source'):
+        job_of(FILES, path=path)
 
 
 @pytest.mark.parametrize("path", ["..", "../b", "b/../../b", "/../b"])
 def test_a_path_out_of_the_source_is_refused(path):
-    assert manifests(FILES, path) == f'spec.path "{path}" leads out of the source; name a folder inside it'
+    with pytest.raises(BadInput, match="leads out of the source; name a folder inside it"):
+        job_of(FILES, path=path)
+
+
+def test_a_folder_that_is_too_large_is_refused(monkeypatch):
+    monkeypatch.setattr(files, "MOST_BYTES", 50)
+    assert job_of(FILES, path="x")
+    with pytest.raises(BadInput, match="name a smaller folder"):
+        job_of(FILES)
+
+
+def test_a_manifest_must_be_utf_8():
+    assert fault_of({"a.yaml": b"a: \xff"}) == "a.yaml: the file is not encoded in UTF-8"

@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 import asyncio
-import json
+import marshal
 import os
 import signal
 import sys
@@ -13,49 +13,49 @@ from pathlib import Path
 import pytest
 import uvloop
 
-from hooks.component.render.process import Rendered, RenderFault, WorkerProcess
+from hooks.component.render import process as module
+from hooks.component.render.pool import Pool
+from hooks.component.render.process import TOO_SLOW, Stopped, WorkerProcess
+from tests.support.rendering import job_of
 
 pytestmark = pytest.mark.real_time
 
+PATIENCE = 60
 THING = {"apiVersion": "v1", "kind": "Thing"}
-REQUEST = json.dumps({"manifests": {"a.yaml": json.dumps(THING)}}).encode()
+JOB = job_of({"a.yaml": str(THING)})
 
 
-def process_id(worker):
-    return worker._process.pid
+def ask(worker, job=JOB, seconds=PATIENCE):
+    return worker.ask(marshal.dumps(tuple(job)), seconds)
 
 
-@pytest.fixture
-def patient():
-    """A worker for tests on a busy machine."""
-    return WorkerProcess(seconds=60)
-
-
-async def test_one_process_answers_many_requests(patient):
-    async with aclosing(patient) as worker:
-        assert (await worker.ask(REQUEST)).objects == [THING]
-        first = process_id(worker)
-        assert (await worker.ask(REQUEST)).objects == [THING]
-        bad = json.dumps({"manifests": {"a.yaml": "- 1"}}).encode()
-        assert await worker.ask(bad) == RenderFault(
-            "a.yaml, document 1: this is a list, but an object is needed", permanent=True
-        )
-        assert process_id(worker) == first
+async def test_one_process_answers_many_requests_and_leaves_nothing_behind():
+    async with aclosing(WorkerProcess()) as worker:
+        assert (await ask(worker)).objects == [THING]
+        first, scratch = worker._process.pid, Path(worker._scratch)
+        refused = await ask(worker, job_of({"a.yaml": "- 1"}))
+        assert refused.fault == "a.yaml, document 1: this is a list, but an object is needed"
+        assert worker._process.pid == first
+    assert not await asyncio.to_thread(scratch.exists)
     with pytest.raises(ProcessLookupError):
         os.kill(first, 0)
 
 
 @pytest.mark.skipif(sys.platform != "linux", reason="reads /proc")
-async def test_the_process_has_limits_and_nothing_of_its_parent(patient, monkeypatch):
+async def test_the_process_has_limits_and_nothing_of_its_parent(monkeypatch):
     monkeypatch.setenv("SECRET", "s")
     inherited = os.open(__file__, os.O_RDONLY)
     os.set_inheritable(inherited, True)
-    async with aclosing(patient) as worker:
-        await worker.ask(REQUEST)
-        process = Path("/proc", str(process_id(worker)))
+    async with aclosing(WorkerProcess()) as worker:
+        await ask(worker)
+        process = Path("/proc", str(worker._process.pid))
         limits = process.joinpath("limits").read_text()
         files = [str(file.readlink()) for file in process.joinpath("fd").iterdir()]
-        assert process.joinpath("environ").read_bytes() == b""
+        assert b"SECRET" not in process.joinpath("environ").read_bytes()
+        assert process.joinpath("oom_score_adj").read_text() == "1000\n"
+        monkeypatch.setattr(module, "IDLE_BYTES", 2**20)
+        assert (await ask(worker)).objects == [THING]
+        assert not worker.running
     os.close(inherited)
     assert __file__ not in files
     rows = {row[:25].strip(): row[26:46].strip() for row in limits.splitlines()}
@@ -63,43 +63,36 @@ async def test_the_process_has_limits_and_nothing_of_its_parent(patient, monkeyp
     assert 60 <= int(rows["Max cpu time"]) < 120
 
 
-async def test_a_killed_process_is_replaced(patient):
-    async with aclosing(patient) as worker:
-        await worker.ask(REQUEST)
-        os.kill(process_id(worker), signal.SIGSTOP)
-        asking = asyncio.create_task(worker.ask(REQUEST))
+async def test_a_killed_process_is_replaced_and_its_job_is_finished():
+    async with aclosing(WorkerProcess()) as worker:
+        pool = Pool([worker], PATIENCE, PATIENCE)
+        await ask(worker)
+        os.kill(worker._process.pid, signal.SIGSTOP)
+        asking = asyncio.create_task(pool.run(JOB, 0))
         await asyncio.sleep(0)
-        os.kill(process_id(worker), signal.SIGKILL)
-        fault = await asking
-        assert isinstance(fault, RenderFault)
-        assert fault.text.startswith("the render process stopped: exit code")  # asyncio does not always learn which
-        assert not fault.permanent
-        assert isinstance(await worker.ask(REQUEST), Rendered)
+        os.kill(worker._process.pid, signal.SIGKILL)
+        result, _ = await asking
+        assert (result.objects, pool.restarts, pool.running) == ([THING], 1, 1)
 
 
-async def test_an_abandoned_request_leaves_no_reply_behind(patient):
-    async with aclosing(patient) as worker:
-        await worker.ask(REQUEST)
-        first = process_id(worker)
-        os.kill(first, signal.SIGSTOP)
+async def test_an_abandoned_request_leaves_no_reply_behind():
+    async with aclosing(WorkerProcess()) as worker:
+        await ask(worker)
+        os.kill(worker._process.pid, signal.SIGSTOP)
         with pytest.raises(TimeoutError):
             async with asyncio.timeout(0.01):
-                await worker.ask(json.dumps({"manifests": {}}).encode())
-        assert (await worker.ask(REQUEST)).objects == [THING]
-        assert process_id(worker) != first
+                await ask(worker, job_of({}))
+        assert (await ask(worker)).objects == [THING]
 
 
 @pytest.mark.parametrize(
     ("command", "said"),
     [
-        (["sleep", "60"], "rendering took longer than 0.2 s"),
+        (["sh", "-c", "sleep 6000 & wait"], TOO_SLOW),  # the child must end too, or the pipe stays open
         (["cat"], "the render process sent no valid reply"),  # the request itself
         (["yes"], "the render process sent no valid reply"),  # a length of exabytes
         (["sh", "-c", "echo one >&2; echo two >&2"], "the render process stopped: two"),
-        (
-            ["sh", "-c", "echo 'fatal error: memory' >&2; echo trace >&2"],
-            "the render process stopped: fatal error: memory",
-        ),
+        (["sh", "-c", "echo 'panic: no' >&2; echo trace >&2"], "the render process stopped: panic: no"),
         (["/missing"], "the render process stopped: [Errno 2] No such file or directory"),
     ],
 )
@@ -110,10 +103,8 @@ def test_failures_are_values(command, said, loop):
 
 
 async def fails(command, said):
-    seconds = 0.2 if command[0] == "sleep" else 60
-    async with aclosing(WorkerProcess(command, seconds)) as worker:
-        fault = await worker.ask(REQUEST)
-        assert isinstance(fault, RenderFault)
-        assert not fault.permanent
-        assert fault.text.startswith(said)
-        assert worker._process is None
+    async with aclosing(WorkerProcess(command)) as worker:
+        stopped = await ask(worker, seconds=0.2 if said == TOO_SLOW else PATIENCE)
+        assert isinstance(stopped, Stopped)
+        assert stopped.text.startswith(said)
+        assert not worker.running

@@ -1,103 +1,109 @@
-"""Components take turns, and the same files are rendered once."""
+"""A Component is rendered again only if something has changed that its objects depend on."""
 
 from __future__ import annotations
 
 import asyncio
 import json
+import marshal
 
-from hooks.component.render import worker
-from hooks.component.render.pool import Renderer
-from hooks.component.render.process import Rendered, RenderFault
-from tests.support.rendering import InProcess
+import pytest
 
-
-def manifest(name):
-    return json.dumps(thing(name))
-
-
-def thing(name):
-    return {"apiVersion": "v1", "kind": "Thing", "metadata": {"name": name}}
+from hooks.component.render import pipeline, renderer
+from hooks.component.render.job import Job
+from hooks.component.render.pool import PAUSE, Pool
+from hooks.component.render.process import TOO_SLOW, Rendered, Stopped
+from hooks.component.render.renderer import Renderer
+from hooks.meta.outcomes import KubeFailure
+from tests.support.rendering import InProcess, fault_of, job_of, showing
 
 
-async def test_texts_and_bytes():
-    renderer = Renderer(InProcess())
-    assert await renderer.render("1", {"a.yaml": manifest("é")}, "") == [thing("é")]
-    assert await renderer.render("2", {"a.yaml": manifest("é").encode()}, "") == [thing("é")]
-    assert await renderer.render("3", {"a.yaml": b"a: \xff"}, "") == RenderFault(
-        "a.yaml: the file is not encoded in UTF-8", permanent=True
-    )
+def answering(value):
+    async def ask(question):
+        return value if isinstance(value, KubeFailure) else (value, "")
+
+    return ask
 
 
-async def test_a_wrong_path_is_a_fault():
-    fault = await Renderer(InProcess()).render("1", {"a.yaml": manifest("a")}, "b")
-    assert fault == RenderFault('spec.path "b": no such folder in the source', permanent=True)
+NOTHING = answering(None)
+LOOKING = job_of({"a.yaml": showing('(lookup "v1" "Secret" "a" "b").text')})
 
 
-async def test_results_are_kept_by_digest_and_path():
-    process = InProcess()
-    renderer = Renderer(process)
-    files = {"a/a.yaml": manifest("a"), "b/b.yaml": manifest("b"), "c/c.yaml": "- wrong"}
-    first = await renderer.render("1", files, "a")
-    assert await renderer.render("1", {}, "a") is first
-    assert await renderer.render("1", files, "b") == [thing("b")]
-    assert await renderer.render("2", {"a/a.yaml": manifest("new")}, "a") == [thing("new")]
-    assert process.requests == 3
-    assert await renderer.render("1", files, "c") == await renderer.render("1", files, "c")
-    assert process.requests == 4
+async def test_a_result_is_kept_until_its_version_or_an_answer_changes():
+    one = Renderer(Pool([InProcess()]))
+    first = await one.render("uid", LOOKING, answering({"text": "old"}))
+    assert await one.render("uid", LOOKING, answering({"text": "old"})) is first
+    changed = await one.render("uid", LOOKING, answering({"text": "new"}))
+    assert [result.objects[0]["data"]["text"] for result in (first, changed)] == ["old", "new"]
+    await one.render("uid", LOOKING._replace(digest="next"), answering({"text": "new"}))
+    await one.render("another uid", LOOKING, answering({"text": "new"}))
+    assert one.renders == 4
+
+
+async def test_a_failed_lookup_never_counts_as_a_missing_object():
+    one, away = Renderer(Pool([InProcess()])), KubeFailure("no answer")
+    assert await one.render("uid", LOOKING, answering(away)) is away
+    await one.render("uid", LOOKING, NOTHING)
+    assert await one.render("uid", LOOKING, answering(away)) is away
+
+
+@pytest.mark.parametrize("limit", ["QUESTIONS", "ANSWER_BYTES"])
+async def test_lookups_are_limited(monkeypatch, limit):
+    monkeypatch.setattr(renderer, limit, 5)
+    job = job_of({"a": '{{ range 10 }}{{ lookup "v1" "Secret" "a" (print .) }}{{ end }}'})
+    assert "look up fewer objects" in (await Renderer(Pool([InProcess()])).render("uid", job, NOTHING)).fault
 
 
 async def test_the_cache_is_bounded():
-    process = InProcess()
-    renderer = Renderer(process, cache_bytes=1_500)
-    for digest in "1212":  # each counts as 624 bytes
-        await renderer.render(digest, {"a.yaml": manifest(digest)}, "")
-    assert process.requests == 2
-    for digest in "1231":
-        await renderer.render(digest, {"a.yaml": manifest(digest)}, "")
-    assert process.requests == 4
+    job = job_of({"a.yaml": showing('repeat 1000 "x"')})
+    one = Renderer(Pool([InProcess()]), cache_bytes=20_000)  # room for two
+    for uid in "12121231":
+        await one.render(uid, job, NOTHING)
+    assert one.renders == 4
     for _ in range(2):
-        assert len(await renderer.render("large", {"a.yaml": manifest("a" * 2_000)}, "")) == 1
-    assert process.requests == 6
+        await one.render("large", job_of({"a.yaml": showing('repeat 9000 "x"')}), NOTHING)
+    assert one.renders == 6
 
 
-class Slow:
-    """Fails the first time, and notes whether requests overlap."""
+class Scripted:
+    """Never ends a job with the name `endless`, and has a new question in each round of `curious`."""
 
-    def __init__(self):
-        self.requests = self.running = self.most = 0
-
-    async def ask(self, request):
-        self.requests += 1
-        self.running += 1
-        self.most = max(self.most, self.running)
-        await asyncio.sleep(1)
-        self.running -= 1
-        return Rendered([], 0) if self.requests > 1 else RenderFault("stopped", permanent=False)
+    async def ask(self, request, seconds):
+        job = Job(*marshal.loads(request))  # noqa: S302 - the pool wrote it
+        await asyncio.sleep(seconds if job.name == "endless" else min(1, seconds))
+        if job.name == "endless" or seconds < 1:
+            return Stopped(TOO_SLOW, "a.yaml, line 3" if job.trace else "")
+        return Rendered([], questions=((str(len(job.answers)),),) if job.name == "curious" else ())
 
 
-async def test_components_take_turns_and_only_lasting_results_are_kept():
-    process = Slow()
-    renderer = Renderer(process)
-    results = await asyncio.gather(*(renderer.render(digest, {}, "") for digest in "11122"))
-    assert results == [RenderFault("stopped", permanent=False), [], [], [], []]
-    assert process.most == 1
-    assert process.requests == 3
+async def test_an_endless_template_ends_within_15_seconds_and_delays_nobody():
+    one, clock = Renderer(Pool([Scripted(), Scripted()])), asyncio.get_running_loop().time
+    job = job_of({}, name="endless")
+    endless = asyncio.ensure_future(one.render("endless", job, NOTHING))
+    await asyncio.sleep(1)
+    await asyncio.gather(*(one.render(uid, job_of({}), NOTHING) for uid in "abc"))
+    assert clock() == 4
+    assert (await endless).fault.startswith("rendering took longer than 10 s, and stopped near a.yaml, line 3")
+    await one.render("endless", job._replace(now=job.now + PAUSE - 1), NOTHING)
+    assert (clock(), one.refusals) == (13, 1)
+    await one.render("endless", job._replace(now=job.now + PAUSE), NOTHING)
+    assert (one.refusals, one.pool.restarts) == (2, 4)
 
 
-def answer(**files):
-    return json.loads(worker.answer(json.dumps({"manifests": files}).encode()))
+async def test_all_rounds_share_the_time():
+    result = await Renderer(Pool([Scripted()])).render("uid", job_of({}, name="curious"), NOTHING)
+    assert result.fault == "rendering took longer than 10 s"
 
 
 def test_a_set_that_is_too_large_is_refused(monkeypatch):
-    monkeypatch.setattr(worker, "REPLY_BYTES", 2**20)
+    monkeypatch.setattr(pipeline, "REPLY_BYTES", 2**20)
     text = json.dumps("x" * 2**18)
     repeated = f'{{"apiVersion": "v1", "kind": "Thing", "a": &a {text}, "b": [{", ".join(["*a"] * 7)}]}}'
-    assert answer(a=repeated) == {
-        "fault": "the objects have 2 MiB as JSON, and a Component can have 1; divide them among several Components"
-    }
+    assert fault_of({"a.yaml": repeated}) == (
+        "the objects have 2 MiB as JSON, and a Component can have 1; divide them among several Components"
+    )
 
 
 def test_a_reply_names_some_of_many_faults():
-    said = answer(**{f"{number}.yaml": "5" for number in range(8)})["fault"]
+    said = fault_of({f"{number}.yaml": "5" for number in range(8)})
     assert said.count("; ") == 5
     assert said.endswith("; and 3 more")

@@ -9,7 +9,6 @@ from starlette.responses import JSONResponse
 
 from hooks.component.model.resources import BLUEPRINT, BLUEPRINT_VERSION
 from hooks.component.model.spec import ComponentSpec
-from hooks.component.sources.resolve import resolve, watched
 from hooks.component.sources.source import Missing, Refused, Source
 from hooks.meta.outcomes import KubeFailure
 from tests.support.component_cluster import KUBE, Cluster
@@ -21,7 +20,7 @@ def spec(blueprint="web", **more):
 
 
 async def look(cluster, wanted=None, **more):
-    return await resolve("default", wanted or spec(), cluster.objects, cluster.soon(), **more)
+    return await cluster.sources.resolve("default", wanted or spec(), cluster.soon(), **more)
 
 
 async def test_the_files_and_what_identifies_them():
@@ -82,7 +81,7 @@ async def test_a_changed_version_is_repaired():
     (version,) = await cluster.list(BLUEPRINT_VERSION)
     version["spec"]["files"]["a.yaml"] = "forged"
     await cluster.objects.replace(BLUEPRINT_VERSION, version, cluster.soon())
-    assert await look(cluster, keep=source.status.artifact) == source
+    assert await look(cluster, keep=source.status) == source
     assert await cluster.versions() == ["1"]
 
 
@@ -98,7 +97,7 @@ async def test_a_blueprint_in_another_namespace():
     wanted = spec({"name": "web", "namespace": "kube-system"})
     assert (await look(cluster, wanted)).files == {"a.yaml": "1"}
     assert (await cluster.list(BLUEPRINT_VERSION))[0]["metadata"]["namespace"] == "kube-system"
-    (rule,) = watched("default", wanted.sourceRef)
+    (rule,) = await cluster.sources.watched("default", wanted.sourceRef)
     assert (rule.resource, rule.namespace, rule.names) == ("blueprints", "kube-system", ["web"])
 
 
@@ -139,7 +138,7 @@ async def test_a_kept_version_is_read_again_after_the_blueprint_has_changed_or_i
     await cluster.blueprint("web", a="1")
     first = await look(cluster)
     await cluster.blueprint("web", a="2")
-    keep = first.status.artifact
+    keep = first.status
     assert await look(cluster, keep=keep) == first
     await cluster.delete(BLUEPRINT, "web")
     assert await look(cluster, keep=keep) == first
@@ -150,7 +149,7 @@ async def test_a_kept_version_yields_to_another_source_another_pin_and_its_own_d
     cluster = await Cluster().prepare()
     await cluster.blueprint("web", a="1")
     first = await look(cluster)
-    keep = first.status.artifact
+    keep = first.status
     await cluster.blueprint("web", a="2")
     await cluster.blueprint("shop", a="3")
     assert (await look(cluster, spec("shop"), keep=keep)).files == {"a.yaml": "3"}
@@ -175,15 +174,6 @@ async def test_a_file_cannot_be_a_folder():
     refused = await look(cluster)
     assert isinstance(refused, Refused)
     assert "'a' in spec.files is a file and the folder of 'a/b/c'" in refused.text
-
-
-async def test_other_sources_are_refused_by_name():
-    cluster = await Cluster().prepare()
-    wanted = ComponentSpec.model_validate({"sourceRef": {"fluxGitRepository": {"name": "web"}}})
-    refused = await look(cluster, wanted)
-    assert isinstance(refused, Refused)
-    assert "spec.sourceRef.fluxGitRepository" in refused.text
-    assert watched("default", wanted.sourceRef) == []
 
 
 def refusing(app, code, message):

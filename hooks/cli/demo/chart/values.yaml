@@ -1,0 +1,2 @@
+image: registry.example/web
+dishes: [soup]

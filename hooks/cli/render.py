@@ -1,0 +1,153 @@
+"""`render`: prints the objects that a Component would apply, without a cluster."""
+
+from __future__ import annotations
+
+import asyncio
+import re
+import sys
+from argparse import ArgumentParser, ArgumentTypeError, Namespace
+from collections.abc import Iterator, Mapping
+from contextlib import aclosing
+from pathlib import Path
+from secrets import token_bytes
+
+import yaml
+
+from hooks.cli.operators import missing
+from hooks.clock import SystemClock
+from hooks.component.engine.faults import Faults
+from hooks.component.offline import Circumstances, Preview, prepare, read_manifests
+from hooks.component.render.fault import BadInput
+from hooks.component.render.pool import Pool
+from hooks.component.render.process import WorkerProcess
+from hooks.component.render.renderer import Renderer
+from hooks.meta.objects import Raw
+from hooks.meta.text import some_of
+
+KUBE_VERSION = "v1.36.0"
+
+
+def add_arguments(parser: ArgumentParser) -> None:
+    parser.add_argument(
+        "-f",
+        "--filename",
+        action="append",
+        required=True,
+        metavar="FILE",
+        help="YAML with the Component, its Secrets, its Blueprint, and objects for lookup; - is stdin; repeatable",
+    )
+    parser.add_argument("--files", type=Path, metavar="DIR", help="top folder of the source; default: the Blueprint")
+    parser.add_argument(
+        "--kube-version", type=_kube_version, default=KUBE_VERSION, metavar="VERSION", help="default: %(default)s"
+    )
+    parser.add_argument(
+        "--api-versions",
+        type=_api_versions,
+        action="extend",
+        default=[],
+        metavar="GROUP/VERSION[/KIND],...",
+        help="what the cluster serves in addition to the built-in kinds; repeatable",
+    )
+    parser.add_argument("--revision", type=_revision, default=1, metavar="N", help="above 1, it is an upgrade")
+
+
+def run(args: Namespace) -> int:
+    """Returns 0, 1 if the manifests have faults, or 2 if the input of the command has."""
+    if lacking := missing("component"):
+        _say(lacking)
+        return 2
+    try:
+        inputs = {name: sys.stdin.buffer.read() if name == "-" else Path(name).read_bytes() for name in args.filename}
+        files = Folder(args.files) if args.files else None
+        if files is not None and files.skipped:
+            _say(f"note: a source has only plain files, so these are left out: {some_of(files.skipped)}")
+        result = asyncio.run(_preview(inputs, files, args))
+    except (OSError, BadInput) as fault:
+        _say(f"cannot read {fault.filename}: {fault.strerror}" if isinstance(fault, OSError) else str(fault))
+        return 2
+    if isinstance(result, Faults):
+        _say(*result.texts)
+        return 1
+    _say(*(f"note: {note}" for note in result.notes))
+    if not result.objects:
+        _say("note: the source has no objects")
+    sys.stdout.buffer.write(as_yaml(result.objects).encode())
+    return 0
+
+
+async def _preview(inputs: Mapping[str, bytes], files: Folder | None, args: Namespace) -> Preview | Faults:
+    now = SystemClock().now()
+    # Somebody may apply the output. With a fixed seed, everybody would know its passwords.
+    circumstances = Circumstances(args.kube_version, args.api_versions, args.revision, token_bytes(32), now)
+    async with aclosing(Pool([WorkerProcess()])) as pool:
+        renderer = Renderer(pool)
+        given = [one for name, text in inputs.items() for one in await read_manifests(name, text, renderer, now)]
+        return await (await prepare(given, files, circumstances)).preview(renderer)
+
+
+class Folder(Mapping[str, bytes]):
+    """The plain files below a folder, without `.git`. Reads a file only when it is needed, and follows no link."""
+
+    def __init__(self, top: Path) -> None:
+        self.skipped: list[str] = []
+        self._paths = dict(self._walk(top, ""))
+
+    def _walk(self, folder: Path, prefix: str) -> Iterator[tuple[str, Path]]:
+        for path in sorted(folder.iterdir()):
+            if path.name == ".git":
+                continue
+            if path.is_symlink() or not (path.is_dir() or path.is_file()):
+                self.skipped.append(prefix + path.name)
+            elif path.is_dir():
+                yield from self._walk(path, f"{prefix}{path.name}/")
+            else:
+                yield prefix + path.name, path
+
+    def __getitem__(self, name: str) -> bytes:
+        return self._paths[name].read_bytes()
+
+    def __iter__(self) -> Iterator[str]:
+        return iter(self._paths)
+
+    def __len__(self) -> int:
+        return len(self._paths)
+
+
+class _Dumper(yaml.SafeDumper):
+    def text(self, value: str) -> yaml.ScalarNode:
+        """Quotes also what only Kubernetes takes for a number or a flag, such as 1e3, 0o7 and y."""
+        doubtful = re.search(r"\A(?:[-+]?[\d.][\w.+-]*|[-+]_.*|[yYnN])\Z|[\x85\u2028\u2029]", value)
+        style = '"' if doubtful else "|" if "\n" in value else None
+        return self.represent_scalar("tag:yaml.org,2002:str", value, style)
+
+
+_Dumper.add_representer(str, _Dumper.text)
+
+
+def as_yaml(objects: list[Raw]) -> str:
+    return yaml.dump_all(objects, Dumper=_Dumper, explicit_start=True, sort_keys=False, allow_unicode=True, width=2**30)
+
+
+def _say(*lines: str) -> None:
+    for line in lines:
+        print(f"render: {line}", file=sys.stderr)
+
+
+def _kube_version(text: str) -> str:
+    found = re.fullmatch(r"v?(\d+\.\d+)(\.\d+(?:[-+][\w.+-]+)?)?", text)
+    if found is None:
+        raise ArgumentTypeError(f"{text!r} is no version: write one such as {KUBE_VERSION}")
+    return f"v{found[1]}{found[2] or '.0'}"
+
+
+def _api_versions(text: str) -> list[str]:
+    for name in text.split(","):
+        if not re.fullmatch(r"(?:[a-z0-9.-]+/)?v[a-z0-9]+(?:/[A-Z][A-Za-z0-9]*)?", name):
+            raise ArgumentTypeError(f"{name!r} is no API version: write example.com/v1 or example.com/v1/Kind")
+    return text.split(",")
+
+
+def _revision(text: str) -> int:
+    if not re.fullmatch(r"[1-9]\d{0,8}", text):
+        raise ArgumentTypeError(f"{text!r} is no revision: write a whole number from 1")
+    return int(text)

@@ -1,0 +1,161 @@
+"""Expands `${name}` and its variants in a text, with the grammar of drone/envsubst 1.0.3.
+
+That library differs from a shell in many details. Existing manifests rely on them, so they are the same here.
+"""
+
+from __future__ import annotations
+
+import re
+from collections.abc import Mapping
+
+from hooks.component.render.fault import BadInput
+
+DEPTH = 50
+"""Levels of expressions inside expressions."""
+
+_ESCAPE = re.compile(r"\$\$|\\[\\/]")
+_TEXT, _SEARCHED, _REPLACEMENT = (
+    re.compile(rf"(?:{_ESCAPE.pattern}|(?!\$\{{){character})++", re.DOTALL) for character in (".", "[^/]", "[^}]")
+)
+_WORD = re.compile(r"(?:(?!\$\{)[^}])++")
+_OFFSET = re.compile(r"(?:(?!\$\{)[^:}])++")
+_NAME = re.compile(r"\w+")
+_OPERATOR = re.compile(r":[-=?+]?|=|[,^]{1,2}|/[/#%]?|##?|%%?")
+_DEFAULTS = frozenset({"=", ":=", ":-", ":?", ":+"})
+
+_MEMBER = r"(\\.|[^-\]\\])"
+_RANGE = re.compile(rf"{_MEMBER}(?:-{_MEMBER})?", re.DOTALL)
+_GLOB = re.compile(rf"\[(?P<negated>\^?+)(?P<set>(?:{_RANGE.pattern})+)\]|\\?.", re.DOTALL)
+
+
+def expand(text: str, variables: Mapping[str, str]) -> str:
+    """Returns the expanded text; unknown variables are empty. Raises BadInput, which quotes neither text nor values."""
+    if "$" not in text and "\\" not in text:
+        return text
+    return _Reader(text, variables).all()
+
+
+class _Reader:
+    def __init__(self, text: str, variables: Mapping[str, str]) -> None:
+        self._text = text
+        self._variables = variables
+        self._at = 0
+        self._open: list[int] = []
+
+    def all(self) -> str:
+        parts = []
+        while self._at < len(self._text):
+            parts.append(self._part(_TEXT, escapes=True))
+        return "".join(parts)
+
+    def _part(self, literal: re.Pattern[str], *, escapes: bool = False) -> str:
+        """Reads either one expression or one run of literal text."""
+        if not self._skip("${"):
+            text = self._need(literal, "is incomplete")
+            return _ESCAPE.sub(lambda found: found[0][1], text) if escapes else text
+        self._open.append(self._at)
+        if len(self._open) > DEPTH:
+            raise self._fault(f"has more than {DEPTH} levels")
+        value = self._expression()
+        if not self._skip("}"):
+            raise self._fault("has no } where it must end")
+        self._open.pop()
+        return value
+
+    def _expression(self) -> str:
+        length = self._skip("#")
+        value = self._variables.get(self._need(_NAME, "has no variable name"), "")
+        if length:
+            return str(len(value))
+        if self._ends():
+            return value
+        operator = self._need(_OPERATOR, "has neither } nor a known operator after the name")
+        if operator in _DEFAULTS:
+            default = []
+            while not self._ends():
+                default.append(self._part(_WORD))
+            return value or "".join(default)
+        if operator == ":":
+            return self._substring(value)
+        if operator[0] == "/":
+            return self._replaced(value, operator)
+        if operator[0] in "#%":
+            step = 1 if operator[0] == "#" else -1
+            return _trimmed(value[::step], self._part(_WORD)[::step], longest=len(operator) == 2)[::step]
+        return _cased(value, operator)
+
+    def _substring(self, value: str) -> str:
+        offset = self._part(_OFFSET)
+        length = self._part(_WORD) if self._skip_all(":") else str(len(value))
+        if not all(re.fullmatch(r"[-+]?[0-9]{1,18}", number) for number in (offset, length)):
+            return value
+        start = int(offset) if int(offset) >= 0 else max(0, len(value) + int(offset))
+        if start + int(length) < min(start, len(value)):
+            raise self._fault("has a negative length")
+        return value[start : start + int(length)]
+
+    def _replaced(self, value: str, operator: str) -> str:
+        old = self._part(_SEARCHED, escapes=True)
+        if not self._skip_all("/"):
+            raise self._fault("has no / before the replacement")
+        new = None if self._ends() else self._part(_REPLACEMENT, escapes=True)
+        if operator in {"/", "//"}:
+            return value.replace(old, new or "", 1 if operator == "/" else -1)
+        if new is None:
+            return value
+        if operator == "/#":
+            return new + value.removeprefix(old) if value.startswith(old) else value
+        return value.removesuffix(old) + new if value.endswith(old) else value
+
+    def _ends(self) -> bool:
+        return self._text.startswith("}", self._at)
+
+    def _skip(self, word: str) -> bool:
+        found = self._text.startswith(word, self._at)
+        if found:
+            self._at += len(word)
+        return found
+
+    def _skip_all(self, word: str) -> bool:
+        found = False
+        while self._skip(word):
+            found = True
+        return found
+
+    def _need(self, pattern: re.Pattern[str], otherwise: str) -> str:
+        found = pattern.match(self._text, self._at)
+        if found is None:
+            raise self._fault(otherwise)
+        self._at = found.end()
+        return found[0]
+
+    def _fault(self, problem: str) -> BadInput:
+        line = self._text.count("\n", 0, self._open[-1]) + 1
+        return BadInput(f"the ${{...}} in line {line} of the text {problem}")
+
+
+def _cased(value: str, operator: str) -> str:
+    if len(set(operator)) > 1:
+        return value
+    change = str.upper if operator[0] == "^" else str.lower
+    size = 1 if len(operator) == 1 else len(value)
+    # Go changes one letter into one letter: ß does not become SS.
+    return "".join(new if len(new := change(old)) == 1 else old for old in value[:size]) + value[size:]
+
+
+def _trimmed(value: str, glob: str, *, longest: bool) -> str:
+    """Removes a prefix of at least one character that matches the pattern."""
+    pattern = re.compile("".join(map(_as_regex, _GLOB.finditer(glob))), re.DOTALL)
+    sizes = range(len(value), 0, -1) if longest else range(1, len(value) + 1)
+    return next((value[size:] for size in sizes if pattern.fullmatch(value, 0, size)), value)
+
+
+def _as_regex(token: re.Match[str]) -> str:
+    """Translates one part of a pattern. A malformed part matches nothing."""
+    if token["set"] is None:
+        return {"*": ".*", "?": ".", "[": "(?!)", "\\": "(?!)"}.get(token[0], re.escape(token[0][-1]))
+    ranges = [(low[-1], (high or low)[-1]) for low, high in _RANGE.findall(token["set"])]
+    members = "".join(f"{re.escape(low)}-{re.escape(high)}" for low, high in ranges if low <= high)
+    if members:
+        return f"[{token['negated']}{members}]"
+    return "." if token["negated"] else "(?!)"

@@ -1,0 +1,196 @@
+"""The functions that templates have in addition to Helm's (docs/reference/component-operator/templates.md)."""
+
+from __future__ import annotations
+
+import json
+import operator
+import posixpath
+import re
+from base64 import b64encode
+from collections.abc import Callable, Mapping
+from functools import partial
+from ipaddress import IPv4Address
+from textwrap import indent
+from typing import Any
+
+from hooks.component.render.fault import BadInput
+from hooks.component.render.job import Reads, Unanswered
+from hooks.component.render.parser import Fault, parse
+
+Table = dict[str, Callable[..., Any]]
+_GLOB = {"**": ".*", "*": "[^/]*", "?": "[^/]", "{": "(?:", "}": ")", ",": "|"}
+
+
+def of_charts(reads: Reads) -> Table:
+    return _common(reads) | {"lookup": partial(_helm_lookup, reads)}
+
+
+def of_templates(reads: Reads, files: Mapping[str, bytes]) -> Table:
+    return _common(reads) | {
+        "component": lambda: _component(reads.ask("component")),
+        "kubernetesVersion": lambda: _version(reads.ask("version")),
+        "apiResources": lambda: reads.ask("resources"),
+        "listFiles": partial(_list_files, files),
+        "existsFile": lambda path: posixpath.normpath(path) in files,
+        "readFile": partial(_read_file, files),
+        "fromYaml": _from_yaml,
+        "fromYamlArray": partial(_array, _from_yaml),
+        "fromJsonArray": partial(_array, _from_json),
+    }
+
+
+def _common(reads: Reads) -> Table:
+    lookup, must, listed = (partial(function, reads) for function in (_lookup, _must_lookup, _lookup_list))
+    return {
+        "lookup": partial(_here, lookup),
+        "mustLookup": partial(_here, must),
+        "lookupList": partial(_here, listed),
+        "localLookup": partial(_here, lookup),
+        "mustLocalLookup": partial(_here, must),
+        "localLookupList": partial(_here, listed),
+        "lookupWithKubeConfig": partial(_there, lookup),
+        "mustLookupWithKubeConfig": partial(_there, must),
+        "lookupListWithKubeConfig": partial(_there, listed),
+        "mustFromYaml": _from_yaml,
+        "mustFromYamlArray": partial(_array, _from_yaml),
+        "mustFromJsonArray": partial(_array, _from_json),
+        "bitwiseShiftLeft": lambda by, number: _int64(_unsigned(number) << min(_unsigned(by), 64)),
+        "bitwiseShiftRight": lambda by, number: _int64(_unsigned(number) >> _unsigned(by)),
+        "bitwiseAnd": partial(_bitwise, operator.and_),
+        "bitwiseOr": partial(_bitwise, operator.or_),
+        "bitwiseXor": partial(_bitwise, operator.xor),
+        "parseIPv4Address": lambda text: int(IPv4Address(str(text))),
+        "formatIPv4Address": lambda number: str(IPv4Address(_unsigned(number))),
+    }
+
+
+def _here(read: Callable[..., Any], api_version: str, kind: str, namespace: str, which: str) -> Any:
+    return read(api_version, kind, namespace, which, "")
+
+
+def _there(read: Callable[..., Any], api_version: str, kind: str, namespace: str, which: str, kubeconfig: str) -> Any:
+    if not kubeconfig:
+        raise BadInput("the kubeconfig is empty")
+    return read(api_version, kind, namespace, which, kubeconfig)
+
+
+def _lookup(reads: Reads, *arguments: str) -> Any:
+    """Continues without an answer, so that the hooks get the later questions of this render at the same time."""
+    try:
+        return reads.ask("object", *arguments) or {}
+    except Unanswered:
+        return {}
+
+
+def _must_lookup(reads: Reads, api_version: str, kind: str, namespace: str, name: str, kubeconfig: str) -> Any:
+    found = reads.ask("object", api_version, kind, namespace, name, kubeconfig)
+    if not found:
+        raise BadInput(f"{kind} {posixpath.join(namespace, name)} does not exist")
+    return found
+
+
+def _lookup_list(reads: Reads, *arguments: str) -> Any:
+    try:
+        return reads.ask("list", *arguments)
+    except Unanswered:
+        return []
+
+
+def _helm_lookup(reads: Reads, api_version: str, kind: str, namespace: str, name: str) -> Any:
+    """Returns a list for an empty name, and nothing for an unknown kind of a known API, as Helm does."""
+    served = api_versions(reads)
+    if api_version in served and f"{api_version}/{kind}" not in served:
+        return {}
+    if name:
+        return _lookup(reads, api_version, kind, namespace, name, "")
+    items = _lookup_list(reads, api_version, kind, namespace, "", "")
+    return {"apiVersion": api_version, "kind": f"{kind}List", "items": items}
+
+
+def api_versions(reads: Reads) -> list[str]:
+    """Returns what the cluster serves, in the forms `apps/v1` and `apps/v1/Deployment`."""
+    groups = reads.ask("resources")
+    kinds = [f"{group['GroupVersion']}/{one['Kind']}" for group in groups for one in group["APIResources"]]
+    return [*(group["GroupVersion"] for group in groups), *kinds]
+
+
+def _version(info: dict[str, Any]) -> Any:
+    return {**_go_names(info), "String": info["gitVersion"]}
+
+
+def _component(raw: dict[str, Any]) -> Any:
+    """Returns the Component with the field names of its Go type, which embeds the metadata."""
+    named = _go_names(raw)
+    meta = named.pop("Metadata")
+    return {**named, **meta, "ObjectMeta": meta}
+
+
+def _go_names(value: Any) -> Any:
+    if isinstance(value, list):
+        return [_go_names(item) for item in value]
+    if not isinstance(value, dict):
+        return value
+    special, maps = {"uid": "UID", "apiVersion": "APIVersion"}, ("labels", "annotations", "values", "substitute")
+    return {
+        special.get(key, key[:1].upper() + key[1:]): item if key in maps else _go_names(item)
+        for key, item in value.items()
+    }
+
+
+def _list_files(files: Mapping[str, bytes], pattern: str) -> list[str]:
+    def translated(part: str) -> str:
+        return part.replace("[!", "[^") if part.startswith("[") else _GLOB.get(part, re.escape(part[-1]))
+
+    try:
+        wanted = re.compile("".join(map(translated, re.findall(r"\*\*|\[[^\]]+\]|\\?.", pattern))))
+    except re.error:
+        raise BadInput(f'"{pattern}" is no valid pattern') from None
+    return sorted(filter(wanted.fullmatch, files))
+
+
+def _read_file(files: Mapping[str, bytes], path: str) -> str:
+    content = files.get(posixpath.normpath(path))
+    if content is None:
+        raise BadInput(f'the file "{path}" is neither in this folder nor in includedFiles')
+    return b64encode(content).decode()
+
+
+def _from_yaml(text: str) -> Any:
+    """Reads any YAML value. The parser reads only maps, so the text is put below a key."""
+    first = re.split(r"(?m)^---(?=\s|\Z)", re.sub(r"\A(?:\s|#.*)*+---(?=\s|\Z)", "", text))[0]
+    found = parse("value:\n" + indent(first, " ", lambda _: True))
+    if isinstance(found, Fault):
+        raise BadInput(f"the text is no valid YAML: {found.text}")
+    return _with_floats(found["value"])
+
+
+def _from_json(text: str) -> Any:
+    return json.loads(text, parse_int=float, parse_constant=int)  # `int` refuses NaN and Infinity
+
+
+def _with_floats(value: Any) -> Any:
+    """Makes all numbers floats, as in the values. Go refuses to compare a float with an integer."""
+    return _from_json(json.dumps(value))
+
+
+def _array(read: Callable[[str], Any], text: str) -> Any:
+    found = read(text)
+    if not isinstance(found, list | None):
+        raise BadInput("the text is no list")
+    return found or []
+
+
+def _bitwise(combine: Callable[[int, int], int], *numbers: Any) -> int:
+    first, *rest = map(_unsigned, numbers)
+    for number in rest:
+        first = combine(first, number)
+    return _int64(first)
+
+
+def _unsigned(value: Any) -> int:
+    return (int(value, 0) if isinstance(value, str) else int(value)) % 2**64
+
+
+def _int64(number: int) -> int:
+    """Returns the lowest 64 bits as a signed number, because the engine reads larger numbers as floats."""
+    return (number + 2**63) % 2**64 - 2**63

@@ -1,0 +1,67 @@
+"""The input of one render. The same job always has the same result, because the worker reads nothing else."""
+
+from __future__ import annotations
+
+from typing import Any, NamedTuple
+
+from hooks.component.render.fault import BadInput
+
+Question = tuple[str, ...]
+"""What only the hooks know: a subject such as `object` or `version`, and its arguments."""
+Answer = tuple[Any, str]
+"""The value, or None and why there is none."""
+TRACE_FILE = "place"
+
+
+class Job(NamedTuple):
+    """All fields have built-in types, so that `marshal` can send them."""
+
+    folder: str
+    """`spec.path` in its normal form; empty for the top folder."""
+    files: dict[str, bytes]
+    """The files below that folder, by their path in the source."""
+    name: str
+    namespace: str
+    revision: int
+    digest: str
+    created: float
+    """When the Component was created, in Unix time like the next two fields."""
+    revised: float
+    now: float
+    values_from: tuple[tuple[str, bytes], ...]
+    """The origin and the YAML text of each entry of `spec.valuesFrom`."""
+    values: Any
+    keys: dict[str, bytes] | None
+    """The keys for encrypted files; None without `spec.decryption`."""
+    variables: dict[str, str]
+    changes: dict[str, Any]
+    """`patches` and `images` of `spec.postBuild`, if they are set."""
+    answers: dict[Question, Answer]
+    trace: bool = False
+    """Templates write where they are to `TRACE_FILE` in the scratch folder. That is slow."""
+
+
+class Unanswered(BadInput):
+    """The job does not contain the answer. The hooks add it, and send the job again."""
+
+
+class Reads:
+    """Records what the result of a job depends on, so that the hooks know how long they can keep it."""
+
+    def __init__(self, answers: dict[Question, Answer]) -> None:
+        self._answers = answers
+        self.questions: dict[Question, None] = {}
+        self.expires: float | None = None
+
+    def ask(self, *question: str) -> Any:
+        """Returns the answer of the hooks."""
+        self.questions[question] = None
+        if question not in self._answers:
+            raise Unanswered(question[0])
+        value, error = self._answers[question]
+        if error:
+            raise BadInput(error)
+        return value
+
+    def valid_until(self, time: float) -> None:
+        self.expires = min(time, self.expires or time)

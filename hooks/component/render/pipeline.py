@@ -1,0 +1,57 @@
+"""One render, from the job to the reply: decrypt, render the chart or the templates, substitute, patch."""
+
+from __future__ import annotations
+
+import json
+import marshal
+import posixpath
+from collections.abc import Mapping
+from typing import Any
+
+from hooks.component.render import kustomize, sops
+from hooks.component.render.charts import CHART, render_chart
+from hooks.component.render.engine import Engine
+from hooks.component.render.fault import BadInput
+from hooks.component.render.frames import REPLY_BYTES
+from hooks.component.render.job import Job, Reads
+from hooks.component.render.substitution import substitute
+from hooks.component.render.templates import Templates
+from hooks.component.render.values import given_values
+
+LONGEST = 2000
+"""Characters of a fault."""
+
+
+def answer(request: bytes, engine: Engine) -> bytes:
+    """Returns the objects or the fault as JSON, with the questions that the result depends on."""
+    job = Job(*marshal.loads(request))  # noqa: S302 - the hooks wrote it
+    reads = Reads(job.answers)
+
+    def reply(**result: Any) -> bytes:
+        return json.dumps({**result, "questions": list(reads.questions), "expires": reads.expires}).encode()
+
+    try:
+        whole = reply(objects=_objects(job, reads, engine))
+    except BadInput as fault:
+        return reply(fault=str(fault)[:LONGEST])
+    if len(whole) > REPLY_BYTES:
+        size = f"the objects have {len(whole) / 2**20:.0f} MiB as JSON, and a Component can have {REPLY_BYTES >> 20}"
+        return reply(fault=f"{size}; divide them among several Components")
+    return whole
+
+
+def _objects(job: Job, reads: Reads, engine: Engine) -> list[dict[str, Any]]:
+    def decrypted(files: Mapping[str, bytes]) -> dict[str, bytes]:
+        return dict(files) if job.keys is None else sops.decrypt(files, job.keys)
+
+    job, values = job._replace(files=decrypted(job.files)), given_values(job)
+    if posixpath.join(job.folder, CHART) in job.files:
+        objects = render_chart(job, values, reads, engine)
+    else:
+        templates = Templates(job, reads, engine, lambda path: decrypted(reads.ask("files", path)))
+        objects = kustomize.build(templates.render(job.folder, job.files, values), job.folder)
+    for item in objects:
+        match item:
+            case {"kind": "Secret" | "ConfigMap" as kind, "metadata": {"name": name}, "sops": _}:
+                raise BadInput(f"{kind} {name} is still encrypted with SOPS: set spec.decryption")
+    return kustomize.patched(substitute(objects, job.variables), job.changes)

@@ -1,0 +1,53 @@
+"""Random bytes and primes that follow from a secret seed."""
+
+from __future__ import annotations
+
+from functools import cache, lru_cache
+from hashlib import shake_256
+from itertools import compress, count
+from math import isqrt
+
+EXPONENT = 65537
+_WINDOW = 8192
+_SIEVE = 2**18
+
+
+class Stream:
+    def __init__(self, seed: bytes) -> None:
+        self._seed = seed
+        self._reads = count()
+
+    def read(self, length: int) -> bytes:
+        if length < 0:
+            raise ValueError("the length must not be negative")
+        return shake_256(self._seed + next(self._reads).to_bytes(8)).digest(length)
+
+    def below(self, limit: int) -> int:
+        """Returns a number from 0 up to the limit. With 128 more bits than needed, the bias is negligible."""
+        return int.from_bytes(self.read(limit.bit_length() // 8 + 17)) % limit
+
+    def prime(self, bits: int) -> int:
+        """Returns a prime for an RSA key of twice as many bits. OpenSSL cannot generate one from a seed."""
+        return _next_prime(self.below(2**bits) | 3 << (bits - 2))
+
+
+@lru_cache(256)
+def _next_prime(start: int) -> int:
+    """One Fermat test is enough for a random number of this size. OpenSSL checks the finished key again."""
+    while True:
+        open_ = bytearray([1]) * _WINDOW
+        for small in _small_primes():
+            first = -start % small
+            open_[first::small] = bytes(len(range(first, _WINDOW, small)))
+        for number in compress(count(start), open_):
+            if number % EXPONENT != 1 and pow(2, number - 1, number) == 1:
+                return number
+        start += _WINDOW
+
+
+@cache
+def _small_primes() -> tuple[int, ...]:
+    prime = bytearray([0, 0]) + bytearray([1]) * (_SIEVE - 2)
+    for number in range(2, isqrt(_SIEVE)):
+        prime[number * number :: number] = bytes(len(range(number * number, _SIEVE, number)))
+    return tuple(compress(count(), prime))

@@ -1,0 +1,105 @@
+"""Replaces the variables of `spec.postBuild` in rendered objects.
+
+Each key and text is expanded on its own, so the value of a variable cannot reach beyond its field.
+"""
+
+from __future__ import annotations
+
+import re
+from collections.abc import Mapping
+from typing import TYPE_CHECKING, Any
+
+from hooks.component.model.names import DISABLE_SUBSTITUTION
+from hooks.component.render.envsubst import expand
+from hooks.component.render.fault import BadInput
+from hooks.component.render.parser import Fault, parse
+
+if TYPE_CHECKING:
+    from hooks.meta.objects import Raw  # pydantic would double the worker's start time
+
+Path = tuple[str | int, ...]
+
+_TEXTS = frozenset({"name", "namespace", "image"})
+_MAPS_OF_TEXTS = frozenset({"labels", "annotations", "selector", "matchLabels", "nodeSelector"})
+_LISTS_OF_TEXTS = frozenset({"args", "command"})
+
+_NEEDS_QUOTES = re.compile(r"""\A[\s\[\]{},#&*!|>'"%@`]|\n|: | #|[: ]\Z""")
+"""Texts that YAML can only write in quotes or as a block. They stay texts, whatever is put into them."""
+_ONE_VALUE = re.compile(r"""[-+.\w~]*|\[.*\]|\{.*\}|"([^"\\]|\\.)*"|'([^']|'')*'""")
+
+
+def substitute(objects: list[Raw], variables: Mapping[str, str]) -> list[Raw]:
+    """Returns the objects with all expressions expanded, or unchanged if there is no variable. Raises BadInput."""
+    if not variables:
+        return objects
+    return [obj if _opted_out(obj) else _Walk(obj, variables).value(obj, ()) for obj in objects]
+
+
+def _opted_out(obj: Raw) -> bool:
+    return bool(_field(obj, "metadata", "annotations", DISABLE_SUBSTITUTION) == "true")
+
+
+def _field(value: Any, *path: str) -> Any:
+    for key in path:
+        value = value.get(key) if isinstance(value, dict) else None
+    return value
+
+
+class _Walk:
+    """Paths and names are those before the substitution, so that no message contains the value of a variable."""
+
+    def __init__(self, obj: Raw, variables: Mapping[str, str]) -> None:
+        self._kind = obj.get("kind")
+        self._name = _field(obj, "metadata", "name")
+        self._variables = variables
+
+    def value(self, value: Any, path: Path) -> Any:
+        if isinstance(value, dict):
+            new = {self._text(key, (*path, key)): self.value(item, (*path, key)) for key, item in value.items()}
+            if len(new) < len(value):
+                raise self._fault(path, "two keys are equal after the substitution; change a key or its variable")
+            return new
+        if isinstance(value, list):
+            return [self.value(item, (*path, index)) for index, item in enumerate(value)]
+        if not isinstance(value, str):
+            return value
+        text = self._text(value, path)
+        if "${" not in value or _NEEDS_QUOTES.search(value) or self._only_text_fits(path):
+            return text
+        typed = _typed(text)
+        # `args: ${LIST}` may become a list, but `command: ${WORD}` is never a number.
+        return text if path[-1] in _LISTS_OF_TEXTS | _MAPS_OF_TEXTS and isinstance(typed, int | float) else typed
+
+    def _only_text_fits(self, path: Path) -> bool:
+        match path:
+            case ("data" | "stringData" | "binaryData", _) if self._kind in ("ConfigMap", "Secret"):
+                return True
+            case (*_, "env", int(), "value") | (*_, "matchExpressions", int(), "values", int()):
+                return True
+            case (*_, "selector", "matchLabels" | "matchExpressions"):
+                return False
+            case (*_, parent, int()):
+                return parent in _LISTS_OF_TEXTS
+            case (*_, parent, str(key)):
+                return parent in _MAPS_OF_TEXTS or key in _TEXTS or key.endswith("Name")
+        return False
+
+    def _text(self, text: str, path: Path) -> str:
+        try:
+            return expand(text, self._variables)
+        except BadInput as fault:
+            advice = f'correct it, write $${{ for a literal ${{, or set the annotation {DISABLE_SUBSTITUTION}: "true"'
+            raise self._fault(path, f"{fault}; {advice}") from None
+
+    def _fault(self, path: Path, problem: str) -> BadInput:
+        field = "".join(f"[{step}]" if isinstance(step, int) else f".{step}" for step in path).removeprefix(".")
+        return BadInput(f"spec.postBuild: {self._kind} {self._name}, {field or 'top level'}: {problem}")
+
+
+def _typed(text: str) -> Any:
+    """Reads the text as YAML if it is exactly one value on one line."""
+    line = text.strip(" \r\n")
+    if not line.isprintable() or not _ONE_VALUE.fullmatch(line):
+        return text
+    read = parse(f"value: {line}")
+    return text if isinstance(read, Fault) or read["value"] == line else read["value"]

@@ -1,0 +1,119 @@
+"""Renders the files of a folder that is no chart as Go templates, as its `.component-config.yaml` says."""
+
+from __future__ import annotations
+
+import json
+import posixpath
+from collections.abc import Callable, Mapping
+from typing import Any, NamedTuple
+
+from hooks.component.render.dialect import Dialect
+from hooks.component.render.documents import read_map
+from hooks.component.render.engine import Engine
+from hooks.component.render.fault import BadInput
+from hooks.component.render.files import as_bytes, as_text, below, contains, not_ignored, resolved
+from hooks.component.render.job import Job, Reads
+from hooks.component.render.kustomize import with_kustomization
+from hooks.component.render.rewrite import DELIMITERS
+from hooks.component.render.values import merged
+
+CONFIG = ".component-config.yaml"
+IGNORE = ".component-ignore"
+LARGEST = 5 * 2**20
+"""The engine refuses larger files, so plain ones cannot be included."""
+
+_SETTINGS = {
+    "templateSuffix": str,
+    "leftTemplateDelimiter": str,
+    "rightTemplateDelimiter": str,
+    "includedFiles": list,
+    "includedKustomizations": list,
+    "values": dict,
+}
+_WORDS = {str: "a text", list: "a list of paths", dict: "an object"}
+
+
+class Templates(NamedTuple):
+    """`load` returns a file or the files of a folder outside `spec.path`, by their path in the source."""
+
+    job: Job
+    reads: Reads
+    engine: Engine
+    load: Callable[[str], Mapping[str, bytes]]
+
+    def render(
+        self, folder: str, files: Mapping[str, bytes], values: dict[str, Any], parents: tuple[str, ...] = ()
+    ) -> dict[str, bytes]:
+        """Returns the rendered files of a folder and of the kustomizations that it includes."""
+        own, where = below(files, folder), posixpath.join(folder, CONFIG)
+        config = _read_config(where, own.get(CONFIG, b""))
+        readable = dict(own)
+        tree: dict[str, bytes] = {}
+        for path in config.get("includedFiles", ()):
+            _, found = self._included(folder, path, f'{where}: "{path}" in includedFiles', ())
+            readable |= {posixpath.relpath(f"/{name}", f"/{folder}"): content for name, content in found.items()}
+        for path in config.get("includedKustomizations", ()):
+            inside = (*parents, folder)
+            other, found = self._included(folder, path, f'{where}: "{path}" in includedKustomizations', inside)
+            tree |= with_kustomization(self.render(other, found, values, inside), other)
+        used = {
+            name: own[name] for name in not_ignored(own, IGNORE) if posixpath.basename(name) not in (CONFIG, IGNORE)
+        }
+        rendered = self._expand(folder, used, readable, config, merged(config.get("values", {}), values))
+        return tree | {posixpath.join(folder, name): content for name, content in rendered.items()}
+
+    def _included(self, folder: str, path: Any, what: str, parents: tuple[str, ...]) -> tuple[str, Mapping[str, bytes]]:
+        target = resolved(folder, str(path))
+        if target is None:
+            raise BadInput(f"{what} leads out of the source: name a path inside it")
+        for parent in parents:
+            if contains(parent, target) or contains(target, parent):
+                raise BadInput(f'{what} overlaps with "{parent or "."}", which includes it: remove this cycle')
+        found = self.load(target)
+        if not found:
+            raise BadInput(f"{what} does not exist in the source")
+        return target, found
+
+    def _expand(
+        self,
+        folder: str,
+        files: dict[str, bytes],
+        readable: Mapping[str, bytes],
+        config: dict[str, Any],
+        values: dict[str, Any],
+    ) -> dict[str, bytes]:
+        """Renders the templates among the files, as the partials of a chart. Plain files need no engine."""
+        suffix = config.get("templateSuffix", "")
+        left = config.get("leftTemplateDelimiter", DELIMITERS[0])
+        names = [name for name, content in files.items() if name.endswith(suffix) and b"\0" not in content]
+        names = [name for name in names if len(files[name]) <= LARGEST or left.encode() in files[name]]
+        active = {number: name for number, name in enumerate(names) if left.encode() in files[name]}
+        if active:
+            right = config.get("rightTemplateDelimiter", DELIMITERS[1])
+            dialect = Dialect(self.job, self.reads, readable, (left, right))
+            chart, origins = (
+                {"Chart.yaml": "{apiVersion: v2, name: folder, version: 1.0.0}", "templates/_names": ""},
+                {},
+            )
+            for number, name in enumerate(names):
+                partial, quoted = f"templates/_{number}", json.dumps(name, ensure_ascii=False)
+                origins[partial] = posixpath.join(folder, name)
+                path = posixpath.relpath(f"/{origins[partial]}", f"/{self.job.folder}")  # stays if the folder moves
+                chart[partial] = dialect.rewrite(path, as_text(files[name]), origins[partial])
+                chart["templates/_names"] += f'{{{{define {quoted}}}}}{{{{template "folder/{partial}" .}}}}{{{{end}}}}'
+                if number in active:
+                    chart[f"templates/{number}"] = f'{{{{template "folder/{partial}" .Values.AsMap}}}}'
+            packed = {path: as_bytes(text) for path, text in chart.items()}
+            texts = self.engine.render(packed, values, {}, dialect, origins.get)
+            files = files | {name: as_bytes(texts[f"templates/{number}"]) for number, name in active.items()}
+        return {name.removesuffix(suffix): content for name, content in files.items()}
+
+
+def _read_config(where: str, content: bytes) -> dict[str, Any]:
+    config = {name: value for name, value in read_map(where, content).items() if value}
+    for name, value in config.items():
+        if name not in _SETTINGS:
+            raise BadInput(f'{where}: the field "{name}" is unknown; the fields are {", ".join(_SETTINGS)}')
+        if not isinstance(value, _SETTINGS[name]):
+            raise BadInput(f"{where}: {name} must be {_WORDS[_SETTINGS[name]]}")
+    return config

@@ -1,0 +1,25 @@
+"""Merges the values for charts and templates."""
+
+from __future__ import annotations
+
+from typing import Any
+
+from hooks.component.render.documents import read_map
+from hooks.component.render.fault import BadInput
+from hooks.component.render.job import Job
+
+
+def given_values(job: Job) -> dict[str, Any]:
+    """Returns the entries of `spec.valuesFrom` in their order, with `spec.values` on top."""
+    if not isinstance(job.values, dict | None):
+        raise BadInput("spec.values must be an object with names and values")
+    values: dict[str, Any] = {}
+    for origin, content in job.values_from:
+        values = merged(values, read_map(origin, content, secret=True))
+    return merged(values, job.values or {})
+
+
+def merged(base: dict[str, Any], top: dict[str, Any]) -> dict[str, Any]:
+    """Merges maps at all levels. Any other value in `top` replaces that in `base`, also a list."""
+    both = {key for key, value in top.items() if isinstance(value, dict) and isinstance(base.get(key), dict)}
+    return base | top | {key: merged(base[key], top[key]) for key in both}

@@ -1,0 +1,57 @@
+"""Renders in a real worker process, in real time. Each time is a median, and includes all rounds of questions."""
+
+from __future__ import annotations
+
+import time
+from contextlib import aclosing
+from statistics import median
+
+from hooks.cli.demo.component import CHART
+from hooks.cli.render import Folder
+from hooks.component.offline import Files
+from hooks.component.render.pool import Pool
+from hooks.component.render.process import WorkerProcess
+from hooks.component.render.renderer import Renderer
+from tests.bench.figures import Figure
+from tests.support.offline import offline
+
+TIMES = 7
+PLAIN = "---\napiVersion: v1\nkind: ConfigMap\nmetadata:\n  name: config-{0}\ndata:\n  key: value-{0}\n"
+
+
+async def rendering() -> list[Figure]:
+    small = dict(Folder(CHART))
+    web = small["templates/web.yaml"]
+    large = {name: small[name] for name in ("Chart.yaml", "values.yaml", "templates/_helpers.tpl")}
+    large |= {f"templates/{number}.yaml": web.replace(b"web", b"web-%d" % number) for number in range(100)}
+    plain = {"all.yaml": "".join(map(PLAIN.format, range(1000)))}
+    worker = WorkerProcess()
+    async with aclosing(Pool([worker])) as pool:
+        return [
+            await _timed("render_worker_start", pool, {"one.yaml": PLAIN.format(0)}, 1, cold=True),
+            Figure("render_worker_memory", worker.memory() / 1e6, "megabytes"),
+            await _timed("render_small_chart", pool, small, 6),
+            await _timed("render_100_templates", pool, large, 200),
+            await _timed("render_1000_documents", pool, plain, 1000),
+            Figure("render_worker_memory_afterwards", worker.memory() / 1e6, "megabytes"),
+            await _at_rest(pool, small),
+        ]
+
+
+async def _timed(name: str, pool: Pool, files: Files, objects: int, cold: bool = False) -> Figure:
+    component, seconds = await offline(files), []
+    for _ in range(TIMES):
+        if cold:
+            await pool.aclose()
+        began = time.monotonic()
+        result = await component.render(Renderer(pool))  # a new one has nothing in its cache
+        seconds.append(time.monotonic() - began)
+        assert len(result.objects) == objects, result.fault
+    return Figure(name, 1000 * median(seconds), "milliseconds")
+
+
+async def _at_rest(pool: Pool, files: Files) -> Figure:
+    component, renderer = await offline(files), Renderer(pool)
+    for _ in range(1 + TIMES):
+        await component.render(renderer)
+    return Figure("render_pass_at_rest", (renderer.renders - 1) / TIMES, "renders")

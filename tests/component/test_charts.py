@@ -1,0 +1,219 @@
+"""Components that install Helm charts."""
+
+from __future__ import annotations
+
+import asyncio
+from base64 import b64decode
+from itertools import cycle
+
+import pytest
+import yaml
+from cryptography import x509
+
+from hooks.component.model.names import APPLY_ORDER
+from tests.support.component_app import deployment, job, manifest
+from tests.support.component_scenarios_rendering import capabilities, until_text
+from tests.support.component_user import config_map, secret
+from tests.support.rendering import chart, showing
+from tests.support.running_components import HOOKS, running_components, running_user
+
+
+def helm(text: str, **annotations: str) -> str:
+    """Adds Helm's annotations to a manifest."""
+    item = yaml.safe_load(text)
+    item["metadata"]["annotations"] |= {f"helm.sh/{key.replace('_', '-')}": one for key, one in annotations.items()}
+    return yaml.safe_dump(item)
+
+
+def in_wave(kind: str, wave: int) -> dict:
+    patch = {"apiVersion": "v1", "kind": kind, "metadata": {"name": "any", "annotations": {APPLY_ORDER: str(wave)}}}
+    return {"target": {"kind": kind}, "patch": yaml.safe_dump(patch)}
+
+
+async def test_cs_22_only_a_folder_with_chart_yaml_is_a_chart() -> None:
+    files = chart(a=showing('hasKey . "Release"'))
+    async with running_user() as user:
+        await user.deploy_files(files)
+        await until_text(user, "true")
+        del files["Chart.yaml"]
+        await user.deploy_files(files)
+        await until_text(user, "false")
+
+
+async def test_cs_23_values_are_merged_in_their_order() -> None:
+    files = chart(a=showing(".Values.m")) | {"values.yaml": "m: {a: 0, b: 0, c: 0, d: 0, l: [0]}"}
+    async with running_user() as user:
+        await user.apply(secret("a", values="m: {b: 1, c: 1, d: 1, l: [1, 1]}"))
+        await user.apply(secret("b", values="m: {c: 2, d: 2, l: [2]}"))
+        await user.deploy_files(files, valuesFrom=[{"name": "a"}, {"name": "b"}], values={"m": {"d": 3}})
+        await until_text(user, "map[a:0 b:1 c:2 d:3 l:[2]]")
+
+
+async def test_cs_24_cs_25_the_first_usual_key_counts_and_a_change_is_rendered() -> None:
+    async with running_user() as user:
+        await user.deploy_files(chart(a=showing(".Values.key")), valuesFrom=[{"name": "a"}], requeueInterval="30s")
+        data = {}
+        for key in ("values.yml", "values.yaml", "values"):
+            data[key] = f"key: {key}"
+            await user.apply(secret("a", **data))
+            await until_text(user, key, within=35)
+        await user.until_ready(3)
+
+
+async def test_cs_26_the_release_follows_the_revision() -> None:
+    files = chart(a=showing("cat .Release.Name .Release.Revision .Release.IsInstall .Release.IsUpgrade now.Hour"))
+    async with running_user() as user:
+        await user.deploy_files(files)
+        await asyncio.sleep(3600)
+        await until_text(user, "app 1 true false 8")
+        await user.deploy_files(files, name="shop")
+        await until_text(user, "shop 2 false true 9")
+
+
+async def test_cs_27_capabilities_are_those_of_the_cluster() -> None:
+    async with running_user() as user:
+        await capabilities(user)
+
+
+async def test_cs_28_only_a_patch_may_add_annotations_of_the_operator() -> None:
+    async with running_user() as user:
+        await user.deploy_files(chart(a=config_map("a", apply_order=3)))
+        await user.until_shown("Error", f"ConfigMap a: a chart must not set the annotation {APPLY_ORDER}")
+        await user.deploy_files(chart(a=config_map("a")), postBuild={"patches": [in_wave("ConfigMap", 3)]})
+        await user.until_shown("Ready")
+        assert (await user.item("a"))["applyOrder"] == 3
+
+
+async def test_cs_29_a_post_install_hook_runs_once() -> None:
+    hook = helm(
+        job("hook", ready_after="5s"), hook="post-install", hook_weight="5", hook_delete_policy="hook-succeeded"
+    )
+    files = chart(hook=hook, web=deployment("web"))
+    async with running_components() as cluster:
+        user = cluster.user()
+        await user.deploy_files(files)
+        await user.until_shown("Processing", "web")
+        assert await user.get("Job", "hook") is None
+        await user.run_deployment("web")
+        await user.until_live("Job", "hook")
+        await user.until_ready()
+        item = await user.item("hook")
+        assert (item["phase"], item["applyOrder"], await user.get("Job", "hook")) == ("Completed", 106, None)
+        cluster.requests.clear()
+        await user.deploy_files(files, values={"new": True})
+        await user.until_ready(2)
+        assert not [path for method, path in cluster.requests if method != "GET" and "/jobs" in path]
+
+
+@pytest.mark.parametrize(
+    ("annotations", "text"),
+    [
+        ({"hook": "pre-delete"}, 'the operator does not support "pre-delete"'),
+        ({"hook": "pre-install", "hook_delete_policy": "hook-failed"}, 'the operator does not support "hook-failed"'),
+        ({"hook": "pre-install", "hook_weight": "101"}, 'helm.sh/hook-weight is "101"'),
+    ],
+)
+async def test_cs_30_some_hooks_are_refused_and_tests_are_left_out(annotations: dict, text: str) -> None:
+    async with running_user() as user:
+        await user.deploy_files(chart(a=config_map("a"), test=helm(job("test"), hook="test")))
+        await user.until_ready()
+        await user.deploy_files(chart(hook=helm(job("hook"), **annotations)))
+        await user.until_shown("Error", f"Job hook: {text}")
+        assert [item["name"] for item in (await user.status())["inventory"]] == ["a"]
+        assert await user.get("ConfigMap", "a")
+
+
+async def test_cs_31_a_pre_upgrade_hook_runs_before_each_upgrade() -> None:
+    files = chart(hook=helm(job("hook", ready_after="5s"), hook="pre-upgrade"), a=showing(".Release.Revision"))
+    async with running_user() as user:
+        await user.deploy_files(files)
+        await user.until_ready()
+        assert await user.get("Job", "hook") is None
+        ran = set()
+        for revision in (2, 3):
+            await user.deploy_files(files, values={"revision": revision})
+            await user.until_live("Job", "hook", lambda live: live["metadata"]["uid"] not in ran)
+            await until_text(user, str(revision - 1), within=0)
+            await user.until_ready(revision)
+            ran.add((await user.live("Job", "hook"))["metadata"]["uid"])
+
+
+async def test_cs_32_kept_objects_stay() -> None:
+    spec = {"accessModes": ["ReadWriteOnce"], "resources": {"requests": {"storage": "1Gi"}}}
+    claims = {name: helm(manifest("PersistentVolumeClaim", name, spec=spec), resource_policy="keep") for name in "ab"}
+    async with running_user() as user:
+        await user.deploy_files(chart(**claims))
+        await user.until_ready()
+        assert (await user.item("a"))["deletePolicy"] == "Orphan"
+        await user.deploy_files(chart(a=claims["a"]))
+        await user.until_ready(2)
+        await user.remove()
+        assert all([await user.get("PersistentVolumeClaim", name) for name in claims])
+
+
+CERTIFICATES = """{{ $ca := genCA "ca" 1 }}
+apiVersion: v1
+kind: Secret
+metadata: {name: tls}
+data: {tls.crt: {{ (genSignedCert "web" nil (list "web") 1 $ca).Cert | b64enc }}, password: {{ randBytes 12 | quote }} }
+---
+apiVersion: admissionregistration.k8s.io/v1
+kind: ValidatingWebhookConfiguration
+metadata: {name: web}
+webhooks: [{name: web.example.org, clientConfig: {caBundle: {{ $ca.Cert | b64enc }} } }]
+"""
+
+
+@pytest.mark.sweep
+async def test_generated_certificates_agree_across_waves_replicas_and_revisions() -> None:
+    files = chart(tls=CERTIFICATES, web=deployment("web"))
+    spec = {"postBuild": {"patches": [in_wave("Secret", -1), in_wave("ValidatingWebhookConfiguration", 1)]}}
+    async with running_components() as cluster:
+        user = cluster.user()
+
+        def take_turns(*replicas) -> None:
+            turn = cycle(replicas)
+            cluster.net.hosts[HOOKS] = lambda *call: next(turn).app(*call)
+
+        async def agreeing() -> dict:
+            data = (await user.live("Secret", "tls"))["data"]
+            bundle = (await user.live("ValidatingWebhookConfiguration", "web"))["webhooks"][0]["clientConfig"]
+            leaf, ca = (x509.load_pem_x509_certificate(b64decode(pem)) for pem in (data["tls.crt"], bundle["caBundle"]))
+            leaf.verify_directly_issued_by(ca)
+            return data
+
+        second = cluster.start_hooks()
+        take_turns(cluster.operator, second)
+        await user.deploy_files(files, requeueInterval="10s", **spec)
+        await user.until_live("Deployment", "web")
+        await cluster.restart_hooks()
+        take_turns(cluster.operator, second)
+        await user.run_deployment("web")
+        await user.until_ready()
+        first = await agreeing()
+
+        await asyncio.sleep(1)
+        cluster.requests.clear()
+        await asyncio.sleep(120)
+        assert sum(path.endswith("/components/app") for _, path in cluster.requests) >= 10
+        assert {method for method, _ in cluster.requests} == {"GET"}
+        assert b"component_renders_total 1.0" in second.telemetry.metrics.page()
+        assert second.health.report(draining=False)[1]["peers"]["render"]["workers"] == 1
+
+        await user.deploy_files(files, **spec)
+        await user.until_ready(2)
+        assert await agreeing() == first
+        await asyncio.sleep(16.2 * 3600)
+        renewed = await agreeing()
+        assert (renewed["password"], renewed["tls.crt"] == first["tls.crt"]) == (first["password"], False)
+
+
+async def test_another_component_gets_other_passwords() -> None:
+    async with running_user() as user:
+        passwords = set()
+        for _ in range(2):
+            await user.deploy_files(chart(a=showing("randAlphaNum 16")))
+            await user.until_ready()
+            passwords.add((await user.live("ConfigMap", "shown"))["data"]["text"])
+            await user.remove()
+        assert len(passwords) == 2

@@ -1,0 +1,140 @@
+"""Components that install templates and kustomizations, with encrypted files and `spec.postBuild`."""
+
+from __future__ import annotations
+
+import json
+import re
+from contextlib import AsyncExitStack
+from pathlib import Path
+
+import pytest
+
+from hooks.component.render.functions import of_templates
+from hooks.component.render.job import Reads
+from hooks.local.kubernetes import kubeconfig
+from hooks.stack.local import served
+from tests.support.component_app import deployment
+from tests.support.component_scenarios_rendering import lookups, until_text
+from tests.support.component_user import config_map, secret
+from tests.support.rendering import inside, showing
+from tests.support.running_components import running_components, running_user
+from tests.support.sops import age_key, encrypted
+
+CONFIG = ".component-config.yaml"
+PAGE = Path(__file__).parents[2] / "docs/reference/component-operator/templates.md"
+
+
+@pytest.mark.parametrize("path", ["", "apps/shop"])
+async def test_cs_34_an_ignored_file_can_only_be_read(path: str) -> None:
+    files = {".component-ignore": "/data/", "data/a.yaml": "{{ broken", "a.yaml": showing('readFile "data/a.yaml"')}
+    async with running_user() as user:
+        await user.deploy_files(inside(path, files) if path else files, path=path)
+        await until_text(user, "{{ broken")
+
+
+async def test_cs_35_other_delimiters() -> None:
+    config = "{leftTemplateDelimiter: '{%', rightTemplateDelimiter: '%}'}"
+    text = "{{ x }} {% name %} {% tpl `{{ y }}` . %} {% tpl `{{% name %}}` . %}"
+    async with running_user() as user:
+        await user.deploy_files({CONFIG: config, "a.yaml": config_map("shown", text=text)})
+        await until_text(user, "{{ x }} app {{ y }} {app}")
+
+
+async def test_cs_36_a_base_is_included_and_a_cycle_is_named() -> None:
+    top = {CONFIG: "includedKustomizations: [../base]", "kustomization.yaml": "{resources: [../base], namePrefix: sh}"}
+    files = inside("top", top) | {"base/a.yaml": showing(".text", "own")}
+    async with running_user() as user:
+        await user.deploy_files(files, path="top", values={"text": "from the base"})
+        await until_text(user, "from the base")
+        await user.deploy_files(files | {f"base/{CONFIG}": "includedKustomizations: [../top]"}, path="top")
+        await user.until_shown("Error", f'base/{CONFIG}: "../top" in includedKustomizations overlaps with "top"')
+
+
+async def test_cs_37_name_and_namespace() -> None:
+    async with running_user() as user:
+        await user.deploy(showing("cat namespace name"))
+        await until_text(user, "default app")
+        await user.deploy(showing("cat namespace name"), namespace="team", name="shop")
+        await user.until_ready(2)
+        assert (await user.live("ConfigMap", "shown", "team"))["data"]["text"] == "team shop"
+
+
+async def test_cs_38_lookups() -> None:
+    async with running_user() as user:
+        await lookups(user)
+
+
+@pytest.mark.parametrize(
+    ("account", "text"),
+    [({"tokenFile": "/etc/hostname"}, "'tokenFile' names a file"), ({"exec": {"command": "id"}}, "'exec' is not")],
+)
+async def test_cs_38_a_kubeconfig_may_not_use_this_machine(account: dict, text: str) -> None:
+    config = {
+        "current-context": "a",
+        "contexts": [{"name": "a", "context": {"cluster": "a", "user": "a"}}],
+        "clusters": [{"name": "a", "cluster": {"server": "http://127.0.0.1:9"}}],
+        "users": [{"name": "a", "user": account}],
+    }
+    async with running_user() as user:
+        await user.deploy(showing('lookupWithKubeConfig "v1" "Secret" "a" "b" .k'), values={"k": json.dumps(config)})
+        await user.until_shown("Error", text)
+
+
+async def test_cs_39_variables_are_replaced() -> None:
+    text = "${A} ${B} ${B:=d} $${A} ${C}"
+    manifests = config_map("shown", text=text), config_map("script", text=text, disableSubstitution="true")
+    async with running_user() as user:
+        await user.deploy(*manifests)
+        await until_text(user, text)
+        await user.apply(secret("more", A="loses", C="c"))
+        await user.deploy(*manifests, postBuild={"substitute": {"A": "x"}, "substituteFrom": [{"name": "more"}]})
+        await until_text(user, "x  d ${A} c")
+        await user.until_ready(2)
+        assert (await user.live("ConfigMap", "script"))["data"]["text"] == text
+
+
+async def test_cs_40_images_and_patches_follow_the_substitution() -> None:
+    patch = {"target": {"name": "web"}, "patch": "- {op: replace, path: /spec/replicas, value: 3}"}
+    changes = {
+        "substitute": {"NAME": "web"},
+        "patches": [patch],
+        "images": [{"name": "example.org/app", "newTag": "2"}],
+    }
+    async with running_user() as user:
+        await user.deploy(deployment("${NAME}"), postBuild=changes)
+        await user.until_live("Deployment", "web")
+        spec = (await user.live("Deployment", "web"))["spec"]
+        assert (spec["replicas"], spec["template"]["spec"]["containers"][0]["image"]) == (3, "example.org/app:2")
+
+
+async def test_cs_41_encrypted_files() -> None:
+    key = age_key()
+    files = {
+        "app/a.yaml": encrypted("a.yaml", config_map("a", text="hidden"), key, "--encrypted-regex", "^data$").decode(),
+        "app/b.yaml": showing('readFile "../password"'),
+        f"app/{CONFIG}": "includedFiles: [../password]",
+        "password": encrypted("password", "binary envelope", key).decode(),
+    }
+    async with running_user() as user:
+        await user.deploy_files(files, path="app")
+        await user.until_shown("Error", "ConfigMap a is still encrypted with SOPS: set spec.decryption")
+        await user.apply(secret("keys", **{"a.agekey": age_key().private.decode()}))
+        await user.deploy_files(files, path="app", decryption={"secretRef": {"name": "keys"}})
+        await user.until_shown("Error", "app/a.yaml")
+        await user.apply(secret("keys", **{"a.agekey": key.private.decode()}))
+        await until_text(user, "binary envelope")
+        await user.until_live("ConfigMap", "a", lambda live: live["data"] == {"text": "hidden"})
+
+
+@pytest.mark.real_time
+async def test_each_function_has_an_example_with_the_right_result() -> None:
+    examples = dict(re.findall(r"^\| `([^`]+)` \| `([^`]+)` \|", PAGE.read_text(), re.MULTILINE))
+    assert set(of_templates(Reads({}), {})) - set(re.findall(r"\w+", " ".join(examples))) == set()
+    files = {f"{number}.yaml": showing(example, f"n{number}") for number, example in enumerate(examples)}
+    async with running_components() as cluster, AsyncExitStack() as opened:
+        user, url = cluster.user(), await served(opened, cluster.api.app)
+        await user.apply(secret("db") | {"metadata": {"name": "db", "labels": {"team": "shop"}}})
+        await user.deploy_files(files | {"notes/a.txt": "hello"}, values={"kubeconfig": kubeconfig(url)})
+        await user.until_ready()
+        for number, (example, result) in enumerate(examples.items()):
+            assert (await user.live("ConfigMap", f"n{number}"))["data"]["text"] == result, example

@@ -1,0 +1,158 @@
+"""Sources of Flux, archives behind a URL, and the Secrets that a Component refers to."""
+
+from __future__ import annotations
+
+from collections.abc import AsyncIterator
+from contextlib import asynccontextmanager
+
+from tests.support import component_scenarios_sources as scenarios
+from tests.support.artifacts import GROUP, Artifacts, Flux, pack
+from tests.support.component_app import deployment
+from tests.support.component_scenarios_sources import deployed, until_applied, version
+from tests.support.component_user import Object, blueprint, component, config_map
+from tests.support.running_components import running_components, running_user
+
+
+@asynccontextmanager
+async def running_flux(installed: bool = True) -> AsyncIterator[Flux]:
+    async with running_components() as cluster:
+        flux = Flux(cluster.user(), Artifacts(cluster.net))
+        yield await flux.install() if installed else flux
+
+
+def secret(**data: str) -> Object:
+    return {"apiVersion": "v1", "kind": "Secret", "metadata": {"name": "settings"}, "stringData": data}
+
+
+async def test_cs_10_the_source_does_not_exist_yet() -> None:
+    async with running_flux() as flux:
+        await scenarios.source_comes_later(flux)
+
+
+async def test_cs_11_the_source_is_ready_for_an_older_spec() -> None:
+    async with running_flux() as flux:
+        await scenarios.ready_for_an_older_spec(flux)
+
+
+async def test_cs_12_the_source_has_no_artifact() -> None:
+    async with running_flux() as flux:
+        await scenarios.no_artifact(flux)
+
+
+async def test_cs_14_the_folder_does_not_exist() -> None:
+    async with running_flux() as flux:
+        await scenarios.no_such_folder(flux)
+
+
+async def test_cs_15_the_source_has_another_revision() -> None:
+    async with running_flux() as flux:
+        await scenarios.pinned_revision(flux)
+
+
+async def test_cs_16_a_component_that_waits_for_its_source_is_deleted() -> None:
+    async with running_flux() as flux:
+        await scenarios.deleted_while_pinned(flux)
+
+
+async def test_cs_17_a_new_version_is_applied_at_once() -> None:
+    async with running_flux() as flux:
+        await scenarios.new_version(flux, within=0.5)
+
+
+async def test_cs_18_the_source_gets_an_annotation() -> None:
+    async with running_flux() as flux:
+        await scenarios.annotated_source(flux)
+
+
+async def test_cs_19_the_source_is_in_another_namespace() -> None:
+    async with running_flux() as flux:
+        await scenarios.other_namespace(flux)
+
+
+async def test_cs_20_the_file_behind_a_url_changes() -> None:
+    async with running_flux() as flux:
+        await scenarios.file_behind_a_url(flux, interval="10m")
+
+
+async def test_cs_21_an_archive_contains_a_dangerous_path() -> None:
+    async with running_flux() as flux:
+        await scenarios.dangerous_paths(flux)
+
+
+async def test_cs_13_flux_is_installed_later_and_polled_until_it_is_watched() -> None:
+    async with running_flux(installed=False) as flux:
+        await scenarios.flux_comes_later(flux)
+        await flux.publish("cs13", version("cs13", "two"), "v2")
+        await until_applied(flux, "cs13", "two", 2, within=31)
+
+
+async def test_cs_13_flux_goes_away() -> None:
+    async with running_flux() as flux:
+        user = flux.user
+        await deployed(flux, "app")
+        await user.delete("CustomResourceDefinition", f"gitrepositories.{GROUP}")
+        await user.until_shown("Pending/Retrying", "has no kind GitRepository", within=15)
+        assert await user.get("ConfigMap", "app")
+        await user.delete("Component", "app")
+        await user.until_gone("Component", "app")
+        assert await user.get("ConfigMap", "app") is None
+
+
+async def test_a_watched_source_is_not_polled() -> None:
+    async with running_components() as cluster:
+        await deployed(await Flux(cluster.user(), Artifacts(cluster.net)).install(), "app")
+        await cluster.clock.sleep(5)
+        cluster.requests.clear()
+        await cluster.clock.sleep(100)
+        assert cluster.requests == []
+
+
+async def test_cs_19_a_setting_forbids_other_namespaces() -> None:
+    async with running_components() as cluster:
+        cluster.operator = cluster.start_hooks(cross_namespace_sources=False)
+        user = cluster.user()
+        flux = await Flux(user, Artifacts(cluster.net)).install()
+        await deployed(flux, "own")
+        foreign = {"name": "app", "namespace": "kube-system"}
+        await user.apply({**blueprint("app", config_map("app")), "metadata": foreign})
+        for ref in (await flux.publish("app", version("app"), namespace="kube-system"), {"blueprint": foreign}):
+            await user.apply(component("app", sourceRef=ref))
+            await user.until_shown("Error/Error", "cross-namespace-sources is false")
+        await user.delete("Blueprint", "app", "kube-system")
+        await user.until_gone("Blueprint", "app", "kube-system")
+
+
+async def test_cs_84_a_sticky_component_finishes_its_version_of_a_flux_source() -> None:
+    async with running_flux() as flux:
+        user = flux.user
+        ref = await flux.publish("app", pack({"a.yaml": deployment("slow")}))
+        await user.apply(component("app", sourceRef=ref, sticky=True))
+        await user.until_shown("Processing", "slow")
+        await user.restart_hooks()
+        await flux.publish("app", version("app", "two"), "v2")
+        await user.clock.sleep(3)
+        assert (await user.status())["lastAttemptedRevision"] == "v1"
+        await user.run_deployment("slow")
+        await until_applied(flux, "app", "two", 2, within=15)
+
+
+async def test_cs_24_a_secret_or_its_key_is_missing() -> None:
+    async with running_user() as user:
+        await user.deploy(config_map("one"), valuesFrom=[{"name": "settings"}], requeueInterval="20s")
+        await user.until_shown("Pending/Retrying", "Secret default/settings does not exist")
+        await user.apply(secret(other="a: 1"))
+        await user.until_shown("Pending/Retrying", "has no key values or values.yaml or values.yml", within=11)
+        await user.apply(secret(values="a: 1"))
+        await user.until_ready(within=11)
+        await user.apply(secret(values="a: 2"))
+        await user.until_ready(revision=2)
+
+
+async def test_cs_77_a_secret_is_deleted_before_the_component() -> None:
+    async with running_user() as user:
+        await user.apply(secret(values="a: 1"))
+        await user.deploy(config_map("one"), valuesFrom=[{"name": "settings"}])
+        await user.until_ready()
+        await user.delete("Secret", "settings")
+        await user.remove()
+        assert await user.get("ConfigMap", "one") is None

@@ -1,0 +1,44 @@
+"""`make compare-charts`: compares each chart below a folder. Exits with 1 if one differs or is not repeatable."""
+
+from __future__ import annotations
+
+import shutil
+import sys
+from argparse import ArgumentParser
+from collections import Counter
+from pathlib import Path
+
+from hooks.component.render.fault import BadInput
+from tests.e2e.controlplane.build import CannotBuild, binary
+from tests.e2e.rendering.compare import DIFFERENT, UNSTABLE, compare, started
+
+
+def main() -> int:
+    parser = ArgumentParser(prog="compare-charts")
+    parser.add_argument("folder")
+    parser.add_argument("--helm")
+    args = parser.parse_args()
+    found = {file.parent for file in Path(args.folder).resolve().rglob("Chart.yaml")} if args.folder else set()
+    if not found:
+        parser.error(f'there is no Chart.yaml below "{args.folder}": name a folder with CHARTS=DIR')
+    try:
+        helm = shutil.which(args.helm or binary("helm"))
+    except CannotBuild as fault:
+        parser.error(f"{fault}, or name a Helm 4 with HELM=PROGRAM")
+    if helm is None:
+        parser.error(f"{args.helm} is no program: correct HELM")
+    verdicts: Counter[str] = Counter()
+    with started() as operator:
+        for chart in sorted(chart for chart in found if found.isdisjoint(chart.parents)):
+            try:
+                verdict, reason = compare(operator, Path(helm), chart, {})
+            except BadInput as fault:
+                verdict, reason = DIFFERENT, str(fault)
+            verdicts[verdict] += 1
+            print(": ".join(filter(None, (str(chart), verdict, reason))), flush=True)
+    print("; ".join(f"{count} {verdict}" for verdict, count in verdicts.most_common()))
+    return int(DIFFERENT in verdicts or UNSTABLE in verdicts)
+
+
+if __name__ == "__main__":
+    sys.exit(main())

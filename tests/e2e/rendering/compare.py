@@ -1,0 +1,119 @@
+"""Renders a chart in a real worker and with `helm template`, and compares the objects field by field."""
+
+from __future__ import annotations
+
+import asyncio
+import json
+import subprocess
+from collections import Counter
+from collections.abc import Iterator
+from contextlib import contextmanager
+from pathlib import Path
+from typing import Any, NamedTuple
+
+from hooks.cli.render import Folder
+from hooks.component.model.names import PREFIX
+from hooks.component.offline import Files
+from hooks.component.offline_cluster import OfflineCluster
+from hooks.component.render.documents import read_objects
+from hooks.component.render.pool import Pool
+from hooks.component.render.process import Rendered, WorkerProcess
+from hooks.component.render.renderer import Renderer
+from hooks.meta.objects import Raw
+from tests.support.offline import KUBE_VERSION, offline
+
+EQUAL, RANDOM, REFUSED, INVALID = "equal", "equal but for random text", "refused", "refused by Helm too"
+DIFFERENT, UNSTABLE = "different", "not repeatable"
+PATIENCE = 120.0
+
+
+class Operator(NamedTuple):
+    runner: asyncio.Runner
+    pool: Pool
+
+    def render(self, files: Files, **options: Any) -> Rendered:
+        """Renders without a cache."""
+        return self.runner.run(self.runner.run(offline(files, **options)).render(Renderer(self.pool)))
+
+
+@contextmanager
+def started() -> Iterator[Operator]:
+    with asyncio.Runner() as runner:
+        pool = Pool([WorkerProcess()], PATIENCE)
+        try:
+            yield Operator(runner, pool)
+        finally:
+            runner.run(pool.aclose())
+
+
+def compare(operator: Operator, helm: Path, chart: Path, values: Raw, revision: int = 1) -> tuple[str, str]:
+    """Returns the verdict and its reason. A field is random if it differs between two runs of Helm."""
+    ours, theirs = (
+        operator.render(Folder(chart), values=values, revision=revision),
+        _helm(helm, chart, values, revision),
+    )
+    if ours.fault:
+        return INVALID if isinstance(theirs, str) else REFUSED, ours.fault
+    if isinstance(theirs, str):
+        return DIFFERENT, f"only Helm refuses it: {theirs}"
+    again = operator.render(Folder(chart), values=values, revision=revision)
+    if again.objects != ours.objects:
+        return UNSTABLE, again.fault or _some(_differences(ours.objects, again.objects))
+    differences = _differences(ours.objects, theirs)
+    if not differences:
+        return EQUAL, ""
+    second = _helm(helm, chart, values, revision)
+    assert not isinstance(second, str), second
+    random = _differences(theirs, second) & _fields(ours.objects).keys()
+    return (DIFFERENT, _some(differences - random)) if differences - random else (RANDOM, _some(differences))
+
+
+def _helm(helm: Path, chart: Path, values: Raw, revision: int) -> list[Raw] | str:
+    """Returns the objects without the hooks that the operator drops, or the error."""
+    command = [str(helm), "template", "app", str(chart), "--namespace=shop", "--include-crds", "--values=-"]
+    command += [f"--kube-version={KUBE_VERSION}", *["--is-upgrade"] * (revision > 1)]
+    for group in OfflineCluster((), (), "").api_resources():
+        version = group["GroupVersion"]
+        command += [
+            "--api-versions",
+            ",".join([version, *(f"{version}/{one['Kind']}" for one in group["APIResources"])]),
+        ]
+    done = subprocess.run(
+        command, input=json.dumps(values).encode(), capture_output=True, check=False, timeout=PATIENCE
+    )
+    if done.returncode:
+        return " ".join(done.stderr.decode().split())
+
+    def runs(item: Raw) -> bool:
+        hook = (item.get("metadata", {}).get("annotations") or {}).get("helm.sh/hook")
+        return not hook or "install" in hook or ("upgrade" in hook and revision > 1)
+
+    return list(filter(runs, read_objects({"the output of Helm": done.stdout.decode()})))
+
+
+def _differences(left: list[Raw], right: list[Raw]) -> set[str]:
+    return {path for path, _ in _fields(left).items() ^ _fields(right).items()}
+
+
+def _fields(objects: list[Raw]) -> dict[str, str]:
+    """Returns all values as JSON by their path, without the annotations that the operator adds to hooks."""
+    seen: Counter[str] = Counter()
+    fields: dict[str, str] = {}
+    for item in objects:
+        meta = item.get("metadata", {})
+        name = f"{item['kind']} {meta.get('namespace') or ''}/{meta.get('name')}"
+        seen[name] += 1
+        fields.update(_leaves(f"{name}#{seen[name]}", item))
+    return {path: value for path, value in fields.items() if f".metadata.annotations.{PREFIX}" not in path}
+
+
+def _leaves(path: str, value: Any) -> Iterator[tuple[str, str]]:
+    if value and isinstance(value, dict | list):
+        for key, item in value.items() if isinstance(value, dict) else enumerate(value):
+            yield from _leaves(f"{path}.{key}", item)
+    else:
+        yield path, json.dumps(value)
+
+
+def _some(paths: set[str]) -> str:
+    return ", ".join(sorted(paths)[:3]) + f" ({len(paths)} in all)"

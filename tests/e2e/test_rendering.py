@@ -1,0 +1,117 @@
+"""The operator renders what `helm template` and `kubectl kustomize` render. No control plane is needed.
+
+`HELM` names another Helm 4 than the one that `make e2e` builds.
+"""
+
+from __future__ import annotations
+
+import os
+import subprocess
+from collections.abc import Iterator
+from pathlib import Path
+from typing import Any
+
+import pytest
+
+from hooks.component.model.names import PREFIX
+from hooks.component.render.charts import render_chart
+from hooks.component.render.documents import read_objects
+from hooks.component.render.engine import Engine
+from hooks.component.render.files import not_ignored
+from hooks.component.render.job import Reads
+from hooks.component.render.sandbox import kubectl
+from tests.e2e.controlplane.build import binary
+from tests.e2e.rendering.charts import CHARTS, hook
+from tests.e2e.rendering.compare import DIFFERENT, EQUAL, INVALID, RANDOM, REFUSED, Operator, compare, started
+from tests.e2e.rendering.trees import TREES
+from tests.support.offline import write
+from tests.support.rendering import chart, engine, job_of, showing
+
+ALWAYS = "on-object-or-component-change"
+
+
+@pytest.fixture(scope="module")
+def operator() -> Iterator[Operator]:
+    with started() as running:
+        yield running
+
+
+@pytest.fixture
+def helm() -> Path:
+    return Path(os.environ.get("HELM") or binary("helm"))
+
+
+@pytest.mark.parametrize("name", CHARTS)
+def test_a_chart_has_the_objects_of_helm_template(name, operator, helm, tmp_path):
+    files, count, values, revision = CHARTS[name]
+    assert compare(operator, helm, write(tmp_path, files), dict(values), revision) == (EQUAL, "")
+    assert len(operator.render(files, values=values, revision=revision).objects) == count
+
+
+@pytest.mark.parametrize(
+    ("template", "verdict"),
+    [
+        (showing("randAlphaNum 32"), RANDOM),
+        (showing('.Capabilities.APIVersions.Has "extensions/v1beta1"'), DIFFERENT),  # no cluster serves it any more
+        (showing('fail "no"'), INVALID),
+        (hook("job", "pre-delete"), REFUSED),
+        (hook("job", "post-delete"), REFUSED),
+    ],
+    ids=["random", "removed API", "invalid", "pre-delete", "post-delete"],
+)
+def test_the_comparison_notices_differences(template, verdict, operator, helm, tmp_path):
+    assert compare(operator, helm, write(tmp_path, chart(a=template)), {})[0] == verdict
+
+
+@pytest.mark.parametrize(
+    ("types", "more", "revision", "expected"),
+    [
+        ("pre-install", {}, 1, ("once", "-101", "recreate", None, None)),
+        ("post-install", {"hook_weight": "5"}, 2, ("once", "106", "recreate", None, None)),
+        ("pre-upgrade", {"hook_weight": "-100"}, 2, (ALWAYS, "-201", "recreate", None, None)),
+        ("post-upgrade", {"hook_delete_policy": "hook-succeeded"}, 2, (ALWAYS, "101", None, "201", None)),
+        ("pre-install,post-upgrade", {"hook_delete_policy": "hook-succeeded"}, 1, ("once", "-101", None, "-1", None)),
+        ("pre-install,post-upgrade", {}, 2, (ALWAYS, "101", "recreate", None, None)),
+        ("pre-install,post-install", {"hook_delete_policy": "hook-succeeded"}, 1, ("once", "-101", None, "201", None)),
+        ("post-install,test", {"resource_policy": "keep"}, 1, ("once", "101", "recreate", None, "orphan")),
+    ],
+)
+def test_a_hook_gets_the_annotations_of_the_operator(types, more, revision, expected, operator):
+    (job,) = operator.render(chart(a=hook("job", types, **more)), revision=revision).objects
+    names = ("reconcile-policy", "apply-order", "update-policy", "purge-order", "delete-policy")
+    added = {name: value for name, value in job["metadata"]["annotations"].items() if name.startswith(PREFIX)}
+    assert added == {PREFIX + name: value for name, value in zip(names, expected, strict=True) if value}
+
+
+class Twice(Engine):
+    """Renders the rewritten files, and with the same arguments the original ones."""
+
+    def __init__(self, original: dict[str, bytes]) -> None:
+        self._original = original
+
+    def render(self, files: Any, *arguments: Any, **named: Any) -> dict[str, str]:
+        self.plain = engine().render(self._original, *arguments, **named)
+        self.rewritten = engine().render(files, *arguments, **named)
+        return self.rewritten
+
+
+@pytest.mark.parametrize("trace", [False, True], ids=["usual", "traced"])
+@pytest.mark.parametrize("name", CHARTS)
+def test_rewritten_templates_render_the_same_bytes(name, trace, tmp_path, monkeypatch):
+    """With a trace, all templates are rewritten; without, only those that mention a replaced function."""
+    monkeypatch.chdir(tmp_path)
+    case = CHARTS[name]
+    job = job_of(case.files)._replace(trace=trace, revision=case.revision)
+    twice = Twice(not_ignored(job.files, ".helmignore"))
+    render_chart(job, dict(case.values), Reads(job.answers), twice)
+    assert twice.plain
+    assert {path: text for path, text in twice.rewritten.items() if text or path in twice.plain} == twice.plain
+
+
+@pytest.mark.parametrize("name", TREES)
+def test_a_tree_has_the_objects_of_kubectl_kustomize(name, operator, tmp_path):
+    folder = write(tmp_path, TREES[name]) / "app"
+    theirs = subprocess.run([kubectl(), "kustomize", folder], capture_output=True, check=True).stdout.decode()
+    ours = operator.render(TREES[name], path="app")
+    assert len(ours.objects) >= 2, ours.fault
+    assert ours.objects == read_objects({"kubectl": theirs})

@@ -1,0 +1,101 @@
+"""The command `render`, with a real worker."""
+
+from __future__ import annotations
+
+import io
+import json
+import os
+import subprocess
+import sys
+from itertools import product
+from pathlib import Path
+
+import pytest
+
+from hooks.__main__ import main
+from hooks.cli.demo.component import CHART, MANIFESTS
+from hooks.cli.render import Folder, as_yaml
+from hooks.component.render.documents import read_objects
+from tests.support.offline import component, write
+from tests.support.rendering import chart, showing
+
+WITHOUT_EXTRA = """
+import sys
+sys.modules.update(dict.fromkeys(["helm_python", "pathspec", "pyrage", "pysequoia", "cryptography", "bcrypt"]))
+from hooks.__main__ import main
+from hooks.cli import doctor, plan, serve
+sys.exit(main(["render", "-f", "unused"]))
+"""
+
+
+def render(folder: Path, pipeline: str, *options: str) -> int:
+    write(folder, chart(a=showing(pipeline)) | {"component.json": json.dumps(component())})
+    return main(["render", "-f", str(folder / "component.json"), "--files", str(folder), *options])
+
+
+def test_the_chart_of_the_demo_is_printed_by_wave(capsys, monkeypatch):
+    monkeypatch.setattr(sys, "stdin", io.TextIOWrapper(io.BytesIO(MANIFESTS.read_bytes())))
+    assert main(["render", "-f", "-", "--files", str(CHART)]) == 0
+    out, err = capsys.readouterr()
+    first, *_, last = read_objects({"out": out})
+    assert (first["kind"], last["kind"], last["metadata"]["namespace"], err) == ("Namespace", "Job", "shop", "")
+    assert "risotto" in out
+
+
+def test_the_options_reach_the_templates(tmp_path, capsys):
+    has = " ".join(f'(.Capabilities.APIVersions.Has "{name}")' for name in ("a.io/v1", "b.io/v1/B", "c.io/v1"))
+    options = "--kube-version=1.31", "--api-versions=a.io/v1,b.io/v1/B", "--revision=3"
+    assert render(tmp_path, f"list .Capabilities.KubeVersion.Version .Release.Revision {has}", *options) == 0
+    assert "[v1.31.0 3 true true false]" in capsys.readouterr().out
+
+
+def test_nobody_can_predict_a_password(tmp_path, capsys):
+    outputs = set()
+    for _ in range(2):
+        assert render(tmp_path, "randAlphaNum 32") == 0
+        out, err = capsys.readouterr()
+        assert "differ in each run" in err
+        outputs.add(out)
+    assert len(outputs) == 2
+
+
+def test_a_fault_prints_its_place_and_no_object(tmp_path, capsys):
+    (tmp_path / "link").symlink_to(tmp_path)
+    assert render(tmp_path, 'fail "no dishes"') == 1
+    out, err = capsys.readouterr()
+    assert not out
+    assert err.endswith("left out: link\nrender: templates/a.yaml, line 5: no dishes\n")
+
+
+@pytest.mark.parametrize("option", ["-f", "--files"])
+def test_a_missing_path_is_named(option, tmp_path, capsys):
+    assert render(tmp_path, "1", option, "absent") == 2
+    assert capsys.readouterr().err == "render: cannot read absent: No such file or directory\n"
+
+
+@pytest.mark.parametrize("option", ["--kube-version=new", "--api-versions=Menu", "--revision=0"])
+def test_an_invalid_option_is_refused(option, tmp_path):
+    with pytest.raises(SystemExit, match="2"):
+        render(tmp_path, "1", option)
+
+
+def test_a_folder_has_only_plain_files_outside_git(tmp_path):
+    write(tmp_path, {".git/config": "", "a/.git": "", "a/.env": "text"})
+    (tmp_path / "link").symlink_to("a/.env")
+    os.mkfifo(tmp_path / "pipe")
+    folder = Folder(tmp_path)
+    assert (folder.skipped, list(folder), folder["a/.env"]) == (["link", "pipe"], ["a/.env"], b"text")
+
+
+def test_kubernetes_reads_the_same_values_back():
+    texts = ["".join(letters) for size in range(4) for letters in product("01eo.-_ \n\t#y", repeat=size)]
+    texts += ["N", "0X1F", "1e-05", "12:30", "2026-1-2", "~", "=", "a\n---\nb", "a\x85b\n", "\u2028", "é😀\0", "a\n\n"]
+    spec = {"numbers": [1e-05, 2**62 + 1, None, True], "texts": {text: text for text in texts}}
+    objects = [{"apiVersion": "v1", "kind": "Any", "spec": spec}] * 2
+    assert read_objects({"out": as_yaml(objects)}) == objects
+
+
+def test_without_the_extra_the_command_says_what_to_install():
+    done = subprocess.run([sys.executable, "-c", WITHOUT_EXTRA], capture_output=True, text=True, check=False)
+    assert done.returncode == 2, done.stderr
+    assert done.stderr.endswith("pip install 'aruba-cloud-operator[component]'\n")

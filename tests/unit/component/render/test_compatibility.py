@@ -1,0 +1,55 @@
+"""Details in which charts must behave as with Helm, and kustomizations as with the original operator."""
+
+from __future__ import annotations
+
+import pytest
+
+from tests.support.rendering import Files, chart, fault_of, inside, objects_of, showing
+
+CONFIG = ".component-config.yaml"
+HEAD = "apiVersion: v1\nkind: ConfigMap\nmetadata: {name: a}\ndata:\n"
+OVERLAY = {f"app/{CONFIG}": "includedKustomizations: [../base]", "app/kustomization.yaml": "resources: [../base]"}
+
+
+def texts(files: Files, **spec: object) -> list[str]:
+    return [one["data"]["text"] for one in objects_of(files, **spec)]
+
+
+@pytest.mark.parametrize("start", ["\n  ", "  ---\n", "---", "------\n", "# a\n---\n  "])
+def test_a_document_of_a_chart_may_begin_untidily(start):
+    assert texts(chart(a=start + showing("1"))) == ["1"]
+
+
+def test_blanks_before_a_separator_are_dropped_and_lines_keep_their_numbers():
+    first = HEAD + "  text: |\n    a  \n      \n---\n"
+    assert texts(chart(a=first)) == ["a\n"]
+    assert "near line 12" in fault_of(chart(a=f"\n{first}\na: b\nc: d: e"))
+
+
+def test_helmignore_ignores_blanks_around_a_pattern():
+    assert texts(chart(a=showing('.Files.Get "a.txt"')) | {".helmignore": "  a.txt\t\n", "a.txt": "secret"}) == [""]
+
+
+def test_values_returns_the_entries_themselves():
+    change = '{{ $d := dict "a" dict }}{{ range $i, $one := values $d }}{{ $_ := set $one "n" $i }}{{ end }}'
+    files = chart(a=change + showing("$d"), b=showing('values (dict "b" (values (dict "c" 2)) "a" 10000000)'))
+    assert texts(files) == ["map[a:map[n:0]]", "[10000000 [2]]"]
+
+
+def test_an_included_kustomization_keeps_its_own_defaults():
+    files = OVERLAY | inside("base", {CONFIG: "values: {a: base, b: base}", "a.yaml": showing("list .a .b")})
+    files[f"app/{CONFIG}"] += "\nvalues: {a: app, b: app}"
+    assert texts(files, path="app", values={"b": "given"}) == ["[base given]"]
+
+
+def test_an_included_kustomization_may_be_empty():
+    assert texts(OVERLAY | {"base/README": "nothing"}, path="app") == []
+
+
+def test_the_settings_of_an_inner_folder_are_no_template():
+    assert texts({f"inner/{CONFIG}": "leftTemplateDelimiter: '{{%'"}) == []
+
+
+def test_the_version_of_kubernetes_is_printed_as_text():
+    text = HEAD + "  text: {{ kubernetesVersion }} {{ with kubernetesVersion }}{{ .Minor }}{{ end }}"
+    assert texts({"a.yaml": text}) == ["v1.36.3 36"]

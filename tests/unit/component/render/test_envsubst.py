@@ -1,0 +1,51 @@
+"""The documented grammar. tests/e2e/test_envsubst.py compares the rest with the Go library."""
+
+from __future__ import annotations
+
+import re
+from pathlib import Path
+
+import pytest
+
+from hooks.component.render.envsubst import expand
+from hooks.component.render.fault import BadInput
+
+PAGE = Path(__file__).parents[4] / "docs/reference/component-operator/post-build.md"
+VARIABLES = {"v": "web.eu.web", "U": "ABC", "wide": "größe", "odd": "${v}$$\\\\"}
+
+
+def test_the_examples_of_the_reference_page():
+    rows = dict(re.findall(r"(?m)^\| `([^`]+)` \| `([^`]+)` \|", PAGE.read_text("utf-8")))
+    assert len(rows) > 25
+    assert {text: expand(text, VARIABLES) for text in rows} == rows
+
+
+def test_characters_count_instead_of_bytes():
+    assert expand("${#wide} ${wide:2:1} ${wide^^}", VARIABLES) == "5 ö GRÖßE"
+
+
+def test_a_value_is_not_expanded_again():
+    assert expand("${e:-${odd}}", VARIABLES) == VARIABLES["odd"]
+
+
+@pytest.mark.parametrize("pattern", ["[", "[]", "[z-a]", "w\\", "("])
+def test_a_malformed_pattern_removes_nothing(pattern):
+    assert expand(f"${{v#{pattern}}}", VARIABLES) == VARIABLES["v"]
+
+
+@pytest.mark.parametrize(
+    ("text", "problem"),
+    [
+        ("${}", "has no variable name"),
+        ("${v-x}", "has neither } nor a known operator after the name"),
+        ("${v^x}", "has no } where it must end"),
+        ("${v:-x", "is incomplete"),
+        ("${v/x}", "has no / before the replacement"),
+        ("${v:0:-1}", "has a negative length"),
+        pytest.param("${v:-" * 1000, "has more than 50 levels", id="deep"),
+    ],
+)
+def test_errors_name_the_line(text, problem):
+    with pytest.raises(BadInput) as raised:
+        expand(f"${{v}}\n{text}", VARIABLES)
+    assert str(raised.value) == f"the ${{...}} in line 2 of the text {problem}"

@@ -1,0 +1,111 @@
+"""Random functions repeat their results, and these are as good as Helm's."""
+
+from __future__ import annotations
+
+import json
+import re
+from datetime import timedelta
+
+import bcrypt
+import pytest
+from cryptography import x509
+from cryptography.x509.verification import PolicyBuilder, Store
+
+from tests.support.rendering import chart, fault_of, job_of, run, showing
+from tests.support.time import EPOCH
+
+SHAPES = {
+    "randAlphaNum 20": "[a-zA-Z0-9]{20}",
+    "20 | randAlpha": "[a-zA-Z]{20}",
+    "randNumeric 20": "[0-9]{20}",
+    "randAscii 20": "[ -~]{20}",
+    "randBytes 9": "[a-zA-Z0-9+/]{12}",
+    "randInt 1000000000 2000000000": "1[0-9]{9}",
+    "print uuidv4": "[-0-9a-f]{14}4[-0-9a-f]{21}",
+    'shuffle "abcdefghijklmn"': "[a-n]{14}",
+    'encryptAES "key" "text"': ".{44}",
+    'tpl "{{ randAlpha 20 }}" .': "[a-zA-Z]{20}",
+    'genPrivateKey "ecdsa"': "-+BEGIN EC .*",
+    '(genCAWithKey "ca" 1 (genPrivateKey "ecdsa")).Cert': "-+BEGIN CERTIFICATE.*",
+    '(genSelfSignedCertWithKey "a" nil nil 1 (genPrivateKey "ed25519")).Cert': "-+BEGIN CERTIFICATE.*",
+}
+
+
+def texts(files, seed=b"seed", **changes):
+    job = job_of(files)._replace(**changes)
+    job.answers["seed",] = (seed, "")
+    result = run(job)
+    assert not result.fault, result.fault
+    return [item["data"]["text"] for item in result.objects]
+
+
+def text(pipeline, **changes):
+    return texts(chart(a=showing(pipeline)), **changes)[0]
+
+
+@pytest.mark.parametrize("pipeline", SHAPES)
+def test_a_result_follows_from_the_seed(pipeline):
+    first = text(pipeline)
+    assert re.fullmatch(SHAPES[pipeline], first, re.DOTALL)
+    assert text(pipeline, revision=2, digest="next") == first
+    assert text(pipeline, seed=b"another Component") != first
+
+
+def test_a_new_release_of_the_operator_keeps_the_passwords():
+    assert text("randAlphaNum 8") == "RDbkpAtF"
+
+
+def test_each_call_has_its_own_result():
+    looping = "{{ range 3 }}\n---\n" + showing("randAlpha 9") + "{{ end }}\n---\n" + showing("randAlpha 9")
+    assert len(set(texts(chart(a=looping, b=looping)))) == 8
+
+
+def test_other_calls_and_lines_do_not_change_a_password():
+    helper = '{{ define "password" }}{{ randAlpha 9 }}{{ end }}'
+    admin, guest = (showing(f'include "password" (dict "key" "{key}" "context" $)') for key in ("admin", "guest"))
+    checksum = showing('include "shop/templates/a.yaml" . | sha256sum')
+    assert (
+        texts(chart(_h=helper, a=admin))[0] == texts(chart(_h="\n" + helper, a=f"{guest}---\n{admin}", z=checksum))[1]
+    )
+
+
+def test_hashes_and_ciphers_can_be_used():
+    user, hashed = text('htpasswd "me" "secret"').split(":")
+    assert (user, bcrypt.checkpw(b"secret", hashed.encode())) == ("me", True)
+    assert text('encryptAES "key" "text" | decryptAES "key"') == "text"
+
+
+def test_time_and_the_order_of_maps_are_fixed():
+    assert text("now.Unix", revised=1234.0) == "1234"
+    pairs = " ".join(f'"{number}" {number}' for number in range(9, -1, -1))
+    assert text(f'keys (dict {pairs}) | join ""') == text(f'values (dict {pairs}) | join ""') == "0123456789"
+
+
+def test_a_certificate_is_renewed_in_time_and_the_old_ca_accepts_it():
+    both = showing('list $ca (genSignedCert "web" (list "10.0.0.1") (list "web.example") 30 $ca) | toJson')
+    files = chart(a='{{ $ca := genCA "ca" 30 }}' + both)
+
+    def issued(days):
+        return json.loads(texts(files, now=(EPOCH + timedelta(days)).timestamp())[0])
+
+    (old_ca, old), (_, new) = issued(0), issued(20)
+    assert issued(19.9) == [old_ca, old]
+    assert new["Key"] == old["Key"]
+    assert run(job_of(files)).expires == (EPOCH + timedelta(20)).timestamp()
+    ca, renewed = (x509.load_pem_x509_certificate(pair["Cert"].encode()) for pair in (old_ca, new))
+    assert renewed.not_valid_after_utc == EPOCH + timedelta(50)
+    policy = PolicyBuilder().store(Store([ca])).time(EPOCH + timedelta(20))
+    assert policy.build_server_verifier(x509.DNSName("web.example")).verify(renewed, []) == [renewed, ca]
+
+
+@pytest.mark.parametrize(
+    ("pipeline", "message"),
+    [
+        ('randAlpha "9"', "randAlpha: argument 1 must be a whole number"),
+        ("randAlpha", "randAlpha: got 0 arguments, but needs 1"),
+        ("randInt 2 2", "randInt: the second number must be larger than the first"),
+        ('genSignedCert "a" nil nil 1 nil', "genSignedCert: the CA must come from genCA or buildCustomCert"),
+    ],
+)
+def test_wrong_arguments_are_named(pipeline, message):
+    assert fault_of(chart(a=showing(pipeline))) == f"templates/a.yaml, line 5: {message}"

@@ -1,0 +1,158 @@
+"""Hostile charts and kustomizations get a clear error, and harm nobody else."""
+
+from __future__ import annotations
+
+import gzip
+import json
+import socket
+import subprocess
+import sys
+from contextlib import aclosing
+
+import pytest
+
+from hooks.component.monitoring import sandbox_warning
+from hooks.component.render.pool import Pool
+from hooks.component.render.process import COMMAND, WorkerProcess
+from hooks.component.render.sandbox import WITH_PORTS, landlock_version
+from tests.support.rendering import chart, engine, fault_of, job_of, objects_of, showing
+from tests.support.sops import age_key, encrypted, pgp_key
+
+ACCOUNT = "/var/run/secrets/kubernetes.io/serviceaccount/token"
+URL = "http://127.0.0.1:9/a.yaml"
+LOADER = f"apiVersion: builtin\nkind: PatchTransformer\nmetadata: {{name: a}}\npath: {URL}"
+LAUGHS = "a0: &a0 [x, x]\n" + "".join(f"a{n + 1}: &a{n + 1} [*a{n}, *a{n}]\n" for n in range(40))
+
+
+def kustomization(text, **more):
+    return {"kustomization.yaml": f"namePrefix: a\n{text}", **more}
+
+
+REFUSED = {
+    "recursion": (chart(a='{{ define "a" }}{{ include "a" . }}{{ end }}\n{{ include "a" . }}'), "templates/a.yaml"),
+    "environment": (chart(a='{{ env "HOME" }}'), 'templates/a.yaml, line 1: function "env" not defined'),
+    "aliases": (chart(a=LAUGHS), "templates/a.yaml, document 1: document contains excessive aliasing"),
+    "zeros": (chart() | {"charts/a.tgz": gzip.compress(bytes(2**22))}, "charts/a.tgz: "),
+    "list of values": (chart() | {"values.yaml": "- a"}, "values.yaml: this is a list, but an object is needed"),
+    "missing subchart": (chart(meta={"dependencies": [{"name": "db"}]}), '"db" is not in the folder charts'),
+    "readFile": ({"a": f'{{{{ readFile "{ACCOUNT}" }}}}'}, "a, line 1: readFile: the file"),
+    "includedFiles": ({".component-config.yaml": "includedFiles: [../etc]"}, "leads out of the source"),
+    "account": (
+        kustomization(f"configMapGenerator: [{{name: a, files: [t={ACCOUNT}]}}]"),
+        f'kustomization.yaml, line 2: "{ACCOUNT}" in configMapGenerator.files is outside the source',
+    ),
+    "base": (kustomization("resources: [../../etc]"), "is outside the source"),
+    "URL": (kustomization(f"resources: ['{URL}']"), "is a remote address"),
+    "URL in other letters": (kustomization(f"Patches: [{{PATH: '{URL}'}}]"), "is a remote address"),
+    "URL in a base": (kustomization("bases: [b]", **{"b/Kustomization": f"crds: ['{URL}']"}), "is a remote address"),
+    "URL in a plugin": (kustomization("transformers: [p]", p=LOADER), "is a remote address"),
+    "URL in an inline plugin": (kustomization(f"transformers: [{json.dumps(LOADER)}]"), "is a remote address"),
+    "built plugin": (kustomization("transformers: [b]", **{"b/Kustomization": ""}), "name its files instead"),
+    "git": (kustomization("resources: ['git@example.org:a/b.git']"), "is a remote address"),
+    "program": (
+        kustomization("generators: [p]", p="{apiVersion: a/v1, kind: Run}"),
+        "does not run plugins such as Run",
+    ),
+    "helmCharts": (kustomization("helmCharts: [{name: a}]"), "helmCharts is not supported"),
+}
+MEMORY = "rendering needs more memory than it may use, and stopped near templates/a.yaml, line 2"
+STOPPING = {
+    "doubling": (chart(a='{{ $x := "x" }}\n{{ range 99 }}{{ $x = repeat 8 $x }}{{ end }}'), MEMORY),
+    "one huge text": (chart(a='\n{{ repeat 9000000000 "x" }}'), MEMORY),
+    "huge in a function": (chart(a="\n{{ randBytes 9000000000 }}"), "line 2: randBytes: the result is too large"),
+    "endless": (
+        {"a.yaml": "\n\n{{ range 99999999999 }}{{ end }}"},
+        "longer than 10 s, and stopped near a.yaml, line 3",
+    ),
+}
+
+
+@pytest.mark.parametrize("name", REFUSED)
+def test_the_operator_itself_refuses_it_without_landlock(name):
+    files, message = REFUSED[name]
+    assert message in fault_of(files)
+
+
+@pytest.mark.sweep
+@pytest.mark.real_time
+@pytest.mark.skipif(sys.platform != "linux", reason="only Linux limits the memory")
+async def test_the_workers_are_as_before_after_all_hostile_input():
+    workers, normal = [WorkerProcess(), WorkerProcess()], job_of(chart(a=showing("bitwiseOr 1 2")))
+    async with aclosing(Pool(workers, seconds=120, trace=120)) as pool:
+        before, _ = await pool.run(normal, 0)
+        memory = sum(worker.memory() for worker in workers)
+        for name, (files, message) in (REFUSED | STOPPING).items():
+            # Only the endless one must run out of time. Its first attempt has spent most of it already.
+            hurried = name == "endless"
+            result, _ = await (Pool(workers, trace=10) if hurried else pool).run(job_of(files), 9)
+            assert message in result.fault, name
+            assert (await pool.run(normal, 0))[0] == before, name
+        assert pool.running == 1
+        assert sum(worker.memory() for worker in workers) < 1.2 * memory
+
+
+@pytest.mark.real_time
+async def test_all_libraries_and_kustomize_work_inside_the_sandbox():
+    age, pgp = age_key(), pgp_key()
+    files = kustomization("resources: [a.yaml]", a=encrypted("a", "age", age), b=encrypted("b", "pgp", pgp))
+    files |= {".component-ignore": "c", "a.yaml": showing('cat (readFile "a") (readFile "b") (len (bcrypt "a"))')}
+    files |= {"d": '{{ genCAWithKey "ca" 1 (genPrivateKey "ecdsa") }}'}
+    async with aclosing(Pool([WorkerProcess()], seconds=120)) as pool:
+        result, _ = await pool.run(job_of(files)._replace(keys={"a.agekey": age.private, "b.asc": pgp.private}), 0)
+    assert (result.fault, [item["data"] for item in result.objects]) == ("", [{"text": "age pgp 60"}])
+
+
+def test_a_schema_reads_no_other_document(tmp_path):
+    (tmp_path / "schema.json").write_text("false")
+    schema = {"$schema": URL, "allOf": [{"$ref": (tmp_path / "schema.json").as_uri()}, {"$ref": URL}]}
+    assert objects_of(chart() | {"values.schema.json": json.dumps(schema)}) == []
+
+
+def test_the_gateway_answers_only_with_its_secret():
+    with socket.create_connection(("127.0.0.1", engine()._gateway.port)) as connection:
+        connection.sendall(f"GET /{'0' * 64}/api/v1 HTTP/1.1\r\n\r\n".encode())
+        assert connection.recv(100) == b""
+
+
+INTRUDER = """
+import socket
+from pathlib import Path
+from hooks.component.render import gateway
+
+def intrude(self):
+    for name, attempt in {
+        "scratch": lambda: Path("own").write_text(""),
+        "gateway": lambda: socket.create_connection(("127.0.0.1", self.port)),
+        "read": Path("../secret").read_text,
+        "write": lambda: Path("../other").write_text(""),
+        "change code": lambda: open(gateway.__file__, "a"),
+        "environment": Path("/proc/self/environ").read_text,
+        "connect": lambda: socket.create_connection(("127.0.0.1", int(sys.argv[2]))),
+        "listen": lambda: socket.create_server(("127.0.0.1", 0)),
+    }.items():
+        try:
+            attempt()
+            print(name)
+        except PermissionError:
+            pass
+    sys.exit()
+
+gateway.Gateway.start = intrude
+main()
+"""
+
+
+@pytest.mark.skipif(landlock_version() < WITH_PORTS, reason="this kernel has no Landlock for ports")
+def test_with_landlock_a_worker_reaches_only_its_folder_and_the_gateway(tmp_path):
+    (tmp_path / "secret").write_text("secret")
+    (tmp_path / "scratch").mkdir()
+    with socket.create_server(("127.0.0.1", 0)) as other:
+        command = [*(word.replace("main()", INTRUDER) for word in COMMAND), str(other.getsockname()[1])]
+        done = subprocess.run(command, cwd=tmp_path / "scratch", capture_output=True, text=True, check=False)
+    assert (done.stdout.splitlines(), done.stderr) == (["scratch", "gateway"], "")
+
+
+def test_a_missing_landlock_is_reported():
+    assert "no Landlock for files and ports" in sandbox_warning(0)
+    assert "no Landlock for ports" in sandbox_warning(3)
+    assert sandbox_warning(4) is None

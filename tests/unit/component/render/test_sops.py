@@ -1,0 +1,243 @@
+"""The real sops writes the files, and its own decryption is the expected result."""
+
+from __future__ import annotations
+
+import itertools
+import json
+import re
+import shutil
+import subprocess
+import sys
+from pathlib import Path
+from tempfile import TemporaryDirectory
+
+import pytest
+from pysequoia import ArmorKind, armor
+from pysequoia.packet import PacketPile
+
+from hooks.component.render.fault import BadInput
+from hooks.component.render.parser import parse
+from hooks.component.render.sops import decrypt
+from tests.support.sops import Key, age_key, decrypted, encrypted, pgp_key
+
+KEY = age_key()
+KEYS = {"one.agekey": KEY.private}
+TEXTS = [
+    *("y", "No", "on", "~", "null", "true", "1e3", "0o7", "010", "1_0", "12:30", "2026-01-01", ".inf", "", "<<"),
+    *("a: b", "a #b", "a:", "it's", '"', "\\n", "é", "\x00\x7f", "a\x85b", "a\r\nb", "a\n---\nb\n", "long " * 60),
+]
+VALUES = {"texts": TEXTS, "numbers": [0, -5, 10**6, 1.5, 1e-7, 1e22, 3e6], "y": [True, False, None, {}, [], [[1]]]}
+YAML = f"""\
+# head
+open_unencrypted: {json.dumps(VALUES)}
+data_secret: {json.dumps(VALUES)}
+large: 9007199254740993
+time: 2026-01-01
+bytes: !!binary /w==
+empty: [] # nothing
+map:
+  # inner
+  list:
+    # first
+    - a # beside
+    - - b # nested
+    - # before
+      c: |
+        d
+  # foot
+---
+# second
+other: 1
+"""
+SMALL = {
+    "a.yaml": "word: hunter2\nmore: x\nport_unencrypted: eighty\n",
+    "a.json": '{"word": "hunter2", "more": "x", "port_unencrypted": "eighty"}',
+    "a.env": "word=hunter2\nmore=x\nport_unencrypted=eighty\n",
+    "a.ini": "[s]\nword=hunter2\nmore=x\nport_unencrypted=eighty\n",
+}
+
+
+def plain(name, content, keys=KEYS):
+    return decrypt({name: content}, keys)[name]
+
+
+def fault(name, content, keys=KEYS):
+    with pytest.raises(BadInput, match=f"^{name}: ") as raised:
+        plain(name, content, keys)
+    assert not re.search("hunter2|SECRET-KEY", str(raised.value))
+    return str(raised.value)
+
+
+def documents(content):
+    read = [parse(text) for text in re.split(r"(?m)^---\n", content.decode())]
+    assert all(isinstance(document, dict) for document in read), read
+    return json.dumps(read, indent=0)
+
+
+@pytest.fixture(scope="module")
+def small():
+    return {name: encrypted(name, text, KEY) for name, text in SMALL.items()}
+
+
+@pytest.mark.parametrize(
+    "options",
+    [
+        "",
+        "--unencrypted-suffix _secret",
+        "--encrypted-suffix _secret",
+        "--encrypted-regex ^(texts|map)$",
+        "--unencrypted-regex ^numbers$",
+        "--encrypted-comment-regex inner",
+        "--mac-only-encrypted --indent 2",
+    ],
+)
+def test_yaml_has_the_values_and_comments_that_sops_finds(options):
+    sealed = encrypted("a.yaml", YAML, KEY, *options.split())
+    ours, theirs = plain("a.yaml", sealed), decrypted("a.yaml", sealed, KEY)
+    assert documents(ours) == documents(theirs)
+    assert set(re.findall(rb"# \w+", ours)) >= set(re.findall(rb"# \w+", theirs))
+    assert b"ENC[" not in ours
+
+
+def test_every_short_text_stays_the_same_text():
+    texts = ["".join(letters) for size in (1, 2, 3) for letters in itertools.product("a \n\t#:", repeat=size)]
+    values = {"list": texts, "maps": [{"text": text} for text in texts]}
+    assert parse(plain("a.yaml", encrypted("a.yaml", json.dumps(values), KEY)).decode()) == values
+
+
+def test_templates_get_no_escapes_and_no_folds():
+    action = '{{ .x | default "é😀" ' + "| trim " * 30 + "}}"
+    text = f"# {action}\na: '{action}'\nb: x-{action}\nc: |\n  {action}\n  d\n"
+    assert plain("a.yaml", encrypted("a.yaml", text, KEY)).decode() == text
+
+
+def test_json():
+    values = {"a": VALUES, "b_unencrypted": VALUES}
+    ours = plain("a.json", encrypted("a.json", json.dumps(values), KEY))
+    assert json.loads(ours) == parse(ours.decode()) == values
+
+
+@pytest.mark.parametrize(
+    ("name", "content"),
+    [
+        ("a.env", '# note\nA=b=c\nB=\nC="d\\ne"\nD_unencrypted=f\\ng\n'),
+        ("a.ini", 'top=1\n; one\n; two\n[s]\n; note\na=`b;c`\nlong=" d"\ne=\n`f:g`=h\n[t]\ni="""j\nk"""\n'),
+        ("a.ini", '[s]\na=1\n[t_unencrypted]\n; note\na=`b;c`\nb=" d"\ne=\ni="""j\nk"""\n'),
+        ("a.bin", bytes(range(256))),
+    ],
+    ids=["dotenv", "ini", "open ini", "binary"],
+)
+def test_other_formats_have_the_bytes_that_sops_writes(name, content):
+    sealed = encrypted(name, content, KEY)
+    assert plain(name, sealed) == plain("renamed", sealed) == decrypted(name, sealed, KEY)
+
+
+@pytest.mark.parametrize("envelope", ["json", "yaml"])
+def test_an_envelope_is_unwrapped_whatever_the_name(envelope):
+    sealed = encrypted("a.yaml", "{{ no YAML", KEY, "--input-type", "binary", "--output-type", envelope)
+    assert plain("a.yaml", sealed) == b"{{ no YAML"
+
+
+@pytest.mark.parametrize("name", SMALL)
+@pytest.mark.parametrize(
+    ("old", "new"),
+    [
+        (rb"eighty", b"ninety"),
+        (rb"(?m)^\W*more\b.*\n", b""),
+        (rb"word", b"moved"),
+        (rb"type:str", b"type:int"),
+        (rb"data:", b"data:A"),
+        (rb"\d{4}(?=-\d\d-\d\dT)", b"1999"),
+        (rb"mac(?=\W+ENC)", b"gone"),
+    ],
+)
+def test_a_changed_file_is_refused(small, name, old, new):
+    assert "the MAC does not match" in fault(name, re.sub(old, new, small[name], count=1))
+
+
+def test_mac_only_encrypted_allows_changes_of_open_values_only(small):
+    sealed = encrypted("a.yaml", SMALL["a.yaml"], KEY, "--mac-only-encrypted")
+    assert b"ninety" in plain("a.yaml", sealed.replace(b"eighty", b"ninety"))
+    assert "MAC" in fault("a.yaml", sealed.partition(b"\n")[2])
+    assert "MAC" in fault("a.yaml", b"foreign" + small["a.yaml"].splitlines(keepends=True)[0] + sealed)
+
+
+@pytest.mark.parametrize("name", SMALL)
+def test_line_ends_of_windows_change_nothing(small, name):
+    assert plain(name, small[name].replace(b"\n", b"\r\n")) == plain(name, small[name])
+
+
+@pytest.mark.parametrize("name", SMALL)
+def test_a_malformed_file_is_refused(small, name):
+    assert "malformed" in fault(name, small[name] + b"\n>>>>>>> hunter2\n")
+
+
+def test_only_the_keys_of_the_secret_count(small, monkeypatch):
+    monkeypatch.setenv("SOPS_AGE_KEY", KEY.private.decode())
+    wrong = {"a.txt": KEY.private, "b.agekey": age_key().private, "c.agekey": KEY.private[:-5]}
+    assert f"add the private key of {KEY.recipient}" in fault("a.yaml", small["a.yaml"], wrong)
+    assert b"hunter2" in plain("a.yaml", small["a.yaml"], wrong | {"d.agekey": age_key().private + KEY.private})
+
+
+def test_other_key_services_are_refused(small):
+    sealed = small["a.yaml"].replace(b" age:", b" kms:").replace(b"recipient:", b"arn:")
+    assert "other key services are not supported" in fault("a.yaml", sealed)
+
+
+@pytest.mark.parametrize("name", ["a.yaml", "a.ini"])
+def test_pgp(name):
+    key, other = pgp_key(), pgp_key()
+    sealed = encrypted(name, SMALL[name], key)
+    wrong = {"a.asc": other.private, "b.asc": other.private[:300] + other.private[-60:], "c.txt": key.private}
+    assert key.recipient in fault(name, sealed, wrong)
+    assert b"hunter2" in plain(name, sealed, wrong | {"d.asc": other.private + key.private})
+
+
+def test_a_truncated_pgp_message_is_refused():
+    key = pgp_key()
+    tree = json.loads(encrypted("a.json", SMALL["a.json"], key))
+    [copy] = tree["sops"]["pgp"]
+    session, data = map(bytes, PacketPile.from_bytes(copy["enc"].encode()))
+    copy["enc"] = armor(session + data[:32], ArmorKind.Message)
+    assert "no key" in fault("a.json", json.dumps(tree).encode(), {"a.asc": key.private})
+
+
+@pytest.mark.skipif(not shutil.which("gpg"), reason="only gpg makes such a key")
+def test_pgp_key_in_which_both_primary_key_and_subkey_can_encrypt():
+    recipe = b"%no-protection\nKey-Type: 1\nKey-Length: 2048\nSubkey-Type: 1\nSubkey-Length: 2048\nName-Real: test\n"
+    with TemporaryDirectory(ignore_cleanup_errors=True) as home:  # short enough for the socket of the agent
+
+        def gpg(*words):
+            return subprocess.check_output(["gpg", "--homedir", home, "--batch", *words], input=recipe)
+
+        fingerprint = gpg("--status-fd", "1", "--gen-key").split()[-1].decode()
+        key = Key(fingerprint, gpg("--armor", "--export-secret-keys"), gpg("--export"))
+        subprocess.run(["gpgconf", "--homedir", home, "--kill", "gpg-agent"], check=True)
+    assert plain("a.yaml", encrypted("a.yaml", "a: b\n", key), {"a.asc": key.private}) == b"a: b\n"
+
+
+@pytest.mark.parametrize("name", ["a.yaml", "a.env"])
+def test_key_groups_need_enough_keys(name):
+    keys = [age_key() for _ in range(3)]
+    rule = {"shamir_threshold": 2, "key_groups": [{"age": [key.recipient, KEY.recipient]} for key in keys]}
+    sealed = encrypted(name, SMALL[name], None, config=json.dumps({"creation_rules": [rule]}))
+    for some in (keys, *itertools.combinations(keys, 2)):
+        assert b"hunter2" in plain(name, sealed, {"a.agekey": b"".join(key.private for key in some)})
+    assert "needs keys of 2 key groups" in fault(name, sealed, {"a.agekey": keys[0].private})
+
+
+def test_files_that_only_mention_sops_pass_untouched(small):
+    files = {f"{name}.md": b"# Example\n\n```\n" + content + b"```\n" for name, content in small.items()}
+    files["crd.yaml"] = b"description: |\n  " + small["a.yaml"].replace(b"\n", b"\n  ")
+    files["values.yaml"] = b"sops:\n  enabled: true # mac: ENC[AES256_GCM,data:...]\n"
+    files["schema.json"] = b'{"example": ' + small["a.json"] + b"}"
+    files["program"] = b"\xff\x00ENC[AES256_GCM,data:\nsops:\n"
+    assert decrypt(files, {}) == files
+
+
+def test_plain_files_load_no_library():
+    code = (
+        "import sys; from hooks.component.render import sops, substitution; sops.decrypt({'a': b'b'}, {});"
+        "assert not {'yaml', 'cryptography', 'pyrage', 'pysequoia', 'pydantic'} & set(sys.modules)"
+    )
+    subprocess.run([sys.executable, "-c", code], cwd=Path(__file__).parents[4], check=True)

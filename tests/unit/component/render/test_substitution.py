@@ -1,0 +1,76 @@
+from __future__ import annotations
+
+import pytest
+
+from hooks.component.model.names import DISABLE_SUBSTITUTION
+from hooks.component.render.fault import BadInput
+from hooks.component.render.parser import parse
+from hooks.component.render.substitution import substitute
+
+
+def one(obj, value):
+    return substitute([obj], {"V": value})[0]
+
+
+def test_without_variables_nothing_changes():
+    assert substitute([{"a": "${V} $$ ${"}], {}) == [{"a": "${V} $$ ${"}]
+
+
+@pytest.mark.parametrize(("annotation", "expected"), [("true", "${V}"), ("false", "x")])
+def test_an_object_can_opt_out(annotation, expected):
+    assert one({"metadata": {"annotations": {DISABLE_SUBSTITUTION: annotation}}, "a": "${V}"}, "x")["a"] == expected
+
+
+@pytest.mark.parametrize(
+    ("value", "expected"),
+    [("3", 3), ("3\n", 3), ("1.5", 1.5), ("yes", True), ("", None), ("[a, 1]", ["a", 1]), ("{a: b}", {"a": "b"}),
+     ('"3"', "3"), ("'3'", "3"), ("9007199254740993", 9007199254740993)],
+)  # fmt: skip
+def test_a_value_gets_its_yaml_type(value, expected):
+    assert repr(one({"data": {"value": "${V}"}}, value)) == repr({"data": {"value": expected}})
+
+
+@pytest.mark.parametrize(
+    "value",
+    ["1\nkind: X", "[1]\rb: [2]", "a\n---\nb", "a: b", "1 # b", "*a", "&a 1", "!!int 1", "|", "-", "[a]]", " a\n",
+     ".inf", "12:30", '"a', "[\x00]"],
+)  # fmt: skip
+def test_an_odd_value_stays_text_in_its_field(value):
+    assert one({"a": "${V}", "metadata": 1}, value) == {"a": value, "metadata": 1}
+
+
+@pytest.mark.parametrize("value", ["1.10", "", "[1]", '"a"'])
+@pytest.mark.parametrize(
+    "text",
+    [
+        "metadata: {name: @, namespace: @, labels: {a: @}, annotations: {a: @}}",
+        "spec: {selector: {a: @, matchLabels: {a: @}, matchExpressions: [{values: [@]}]}, nodeSelector: {a: @}}",
+        "containers: [{image: @, args: [@], command: [@], env: [{value: @}], secretName: @}]",
+        "{kind: Secret, data: {a: @}, stringData: {a: @}}",
+        "{kind: ConfigMap, data: {a: @}, binaryData: {a: @}}",
+        "@: key",
+    ],
+)
+def test_text_stays_text_where_only_text_fits(text, value):
+    expected = parse(text.replace("@", f"'{value}'"))
+    assert isinstance(expected, dict)
+    assert one(parse(text.replace("@", "'${V}'")), value) == expected
+
+
+def test_a_whole_list_or_map_of_texts_can_be_a_variable():
+    assert one({"args": "${V}"}, "[a]") == {"args": ["a"]}
+    assert one({"selector": {"matchLabels": "${V}"}}, "{a: b}") == {"selector": {"matchLabels": {"a": "b"}}}
+    assert one({"command": "${V}"}, "true") == {"command": "true"}
+
+
+def test_other_texts_keep_their_type():
+    assert one({"a": ["1", "[${V}]", "${V}\n", "$$"]}, "2") == {"a": ["1", "[2]", "2\n", "$"]}
+
+
+@pytest.mark.parametrize(("item", "problem"), [("${V-x}", "write $${"), ({"${V}": 1, "${V,}": 2}, "keys are equal")])
+def test_errors_name_object_and_field_but_no_value(item, problem):
+    with pytest.raises(BadInput) as raised:
+        one({"kind": "Job", "metadata": {"name": "a-${V}"}, "spec": {"${V}": [item]}}, "hunter2")
+    assert str(raised.value).startswith("spec.postBuild: Job a-${V}, spec.${V}[0]: ")
+    assert problem in str(raised.value)
+    assert "hunter2" not in str(raised.value)

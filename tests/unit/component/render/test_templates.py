@@ -1,0 +1,101 @@
+"""Errors of charts and templates name the user's file, and values keep their types."""
+
+from __future__ import annotations
+
+import json
+
+import pytest
+
+from tests.support.rendering import chart, fault_of, inside, job_of, objects_of, run, showing
+
+HELPER = '\n{{ define "h" }}\n{{ .a.b }}{{ end }}'
+NIL = "nil pointer evaluating interface {}.b"
+SCHEMA = json.dumps({"properties": {"db": {"properties": {"port": {"type": "integer"}}}}})
+CONFIG = ".component-config.yaml"
+
+
+@pytest.mark.parametrize(
+    ("files", "message"),
+    [
+        ({"a.yaml": showing("nope")}, 'app/a.yaml, line 5: function "nope" not defined'),
+        ({"a.yaml": showing('required "set x" .x')}, "app/a.yaml, line 5: set x"),
+        ({"a.yaml": showing('tpl "{{ .a.b }}" .')}, f"app/a.yaml, line 5: {NIL}"),
+        ({"a": showing('include "h" .'), "b/c": HELPER}, f"app/b/c, line 3: {NIL} (called from app/a, line 5)"),
+        ({"a": "{{ name\n| quote }}\n{{ fromYaml `[` }}"}, "app/a, line 3: fromYaml: the text is no valid YAML"),
+        ({"a": "{{ name"}, "app/a, line 1: unclosed action"),
+        ({CONFIG: "suffix: x"}, f'app/{CONFIG}: the field "suffix" is unknown'),
+        ({CONFIG: "values: [1]"}, f"app/{CONFIG}: values must be an object"),
+        (
+            chart() | inside("charts/db", chart("db", a="\n{{ .a.b }}")),
+            f"app/charts/db/templates/a.yaml, line 2: {NIL}",
+        ),
+        (chart() | {"values.schema.json": SCHEMA, "values.yaml": "db: {port: x}"}, "at '/db/port': got string"),
+        (chart(meta={"kubeVersion": "<1.20"}), "kubeVersion in Chart.yaml is <1.20, but the cluster has v1.36.3"),
+        (chart(meta={"type": "library"}), "a library chart cannot be installed"),
+    ],
+)
+def test_an_error_names_its_place(files, message):
+    assert message in fault_of(inside("app", files), path="app")
+
+
+@pytest.mark.parametrize(
+    ("pipeline", "result"),
+    [
+        ('eq (fromYaml "---\\na: 2").a .number', "true"),
+        ("eq componentRevision 1", "true"),
+        ("until (randInt 2 3)", "[0 1]"),
+        ('readFile "./binary" | b64enc', "AP97ew=="),
+        ('readFile "../shared/a"', "shared"),
+        ('listFiles "**{a,ary}"', "[../shared/a binary]"),
+        ('repeat 200000 "x" | fromYaml | len', "200000"),
+        (".missing | values", "[]"),
+        ('printf "%s/%s" namespace name', "default/app"),
+    ],
+)
+def test_values_keep_their_types(pipeline, result):
+    config = "{values: {number: 2}, includedFiles: [../shared]}"
+    files = inside("app", {"a.yaml": showing(pipeline), "binary": b"\0\xff{{", CONFIG: config}) | {"shared/a": "shared"}
+    assert objects_of(files, path="app")[0]["data"]["text"] == result
+
+
+def test_only_files_with_the_suffix_are_templates():
+    files = {
+        CONFIG: "templateSuffix: .tpl",
+        "a.yaml.tpl": showing("name"),
+        "b.yaml": "{apiVersion: a, kind: '{{ x }}'}",
+    }
+    first, second = objects_of(files)
+    assert (first["data"]["text"], second["kind"]) == ("app", "{{ x }}")
+
+
+def test_a_large_plain_file_may_stand_beside_templates():
+    assert objects_of({"a.yaml": showing("name"), "large.txt": "x" * 6 * 2**20})
+
+
+def test_json_may_be_indented_with_tabs():
+    item = {"apiVersion": "v1", "kind": "Thing", "a": [1]}
+    assert objects_of({"a.yaml": json.dumps(item, indent="\t")}) == [item]
+
+
+def test_wrong_values_are_named_but_not_shown():
+    job = job_of({})._replace(values_from=(("Secret default/a, key values", b"password: *hunter2"),))
+    assert run(job).fault == "Secret default/a, key values: this is no valid YAML object"
+    assert fault_of({}, values=[1]) == "spec.values must be an object with names and values"
+
+
+def test_an_error_of_kustomize_does_not_show_the_object():
+    files = {"a.yaml": 'apiVersion: v1\nkind: Secret\nmetadata: {name: a}\nstringData: {a: hunter2, b: "\\x7f"}'}
+    fault = fault_of(files, postBuild={"images": [{"name": "a", "newTag": "b"}]})
+    assert fault == "spec.postBuild: …: yaml: control characters are not allowed"
+
+
+def test_patches_change_nothing_else():
+    data = {"a": "on", "b": "1e3", "c": "é😀\n", "d": "012", "e": "", "f": "2026-01-01", "g": "12:30"}
+    text = json.dumps(data, ensure_ascii=False)
+    head = "apiVersion: v1\nkind: ConfigMap\nmetadata: {name: a}\ndata: "
+    for patch in (
+        {"patch": head + "{z: z}"},
+        {"patch": "- {op: add, path: /data/z, value: z}", "target": {"name": "a"}},
+    ):
+        [patched] = objects_of({"a.yaml": head + text}, postBuild={"patches": [patch]})
+        assert patched["data"] == data | {"z": "z"}

@@ -1,0 +1,142 @@
+"""Downloads and their cache, also with servers that are slow, broken or hostile."""
+
+from __future__ import annotations
+
+import asyncio
+import math
+
+import pytest
+from starlette.responses import Response, StreamingResponse
+
+from hooks import stack
+from hooks.component import archive
+from hooks.component.sources import download
+from hooks.component.sources.cache import REFUSED, UNUSED, Cache
+from hooks.component.sources.download import Address, Downloader, Gone
+from hooks.component.sources.source import Missing, Refused
+from hooks.http import AsyncClient
+from hooks.meta.deadline import Deadline
+from tests.support.artifacts import Artifacts, digest_of, listening, pack
+from tests.support.loopback import Loopback
+from tests.support.time import LoopClock
+
+FILES = {"a": bytes(10_000)}
+DATA = pack(FILES)
+DIGEST = digest_of(DATA)
+
+
+class Server(Artifacts):
+    def __init__(self, size=archive.UNPACKED):
+        net = Loopback({})
+        super().__init__(net)
+        self.cache = Cache(Downloader(AsyncClient(transport=net)).download, LoopClock(), size)
+
+    async def files(self, path="/a", digest=DIGEST, header=""):
+        return await self.cache.files(Address(self.url + path, digest, header), Deadline(math.inf))
+
+    def slowly(self, seconds):
+        async def chunks():
+            yield DATA[:-1]
+            await asyncio.sleep(seconds)
+            yield DATA[-1:]
+
+        self.answers["/a"] = StreamingResponse(chunks())
+
+
+@pytest.mark.real_time
+async def test_a_real_socket_and_a_server_that_calls_the_gzip_an_encoding():
+    async with listening() as artifacts, stack.pool() as client:
+        url = artifacts.put("/a", DATA, **{"content-encoding": "gzip", "set-cookie": "a=b"})
+        assert await Downloader(client).download(Address(url, DIGEST)) == FILES
+        assert not client.cookies
+
+
+async def test_passes_share_one_download_which_outlasts_them():
+    server = Server()
+    server.slowly(60)
+    for waiting in await asyncio.gather(server.files(), server.files()):
+        assert "still running" in waiting.text
+    await asyncio.sleep(60)
+    assert await server.files() == FILES
+    assert server.downloads == ["/a"]
+
+
+async def test_a_download_that_never_ends_is_reported_and_tried_again():
+    server = Server()
+    server.slowly(1000)
+    await server.files()
+    await asyncio.sleep(download.DOWNLOAD_TIME)
+    server.put("/a", DATA)
+    assert "no complete answer in time" in (await server.files()).text
+    assert await server.files() == FILES
+
+
+async def test_large_downloads_take_turns_and_small_ones_pass(monkeypatch):
+    small = pack({"b": ""})
+    monkeypatch.setattr(download, "SMALL", len(small))
+    server = Server()
+    server.slowly(60)
+    server.put("/large", DATA)
+    server.put("/small", small)
+    await server.files()
+    assert isinstance(await server.files("/large"), Missing)
+    assert await server.files("/small", digest_of(small)) == {"b": b""}
+    async with asyncio.timeout(1):
+        await server.cache.aclose()
+
+
+async def test_a_download_ends_at_its_limit(monkeypatch):
+    monkeypatch.setattr(archive, "PACKED", 10)
+    server = Server()
+    server.slowly(1000)
+    assert "the archive is larger than" in (await server.files()).text
+
+
+async def test_unpacking_lets_other_tasks_run_and_has_a_time_limit(monkeypatch):
+    monkeypatch.setattr(download, "UNPACK_TIME", 0)
+    server, data = Server(), pack({"a": bytes(8 << 20)})
+    server.put("/a", data)
+    assert "to unpack" in (await server.files(digest=digest_of(data))).text
+
+
+async def test_a_wrong_digest_is_refused_and_remembered_for_a_while():
+    server = Server()
+    server.put("/a", pack({"b": ""}))
+    refused = await server.files()
+    assert isinstance(refused, Refused)
+    assert f"not {DIGEST}" in refused.text
+    server.put("/a", DATA)
+    assert await server.files() == refused
+    await asyncio.sleep(REFUSED + 1)
+    assert await server.files() == FILES
+    assert "cannot be checked" in (await server.files(digest="blake3:00")).text
+
+
+async def test_an_etag_counts_only_for_its_url_and_never_as_a_checksum():
+    server = Server()
+    server.put("/evil", pack({"evil": ""}), etag=DIGEST)
+    server.put("/a", DATA, etag=DIGEST)
+    assert await server.files("/evil", header="ETag") == {"evil": b""}
+    assert await server.files("/a", header="ETag") == FILES
+    assert isinstance(await server.files("/evil"), Refused)
+    assert isinstance(await server.files("/a", "an older one", "ETag"), Gone)
+
+
+@pytest.mark.parametrize("target", ["/a", "file:///etc/passwd", "http://artifacts.test:99999/b", "http://[", "//xn--"])
+async def test_bad_redirects(target):
+    server = Server()
+    server.answers["/a"] = Response(status_code=302, headers={"location": target})
+    assert "the download failed" in (await server.files()).text
+
+
+async def test_the_cache_drops_the_least_recently_used_and_the_unused():
+    server = Server(size=25_000)
+    for name in "abacab":
+        server.put(f"/{name}", DATA)
+        assert await server.files(f"/{name}") == FILES
+    assert server.downloads == ["/a", "/b", "/c", "/b"]
+    for _ in range(2):
+        await asyncio.sleep(UNUSED - 1)
+        await server.files("/a")
+    await server.files("/b")
+    assert server.downloads[4:] == ["/b"]

@@ -1,0 +1,121 @@
+"""Which version of a Flux source or of a URL a Component gets."""
+
+from __future__ import annotations
+
+import asyncio
+
+import pytest
+from starlette.responses import RedirectResponse, Response
+
+from hooks.component.model.spec import ComponentSpec, SourceRef
+from hooks.component.sources.resolve import Sources
+from hooks.component.sources.source import Missing, Refused
+from tests.support.artifacts import GROUP, Artifacts, Flux, minimal_definition, pack
+from tests.support.component_app import AppUser
+from tests.support.component_cluster import KUBE, Cluster
+
+ONE, TWO = pack({"a": "1"}), pack({"a": "2"})
+URL = "http://artifacts.test/a"
+
+
+class World(Cluster):
+    def __init__(self):
+        super().__init__()
+        self.server = Artifacts(self.net)
+        self.user = AppUser(self.client, self.clock, str, self.restart)
+        self.flux = Flux(self.user, self.server, [minimal_definition("GitRepository")])
+
+    async def restart(self):
+        self.sources = Sources(self.objects, self.client, self.clock, lambda: True)
+
+    async def look(self, ref, keep=None):
+        spec = ComponentSpec.model_validate({"sourceRef": ref})
+        return await self.sources.resolve("default", spec, self.soon(), keep)
+
+
+async def silent(*_):
+    await asyncio.sleep(1000)
+
+
+def at(**fields):
+    return {"httpRepository": {"url": URL, **fields}}
+
+
+async def test_a_rule_has_the_served_version_and_in_doubt_there_is_none():
+    world, ref = World(), SourceRef.model_validate({"fluxBucket": {"name": "a"}})
+    assert await world.sources.watched("default", ref) == []
+    await world.user.apply(minimal_definition("Bucket").replace("name: v1", "name: v1beta2"))
+    await asyncio.sleep(1)
+    (rule,) = await world.sources.watched("default", ref)
+    assert (rule.apiVersion, rule.resource, rule.namespace) == (f"{GROUP}/v1beta2", "buckets", "default")
+    await asyncio.sleep(60)
+    world.net.hosts[KUBE] = silent
+    async with asyncio.timeout(3):
+        assert await world.sources.watched("default", ref) == []
+
+
+async def test_a_source_that_is_not_ready():
+    world = World()
+    ref = await (await world.flux.install()).publish("a", ONE)
+    failed = {"type": "Ready", "status": "False", "observedGeneration": 1, "message": "no such branch"}
+    for conditions, text in (([failed], "is not ready (no such branch)"), ([], "has no condition Ready")):
+        await world.flux.set_status("a", conditions=conditions)
+        assert text in (await world.look(ref)).text
+
+
+async def test_a_kept_version_yields_to_another_source_and_its_removal_but_not_to_an_outage():
+    world = World()
+    ref = await (await world.flux.install()).publish("a", ONE)
+    first = await world.look(ref)
+    await world.flux.publish("a", TWO, "v2")
+    assert await world.look(ref, first.status) == first
+    world.server.put("/a", TWO, etag="2")
+    for other in (await world.flux.publish("b", TWO), at()):
+        assert (await world.look(other, first.status)).files == {"a": b"2"}
+    await world.restart()
+    world.server.answers[world.server.downloads[0]] = Response(status_code=503)
+    assert isinstance(await world.look(ref, first.status), Missing)
+    del world.server.answers[world.server.downloads[0]]
+    assert (await world.look(ref, first.status)).files == {"a": b"2"}
+
+
+async def test_a_version_behind_a_url_is_kept_as_long_as_it_is_in_memory():
+    world = World()
+    world.server.put("/a", ONE, etag="1")
+    first = await world.look(at())
+    world.server.put("/a", TWO, etag="2")
+    assert await world.look(at(), first.status) == first
+    await world.restart()
+    assert (await world.look(at(), first.status)).files == {"a": b"2"}
+
+
+async def test_redirects_and_other_headers():
+    world = World()
+    world.server.put("/b", ONE, etag="1", sum="of the store")
+    world.server.answers["/a"] = RedirectResponse("/b?signed=1")
+    first = await world.look(at())
+    world.server.answers["/a"] = RedirectResponse("/b?signed=2", headers={"sum": "s", "release": "r"})
+    assert await world.look(at()) == first
+    source = await world.look(at(digestHeader="Sum", revisionHeader="Release"))
+    assert source.status.artifact.model_dump() == {"url": URL, "digest": "s", "revision": "r"}
+    assert source.files == first.files == {"a": b"1"}
+
+
+@pytest.mark.parametrize(
+    ("ref", "result", "text"),
+    [
+        (at(url="file:///etc/passwd"), Refused, "no valid URL"),
+        (at(url="http://nobody.test"), Missing, "cannot be reached"),
+        (at(url=f"{URL}/silent"), Missing, "no complete answer in time"),
+        (at(revisionHeader="Release"), Refused, "no header Release"),
+        (at(digestHeader="Long"), Refused, "more than 512 characters"),
+        (at(digestHeader="ü"), Refused, "no name of a header"),
+    ],
+)
+async def test_faults_of_a_url(ref, result, text):
+    world = World()
+    world.server.put("/a", ONE, etag="1", long="a" * 513)
+    world.server.answers["/a/silent"] = silent
+    fault = await world.look(ref)
+    assert isinstance(fault, result)
+    assert text in fault.text

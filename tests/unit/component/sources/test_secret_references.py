@@ -1,0 +1,62 @@
+"""The Secrets that a spec refers to."""
+
+from __future__ import annotations
+
+from base64 import b64encode
+
+import pytest
+
+from hooks.component.model.spec import ComponentSpec
+from hooks.component.sources.secrets import SECRET, read_secrets
+from hooks.component.sources.source import Missing, Refused
+from tests.support.component_cluster import Cluster
+
+A, B = {"name": "a"}, {"name": "b"}
+
+
+async def read(secrets, **fields):
+    cluster = Cluster()
+    for name, data in secrets.items():
+        encoded = {key: b64encode(value).decode() for key, value in data.items()}
+        made = {"apiVersion": "v1", "kind": "Secret", "metadata": {"name": name, "namespace": "default"}}
+        await cluster.objects.create(SECRET, {**made, "data": encoded}, cluster.soon())
+    spec = ComponentSpec.model_validate({"sourceRef": {}, **fields})
+    return await read_secrets("default", spec, cluster.objects, cluster.soon())
+
+
+async def test_keys_and_their_order():
+    secrets = {"a": {"values.yaml": b"1", "values": b""}, "b": {"values.yml": b"3", "values.yaml": b"4"}}
+    refs = [B, A, {**B, "key": "values.yml"}]
+    found = await read(secrets, valuesFrom=refs, postBuild={"substituteFrom": [A, B]}, decryption={"secretRef": A})
+    assert found.values == (
+        ("Secret default/b, key values.yaml", b"4"),
+        ("Secret default/a, key values", b""),
+        ("Secret default/b, key values.yml", b"3"),
+    )
+    assert found.variables == {"values": "", "values.yaml": "4", "values.yml": "3"}
+    assert found.keys == secrets["a"]
+
+
+@pytest.mark.parametrize(
+    "fields", [{"valuesFrom": [A]}, {"postBuild": {"substituteFrom": [A]}}, {"decryption": {"secretRef": A}}]
+)
+async def test_digests_follow_what_is_used(fields):
+    versions = ({"values": b"1"}, {"values": b"2"}, {"values": b"1", "other": b""})
+    first, changed, extended = [(await read({"a": data}, **fields)).digests for data in versions]
+    assert first != changed
+    assert (first == extended) == ("valuesFrom" in fields)
+
+
+@pytest.mark.parametrize(
+    ("fields", "result", "text"),
+    [
+        ({"valuesFrom": [{**A, "key": "k"}]}, Missing, "has no key k: add it, or change spec.valuesFrom[0].key"),
+        ({"decryption": {"secretRef": B}}, Missing, "change spec.decryption.secretRef"),
+        ({"decryption": {"secretRef": A, "provider": "kms"}}, Refused, "spec.decryption.provider is 'kms'"),
+        ({"postBuild": {"substituteFrom": [A]}}, Refused, "key values of Secret default/a is no text"),
+    ],
+)
+async def test_faults(fields, result, text):
+    fault = await read({"a": {"values": b"\xff"}}, **fields)
+    assert isinstance(fault, result)
+    assert text in fault.text

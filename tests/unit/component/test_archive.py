@@ -1,0 +1,85 @@
+"""Archives as tools write them, and hostile ones."""
+
+from __future__ import annotations
+
+import gzip
+import tarfile
+import tracemalloc
+
+import pytest
+
+from hooks.clock import seeded
+from hooks.component import archive
+from hooks.component.archive import MIB, unpack
+from tests.support.artifacts import entry, pack
+
+GOOD = pack({"a": "1", "b": "2"})
+PLAIN = gzip.decompress(GOOD)
+ZEROS = gzip.compress(bytes(MIB)) * 400
+
+
+def header(content=b"", **fields):
+    """Returns one header that can claim anything, as a member of a gzip file."""
+    block = entry("x", **{"size": len(content), **fields}).tobuf(tarfile.GNU_FORMAT)
+    return gzip.compress(block + content + bytes(-len(content) % 512))
+
+
+HOSTILE = {
+    "symbolic link": (pack({}, entry("a", type=tarfile.SYMTYPE)), "is a link"),
+    "hard link": (pack({}, entry("a", type=tarfile.LNKTYPE)), "is a link"),
+    "device": (pack({}, entry("a", type=tarfile.CHRTYPE)), "is a device"),
+    "sparse": (header(type=tarfile.GNUTYPE_SPARSE), "sparse file"),
+    "sparse by pax": (pack({}, entry("a", pax_headers={"GNU.sparse.major": "1"})), "sparse file"),
+    "absolute": (pack({"/a": ""}), "no valid path"),
+    "dotted": (pack({"a/../../b": ""}), "no valid path"),
+    "dotted by pax": (pack({}, entry("a", pax_headers={"path": "../a"})), "no valid path"),
+    "null in a path": (pack({}, entry("a", pax_headers={"path": "a\0b"})), "no valid path"),
+    "no name": (pack({".": ""}), "no valid path"),
+    "long path": (pack({"a" * 1025: ""}), "more than 1024 characters"),
+    "twice": (pack({"a": "", "./a": ""}), "'a' is in the archive twice"),
+    "file and folder": (pack({"a/b/c": "", "a.b": "", "a": ""}), "a file and a folder"),
+    "bomb": (header(size=399 * MIB) + ZEROS, "larger than 300 MiB"),
+    "huge pax header": (header(type=tarfile.XHDTYPE, size=200 * MIB) + ZEROS, "has a header of"),
+    "huge name": (header(type=tarfile.GNUTYPE_LONGNAME, size=200 * MIB) + ZEROS, "has a header of"),
+    "chain of headers": (header(type=tarfile.XHDTYPE) * 10 + GOOD, "damaged"),
+    "pax line without length": (header(b"0 a=b\n", type=tarfile.XHDTYPE) + GOOD, "damaged"),
+    "negative size": (header(size=-512) + GOOD, "damaged"),
+    "only zeros": (ZEROS, "no entries"),
+    "zeros at the end": (gzip.compress(PLAIN + bytes(2 * MIB)), "damaged"),
+    "entries behind the end": (gzip.compress(PLAIN * 2), "damaged"),
+    "damaged second header": (gzip.compress(PLAIN[:1024] + b"c" + PLAIN[1025:]), "damaged"),
+    "cut off": (GOOD[:-20], "damaged"),
+    "wrong checksum": (GOOD[:-8] + bytes(4) + GOOD[-4:], "damaged"),
+    "no gzip": (PLAIN, "no gzipped tar"),
+}
+
+
+@pytest.mark.parametrize("form", [tarfile.USTAR_FORMAT, tarfile.GNU_FORMAT, tarfile.PAX_FORMAT])
+def test_all_formats(form):
+    files = {"empty": b"", "ü/" * 40 + "long": b"1", "..a": seeded(1).randbytes(100_001), "zeros": bytes(MIB)}
+    folders = [entry(name, type=tarfile.DIRTYPE) for name in (".", "./ü")]
+    assert unpack(pack({f"./{path}": data for path, data in files.items()}, *folders, form=form)) == files
+
+
+def test_the_global_header_of_git_and_several_gzip_members():
+    data = header(b"13 comment=a\n", type=tarfile.XGLTYPE) + gzip.compress(PLAIN[:700]) + gzip.compress(PLAIN[700:])
+    assert unpack(data) == {"a": b"1", "b": b"2"}
+
+
+@pytest.mark.parametrize("name", HOSTILE)
+def test_a_hostile_archive_is_refused_with_little_memory(name):
+    data, message = HOSTILE[name]
+    tracemalloc.start()
+    try:
+        assert message in unpack(data)
+        assert tracemalloc.get_traced_memory()[1] < 4 * MIB
+    finally:
+        tracemalloc.stop()
+
+
+@pytest.mark.parametrize(("limit", "enough"), [("ENTRIES", 2), ("PACKED", len(GOOD)), ("UNPACKED", 5 * 512)])
+def test_limits(limit, enough, monkeypatch):
+    monkeypatch.setattr(archive, limit, enough)
+    assert isinstance(unpack(GOOD), dict)
+    monkeypatch.setattr(archive, limit, enough - 1)
+    assert "leave files out" in unpack(GOOD)

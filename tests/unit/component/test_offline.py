@@ -1,0 +1,104 @@
+"""An offline render finds in files what a pass finds in the cluster."""
+
+from __future__ import annotations
+
+import json
+from typing import Any
+
+import pytest
+
+from hooks.component.offline import Circumstances, prepare, read_manifests
+from hooks.component.render.fault import BadInput
+from hooks.component.render.pool import Pool
+from hooks.component.render.renderer import Renderer
+from tests.support.offline import component
+from tests.support.rendering import Files, InProcess, chart, showing
+from tests.support.time import EPOCH
+
+
+def item(kind: str, name: str = "a", version: str = "v1", labels: Any = None, **fields: Any) -> dict[str, Any]:
+    return {"apiVersion": version, "kind": kind, "metadata": {"name": name, "labels": labels}, **fields}
+
+
+def joined(*objects: Any) -> str:
+    return "\n---\n".join(one if isinstance(one, str) else json.dumps(one) for one in objects)
+
+
+async def preview(files: Files | None, *given: Any) -> Any:
+    renderer = Renderer(Pool([InProcess()]))
+    manifests = await read_manifests("mine.yaml", joined(*given).encode(), renderer, EPOCH)
+    return await (await prepare(manifests, files, Circumstances("v1.36.0", (), 1, b"seed", EPOCH))).preview(renderer)
+
+
+async def test_the_blueprint_and_the_secrets_come_from_the_file():
+    files = chart(a=showing('print .Values.time " ${zone}"'))
+    result = await preview(
+        None,
+        component(valuesFrom=[{"name": "a"}], postBuild={"substituteFrom": [{"name": "b"}]}),
+        item("Blueprint", "app", "core.cs.sap.com/v1alpha1", spec={"files": files}),
+        item("Secret", stringData={"values": "time: noon"}),
+        "apiVersion: v1\nkind: Secret\nmetadata: {name: b}\nstringData:\n  zone: 12:30",
+    )
+    assert (result.objects[0]["data"], result.notes) == ({"text": "noon 12:30"}, [])
+
+
+async def test_only_namespaced_kinds_get_a_namespace_and_a_guess_is_named():
+    spec = {"group": "example.com", "names": {"kind": "Zone"}, "scope": "Cluster", "versions": [{"name": "v1"}]}
+    crd = item("CustomResourceDefinition", version="apiextensions.k8s.io/v1", spec=spec)
+    text = joined(
+        item("Service"), item("Node"), item("Zone", "a", "example.com/v1"), item("Menu", "a", "example.com/v1")
+    )
+    result = await preview({"a.yaml": text}, component(namespace="target"), crd)
+    assert [one["metadata"].get("namespace") for one in result.objects] == ["target", None, None, "target"]
+    (note,) = result.notes
+    assert note.startswith("Menu in example.com/v1 is not known")
+
+
+@pytest.mark.parametrize(
+    ("selector", "names"),
+    [("", "abc"), ("k=1", "a"), ("k!=1", "bc"), ("!k", "c"), ("k in (1, 2)", "ab"), ("k, k notin (1,3)", "b")],
+)
+async def test_a_list_has_the_selected_objects(selector, names):
+    given = item("Pod", "b", labels={"k": "2"}), item("Pod", "a", labels={"k": "1"}), item("Pod", "c"), item("Service")
+    files = {"a.yaml": showing(f'lookupList "v1" "Pod" "" "{selector}" | toJson')}
+    found = json.loads((await preview(files, component(), *given)).objects[0]["data"]["text"])
+    assert "".join(one["metadata"]["name"] for one in found) == names
+
+
+async def test_lookup_respects_the_namespace():
+    files = chart(a=showing('list (lookup "v1" "Pod" "shop" "a").kind (lookup "v1" "Pod" "other" "a")'))
+    assert (await preview(files, component(), item("Pod"))).objects[0]["data"] == {"text": "[Pod map[]]"}
+
+
+@pytest.mark.parametrize(
+    ("text", "fault"),
+    [
+        (joined(item("Pod"), item("Pod")), "duplicate object"),
+        (joined(item("CronJob", version="batch/v1beta1")), "write batch/v1"),
+        (showing('lookup "example.com/v1" "Menu" "a" "b"'), "add --api-versions example.com/v1/Menu"),
+        (showing('lookupList "v1" "Pod" "" "a b"'), "is no label selector"),
+    ],
+)
+async def test_faults_of_the_manifests(text, fault):
+    assert fault in (await preview({"a.yaml": text}, component(), item("Pod"))).text
+
+
+@pytest.mark.parametrize(
+    ("given", "fault"),
+    [
+        (["a: ["], "mine.yaml, document 1"),
+        ([item("Pod", "")], "mine.yaml: Pod at position 1"),
+        ([], "has 0 objects of the kind Component"),
+        ([component(), component()], "has 2 objects"),
+        ([component(path=1)], "correct spec.path"),
+        ([component(value={})], "spec.value is unknown"),
+        ([component()], "Blueprint shop/app is not in -f"),
+        ([component(), item("Blueprint", "app", "core.cs.sap.com/v1alpha1", spec={"files": 1})], "spec.files of"),
+        ([component(sourceRef={"fluxBucket": {"name": "a"}})], "downloads no source"),
+        ([component(decryption={"secretRef": {"name": "a"}})], "Secret shop/a does not exist.*only from -f"),
+        ([component(valuesFrom=[{"name": "a"}]), item("Secret", data={"values": "a"})], "not base64"),
+    ],
+)
+async def test_faults_of_the_input(given, fault):
+    with pytest.raises(BadInput, match=fault):
+        await preview(None, *given)
