@@ -29,8 +29,6 @@ _BY_STATUS = {
     429: Cause.THROTTLED,
 }
 _WITHOUT_FIELDS = {400: Cause.NOT_READY, 422: Cause.SEMANTIC}
-_REJECTED_EARLY = (401, 429)
-"""Statuses with which a gateway rejects a request before the API sees it."""
 NEVER_SENT = (ConnectError, ConnectTimeout, PoolTimeout)
 
 
@@ -44,7 +42,9 @@ def classify(status: int, headers: Mapping[str, str], body: bytes, now: datetime
     detail = _detail(problem)
     tail = f" (HTTP {status}, trace {problem.trace})" if problem.trace else f" (HTTP {status})"
     text = f"{problem.title.rstrip('.')}: {detail}" if detail else problem.title
-    sent = not 400 <= status < 500 or status == 408 or not (problem.own or status in _REJECTED_EARLY)
+    # The API's 401 can come without a problem document, but an HTML page is always that of a gateway.
+    refused = problem.own or status == 429 or (status == 401 and not body.lstrip().startswith(b"<"))
+    sent = not 400 <= status < 500 or status == 408 or not refused
     return Failure(
         _cause(status, problem),
         one_line(text, LIMIT - len(tail)) + tail,
@@ -54,7 +54,7 @@ def classify(status: int, headers: Mapping[str, str], body: bytes, now: datetime
         trace=problem.trace,
         retry_after=_retry_after(lower, now),
         sent=sent,
-        unexplained=not (sent or problem.errors or status in _REJECTED_EARLY),
+        unexplained=not (sent or problem.errors or status == 429),
     )
 
 

@@ -36,6 +36,7 @@ REFUSALS = {
     "422": problem(422, "Unprocessable"),
     "403 from a firewall": {"status": 403, "text": HTML},
     "404 from a gateway": {"status": 404, "text": HTML},
+    "422 from a gateway": {"status": 422, "text": HTML},
 }
 
 
@@ -74,8 +75,8 @@ async def test_the_object_is_deleted_right_after_the_refusal(kind: str, refusal:
         assert made["deletedAt"]
 
 
-@pytest.mark.parametrize("refusal", ["400", "403", "409", "422"])
-@pytest.mark.parametrize("then", ["wait", "edit", "delete"])
+@pytest.mark.parametrize("refusal", ["401", "422", "422 from a gateway"])
+@pytest.mark.parametrize("then", ["wait", "edit", "reconcile", "replace", "delete"])
 async def test_lists_show_the_resource_of_a_refused_request_late(then: str, refusal: str) -> None:
     """A refusal that names no faulty field counts only with a listing that began some time after it (protocol §5)."""
     async with running_house() as house:
@@ -87,6 +88,11 @@ async def test_lists_show_the_resource_of_a_refused_request_late(then: str, refu
         await house.until(lambda: kinds.ever(house, "ElasticIP"), within=20, every=0.05)
         if then == "edit":
             await house.patch("ElasticIP", kinds.name("ElasticIP"), {"spec": {"tags": ["edited"]}})
+        if then == "reconcile":
+            asked = {"metadata": {"annotations": {"arubacloud.com/reconcile-at": "now"}}}
+            await house.patch("ElasticIP", kinds.name("ElasticIP"), asked)
+        if then == "replace":  # removes the mark of the attempt
+            await house.replace(item)
         if then == "delete":
             await house.delete("ElasticIP", kinds.name("ElasticIP"))
             await house.until(lambda: absent(house, "ElasticIP"), within=60)

@@ -163,7 +163,7 @@ class Nature:
     async def _done_but_refused(self) -> None:
         """The API's own refusal counts if a later listing agrees, so that listing must be able to show the resource."""
         status = self._chance.choice((400, 401, 403, 409, 422, 500, 502, 504))
-        own = self._chance.random() < 0.7 and self._lag <= (0.0 if status == 401 else LAG_AFTER_REFUSAL)
+        own = self._chance.random() < 0.7 and self._lag <= LAG_AFTER_REFUSAL
         text: Object = {"body": {"title": "No", "status": status}} if own else {"text": HTML}
         await self._fault({"status": status, "work": True} | text, 1, "POST", f"{self._place()}$")
 

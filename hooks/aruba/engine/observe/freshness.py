@@ -64,6 +64,8 @@ def _was_ready(ctx: Context) -> bool:
 
 def fresh_since_by_tag(ctx: Context) -> datetime | None:
     """Returns the time since which a cached listing is recent enough, or None if no lookup is due (protocol §7.1)."""
+    if ctx.listing_wait:
+        return None
     if ctx.reconcile_requested:
         return ctx.now
     recent = ctx.now - MaxAge.BEFORE_FIRST_ATTEMPT
@@ -73,8 +75,6 @@ def fresh_since_by_tag(ctx: Context) -> datetime | None:
         return ctx.now
     if ctx.mark is CreateMark.RECENT:
         return shared_time(requeue.poll_times(ctx.attempt.at, ctx.now)[0])
-    if ctx.mark is CreateMark.REFUSED and ctx.now < ctx.attempt.at:
-        return None  # a listing may not show yet what the refused request created
     if ctx.mark is CreateMark.REFUSED:  # during the backoff one lookup is enough
         return max(ctx.attempt.at, recent) if ctx.retry_due else ctx.attempt.at
     # The phase may have begun long after the attempt, when a resource that existed was lost. Earlier listings may

@@ -90,7 +90,7 @@ def _must_wait(ctx: Context) -> bool:
     known = ctx.previous.resource_id and recorded_value(ctx.parent.metadata, RESOURCE_TENANT) is not None
     if ctx.tenant_violations or (ctx.violations and not known):
         return True
-    if (ctx.create_violations and never_sent) or ctx.history is History.INVALID:
+    if (ctx.create_violations and never_sent) or (ctx.history is History.INVALID and ctx.mark is CreateMark.INTENT):
         return True
     return not ctx.retry_due and not ctx.previous.resource_id and ctx.mark is CreateMark.INTENT
 

@@ -118,6 +118,13 @@ class Context:
         return self.goal is Goal.KEEP and self.mark in NOTHING_PENDING and self.retry_due
 
     @property
+    def listing_wait(self) -> float:
+        """Seconds until a listing shows whether a refused request created something anyway."""
+        if self.mark is not CreateMark.REFUSED or self.attempt.at is None:
+            return 0.0
+        return max(0.0, (self.attempt.at - self.now).total_seconds())
+
+    @property
     def backoff_over(self) -> bool:
         return self.previous.next_attempt is None or self.now >= self.previous.next_attempt
 

@@ -40,7 +40,8 @@ def request_failed(ctx: Assessment, failure: Failure) -> Progress | RetryLater:
     wait = failures.backoff(failure, rule, elapsed, ctx.parent.metadata.uid, flat=True)
     creating = not ctx.previous.resource_id
     text = rule.after(f"{CREATE_FAILED if creating else 'Change failed: '}{failure.text}")
-    if failure.cause is Cause.SEMANTIC:  # an existing resource stays as it is, so that dependents can continue
+    unknown = creating and failure.sent
+    if failure.cause is Cause.SEMANTIC and not unknown:  # an existing resource stays, so that dependents can continue
         return Progress(
             Phase.FAILED if creating else Phase.ACTIVE,
             Reason.VALIDATION_FAILED,
@@ -52,7 +53,6 @@ def request_failed(ctx: Assessment, failure: Failure) -> Progress | RetryLater:
             backoff=wait,
             says_retry=True,
         )
-    unknown = creating and failure.sent
     if unknown:
         text = f"{CREATE_FAILED}{failure.text}. {repeated_later(ctx, ctx.now)}"
     return Progress(
@@ -60,7 +60,7 @@ def request_failed(ctx: Assessment, failure: Failure) -> Progress | RetryLater:
         Reason.SYNCHRONIZING if unknown else Reason.SHALL_SYNCHRONIZE,
         text,
         "CreateOutcomeUnknown" if unknown else rule.reason,
-        stalled=rule.stalled,
+        stalled=rule.stalled and not unknown,
         failure=failure,
         restart_clock=ctx.edited,
         requeue_after=min(wait + 0.1, requeue.MAX_WAIT),
@@ -154,6 +154,8 @@ def blocked(ctx: Assessment) -> Progress:
     if ctx.situation.resource in (ResourceState.AMBIGUOUS, ResourceState.NOT_OURS) and ctx.observation.live is not None:
         return _not_ours(ctx, ctx.observation.live)
     if ctx.situation.history is History.INVALID:
+        if ctx.mark is CreateMark.RECENT:  # the refused request may have created something
+            return unchanged(ctx, requeue.POLL_INTERVAL)
         due = ctx.previous.next_attempt
         return unchanged(ctx, None if due is None else max(1.0, (due - ctx.now).total_seconds()))
     never_seen = ctx.situation.history is History.CREATED

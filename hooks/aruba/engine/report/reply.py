@@ -55,7 +55,12 @@ def report(step: Step, ctx: Assessment, outcome: Outcome, ended: datetime) -> Re
     status = _status(step, ctx, outcome, progress, ended)
     if ctx.observation.failure is not None:
         status = keep_wording(status, ctx.previous.raw, ctx.now)
-    if ctx.reconcile_requested and ctx.observation.failure is None and step is not Step.SUSPEND:
+    if (
+        ctx.reconcile_requested
+        and ctx.observation.failure is None
+        and step is not Step.SUSPEND
+        and not ctx.listing_wait
+    ):
         status["lastHandledReconcileAt"] = reconcile_at(ctx.parent.metadata)
     released = step is Step.RELEASE and not isinstance(outcome, KubeFailure)
     after = 0.0 if released else round(max(0.05, _requeue_after(ctx, progress)), 3)
@@ -67,9 +72,7 @@ def report(step: Step, ctx: Assessment, outcome: Outcome, ended: datetime) -> Re
 def _requeue_after(ctx: Assessment, progress: Progress) -> float:
     """Returns the seconds until the next pass. After a refused request it is due as soon as a lookup counts."""
     wait = MAX_WAIT if progress.requeue_after is None else progress.requeue_after
-    if ctx.mark is CreateMark.REFUSED and ctx.attempt.at is not None and ctx.attempt.at > ctx.now:
-        return min(wait, (ctx.attempt.at - ctx.now).total_seconds())
-    return wait
+    return min(wait, ctx.listing_wait or wait)
 
 
 def _progress(step: Step, ctx: Assessment, outcome: Outcome) -> Progress | RetryLater:

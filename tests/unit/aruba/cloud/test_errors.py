@@ -87,6 +87,10 @@ def test_case_14_only_a_404_from_the_api_itself_means_gone(body, headers, cause)
     assert classified(404, body, headers).cause is cause
 
 
+def test_after_the_401_page_of_a_gateway_the_outcome_is_unknown() -> None:
+    assert classify(401, {}, b"<html>Unauthorized</html>").sent
+
+
 @pytest.mark.parametrize(
     ("status", "sent"), [(400, False), (401, False), (404, False), (429, False), (408, True), (500, True), (302, True)]
 )
