@@ -27,8 +27,8 @@ def pytest_configure(config: pytest.Config) -> None:
     config.addinivalue_line("markers", "sweep: runs only with `make sweep`, for long tests and the remaining kinds")
 
 
-CORE = ("Project", "BlockStorage", "SecurityRule")
-"""One kind without a parent, one that keeps data, and the deepest one. These run with every change."""
+CORE = ("Project", "BlockStorage")
+"""One kind without a parent, and one that keeps data. These run in `make test`."""
 
 
 def pytest_collection_modifyitems(items: list[pytest.Item]) -> None:

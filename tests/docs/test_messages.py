@@ -32,6 +32,7 @@ NEXT_STEP = re.compile(rf"\b({REQUESTS}|{CONTINUES})\b", re.IGNORECASE)
 """What a person can do, or what the operator does or waits for."""
 
 
+@pytest.mark.sweep
 @pytest.mark.parametrize(("chapter", "situation"), ALL, ids=[f"{chapter}: {one.title}" for chapter, one in ALL])
 async def test_the_page_shows_the_message(chapter: str, situation: Situation) -> None:
     """If this fails after a change of a message: run `python -m tests.docs.messages --write`."""

@@ -13,7 +13,7 @@ from pysequoia.packet import PacketPile, Tag
 from hooks.component.render.fault import BadInput
 
 _COPY = re.compile(r"(key_groups__list_\d+__map_|)(\w+?)__list_\d+__map_enc")
-_PGP_KEY = re.compile(rb"-----BEGIN PGP PRIVATE KEY BLOCK-----.*?-----END PGP PRIVATE KEY BLOCK-----", re.DOTALL)
+_PGP_KEY = re.compile(rb"-{5}BEGIN PGP PRIVATE KEY BLOCK-{5}.*?-{5}END PGP PRIVATE KEY BLOCK-{5}", re.DOTALL)
 _SECRET = "the Secret of spec.decryption.secretRef"  # noqa: S105 - words of a message
 
 

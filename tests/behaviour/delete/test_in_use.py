@@ -53,6 +53,7 @@ async def used_by(house: House, kind: str, name: str) -> str | None:
     return found
 
 
+@pytest.mark.every_kind("BlockStorage", "ElasticIP")
 @pytest.mark.parametrize(("kind", "name"), USED)
 async def test_a_resource_in_use_stays(kind: str, name: str) -> None:
     """Its deletion names the server and waits. The server does not change. When it is gone, the deletion goes on."""

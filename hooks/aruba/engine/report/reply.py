@@ -55,12 +55,7 @@ def report(step: Step, ctx: Assessment, outcome: Outcome, ended: datetime) -> Re
     status = _status(step, ctx, outcome, progress, ended)
     if ctx.observation.failure is not None:
         status = keep_wording(status, ctx.previous.raw, ctx.now)
-    if (
-        ctx.reconcile_requested
-        and ctx.observation.failure is None
-        and step is not Step.SUSPEND
-        and not ctx.listing_wait
-    ):
+    elif ctx.reconcile_requested and step is not Step.SUSPEND and not ctx.listing_wait:
         status["lastHandledReconcileAt"] = reconcile_at(ctx.parent.metadata)
     released = step is Step.RELEASE and not isinstance(outcome, KubeFailure)
     after = 0.0 if released else round(max(0.05, _requeue_after(ctx, progress)), 3)
