@@ -152,7 +152,7 @@ class Pod:
         ports = {port.get("name"): port["containerPort"] for port in self._container.get("ports") or ()}
         port = ports.get(probe["port"], probe["port"])
         try:
-            async with AsyncClient(timeout=30) as client:
+            async with AsyncClient(timeout=30, verify=False) as client:  # plain HTTP; loading the CAs takes 35 ms
                 return (await client.get(f"http://{self.address.here}:{port}{probe['path']}")).status_code == 200
         except HTTPError:
             return False
