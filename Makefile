@@ -49,7 +49,7 @@ generate: $(VENV)/.test ## rewrite crds/, metacontroller/, component-operator/, 
 
 e2e: $(VENV)/.test ## the same scenarios against a real control plane, built from source at first use (needs Go)
 	@$(RUN) -m tests.e2e.controlplane.build
-	$(RUN) -m pytest tests/e2e -n auto --dist worksteal -o faulthandler_timeout=600
+	$(RUN) -m pytest tests/e2e -n $(WORKERS) --dist worksteal -o faulthandler_timeout=600
 
 compare-charts: $(VENV)/.test ## render charts here and with helm template: make compare-charts CHARTS=DIR [HELM=PROGRAM]
 	@$(RUN) -m tests.e2e.rendering "$(CHARTS)" $(if $(HELM),--helm "$(HELM)")
