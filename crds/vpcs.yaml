@@ -117,7 +117,11 @@ spec:
                   type: integer
                   format: int64
                 phaseStartTime:
-                  description: Time when the current creation, update or deletion started or last made progress.
+                  description: Time when the current creation, update or deletion started.
+                  type: string
+                  format: date-time
+                lastProgressTime:
+                  description: Time when it last made progress, if that was after its start. The timeout counts from here.
                   type: string
                   format: date-time
                 nextAttemptTime:

@@ -3,11 +3,13 @@
 from __future__ import annotations
 
 from argparse import Namespace
+from functools import partial
 
 from hooks import stack
 from hooks.aruba.cloud.client import Cloud, Limits
 from hooks.aruba.cloud.session import Origin
 from hooks.aruba.engine.controllers import controllers
+from hooks.aruba.engine.pause import Pauses
 from hooks.aruba.engine.read.policies import EngineSettings
 from hooks.aruba.kinds import discover
 from hooks.aruba.model.phases import GROUP, VERSION
@@ -57,7 +59,8 @@ def assemble(
     cloud_port = Cloud(
         lambda: origin(now()), credentials, http, kube_port, chance, limits, monitoring.cloud, monitoring.listing_age
     )
-    table = controllers(catalog, Ports(cloud_port, kube_port, kube_port), lambda: policy(now()))
+    pauses = partial(Pauses, clock.sleep, current.replicas)
+    table = controllers(catalog, Ports(cloud_port, kube_port, kube_port), lambda: policy(now()), pauses)
     return stack.assemble(
         [table], settings, kube=kube_port, clock=clock, telemetry=telemetry, front=front, peers=monitoring.peers
     )

@@ -5,21 +5,35 @@ The client is also a `Clock` that follows the API server's time. Failures are re
 
 from __future__ import annotations
 
-from collections.abc import Mapping
+import asyncio
+from collections.abc import Awaitable, Iterable, Mapping, Sequence
 from datetime import datetime
-from typing import Any
+from functools import partial
+from typing import Any, TypeVar
+
+from cachetools import TTLCache
 
 from hooks.clock import Clock
 from hooks.http import AsyncClient, Response
 from hooks.kube.answers import body, found_nothing, refused_precondition, stale, trouble
 from hooks.kube.events import Events
+from hooks.kube.shared import SharedReads
 from hooks.kube.wire import MERGE_PATCH, Observe, Wire, path_of
 from hooks.meta.deadline import Deadline
+from hooks.meta.labels import selects
 from hooks.meta.objects import Raw
 from hooks.meta.outcomes import KubeFailure, Patched, Stale
 
 PAGE = 500
+PER_SELECTOR = 20
+"""How many more objects in a list cost as much as one more request."""
+REMEMBERED = 30.0
+"""Seconds for which the client remembers a Namespace, and that a kind has many objects."""
+METADATA = {"Accept": "application/json;g=meta.k8s.io;v=v1;as=PartialObjectMetadata,application/json"}
 DEFINITIONS = "/apis/apiextensions.k8s.io/v1"
+
+Listed = list[Raw] | KubeFailure
+Result = TypeVar("Result")
 
 
 class Kube:
@@ -40,6 +54,10 @@ class Kube:
         self._component = component
         self._events = Events(self._wire, component)
         self._cluster_id: str | None = None
+        self._gets: SharedReads[Raw | KubeFailure | None] = SharedReads(clock)
+        self._lists: SharedReads[dict[str, Listed]] = SharedReads(clock)
+        self._namespaces: TTLCache[str, Raw] = TTLCache(1000, REMEMBERED, clock.monotonic)
+        self._more_than: TTLCache[str, int] = TTLCache(100, REMEMBERED, clock.monotonic)
 
     def now(self) -> datetime:
         """Returns the API server's time."""
@@ -110,22 +128,65 @@ class Kube:
         answer = await self._ask("GET", (plural, namespace, name), deadline)
         return answer if isinstance(answer, KubeFailure) else _object(answer)
 
-    async def list_objects(self, plural: str, selector: str, deadline: Deadline) -> list[Raw] | KubeFailure:
+    async def get_shared(self, plural: str, namespace: str, name: str, deadline: Deadline) -> Raw | KubeFailure | None:
+        """Returns the live object, with one request for all passes that ask at about the same time."""
+        return await self._get(self._prefix, (plural, namespace, name), deadline)
+
+    async def together(self, calls: Iterable[Awaitable[Result]]) -> list[Result]:
+        """Makes the calls side by side."""
+        return list(await asyncio.gather(*calls))
+
+    async def list_objects(self, plural: str, selector: str, deadline: Deadline) -> Listed:
         """Returns all objects of a kind in all namespaces that match the label selector, if there is one."""
+        found = await self._lists.join((plural, not selector), partial(self._list_for, plural), deadline, selector)
+        return found if isinstance(found, KubeFailure) else found[selector]
+
+    async def _list_for(self, plural: str, selectors: Sequence[str], deadline: Deadline) -> dict[str, Listed]:
+        """Answers several selectors from one list of the whole kind, unless the kind has too many objects."""
+        limit = min(PER_SELECTOR * len(selectors), PAGE)
+        if len(selectors) > 1 and limit > self._more_than.get(plural, 0):
+            page = await self._page(plural, {"limit": str(limit)}, deadline)
+            if isinstance(page, KubeFailure):
+                return dict.fromkeys(selectors, page)
+            items, more = page
+            if not more:
+                return {selector: [item for item in items if selects(selector, item)] for selector in selectors}
+            self._more_than[plural] = limit
+        found = await self.together(self._list(plural, selector, deadline) for selector in selectors)
+        return dict(zip(selectors, found, strict=True))
+
+    async def _list(self, plural: str, selector: str, deadline: Deadline) -> Listed:
         found: list[Raw] = []
         query = {"limit": str(PAGE), **({"labelSelector": selector} if selector else {})}
         while True:
-            answer = await self._ask("GET", (plural, "", None), deadline, query=query)
-            if isinstance(answer, KubeFailure):
-                return answer
-            page = body(answer)
-            if answer.status_code != 200 or not isinstance(page.get("items"), list):
-                return trouble(answer)
-            found += [item for item in page["items"] if isinstance(item, dict)]
-            token = (page.get("metadata") or {}).get("continue")
-            if not token:
+            page = await self._page(plural, query, deadline)
+            if isinstance(page, KubeFailure):
+                return page
+            items, query["continue"] = page
+            found += items
+            if not query["continue"]:
                 return found
-            query["continue"] = str(token)
+
+    async def _page(
+        self, plural: str, query: Mapping[str, str], deadline: Deadline
+    ) -> tuple[list[Raw], str] | KubeFailure:
+        """Returns the objects of one page, and the token for the next one."""
+        answer = await self._ask("GET", (plural, "", None), deadline, query=query)
+        if isinstance(answer, KubeFailure):
+            return answer
+        page = body(answer)
+        if answer.status_code != 200 or not isinstance(page.get("items"), list):
+            return trouble(answer)
+        items = [self._slim(item) for item in page["items"] if isinstance(item, dict)]
+        return items, str((page.get("metadata") or {}).get("continue") or "")
+
+    def _slim(self, item: Raw) -> Raw:
+        """Removes what no pass reads of a listed object, and what takes most of its memory."""
+        meta = item.get("metadata") or {}
+        meta.pop("managedFields", None)
+        if annotations := meta.get("annotations"):
+            meta["annotations"] = {key: text for key, text in annotations.items() if self._group in key}
+        return item
 
     async def delete(
         self, plural: str, namespace: str, name: str, uid: str, deadline: Deadline
@@ -139,9 +200,16 @@ class Kube:
             return None
         return stale(answer) if refused_precondition(answer) else trouble(answer)
 
-    async def get_namespace(self, name: str, deadline: Deadline) -> Raw | KubeFailure | None:
-        """Returns the live Namespace, or None if it does not exist."""
-        return await self._cluster("/api/v1", "namespaces", name, deadline)
+    async def get_namespace(self, name: str, deadline: Deadline, version: str = "") -> Raw | KubeFailure | None:
+        """Returns the live Namespace, None if it does not exist. A recent read of this `version` needs no request."""
+        known = self._namespaces.get(name)
+        if known is not None and version and known["metadata"].get("resourceVersion") == version:
+            return known
+        found = await self._get("/api/v1", ("namespaces", "", name), deadline)
+        self._namespaces.pop(name, None)
+        if isinstance(found, dict) and found.get("metadata"):
+            self._namespaces[name] = found
+        return found
 
     async def cluster_id(self, deadline: Deadline) -> str | KubeFailure:
         """Returns the UID of the Namespace kube-system, the usual ID of a cluster; empty if it may not be read."""
@@ -155,18 +223,26 @@ class Kube:
 
     async def crd_deleting(self, plural: str, deadline: Deadline) -> bool | KubeFailure:
         """Returns whether the CustomResourceDefinition is deleted or being deleted, and its objects with it."""
-        found = await self._cluster(DEFINITIONS, "customresourcedefinitions", f"{plural}.{self._group}", deadline)
+        found = await self._get(
+            DEFINITIONS, ("customresourcedefinitions", "", f"{plural}.{self._group}"), deadline, METADATA
+        )
         if isinstance(found, KubeFailure):
             return found
         return found is None or bool((found.get("metadata") or {}).get("deletionTimestamp"))
 
-    async def _cluster(self, prefix: str, plural: str, name: str, deadline: Deadline) -> Raw | KubeFailure | None:
+    async def _get(
+        self, prefix: str, where: tuple[str, str, str], deadline: Deadline, headers: Mapping[str, str] | None = None
+    ) -> Raw | KubeFailure | None:
         try:
-            path = path_of(prefix, plural, "", name)
+            path = path_of(prefix, *where)
         except ValueError as fault:
             return KubeFailure(str(fault))
-        answer = await self._wire.ask("GET", path, deadline, what=plural)
-        return answer if isinstance(answer, KubeFailure) else _object(answer)
+
+        async def read(_questions: Sequence[str], until: Deadline) -> Raw | KubeFailure | None:
+            answer = await self._wire.ask("GET", path, until, what=where[0], headers=headers)
+            return answer if isinstance(answer, KubeFailure) else _object(answer)
+
+        return await self._gets.join(path, read, deadline)
 
     def record_event(self, raw: Raw, kind: str, warning: bool, reason: str, message: str) -> None:
         """Records an Event in the background, so that it never delays or fails a pass."""

@@ -2,13 +2,15 @@
 
 from __future__ import annotations
 
-from collections.abc import Mapping
+from collections.abc import Awaitable, Iterable, Mapping
 from datetime import datetime
-from typing import Protocol
+from typing import Protocol, TypeVar
 
 from hooks.meta.deadline import Deadline
 from hooks.meta.objects import Raw
 from hooks.meta.outcomes import KubeFailure, Patched, Stale
+
+Result = TypeVar("Result")
 
 
 class KubePort(Protocol):
@@ -31,6 +33,14 @@ class KubePort(Protocol):
     async def get_object(self, plural: str, namespace: str, name: str, deadline: Deadline) -> Raw | KubeFailure | None:
         """Reads the live object; None if it does not exist."""
 
+    async def get_shared(self, plural: str, namespace: str, name: str, deadline: Deadline) -> Raw | KubeFailure | None:
+        """Reads a live object that other passes may ask for too; they can share the request."""
+        return await self.get_object(plural, namespace, name, deadline)
+
+    async def together(self, calls: Iterable[Awaitable[Result]]) -> list[Result]:
+        """Makes calls that do not depend on each other, side by side if that is quicker."""
+        return [await call for call in calls]
+
     async def list_objects(self, plural: str, selector: str, deadline: Deadline) -> list[Raw] | KubeFailure:
         """Lists the live objects of a kind in all namespaces that match a label selector."""
 
@@ -52,8 +62,8 @@ class KubePort(Protocol):
     ) -> Patched | Stale | KubeFailure:
         """Replaces the finalizers of an object, fenced by UID and resourceVersion."""
 
-    async def get_namespace(self, name: str, deadline: Deadline) -> Raw | KubeFailure | None:
-        """Reads the live Namespace; None if it does not exist."""
+    async def get_namespace(self, name: str, deadline: Deadline, version: str = "") -> Raw | KubeFailure | None:
+        """Reads the live Namespace; None if it does not exist. A recent read counts if it showed this `version`."""
 
     async def cluster_id(self, deadline: Deadline) -> str | KubeFailure:
         """Returns an ID of the cluster; empty if it has none. Only the first call needs a request."""

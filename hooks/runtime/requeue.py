@@ -6,17 +6,20 @@ So every replica computes the same times, and none has to remember anything (pro
 from __future__ import annotations
 
 import hashlib
-from bisect import bisect_right
+from bisect import bisect_left, bisect_right
 from datetime import UTC, datetime, timedelta
 from math import ceil, floor
 
 from hooks.contract.replies import RetryLater
 from hooks.contract.requests import Parent
+from hooks.meta.objects import Raw
 from hooks.meta.outcomes import KubeFailure
 from hooks.meta.times import parse_time
 
-FIRST_POLLS = (2.2, 5.5, 15.3, 20.5, 31.0, 40.5, 50.5, 60.5)
+FIRST_POLLS = (0.3, 0.5, 0.9, 2.2, 5.5, 15.3, 20.5, 31.0, 40.5, 50.5, 60.5)
 """Seconds after the start of a phase at which the first lookups are due; a platform's jobs often end at round times."""
+USUAL_FIRST_POLL = 2.2
+"""Lookups before this time are only for jobs that may be quick."""
 POLL_INTERVAL = 15.0
 """Seconds between later lookups."""
 MAX_WAIT = 30.0
@@ -27,13 +30,16 @@ SHARED = 0.1
 """The part of a resync period within which the objects of one group are due, so that they share a listing."""
 
 
-def poll_times(start: datetime, now: datetime, at_once: bool = False) -> tuple[datetime | None, datetime]:
+def poll_times(
+    start: datetime, now: datetime, at_once: bool = False, first: float = USUAL_FIRST_POLL
+) -> tuple[datetime | None, datetime]:
     """Returns the last time at which a lookup was due (None before the first), and the next one.
 
     `at_once`: the first lookup is due at the start, for kinds that are ready as soon as they exist.
+    `first`: leaves out the other lookups before this many seconds.
     """
     elapsed = (now - start).total_seconds()
-    early = (0.0, *FIRST_POLLS) if at_once else FIRST_POLLS
+    early = (0.0,) * at_once + FIRST_POLLS[bisect_left(FIRST_POLLS, first) :]
     at = bisect_right(early, elapsed)
     if at < len(early):
         last = None if at == 0 else start + timedelta(seconds=early[at - 1])
@@ -78,7 +84,12 @@ def retry_kubernetes(parent: Parent, failure: KubeFailure, now: datetime, what: 
     return RetryLater(max(1, ceil(wait)), f"{what}{failure.text}")
 
 
+def last_progress(status: Raw) -> datetime | None:
+    """Returns when the phase began or last made progress."""
+    return parse_time(status.get("lastProgressTime") or status.get("phaseStartTime"))
+
+
 def seconds_in_phase(parent: Parent, now: datetime) -> float:
     """Returns the seconds since the phase began, or since the object was created."""
-    began = parse_time((parent.status or {}).get("phaseStartTime")) or parent.metadata.creationTimestamp or now
+    began = last_progress(parent.status or {}) or parent.metadata.creationTimestamp or now
     return (now - began).total_seconds()

@@ -14,13 +14,14 @@ from hooks.contract.replies import FinalizeReply, Reply, RetryLater
 from hooks.contract.requests import Parent, Related, SyncCall
 from hooks.meta.deadline import Deadline
 from hooks.meta.outcomes import KubeFailure, Patched, Stale
+from hooks.runtime.ports import KubePort
 from tests.properties.ways_cloud import Clock, CloudSide, Weather
 from tests.properties.ways_world import CATALOG, FINALIZER, Object, World, stamp
 
 FINE = Weather()
 
 
-class KubeSide:
+class KubeSide(KubePort):
     """The Kubernetes API. A write to the subject creates a new version of it."""
 
     def __init__(self, world: World, weather: Weather, used: set[str]) -> None:
@@ -97,7 +98,7 @@ class KubeSide:
     ) -> Patched | Stale | KubeFailure:
         raise AssertionError("nothing here was made by the Go operator")
 
-    async def get_namespace(self, name: str, deadline: Deadline) -> Object | KubeFailure | None:
+    async def get_namespace(self, name: str, deadline: Deadline, version: str = "") -> Object | KubeFailure | None:
         self._used.add("family")
         return _unread(self._weather.family) if self._weather.family != "good" else {"metadata": {"name": name}}
 

@@ -5,8 +5,9 @@ from __future__ import annotations
 from collections.abc import Awaitable, Callable
 
 from hooks.aruba.engine.customize import related
+from hooks.aruba.engine.pause import Pauses
 from hooks.aruba.engine.read.policies import EngineSettings
-from hooks.aruba.engine.reconcile import reconcile
+from hooks.aruba.engine.reconcile import Memory, reconcile
 from hooks.aruba.model.catalog import Catalog
 from hooks.aruba.model.kind import Kind
 from hooks.aruba.model.phases import API_VERSION
@@ -17,16 +18,23 @@ from hooks.contract.requests import CustomizeCall, SyncCall
 from hooks.meta.deadline import Deadline
 
 
-def controllers(catalog: Catalog, ports: Ports, settings: Callable[[], EngineSettings]) -> dict[str, Controller]:
+def controllers(
+    catalog: Catalog, ports: Ports, settings: Callable[[], EngineSettings], pauses: Callable[[], Pauses]
+) -> dict[str, Controller]:
     """Returns one controller per kind, by plural. Each pass calls `settings` again, since settings may change."""
-    return {kind.names.plural: _controller(kind, catalog, ports, settings) for kind in catalog}
+    memory = Memory.empty(ports.clock)
+    return {kind.names.plural: _controller(kind, catalog, ports, settings, memory, pauses()) for kind in catalog}
 
 
-def _controller(kind: Kind, catalog: Catalog, ports: Ports, settings: Callable[[], EngineSettings]) -> Controller:
+def _controller(
+    kind: Kind, catalog: Catalog, ports: Ports, settings: Callable[[], EngineSettings], memory: Memory, pauses: Pauses
+) -> Controller:
     def hook(finalizing: bool) -> Callable[[SyncCall, Deadline], Awaitable[Reply]]:
         async def run(call: SyncCall, deadline: Deadline) -> Reply:
             call = call.model_copy(update={"finalizing": finalizing})
-            return await reconcile(kind, catalog, call, ports, settings(), deadline)
+            reply = await reconcile(kind, catalog, call, ports, settings(), deadline, memory)
+            await pauses.before(reply, call)
+            return reply
 
         return run
 

@@ -2,15 +2,20 @@
 
 from __future__ import annotations
 
+from dataclasses import replace
+from typing import NamedTuple
+
 from hooks.aruba.engine.act.dispatch import act
+from hooks.aruba.engine.act.stale import at_rest
 from hooks.aruba.engine.decide.assessment import assess
-from hooks.aruba.engine.decide.step import apply_mode
-from hooks.aruba.engine.observe.deletion_guard import find_dependents
+from hooks.aruba.engine.decide.step import Step, apply_mode
+from hooks.aruba.engine.observe.deletion_guard import awaited_dependents, find_dependents
 from hooks.aruba.engine.observe.detach_guard import keep_protected
 from hooks.aruba.engine.observe.diff import compare
 from hooks.aruba.engine.observe.resource import observe
 from hooks.aruba.engine.observe.resource_owner import find_owners
-from hooks.aruba.engine.read.cluster import read_cluster
+from hooks.aruba.engine.observe.usual_times import UsualTimes
+from hooks.aruba.engine.read.cluster import read_cluster, read_deletion
 from hooks.aruba.engine.read.context import build_context
 from hooks.aruba.engine.read.policies import EngineSettings
 from hooks.aruba.engine.report.events import record_events
@@ -23,35 +28,73 @@ from hooks.contract.requests import SyncCall
 from hooks.meta.deadline import Deadline
 from hooks.meta.outcomes import KubeFailure
 from hooks.runtime.live import SchemaChanged
+from hooks.runtime.ports import Clock
+from hooks.runtime.replies import LastReplies, View
 from hooks.runtime.requeue import MAX_WAIT, retry_kubernetes
 
 LOOKUP_TIME = 10.0
 """Seconds for the lookup in the cloud. The pass needs the rest of its time to report the result (cases 52)."""
+BEHIND = RetryLater(5, "the call does not show the last reply yet")
+"""The event of that reply starts the next pass. The time only counts if the reply was lost."""
+
+
+class Memory(NamedTuple):
+    """What a replica remembers between passes. It saves requests; no write depends on it (docs/decisions/0023)."""
+
+    replies: LastReplies
+    times: UsualTimes
+
+    @classmethod
+    def empty(cls, clock: Clock) -> Memory:
+        return cls(LastReplies(clock.monotonic), UsualTimes())
 
 
 async def reconcile(
-    kind: Kind, catalog: Catalog, call: SyncCall, ports: Ports, settings: EngineSettings, deadline: Deadline
+    kind: Kind,
+    catalog: Catalog,
+    call: SyncCall,
+    ports: Ports,
+    settings: EngineSettings,
+    deadline: Deadline,
+    memory: Memory | None = None,
 ) -> Reply:
     """Reads the object, observes the cloud, decides one step, carries it out, and reports the status."""
-    reply = await _pass(kind, catalog, call, ports, settings, deadline)
+    memory = memory or Memory.empty(ports.clock)
+    reply = await _pass(kind, catalog, call, ports, settings, deadline, memory)
     if isinstance(reply, SchemaChanged):  # the call shows the object under an old schema: repeat with the live one
-        reply = await _pass(kind, catalog, call.about(reply.raw), ports, settings, deadline)
+        reply = await _pass(kind, catalog, call.about(reply.raw), ports, settings, deadline, memory)
     return RetryLater(1, "the schema of the CRD is changing") if isinstance(reply, SchemaChanged) else reply
 
 
 async def _pass(
-    kind: Kind, catalog: Catalog, call: SyncCall, ports: Ports, settings: EngineSettings, deadline: Deadline
+    kind: Kind,
+    catalog: Catalog,
+    call: SyncCall,
+    ports: Ports,
+    settings: EngineSettings,
+    deadline: Deadline,
+    memory: Memory,
 ) -> Reply | SchemaChanged:
-    if call.parent.metadata.deleting and not call.finalizing:  # Metacontroller calls `finalize` next
+    meta = call.parent.metadata
+    if meta.deleting and not call.finalizing:  # Metacontroller calls `finalize` next
         return SyncReply(status=dict(call.parent.status or {}), resyncAfterSeconds=MAX_WAIT)
+    view = memory.replies.view(call.parent)
+    if view is View.BEHIND:
+        return BEHIND
 
     cluster = await read_cluster(kind, catalog, call, settings, ports.kube, deadline)
     if isinstance(cluster, KubeFailure):
         return retry_kubernetes(call.parent, cluster, ports.clock.now(), "cannot read the Namespace: ")
     ctx = build_context(kind, catalog, call, settings, ports.clock.now(), cluster)
+    awaited = awaited_dependents(ctx, call.related)
+    if meta.deleting and awaited is None and not ctx.previous.deletion_sent:
+        cluster = await read_deletion(kind, call.parent, cluster, ports.kube, deadline)
+        ctx = build_context(kind, catalog, call, settings, ports.clock.now(), cluster)
+    first_poll = memory.times.first_poll(kind, meta.uid, ctx.previous)
+    ctx = replace(ctx, shows_last_reply=view is View.CURRENT, first_poll=first_poll)
 
     observation = await observe(ctx, ports.cloud, deadline.within(ports.clock.monotonic(), LOOKUP_TIME))
-    dependents = await find_dependents(ctx, observation, call.related, ports.kube, deadline)
+    dependents = awaited or await find_dependents(ctx, observation, ports.kube, deadline)
     owners = await find_owners(ctx, observation, ports.kube, deadline)
 
     diff = await keep_protected(ctx, compare(ctx, observation.ready), ports.kube, deadline)
@@ -65,4 +108,7 @@ async def _pass(
 
     reply = report(step, assessment, outcome, ports.clock.now())
     record_events(step, assessment, outcome, reply, ports.kube)
+    if isinstance(reply, SyncReply) and not at_rest(step, assessment):
+        memory.replies.record(call.parent, reply.status)
+        memory.times.learn(ctx, observation, done=step in (Step.DONE, Step.UPDATE))
     return reply

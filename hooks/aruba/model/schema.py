@@ -84,7 +84,9 @@ class CommonStatus(Schema):
     observedGeneration: int | None = None
     """Generation of the spec that this status is about."""
     phaseStartTime: datetime | None = None
-    """Time when the current creation, update or deletion started or last made progress."""
+    """Time when the current creation, update or deletion started."""
+    lastProgressTime: datetime | None = None
+    """Time when it last made progress, if that was after its start. The timeout counts from here."""
     nextAttemptTime: datetime | None = None
     """Earliest time at which the operator repeats a request that failed or has not taken effect yet."""
     missingSince: datetime | None = None

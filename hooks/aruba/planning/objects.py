@@ -3,7 +3,6 @@
 from __future__ import annotations
 
 import json
-import re
 from collections.abc import Iterable, Iterator, Mapping
 from copy import deepcopy
 
@@ -14,16 +13,17 @@ from hooks.aruba.model.phases import API_VERSION
 from hooks.contract.replies import RelatedRule
 from hooks.contract.requests import Parent, Related
 from hooks.meta.deadline import Deadline
+from hooks.meta.labels import selects
 from hooks.meta.objects import Raw
 from hooks.meta.outcomes import KubeFailure, Patched, Stale
+from hooks.runtime.ports import KubePort
 
 Key = tuple[str, str, str]
 """Plural, namespace, name."""
 LAST_APPLIED = "kubectl.kubernetes.io/last-applied-configuration"
-EQUALS, IN = re.compile(r"([^ =]+)=(.*)"), re.compile(r"([^ ]+) in \((.*)\)")
 
 
-class Objects:
+class Objects(KubePort):
     """The `KubePort` of the simulated engine, with the tasks of Metacontroller. `events` collects the Events."""
 
     def __init__(self, catalog: Catalog, found: Iterable[Raw], spaces: Mapping[str, Raw]) -> None:
@@ -147,7 +147,7 @@ class Objects:
     async def get_object(self, plural: str, namespace: str, name: str, deadline: Deadline) -> Raw | KubeFailure | None:
         return self._items.get((plural, namespace, name))
 
-    async def get_namespace(self, name: str, deadline: Deadline) -> Raw | KubeFailure | None:
+    async def get_namespace(self, name: str, deadline: Deadline, version: str = "") -> Raw | KubeFailure | None:
         return self._spaces.get(name)
 
     async def cluster_id(self, deadline: Deadline) -> str | KubeFailure:
@@ -157,7 +157,7 @@ class Objects:
         return False
 
     async def list_objects(self, plural: str, selector: str, deadline: Deadline) -> list[Raw] | KubeFailure:
-        return [item for key, item in self._items.items() if key[0] == plural and _matches(selector, item)]
+        return [item for key, item in self._items.items() if key[0] == plural and selects(selector, item)]
 
     async def delete(
         self, plural: str, namespace: str, name: str, uid: str, deadline: Deadline
@@ -188,12 +188,3 @@ def _is_selected(rule: RelatedRule, key: Key, item: Raw) -> bool:
     expected = (rule.labelSelector or {}).get("matchLabels") or {}
     named = rule.names is None or (key[2] in rule.names and rule.namespace in (None, key[1]))
     return named and all(labels.get(label) == value for label, value in expected.items())
-
-
-def _matches(selector: str, item: Raw) -> bool:
-    labels = item["metadata"].get("labels") or {}
-    if not selector:
-        return True
-    if found := IN.fullmatch(selector):
-        return labels.get(found[1]) in found[2].split(",")
-    return (found := EQUALS.fullmatch(selector)) is not None and labels.get(found[1]) == found[2]

@@ -1,6 +1,6 @@
 """Time and calls for the set Test10 at realistic timings.
 
-The limits are 1.2 times the shortest possible time in each direction, 80 calls including token requests, and 23 writes.
+The limits are 1.1 times the shortest possible time in each direction, 80 calls including token requests, and 23 writes.
 """
 
 from __future__ import annotations
@@ -33,8 +33,8 @@ async def test_a_set_is_created_and_deleted_within_its_limits(seed: int) -> None
     async with running_house(timings=REALISTIC, seed=seed) as house:
         created = await apply_all(house, items, chance)
         gone = await delete_all(house, chance)
-        assert created <= 1.2 * shortest_time.to_active(items, REALISTIC)
-        assert gone <= 1.2 * shortest_time.to_gone(items, REALISTIC)
+        assert created <= 1.1 * shortest_time.to_active(items, REALISTIC)
+        assert gone <= 1.1 * shortest_time.to_gone(items, REALISTIC)
         everything = await house.admin("GET", "calls")
         assert len(everything) <= 80, Counter((c["method"], c["path"].rpartition("/")[2]) for c in everything)
         assert Counter(c["method"] for c in await house.writes()) == WRITES

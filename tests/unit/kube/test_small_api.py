@@ -5,11 +5,13 @@ from __future__ import annotations
 import asyncio
 from pathlib import Path
 
+import pytest
 import yaml
 
 from hooks.clock import seeded
 from hooks.http import AsyncClient
 from hooks.kube import Kube
+from hooks.kube.client import PER_SELECTOR
 from hooks.local.kubernetes import KubernetesApi
 from hooks.meta.deadline import Deadline
 from hooks.meta.outcomes import KubeFailure, Patched, Stale
@@ -93,3 +95,51 @@ async def test_equal_events_are_counted():
     await kube.drain(Deadline(kube.monotonic() + 10))
     (event,) = (await client.get("/api/v1/namespaces/team-blue/events")).json()["items"]
     assert (event["reason"], event["count"], event["involvedObject"]["uid"]) == ("Created", 2, made["metadata"]["uid"])
+
+
+def _requests(client, answer_after=0.0):
+    """Returns the list of all later requests, and delays their responses."""
+    urls = []
+
+    async def seen(response):
+        urls.append(str(response.request.url))
+        await asyncio.sleep(answer_after if response.request.method == "GET" else 0)
+
+    client.event_hooks["response"].append(seen)
+    return urls
+
+
+async def test_readers_share_a_request_but_never_one_that_was_already_sent():
+    kube, client, soon = await _world()
+    urls = _requests(client, answer_after=2)
+    early = asyncio.gather(*(kube.get_shared("vpcs", "team-blue", "net-a", soon) for _ in range(5)))
+    await asyncio.sleep(1)
+    assert len(urls) == 1
+    made = await _create(client, "net-a")
+    assert await kube.get_shared("vpcs", "team-blue", "net-a", soon) == made
+    assert await early == [None] * 5
+
+
+@pytest.mark.parametrize(("others", "requests"), [(1, 2), (2 * PER_SELECTOR, 5)])
+async def test_selectors_share_one_list_only_while_the_kind_is_small(others, requests):
+    kube, client, soon = await _world()
+    for number in range(others):
+        await _create(client, f"a-{number}")
+    for side in ("left", "right"):
+        await _create(client, side, labels={"side": side})
+    urls = _requests(client)
+    for _ in range(2):
+        found = await kube.together(kube.list_objects("vpcs", by, soon) for by in ("side=left", "side in (left,right)"))
+        assert [[item["metadata"]["name"] for item in items] for items in found] == [["left"], ["left", "right"]]
+    assert len(urls) == requests
+
+
+async def test_a_namespace_is_read_again_unless_the_caller_names_the_known_version():
+    kube, client, soon = await _world()
+    version = (await kube.get_namespace("team-blue", soon))["metadata"]["resourceVersion"]
+    urls = _requests(client)
+    await kube.get_namespace("team-blue", soon, version)
+    assert urls == []
+    await kube.get_namespace("team-blue", soon, "another")
+    await kube.get_namespace("team-blue", soon)
+    assert len(urls) == 2

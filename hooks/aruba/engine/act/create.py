@@ -20,6 +20,7 @@ from hooks.aruba.model.annotations import (
     Place,
     listing_delay,
     mark_attempt,
+    mark_created,
     mark_intent,
     mark_refused,
     restore_mark,
@@ -82,6 +83,8 @@ async def create(ctx: Assessment, ports: Ports, deadline: Deadline) -> Outcome:
         return response
     if not response.id or ctx.owner_tag not in response.tags:
         return Done(Live({}))  # the reply names no resource, or another one: later lookups search for the tag
+    # If this patch fails, the status has the ID, and a later pass writes the annotation.
+    await patch(ctx, ports, deadline, mark_created(meta, response.id), version=_version(fence))
     return Done(response)
 
 

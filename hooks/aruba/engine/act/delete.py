@@ -13,50 +13,58 @@ from hooks.aruba.engine.observe.observation import state_of
 from hooks.aruba.engine.observe.preflight import blocked_by
 from hooks.aruba.engine.observe.resource_owner import claimed_by_other
 from hooks.aruba.engine.read.context import Goal
+from hooks.aruba.engine.read.others import OtherObject
 from hooks.aruba.model.annotations import DELETE_POLICY, CreateMark, go_finalizer
 from hooks.aruba.model.failure import Cause, Failure
 from hooks.aruba.model.live import Live
 from hooks.aruba.model.ports import Ports
 from hooks.aruba.model.states import StateClass, States, classify_state
 from hooks.meta.deadline import Deadline
-from hooks.meta.outcomes import KubeFailure, Patched
+from hooks.meta.outcomes import KubeFailure, Patched, Stale
 from hooks.meta.text import some_of
+from hooks.runtime.ports import KubePort
 
 REFUSALS = frozenset({Cause.NOT_READY, Cause.SEMANTIC, Cause.CONFLICT})
+AT_ONCE = 10
+"""Children that one pass writes side by side."""
+TIME_TO_REPORT = 5.0
 
 
 async def delete_children(ctx: Assessment, ports: Ports, deadline: Deadline) -> Outcome:
-    """Deletes in Kubernetes the children that no remaining sibling uses."""
-    failure = await _inherit_orphan(ctx, ports, deadline)
-    if failure is not None:
-        return failure
-    for child in ctx.dependents.next_children():
-        outcome = await ports.kube.delete(child.kind.names.plural, child.namespace, child.name, child.uid, deadline)
-        if isinstance(outcome, KubeFailure):
-            return outcome
+    """Deletes in Kubernetes the children that no remaining sibling uses, as many as the time of the pass allows.
+
+    `delete-policy: orphan` is copied to all children before the first one is deleted.
+    """
+    orphans = ctx.goal is Goal.ORPHAN and ctx.policies.deletion == "orphan"
+    unmarked = [child for child in ctx.dependents.children if orphans and child.annotation(DELETE_POLICY) != "orphan"]
+    for write, children in ((_inherit_orphan, unmarked), (_delete_child, ctx.dependents.next_children())):
+        for start in range(0, len(children), AT_ONCE):
+            if start and deadline.remaining(ports.clock.monotonic()) < TIME_TO_REPORT:
+                return Done()  # the changes of the children start the next pass
+            some = children[start : start + AT_ONCE]
+            failures = await ports.kube.together(write(child, ports.kube, deadline) for child in some)
+            if failure := next(filter(None, failures), None):
+                return failure
     return Done()
 
 
-async def _inherit_orphan(ctx: Assessment, ports: Ports, deadline: Deadline) -> Outcome | None:
-    """Copies `delete-policy: orphan` to all children before the first one is deleted."""
-    if ctx.goal is not Goal.ORPHAN or ctx.policies.deletion != "orphan":
-        return None
-    for child in ctx.dependents.children:
-        if child.annotation(DELETE_POLICY) == "orphan":
-            continue
-        outcome = await ports.kube.patch_metadata(
-            child.kind.names.plural,
-            child.namespace,
-            child.name,
-            uid=child.uid,
-            resource_version=str(child.metadata["resourceVersion"]),
-            annotations={DELETE_POLICY: "orphan"},
-            labels={},
-            deadline=deadline,
-        )
-        if not isinstance(outcome, Patched):
-            return outcome
-    return None
+async def _delete_child(child: OtherObject, kube: KubePort, deadline: Deadline) -> Stale | KubeFailure | None:
+    outcome = await kube.delete(child.kind.names.plural, child.namespace, child.name, child.uid, deadline)
+    return outcome if isinstance(outcome, KubeFailure) else None
+
+
+async def _inherit_orphan(child: OtherObject, kube: KubePort, deadline: Deadline) -> Stale | KubeFailure | None:
+    outcome = await kube.patch_metadata(
+        child.kind.names.plural,
+        child.namespace,
+        child.name,
+        uid=child.uid,
+        resource_version=str(child.metadata["resourceVersion"]),
+        annotations={DELETE_POLICY: "orphan"},
+        labels={},
+        deadline=deadline,
+    )
+    return None if isinstance(outcome, Patched) else outcome
 
 
 async def delete(ctx: Assessment, ports: Ports, deadline: Deadline) -> Outcome:

@@ -9,17 +9,15 @@ from hooks.aruba.engine.act.adopt import adopt
 from hooks.aruba.engine.act.create import create, record_intent, restore_lost_mark
 from hooks.aruba.engine.act.delete import delete, delete_children, has_go_finalizer, release
 from hooks.aruba.engine.act.outcome import Done, Outcome, patch
+from hooks.aruba.engine.act.stale import before_reply, before_write
 from hooks.aruba.engine.act.update import update
 from hooks.aruba.engine.decide.assessment import Assessment
 from hooks.aruba.engine.decide.step import Step
-from hooks.aruba.engine.read.others import OtherObject
+from hooks.aruba.engine.read.context import Goal
 from hooks.aruba.model.failure import Cause, Failure
-from hooks.aruba.model.phases import Phase
 from hooks.aruba.model.ports import Ports
 from hooks.meta.deadline import Deadline
-from hooks.meta.objects import Raw
-from hooks.meta.outcomes import KubeFailure, Stale
-from hooks.runtime.live import SchemaChanged, check_fresh
+from hooks.runtime.live import SchemaChanged
 
 TIME_TO_WRITE = 3.0
 """Seconds that must be left in the pass before a write to the cloud may start."""
@@ -29,50 +27,21 @@ Act = Callable[[Assessment, Ports, Deadline], Awaitable[Outcome]]
 
 async def act(step: Step, ctx: Assessment, ports: Ports, deadline: Deadline) -> Outcome | SchemaChanged:
     """Carries out the step, unless Kubernetes has another version of the object than the hook call (cases 19)."""
-    if nothing_new(step, ctx) or (step is Step.RELEASE and not has_go_finalizer(ctx)):
+    if step is Step.RELEASE and not has_go_finalizer(ctx):
         return Done()
-    writes = step in _CLOUD_WRITES or step in _KUBERNETES_WRITES
-    stale: Stale | KubeFailure | SchemaChanged | None = await check_fresh(
-        ports.kube, ctx.kind.names.plural, ctx.parent, deadline, whole=writes or step is Step.DONE
-    )
-    if stale is None and step in _USES_REFERENCES:
-        stale = await check_references(ctx, ports, deadline)
-    if stale is not None:
-        return stale
+    if step not in _CLOUD_WRITES and not _writes_to_kubernetes(step, ctx):
+        return await before_reply(step, ctx, ports.kube, deadline) or Done()
+    doubt = await before_write(step, ctx, ports.kube, deadline)
+    if doubt is not None:
+        return doubt
     if step in _CLOUD_WRITES:
         return await _write(_CLOUD_WRITES[step], ctx, ports, deadline)
-    return await _KUBERNETES_WRITES[step](ctx, ports, deadline) if step in _KUBERNETES_WRITES else Done()
+    return await _KUBERNETES_WRITES[step](ctx, ports, deadline)
 
 
-def nothing_new(step: Step, ctx: Assessment) -> bool:
-    """Whether the reply repeats the status of an object at rest, so that it needs no live read.
-
-    Any other reply must come from the live version. Otherwise it could overwrite our own later reply, wake the next
-    pass, and so on without end (mc §3.5, cases 17).
-    """
-    ready = ctx.previous.condition("Ready")
-    same = ready.get("status") == "True" and ready.get("observedGeneration") == ctx.parent.metadata.generation
-    return step is Step.DONE and ctx.previous.phase == Phase.ACTIVE and same
-
-
-async def check_references(ctx: Assessment, ports: Ports, deadline: Deadline) -> Stale | KubeFailure | None:
-    """Reads the referenced objects live, because a request contains their IDs."""
-    for reference in ctx.references.objects:
-        if reference.raw is None:
-            continue
-        plural = reference.kind.names.plural
-        raw = await ports.kube.get_object(plural, reference.namespace, reference.name, deadline)
-        if isinstance(raw, KubeFailure):
-            return raw
-        if raw is None or _used_values(reference._replace(raw=raw)) != _used_values(reference):
-            return Stale(f"{reference} has changed since")
-    return None
-
-
-def _used_values(reference: OtherObject) -> Raw:
-    """Returns everything that a request takes from a referenced object."""
-    ids = {name: value for name, value in reference.status.items() if name.endswith("ID")}
-    return {**ids, "uid": reference.uid, "tenant": reference.spec.get("tenant"), "deleting": reference.deleting}
+def _writes_to_kubernetes(step: Step, ctx: Assessment) -> bool:
+    only_waits = step is Step.DELETE_CHILDREN and ctx.goal is Goal.DELETE and not ctx.dependents.next_children()
+    return step in _KUBERNETES_WRITES and not only_waits
 
 
 async def _write(write: Act, ctx: Assessment, ports: Ports, deadline: Deadline) -> Outcome:
@@ -88,7 +57,6 @@ async def _claim(ctx: Assessment, ports: Ports, deadline: Deadline) -> Outcome:
     return await patch(ctx, ports, deadline, ctx.claim.annotations, ctx.claim.labels)
 
 
-_USES_REFERENCES = frozenset({Step.CREATE, Step.UPDATE, Step.ADOPT})
 _CLOUD_WRITES = MappingProxyType({Step.CREATE: create, Step.UPDATE: update, Step.DELETE: delete})
 _KUBERNETES_WRITES = MappingProxyType(
     {

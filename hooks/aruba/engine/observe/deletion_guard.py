@@ -23,9 +23,7 @@ OWNERS_PER_LIST = 40
 """How many owners one label selector names, since it is part of a URL."""
 
 
-async def find_dependents(
-    ctx: Context, observation: Observation, related: Related, kube: KubePort, deadline: Deadline
-) -> Dependents:
+async def find_dependents(ctx: Context, observation: Observation, kube: KubePort, deadline: Deadline) -> Dependents:
     """Returns what must be deleted first, and what forbids the deletion; nothing once the cloud accepted a DELETE."""
     deletes = ctx.goal is Goal.DELETE and observation.state is not ResourceState.NOT_OURS
     if ctx.tenant_violations and ctx.goal is Goal.DELETE and observation.state is not ResourceState.GONE:
@@ -35,7 +33,7 @@ async def find_dependents(
         return Dependents()
     if ctx.goal_failure is not None:
         return Dependents(failure=ctx.goal_failure)
-    found = await _current_dependents(ctx, related, kube, deadline)
+    found = await list_dependents(ctx.kind, ctx.catalog, ctx.parent, kube, deadline)
     if found.failure is not None:
         return found
     if ctx.policies.deletion == "orphan":  # the way out of every deadlock: neither users nor protections stop it
@@ -54,12 +52,17 @@ def _started(ctx: Context) -> bool:
     return bool(ctx.previous.condition("Ready").get("reason") == "ChildrenExist")
 
 
-async def _current_dependents(ctx: Context, related: Related, kube: KubePort, deadline: Deadline) -> Dependents:
-    """Lists the dependents live, unless all children in the hook call are already being deleted."""
+def awaited_dependents(ctx: Context, related: Related) -> Dependents | None:
+    """Returns the dependents in the hook call if the deletion can only wait for them, so that it needs no live read.
+
+    Each change of a dependent starts another pass. After the timeout the hook call is no longer trusted.
+    """
+    unusual = ctx.policies.protected or ctx.tenant_violations or ctx.overdue or ctx.reconcile_requested
+    if ctx.goal is not Goal.DELETE or ctx.previous.deletion_sent or unusual:
+        return None
     shown = shown_dependents(ctx.kind, ctx.catalog, ctx.parent, related)
-    if _started(ctx) and shown.children and all(child.deleting for child in shown.children) and not ctx.overdue:
-        return shown
-    return await list_dependents(ctx.kind, ctx.catalog, ctx.parent, kube, deadline)
+    under_way = shown.children and _started(ctx) and not shown.next_children()
+    return shown if shown.outside_users or under_way else None
 
 
 async def _subtree_blockers(

@@ -56,12 +56,8 @@ class Dependents(NamedTuple):
     def next_children(self) -> tuple[OtherObject, ...]:
         """Returns the children to delete now: a child waits while a sibling of another kind may use it."""
         kinds = {child.kind.names.kind: child.kind for child in self.children}
-
-        def used(child: OtherObject) -> bool:
-            name = child.kind.names.kind
-            return any(refers(other, name) for other in kinds.values() if other.names.kind != name)
-
-        return tuple(c for c in self.children if not c.deleting and not used(c) and _has_finalizer(c))
+        used = {name for name in kinds if any(refers(kind, name) for other, kind in kinds.items() if other != name)}
+        return tuple(c for c in self.children if not c.deleting and c.kind.names.kind not in used and _has_finalizer(c))
 
 
 def _has_finalizer(child: OtherObject) -> bool:
@@ -89,8 +85,8 @@ async def list_dependents(
     uid = parent.metadata.uid
     lists = [(child, f"{OWNER_LABEL}{kind.names.singular}={uid}", children) for child in catalog.children(kind)]
     lists += [(user, f"{user_label(uid)}=true", users) for user in catalog.users(kind)]
-    for other, selector, into in lists:
-        found = await kube.list_objects(other.names.plural, selector, deadline)
+    answers = await kube.together(kube.list_objects(other.names.plural, by, deadline) for other, by, _ in lists)
+    for (other, _, into), found in zip(lists, answers, strict=True):
         if isinstance(found, KubeFailure):
             return Dependents(failure=found)
         into += [other_object(other, raw) for raw in found]

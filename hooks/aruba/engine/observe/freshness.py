@@ -1,6 +1,6 @@
 """Decides when the next lookup is due, and how recent a reading must be for it (protocol §7.1, §8).
 
-The time follows from the object, never from the memory of the process.
+The times follow from the object. What the replica has learned only leaves out the first lookups of a slow job.
 """
 
 from __future__ import annotations
@@ -33,8 +33,7 @@ def fresh_since_by_id(ctx: Context) -> datetime | None:
         start = ctx.previous.phase_start
         if start is None:
             return ctx.now
-        due = shared_time(requeue.poll_times(start, ctx.now, ctx.kind.states is States.EXISTS)[0])
-        return None if due is None else max(due, start)
+        return _shared_time(start, poll_times(ctx, start)[0])
     moved = ctx.previous.condition(Phase.FAILED).get("reason") == Reason.POST_FAILED
     if not _was_ready(ctx) or (moved and ctx.previous.phase == Phase.FAILED):
         return ctx.now - timedelta(seconds=requeue.POLL_INTERVAL)
@@ -74,7 +73,7 @@ def fresh_since_by_tag(ctx: Context) -> datetime | None:
     if ctx.mark is CreateMark.MISSING or ctx.attempt.at is None:
         return ctx.now
     if ctx.mark is CreateMark.RECENT:
-        return shared_time(requeue.poll_times(ctx.attempt.at, ctx.now)[0])
+        return _shared_time(ctx.attempt.at, requeue.poll_times(ctx.attempt.at, ctx.now)[0])
     if ctx.mark is CreateMark.REFUSED:  # during the backoff one lookup is enough
         return max(ctx.attempt.at, recent) if ctx.retry_due else ctx.attempt.at
     # The phase may have begun long after the attempt, when a resource that existed was lost. Earlier listings may
@@ -82,6 +81,11 @@ def fresh_since_by_tag(ctx: Context) -> datetime | None:
     return max(ctx.attempt.at + ctx.settings.create_window, ctx.previous.phase_start or ctx.now, recent)
 
 
-def shared_time(due: datetime | None) -> datetime | None:
-    """Accepts a slightly earlier reading, so that objects created together share one."""
-    return None if due is None else due - TOGETHER
+def poll_times(ctx: Context, start: datetime) -> tuple[datetime | None, datetime]:
+    """Returns the last time at which a lookup by ID was due, and the next one."""
+    return requeue.poll_times(start, ctx.now, ctx.kind.states is States.EXISTS, ctx.first_poll)
+
+
+def _shared_time(start: datetime, due: datetime | None) -> datetime | None:
+    """Accepts a slightly earlier reading, so that objects created together share one; never that of the last lookup."""
+    return None if due is None else due - min(TOGETHER, (due - start) / 7)

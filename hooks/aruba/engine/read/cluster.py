@@ -19,7 +19,7 @@ from hooks.aruba.model.catalog import Catalog
 from hooks.aruba.model.fields import FieldSpec
 from hooks.aruba.model.installation import Installation
 from hooks.aruba.model.kind import Kind
-from hooks.aruba.model.phases import GROUP, VERSION, Phase
+from hooks.aruba.model.phases import GROUP, VERSION
 from hooks.contract.requests import Parent, Related, SyncCall
 from hooks.meta.deadline import Deadline
 from hooks.meta.objects import Raw
@@ -64,17 +64,15 @@ async def read_cluster(
     if not (call.finalizing and call.parent.metadata.deleting):
         return known
     references = await _lost_references(kind, catalog, call.parent, settings, kube, deadline)
-    return await _deletion(kind, call.parent, known._replace(references=references), kube, deadline)
+    return known._replace(references=references)
 
 
-async def _deletion(kind: Kind, parent: Parent, known: Cluster, kube: KubePort, deadline: Deadline) -> Cluster:
+async def read_deletion(kind: Kind, parent: Parent, known: Cluster, kube: KubePort, deadline: Deadline) -> Cluster:
     """Reads whether the CRD is being deleted too, and the policies of the Namespace.
 
     `delete-policy: orphan` on the object is the way out of every failure, so it depends on as few reads as possible.
     """
-    previous, own = read_status(parent), own_deletion_policy(parent.metadata)
-    if previous.delete_accepted or previous.phase == Phase.DELETED:
-        return known
+    own = own_deletion_policy(parent.metadata)
     if own != "delete":
         deleting = await kube.crd_deleting(kind.names.plural, deadline)
         if deleting is True:

@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 from collections.abc import Mapping
-from dataclasses import dataclass
+from dataclasses import KW_ONLY, dataclass
 from datetime import datetime, timedelta
 from enum import Enum, auto
 from typing import Any
@@ -52,6 +52,7 @@ from hooks.aruba.model.kind import Kind
 from hooks.aruba.model.phases import Phase, Reason
 from hooks.contract.requests import Parent, Related, SyncCall
 from hooks.meta.outcomes import KubeFailure
+from hooks.runtime.requeue import USUAL_FIRST_POLL
 
 
 class Goal(Enum):
@@ -106,6 +107,13 @@ class Context:
     reconcile_requested: bool
     """Whether the annotation reconcile-at has a new value: all readings must be new, and no backoff applies."""
     timeout: timedelta
+    namespaces_used: tuple[tuple[str, Mapping[str, Any] | None], ...]
+    """The Namespaces whose annotations decided something, by name, as the pass saw them."""
+    _: KW_ONLY
+    shows_last_reply: bool = False
+    """Whether the status is known to be the current one, without a live read."""
+    first_poll: float = USUAL_FIRST_POLL
+    """Seconds after the last progress before which no lookup is due."""
 
     @property
     def retry_due(self) -> bool:
@@ -232,6 +240,10 @@ def build_context(
         create_violations=() if exists else check_create(kind, parent, references),
         reconcile_requested=requested,
         timeout=policies.timeout or settings.phase_timeout,
+        namespaces_used=(
+            (meta.namespace or "", _namespace(call, cluster)),
+            *((name, read.raw) for name, read in cluster.namespaces.items()),
+        ),
     )
 
 

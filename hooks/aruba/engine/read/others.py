@@ -74,6 +74,11 @@ class OtherObject(NamedTuple):
         return self.phase == Phase.ACTIVE and bool(self.id) and not self.deleting and not self.managed_by
 
     @property
+    def on_its_way(self) -> bool:
+        """Whether it becomes Active without the help of a person, as far as its phase tells."""
+        return not (self.raw is None or self.deleting or self.managed_by or self.phase == Phase.FAILED)
+
+    @property
     def invalid(self) -> bool:
         """Whether its own spec is invalid, so that it reports the fault itself."""
         conditions = self.status.get("conditions") or ()
@@ -91,7 +96,7 @@ class OtherObject(NamedTuple):
             return f"{self} is managed by another installation"
         if self.ready:
             return ""
-        return f"{self} has failed" if self.phase == Phase.FAILED else f"{self} is {self.phase or 'Pending'}"
+        return f"{self} has failed" if self.phase == Phase.FAILED else f"{self} is not Active yet"
 
     def recorded_ids(self, field: FieldSpec) -> frozenset[str]:
         """The IDs of the resources that were attached for this field when the cloud was last read."""

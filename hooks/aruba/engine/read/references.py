@@ -33,6 +33,7 @@ FIELD_ERRORS = MappingProxyType(
     }
 )
 """Pydantic's error types in terms of YAML. Objects stored under an older schema can have such faults."""
+UNTIL = "Waiting until "
 
 
 class References(NamedTuple):
@@ -57,6 +58,10 @@ class References(NamedTuple):
         awaited = [reference for reference in self.objects if reference.problem in waits]
         missing = dict.fromkeys(f"spec.{reference.field}" for reference in awaited if reference.raw is None)
         leaving = dict.fromkeys(f"spec.{reference.field}" for reference in awaited if reference.deleting)
+        coming = {reference.problem: str(reference) for reference in awaited if reference.on_its_way}
+        if len(coming) == len(waits):
+            verb = "is" if len(coming) == 1 else "are"
+            return f"{UNTIL}{', '.join(coming.values())} {verb} Active. No action is needed"
         step = "No action is needed"
         if missing:
             step = f"Create the missing object, or correct {', '.join(missing)}"
@@ -66,7 +71,7 @@ class References(NamedTuple):
             step = "The message of the failed object says what to correct"
         elif any(reference.managed_by for reference in awaited):
             step = "Its message says how to manage it from here"
-        return f"Waiting: {'; '.join(waits)}. {step}"
+        return f"Waiting: {'; '.join(wait for wait in waits if wait not in coming)}. {step}"
 
     def of(self, field: str) -> tuple[OtherObject, ...]:
         return tuple(reference for reference in self.objects if reference.field == field)

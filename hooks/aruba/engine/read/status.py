@@ -24,6 +24,7 @@ from hooks.contract.requests import Parent
 from hooks.meta.conditions import by_type
 from hooks.meta.objects import ObjectMeta, Raw
 from hooks.meta.times import parse_time
+from hooks.runtime.requeue import last_progress
 
 
 class Origin(Enum):
@@ -82,6 +83,7 @@ class PreviousStatus(NamedTuple):
     origin: str
     """One of the words below, for example `Created`; empty before the resource exists."""
     phase_start: datetime | None
+    """When the phase began or last made progress. Lookups and the timeout count from here."""
     next_attempt: datetime | None
     missing_since: datetime | None
     """Since when the API shows neither the resource nor its project."""
@@ -120,6 +122,11 @@ class PreviousStatus(NamedTuple):
         """Whether the cloud accepted our DELETE, so that the operator only waits for the end of the deletion."""
         return self.condition(Phase.DELETING).get("reason") == Reason.SYNCHRONIZING
 
+    @property
+    def deletion_sent(self) -> bool:
+        """Whether it is too late for a policy or a dependent to stop the deletion."""
+        return self.delete_accepted or self.phase == Phase.DELETED
+
     def condition(self, name: str) -> Mapping[str, Any]:
         return self.conditions.get(name, {})
 
@@ -142,7 +149,7 @@ def read_status(parent: Parent) -> PreviousStatus:
         phase=text["phase"],
         resource_id=recorded_value(parent.metadata, CREATED_ID) or text["resourceID"],
         origin=text["origin"],
-        phase_start=parse_time(raw.get("phaseStartTime")),
+        phase_start=last_progress(raw),
         next_attempt=parse_time(raw.get("nextAttemptTime")),
         missing_since=parse_time(raw.get("missingSince")),
         last_change=text["lastChange"].partition(" ")[0],

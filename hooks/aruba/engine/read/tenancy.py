@@ -71,7 +71,9 @@ async def read_namespaces(
     if call.parent.metadata.annotations.get(DELETE_POLICY) == "orphan" and call.finalizing:
         return found  # the way out of every failure must depend on as little as possible
     for name in _relevant_namespaces(kind, call.parent, settings):
-        raw = await kube.get_namespace(name, deadline)
+        # A deletion needs a new read. Other writes get theirs in `act.stale`.
+        shown = {} if call.finalizing else call.related.get("Namespace.v1", {}).get(name, {})
+        raw = await kube.get_namespace(name, deadline, str(shown.get("metadata", {}).get("resourceVersion", "")))
         if not isinstance(raw, KubeFailure):
             found[name] = Namespace(raw)
         elif raw.permanent:

@@ -28,7 +28,7 @@ def updating(ctx: Assessment, outcome: Outcome) -> Progress:
         f"Waiting until the cloud has applied {fields}",
         str(phase),
         restart_clock=not ctx.resending,
-        requeue_after=requeue.FIRST_POLLS[0],
+        requeue_after=requeue.USUAL_FIRST_POLL,
         backoff=max(requeue.CHANGE_VISIBLE_AFTER, min(elapsed / 2, 5 * requeue.CHANGE_VISIBLE_AFTER)),
     )
 

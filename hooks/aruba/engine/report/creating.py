@@ -8,13 +8,15 @@ from math import ceil
 from hooks.aruba.engine.act.outcome import Done, Outcome
 from hooks.aruba.engine.decide.assessment import Assessment
 from hooks.aruba.engine.observe.observation import ResourceState
-from hooks.aruba.engine.report.progress import Progress, next_poll
+from hooks.aruba.engine.read.references import UNTIL
+from hooks.aruba.engine.report.progress import QUIET, Progress, earlier_message, next_poll
+from hooks.aruba.engine.report.wording import named_objects
 from hooks.aruba.model.annotations import ADOPTION_POLICY, RESOURCE_ID, RESOURCE_NAME, is_copy
 from hooks.aruba.model.live import Live
 from hooks.aruba.model.phases import Phase, Reason
 from hooks.aruba.model.states import States
 from hooks.contract.replies import RetryLater
-from hooks.meta.times import format_time
+from hooks.meta.times import format_time, parse_time
 from hooks.runtime import requeue
 
 CREATE_FAILED = "Create failed: "
@@ -23,7 +25,16 @@ LATER = "The operator looks for the resource. If there is none, it sends another
 
 def waiting_for_references(ctx: Assessment) -> Progress:
     reason = "DependencyFailed" if ctx.references.failed else "WaitingForReferences"
-    return Progress(Phase.PENDING, Reason.SYNCHRONIZED, ctx.references.waiting_for(ctx.references.waits), reason)
+    text = ctx.references.waiting_for(ctx.references.waits)
+    since = parse_time(ctx.previous.condition(Phase.PENDING).get("lastTransitionTime"))
+    if since is not None and ctx.now - since < QUIET and _includes(earlier_message(ctx), text):
+        text = earlier_message(ctx)
+    return Progress(Phase.PENDING, Reason.SYNCHRONIZED, text, reason)
+
+
+def _includes(earlier: str, text: str) -> bool:
+    """Whether both messages only wait for objects to become Active, and the earlier one names all of them."""
+    return earlier.startswith(UNTIL) and text.startswith(UNTIL) and named_objects(text) <= named_objects(earlier)
 
 
 def about_to_create(ctx: Assessment, outcome: Outcome) -> Progress:
@@ -41,7 +52,7 @@ def created(ctx: Assessment, outcome: Outcome) -> Progress:
         text,
         "Created" if known else "CreateOutcomeUnknown",
         restart_clock=True,
-        requeue_after=0.0 if known and ctx.kind.states is States.EXISTS else requeue.FIRST_POLLS[0],
+        requeue_after=0.0 if known and ctx.kind.states is States.EXISTS else requeue.USUAL_FIRST_POLL,
     )
 
 

@@ -2,8 +2,6 @@
 
 from __future__ import annotations
 
-import re
-
 from hooks.aruba.engine.act.outcome import Done, Outcome
 from hooks.aruba.engine.decide import failures
 from hooks.aruba.engine.decide.assessment import Assessment
@@ -14,7 +12,16 @@ from hooks.aruba.engine.read.context import Goal
 from hooks.aruba.engine.read.others import OtherObject
 from hooks.aruba.engine.read.status import History
 from hooks.aruba.engine.report.errors import lookup_failed, refused_by_kubernetes, which_resource
-from hooks.aruba.engine.report.progress import Progress, next_poll, retry_cloud, retry_status_write, unchanged
+from hooks.aruba.engine.report.progress import (
+    QUIET,
+    Progress,
+    earlier_message,
+    next_poll,
+    retry_cloud,
+    retry_status_write,
+    unchanged,
+)
+from hooks.aruba.engine.report.wording import named_objects
 from hooks.aruba.model.annotations import DELETE_POLICY
 from hooks.aruba.model.failure import Cause, Failure
 from hooks.aruba.model.phases import Phase, Reason
@@ -22,15 +29,12 @@ from hooks.aruba.model.states import StateClass, States, classify_state
 from hooks.contract.replies import RetryLater
 from hooks.meta.outcomes import KubeFailure
 from hooks.meta.text import some_of
-from hooks.meta.times import parse_time
 from hooks.runtime import requeue
 from hooks.runtime.requeue import retry_kubernetes
 
 ORPHAN = f". To remove the object and keep the resource, set the annotation {DELETE_POLICY}: orphan"
 """The way out if the cloud does not answer: it needs neither credentials nor a response."""
 NO_ANSWER = frozenset({Cause.TECHNICAL, Cause.CREDENTIALS, Cause.FORBIDDEN, Cause.BLIND})
-OBJECTS = re.compile(r"[A-Z]\w+ [a-z0-9.-]+/[a-z0-9.-]+")
-"""Finds the objects that a message names."""
 DELETING = "Waiting until the cloud has deleted the resource"
 ONE_USER = "it first, or remove the reference from its spec"
 
@@ -125,7 +129,7 @@ def _deletion_failed(ctx: Assessment) -> Progress:
 
 def _sent(ctx: Assessment) -> Progress:
     """The cloud accepted the DELETE. An earlier failure stays in the status until the cloud shows another state."""
-    after = 0.0 if ctx.kind.states is States.EXISTS else requeue.FIRST_POLLS[0]
+    after = 0.0 if ctx.kind.states is States.EXISTS else requeue.USUAL_FIRST_POLL
     if not _started(ctx) or ctx.previous.condition("Ready").get("reason") != "CloudFailed":
         return _deleting(ctx, Reason.SYNCHRONIZING, DELETING, "Deleting", restart=True, after=after)
     text = f"{_failure(ctx)}. The operator sent the deletion again. Repair the resource in the cloud{ORPHAN}"
@@ -154,7 +158,7 @@ def _deleting(
     ctx: Assessment, reason: Reason, text: str, ready_reason: str, restart: bool = False, after: float | None = None
 ) -> Progress:
     if after is None:
-        after = next_poll(ctx) if _started(ctx) else requeue.FIRST_POLLS[0]
+        after = next_poll(ctx) if _started(ctx) else requeue.USUAL_FIRST_POLL
     restart = restart or not _started(ctx)
     return Progress(Phase.DELETING, reason, text, ready_reason, restart_clock=restart, requeue_after=after)
 
@@ -168,26 +172,35 @@ def _protected(ctx: Assessment) -> Progress:
 
 def _blocked(ctx: Assessment, lead: str, others: tuple[OtherObject, ...], ready_reason: str) -> Progress:
     """Names the first objects in the way. The timeout starts again if one of them is gone or made progress."""
-    text = lead + some_of([f"{other} ({other.phase or 'Pending'})" for other in others])
+    text = lead + some_of([f"{other} (Failed)" if other.phase == Phase.FAILED else str(other) for other in others])
+    recent = _recently_reported(ctx, ready_reason)
+    if recent and ready_reason == "ChildrenExist" and all(other.phase != Phase.FAILED for other in others):
+        text = earlier_message(ctx) or text
     return Progress(
         Phase.DELETING,
         Reason.SHALL_SYNCHRONIZE,
         text,
         ready_reason,
-        restart_clock=not _started(ctx) or _fewer(ctx, others) or _advanced(ctx, others),
+        restart_clock=not _started(ctx) or (not recent and (_fewer(ctx, others) or _advanced(ctx, others))),
         requeue_after=requeue.MAX_WAIT,
     )
 
 
+def _recently_reported(ctx: Assessment, ready_reason: str) -> bool:
+    """Whether the status says the same and is recent, so that the progress of single dependents is not written."""
+    since = ctx.now - (ctx.previous.phase_start or ctx.now)
+    return ctx.previous.condition("Ready").get("reason") == ready_reason and since < min(QUIET, ctx.timeout / 4)
+
+
 def _fewer(ctx: Assessment, others: tuple[OtherObject, ...]) -> bool:
     """Whether the previous message named an object that is gone."""
-    before = set(OBJECTS.findall(str(ctx.previous.raw.get("message") or "")))
+    before = named_objects(str(ctx.previous.raw.get("message") or ""))
     return bool(before - set(map(str, others)))
 
 
 def _advanced(ctx: Assessment, others: tuple[OtherObject, ...]) -> bool:
     """Whether the phase of one of them started after ours: a deep hierarchy may take longer than one timeout."""
-    starts = [parse_time(other.status.get("phaseStartTime")) for other in others]
+    starts = [requeue.last_progress(other.status) for other in others]
     own = ctx.previous.phase_start
     return own is not None and any(start is not None and start > own for start in starts)
 

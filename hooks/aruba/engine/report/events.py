@@ -15,6 +15,7 @@ from hooks.aruba.model.phases import Phase
 from hooks.contract.replies import Reply, SyncReply
 from hooks.meta.conditions import by_type
 from hooks.meta.objects import Raw
+from hooks.meta.text import some_of
 from hooks.runtime.ports import KubePort
 
 
@@ -66,7 +67,7 @@ def _done(step: Step, ctx: Assessment, outcome: Outcome) -> Iterator[Event]:
     elif step is Step.DELETE:
         yield Event(False, "Deleting", f"Sent the request to delete {ctx.resource_path.rsplit('/', 1)[-1]}")
     elif step is Step.DELETE_CHILDREN and (children := ctx.dependents.next_children()):
-        yield Event(False, "DeletingChildren", f"Deleting first: {', '.join(map(str, children))}")
+        yield Event(False, "DeletingChildren", f"Deleting first: {some_of([str(child) for child in children])}")
 
 
 def _found(ctx: Assessment, status: Raw) -> Iterator[Event]:

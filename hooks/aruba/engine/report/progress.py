@@ -7,14 +7,18 @@ from math import ceil
 from typing import NamedTuple
 
 from hooks.aruba.engine.decide.assessment import Assessment
+from hooks.aruba.engine.observe.freshness import poll_times
 from hooks.aruba.model.failure import Failure
 from hooks.aruba.model.phases import TIMED, Phase, Reason
-from hooks.aruba.model.states import StateClass, States, classify_state
+from hooks.aruba.model.states import StateClass, classify_state
 from hooks.contract.replies import RetryLater
 from hooks.meta.objects import Raw
 from hooks.meta.times import format_time
 from hooks.runtime import requeue
 from hooks.runtime.requeue import seconds_in_phase
+
+QUIET = timedelta(seconds=60)
+"""For this long a waiting object keeps a message that is still true: each write wakes all objects that refer to it."""
 
 
 class Progress(NamedTuple):
@@ -72,13 +76,19 @@ def next_poll(ctx: Assessment) -> float:
         return min((previous.next_attempt - now).total_seconds() + 0.1, requeue.MAX_WAIT)
     timed = previous.phase in TIMED or previous.phase == Phase.FAILED
     start = (previous.phase_start if timed else ctx.attempt.at) or now
-    return (requeue.poll_times(start, now, ctx.kind.states is States.EXISTS)[1] - now).total_seconds()
+    return (poll_times(ctx, start)[1] - now).total_seconds()
 
 
 def unchanged(ctx: Assessment, after: float | None = None) -> Progress:
     """Returns the previous status: the pass found nothing new."""
     due = next_poll(ctx) if after is None else after
     return Progress(Phase.PENDING, Reason.SYNCHRONIZED, "", "", requeue_after=due, unchanged_status=ctx.previous.raw)
+
+
+def earlier_message(ctx: Assessment) -> str:
+    """Returns the message in the status, unless it is about an earlier spec or has further clauses."""
+    message = str(ctx.previous.condition("Ready").get("message") or "")
+    return "" if ctx.edited or "; " in message else message
 
 
 def retry_cloud(failure: Failure, default: int) -> RetryLater:

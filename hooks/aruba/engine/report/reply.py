@@ -35,7 +35,7 @@ from hooks.meta.objects import Raw
 from hooks.meta.outcomes import KubeFailure, Stale
 from hooks.meta.text import one_line, sentence
 from hooks.meta.times import format_duration
-from hooks.runtime.requeue import MAX_WAIT, retry_kubernetes
+from hooks.runtime.requeue import MAX_WAIT, USUAL_FIRST_POLL, retry_kubernetes
 
 MESSAGE_LENGTH = 4096
 HELD = (DependentState.PROTECTED, DependentState.IN_USE)
@@ -83,7 +83,16 @@ def _progress(step: Step, ctx: Assessment, outcome: Outcome) -> Progress | Retry
         return dry_run(ctx)
     if step is Step.RESTORE_MARK:
         return RetryLater(2, "the annotation create-pending was lost: an earlier create request may still succeed")
+    if step is Step.WAIT and _just_started(ctx):
+        return unchanged(ctx)
     return _report_wanted(step, ctx, outcome) if ctx.goal is Goal.KEEP else report_deleting(step, ctx, outcome)
+
+
+def _just_started(ctx: Assessment) -> bool:
+    """Whether an early lookup found the requested job running. The status already says that the cloud has it."""
+    running = ResourceState.IN_PROGRESS if ctx.goal is Goal.KEEP else ResourceState.DELETING
+    early = (ctx.now - (ctx.previous.phase_start or ctx.now)).total_seconds() < USUAL_FIRST_POLL
+    return early and ctx.first_poll < USUAL_FIRST_POLL and ctx.situation.resource is running and not ctx.edited
 
 
 def _status(step: Step, ctx: Assessment, outcome: Outcome, progress: Progress, ended: datetime) -> Raw:
@@ -99,7 +108,7 @@ def _report_wanted(step: Step, ctx: Assessment, outcome: Outcome) -> Progress | 
     if isinstance(outcome, Failure):
         return request_failed(ctx, outcome)
     if step is Step.CLAIM and ctx.previous.phase == Phase.ACTIVE:
-        return RetryLater(1, "the ownership metadata was updated; the next pass continues")
+        return RetryLater(5, "the ownership metadata was updated; the next pass continues")
     if step in (Step.CLAIM, Step.WAIT):
         return _report_waiting(ctx)
     if step is Step.BLOCKED:

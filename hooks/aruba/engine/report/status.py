@@ -143,7 +143,8 @@ def _parents(ctx: Assessment, progress: Progress) -> Raw:
 
     If the resource may exist, they are those of the place where it was created.
     """
-    if ctx.goal is not Goal.KEEP or ctx.violations:
+    not_begun = progress.phase is Phase.PENDING and ctx.history is History.NEW and ctx.references.waits
+    if ctx.goal is not Goal.KEEP or ctx.violations or not_begun:
         return {}
     ids = ctx.kind.collection.ids(ctx.path or "")
     creating = progress.phase is Phase.CREATING and progress.restart_clock
@@ -216,21 +217,28 @@ def _id_value(many: bool, desired: Any, actual: Any, recorded: frozenset[str]) -
 
 
 def _times(ctx: Assessment, progress: Progress, ended: datetime, changed: bool) -> Raw:
-    """Returns the start of the phase, the end of the backoff, and since when a lost project is missing.
+    """Returns the start of the phase, its last progress, the end of the backoff, and since when a project is missing.
 
-    A phase starts when its request was answered: no earlier reading of the cloud counts for it.
+    A request counts as progress when it was answered: no earlier reading of the cloud counts for it.
     """
     before = ctx.previous.raw
-    start = before.get("phaseStartTime") if progress.phase in (*TIMED, Phase.FAILED) else None
+    began = before.get("phaseStartTime") if progress.phase in (*TIMED, Phase.FAILED) else None
+    start = began and (before.get("lastProgressTime") or began)
     if progress.phase in TIMED:
         again = progress.restart_clock or ctx.previous.phase_start is None or has_progressed(ctx)
         start = format_precise(ended + TICK) if again else start
+        began = start if began is None or (again and progress.phase != ctx.previous.phase) else began
     due = next_attempt(progress, ended)
     lookup_failed = progress.failure is not None and not ctx.retry_due
     change_waits = ctx.previous.last_change and progress.phase in _AFTER_A_CHANGE and not changed
     if due is None and (lookup_failed or change_waits or progress.reason is Reason.FAILED):
         due = before.get("nextAttemptTime")
-    return {"phaseStartTime": start, "nextAttemptTime": due, "missingSince": _missing(ctx, progress, ended)}
+    return {
+        "phaseStartTime": began,
+        "lastProgressTime": None if start == began else start,
+        "nextAttemptTime": due,
+        "missingSince": _missing(ctx, progress, ended),
+    }
 
 
 def _missing(ctx: Assessment, progress: Progress, ended: datetime) -> str | None:

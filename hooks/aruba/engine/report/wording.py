@@ -64,3 +64,8 @@ def _moves(ctx: Assessment, change: PendingChange) -> Iterator[str]:
     for verb, ids in (("attach", change.add), ("detach", change.remove)):
         if ids:
             yield f"{verb} {', '.join(sorted(known.get(one, kind + one) for one in ids))}"
+
+
+def named_objects(message: str) -> set[str]:
+    """Returns the objects that a message names, such as `VPC default/net`."""
+    return set(re.findall(r"[A-Z]\w+ [a-z0-9.-]+/[a-z0-9.-]*[a-z0-9]", message))
