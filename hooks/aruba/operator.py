@@ -74,6 +74,7 @@ def policy(settings: Settings) -> EngineSettings:
         vault=settings.vault_enabled,
         tenants=settings.tenant_policy,
         references=settings.reference_policy,
+        adoption=settings.adoption_scope,
         cluster_name=settings.cluster_name,
     )
 

@@ -41,6 +41,7 @@ class Settings(CommonSettings):
     credentials_kept: timedelta = field(default=timedelta(hours=1), metadata=by(span(1)))
     tenant_policy: str = field(default="any", metadata=by(one_of("any", "namespace")))
     reference_policy: str = field(default="any", metadata=by(one_of("any", "same-tenant", "granted")))
+    adoption_scope: str = field(default="any", metadata=by(one_of("any", "namespace", "none")))
     mode: str = field(default="manage", metadata=by(one_of("manage", "observe")))
     adoption_policy: str = field(default="", metadata=by(one_of("never", "if-unowned", "always")))
     delete_policy: str = field(default="", metadata=by(one_of("delete", "orphan")))

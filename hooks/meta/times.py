@@ -7,6 +7,10 @@ from datetime import UTC, datetime, timedelta
 
 LONGEST = 8760 * 3600.0
 """A year in seconds. Times could overflow with longer durations."""
+LONGEST_TEXT = 64
+"""Characters of a duration or a time. The search for units takes quadratic time in a text of digits."""
+EARLIEST, LATEST = datetime(1000, 1, 1, tzinfo=UTC), datetime(9000, 1, 1, tzinfo=UTC)
+"""Between these times, neither adding a duration nor changing the time zone overflows."""
 _UNITS = {"ns": 1e-9, "us": 1e-6, "µs": 1e-6, "ms": 1e-3, "s": 1.0, "m": 60.0, "h": 3600.0}
 _PART = re.compile(r"(\d+(?:\.\d*)?|\.\d+)(ns|us|µs|ms|s|m|h)")
 
@@ -14,7 +18,7 @@ _PART = re.compile(r"(\d+(?:\.\d*)?|\.\d+)(ns|us|µs|ms|s|m|h)")
 def parse_duration(text: str) -> timedelta:
     """Parses a Go duration such as `10m`, `1h30m` or `500ms`. Raises ValueError for anything else, also for signs."""
     total, at = 0.0, 0
-    for part in _PART.finditer(text):
+    for part in _PART.finditer(text[:LONGEST_TEXT]):
         if part.start() != at:
             break
         total += float(part[1]) * _UNITS[part[2]]
@@ -22,7 +26,7 @@ def parse_duration(text: str) -> timedelta:
     if text == "0":
         return timedelta()
     if not text or at != len(text):
-        raise ValueError(f"{text!r} is not a duration: write it like 90s, 10m or 1h30m")
+        raise ValueError(f"{text[:LONGEST_TEXT]!r} is not a duration: write it like 90s, 10m or 1h30m")
     if total > LONGEST:
         raise ValueError(f"{text[:40]!r} is too long: use at most 8760h")
     return timedelta(seconds=total)
@@ -40,14 +44,14 @@ def format_duration(span: timedelta) -> str:
 
 
 def parse_time(text: object) -> datetime | None:
-    """Parses an RFC 3339 time. Returns None for anything else."""
-    if not isinstance(text, str):
+    """Parses an RFC 3339 time, limited to EARLIEST and LATEST. Returns None for anything else."""
+    if not isinstance(text, str) or len(text) > LONGEST_TEXT:
         return None
     try:
         at = datetime.fromisoformat(text)
     except ValueError:
         return None
-    return at if at.tzinfo else at.replace(tzinfo=UTC)
+    return min(max(at if at.tzinfo else at.replace(tzinfo=UTC), EARLIEST), LATEST)
 
 
 def format_time(at: datetime) -> str:

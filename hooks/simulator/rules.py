@@ -47,7 +47,7 @@ class Rules:
     delete_body: ClassVar[bool] = False
     parts: ClassVar[tuple[str, ...]] = ()  # child kinds that prevent a deletion
     flags: ClassVar[tuple[str, ...]] = ()  # properties that the quirk `unsafeDefaults` sets if a request omits them
-    delete_flags: ClassVar[tuple[str, ...]] = ()  # likewise, query parameters of a DELETE
+    delete_flags: ClassVar[tuple[str, ...]] = ()  # the same for the query parameters of a DELETE
 
     def draft(self, world: World, draft: Draft) -> Json:
         """Validates the body of a create and returns the properties to store. Raises an error if it is invalid."""

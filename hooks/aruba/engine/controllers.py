@@ -13,7 +13,7 @@ from hooks.aruba.model.phases import API_VERSION
 from hooks.aruba.model.ports import Ports
 from hooks.contract.controller import Controller
 from hooks.contract.replies import CustomizeReply, Reply
-from hooks.contract.requests import CustomizeCall, SyncCall
+from hooks.contract.requests import CustomizeCall, Parent, SyncCall
 from hooks.meta.deadline import Deadline
 
 
@@ -22,11 +22,29 @@ def controllers(catalog: Catalog, ports: Ports, settings: Callable[[], EngineSet
     return {kind.names.plural: _controller(kind, catalog, ports, settings) for kind in catalog}
 
 
+def _warn(parent: Parent, fault: Exception, ports: Ports) -> None:
+    """Records an Event about an unexpected exception, without its text, which may contain a secret.
+
+    The status stays: later passes rely on its reasons, and a reply from a stale view could remove a recorded ID.
+    """
+    text = (
+        f"The operator failed with an internal error ({type(fault).__name__}), so the status may be out of date. It "
+        f"retries with a growing delay. Ask an administrator to search the log of the webhooks for this object's UID"
+    )
+    ports.kube.record_event(
+        parent.model_dump(include={"apiVersion", "metadata"}), parent.kind, True, "InternalError", text
+    )
+
+
 def _controller(kind: Kind, catalog: Catalog, ports: Ports, settings: Callable[[], EngineSettings]) -> Controller:
     def hook(finalizing: bool) -> Callable[[SyncCall, Deadline], Awaitable[Reply]]:
         async def run(call: SyncCall, deadline: Deadline) -> Reply:
             call = call.model_copy(update={"finalizing": finalizing})
-            return await reconcile(kind, catalog, call, ports, settings(), deadline)
+            try:
+                return await reconcile(kind, catalog, call, ports, settings(), deadline)
+            except Exception as fault:
+                _warn(call.parent, fault, ports)
+                raise
 
         return run
 

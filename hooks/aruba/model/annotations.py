@@ -13,6 +13,8 @@ from datetime import datetime, timedelta
 from enum import Enum, auto
 from typing import NamedTuple
 
+from hooks.aruba.model.kind import Collection
+from hooks.aruba.model.paths import is_id
 from hooks.meta.objects import ObjectMeta
 from hooks.meta.times import format_precise, parse_duration, parse_time
 
@@ -83,7 +85,8 @@ def owner_tag(uid: str) -> str:
 
 def tag_of(meta: ObjectMeta) -> str:
     """Returns the owner tag on this object's resource: the recorded one after a restore, else that of its UID."""
-    return recorded_value(meta, OWNER_TAG) or owner_tag(meta.uid)
+    recorded = recorded_value(meta, OWNER_TAG) or ""
+    return recorded if is_owner_tag(recorded) else owner_tag(meta.uid)
 
 
 def is_owner_tag(tag: str) -> bool:
@@ -209,6 +212,20 @@ def recorded_value(meta: ObjectMeta, annotation: str) -> str | None:
     """Returns the value of an annotation that ends with the UID, or None if it is missing or has another UID."""
     value, found, uid = meta.annotations.get(annotation, "").rpartition(" ")
     return value if found and uid == meta.uid else None
+
+
+def created_id(meta: ObjectMeta) -> str:
+    """Returns the ID in the annotation `created-id`. A text that is no ID counts as missing."""
+    recorded = recorded_value(meta, CREATED_ID) or ""
+    return recorded if is_id(recorded) else ""
+
+
+def recorded_path(meta: ObjectMeta, collection: Collection) -> str:
+    """Returns the path in the annotation `resource-path`. One that is not of this kind counts as missing."""
+    recorded = recorded_value(meta, RESOURCE_PATH) or ""
+    ids = collection.ids(recorded)
+    valid = len(ids) == len(collection.placeholders) and all(map(is_id, ids.values()))
+    return recorded if valid and collection.at(ids) == recorded else ""
 
 
 def is_copy(meta: ObjectMeta) -> bool:

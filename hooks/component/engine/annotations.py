@@ -54,7 +54,7 @@ def _order(text: str) -> int:
 
 
 def read_interval(text: str) -> timedelta | None:
-    """Returns None for 0, which stands for the default. Raises ValueError for a text that is no duration."""
+    """Returns None for 0, which means the default. Raises ValueError for a text that is no duration."""
     try:
         return parse_duration(text) or None
     except ValueError:

@@ -72,7 +72,7 @@ def _ended(item: Item, live: Raw | None) -> bool:
 def _read_singly(inventory: Sequence[Item], dependents: Mapping[Key, Dependent]) -> Iterable[Key]:
     """Yields the objects whose absence from the lists proves nothing: new ones, and those that lost their label.
 
-    An unneeded object without our label stays, whoever has it; but a definition can still have our finalizer. An
+    An unneeded object without our label always stays, but a definition can still have our finalizer. An
     object that the operator has not written yet is not read again: its creation fails if it exists.
     """
     yield from (item.key for item in inventory if item.managedTypes and item.key not in dependents)

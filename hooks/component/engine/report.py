@@ -137,7 +137,7 @@ def _since(time: Any, now: datetime) -> float:
 
 
 def poll_after(quiet: float, lasting: float) -> float:
-    """Returns the seconds until objects are looked at again, if nothing has changed for `quiet` seconds.
+    """Returns the seconds until the next check of the objects, if nothing has changed for `quiet` seconds.
 
     After a longer time in the same state, news must not lead to many passes: each reads all objects.
     """

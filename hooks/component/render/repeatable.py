@@ -81,7 +81,7 @@ class Dice:
         """Returns the function for one call. Each call in a loop gets another result.
 
         The key of a certificate depends only on the place and the common name. So it stays when the certificate or its
-        CA is renewed, and whoever still trusts the old CA accepts the new certificates.
+        CA is renewed, and clients that still trust the old CA accept the new certificates.
         """
         if name in _CERTIFICATES:
             call = json.dumps([name, place, arguments[:1]])

@@ -11,7 +11,7 @@ from collections.abc import Mapping
 
 from hooks.aruba.engine.act.outcome import Done, Outcome, patch
 from hooks.aruba.engine.decide.assessment import Assessment
-from hooks.aruba.engine.observe.resource_owner import list_others, others_tag, owns
+from hooks.aruba.engine.observe.resource_owner import list_others, others_tag, owns, reported_owner
 from hooks.aruba.engine.read.others import OtherObject
 from hooks.aruba.model.annotations import (
     ADOPTING,
@@ -67,17 +67,19 @@ async def _record(
 
 async def _find_rival(ctx: Assessment, live: Live, ports: Ports, deadline: Deadline) -> Done | KubeFailure:
     """Names another object with a better claim: one that has the resource, else the oldest that wants it."""
+    owner, outside = await reported_owner(ctx, live, ports.kube, deadline), _outside_rival(ctx, live)
+    if owner:
+        return Done(live, rival=owner)
+    if outside and owner is not None:
+        return outside
     others = await list_others(ctx, ports.kube, deadline)
     if isinstance(others, KubeFailure):
         return others
     for other in others:
         if owns(other, live):
             return Done(live, rival=str(other))
-    foreign = others_tag(ctx, live)
-    if foreign and ctx.policies.adoption != "always":
-        return Done(live, rival=f"an object outside this cluster (tag {foreign})", rival_unknown=True)
-    if is_copy(ctx.parent.metadata) and ctx.policies.adoption not in ("if-unowned", "always"):
-        return Done(live, rival="the object from which this manifest was copied", rival_unknown=True)
+    if outside:
+        return outside
     rivals = sorted((other for other in others if _wants(other, live)), key=_age)
     if not ctx.named_id:
         rivals = [*(other for other in others if _awaits(other, live)), *rivals]
@@ -87,6 +89,16 @@ async def _find_rival(ctx: Assessment, live: Live, ports: Ports, deadline: Deadl
     own_age = (format_time(meta.creationTimestamp) if meta.creationTimestamp is not None else "", meta.uid)
     yields = _wants(rivals[0], live) and _age(rivals[0]) > own_age
     return Done(live, rival=str(rivals[0]), rival_yields=yields)
+
+
+def _outside_rival(ctx: Assessment, live: Live) -> Done | None:
+    """Names an owner that may exist elsewhere, unless the policy overrides it."""
+    foreign = others_tag(ctx, live)
+    if foreign and ctx.policies.adoption != "always":
+        return Done(live, rival=f"an object outside this cluster (tag {foreign})", rival_unknown=True)
+    if is_copy(ctx.parent.metadata) and ctx.policies.adoption not in ("if-unowned", "always"):
+        return Done(live, rival="the object from which this manifest was copied", rival_unknown=True)
+    return None
 
 
 def _wants(other: OtherObject, live: Live) -> bool:

@@ -5,6 +5,7 @@ The operator adopts nothing on its own: an annotation names the ID, or a policy 
 
 from __future__ import annotations
 
+from hooks.aruba.engine.observe.adoption_scope import may_adopt, not_allowed
 from hooks.aruba.engine.observe.not_found import confirm_not_found
 from hooks.aruba.engine.observe.observation import MaxAge, Observation, ResourceState, state_of
 from hooks.aruba.engine.observe.resource_owner import others_tag
@@ -13,6 +14,7 @@ from hooks.aruba.engine.read.validation import Violation
 from hooks.aruba.model.annotations import RESOURCE_ID, is_owner_tag
 from hooks.aruba.model.failure import Failure
 from hooks.aruba.model.live import Live
+from hooks.aruba.model.paths import is_id
 from hooks.aruba.model.ports import CloudPort
 from hooks.aruba.model.states import StateClass
 from hooks.meta.deadline import Deadline
@@ -23,14 +25,13 @@ async def find_named(ctx: Context, path: str, resource_id: str, cloud: CloudPort
 
     A new reading must confirm that the resource is missing, or that it carries an owner tag.
     """
-    try:
-        since = ctx.now - MaxAge.TO_ADOPT
-        seen = await cloud.get_resource(ctx.tenant, path, resource_id, since, deadline, proof=False)
-        if not isinstance(seen, Failure) and (seen.live is None or any(map(is_owner_tag, seen.live.tags))):
-            since = ctx.now - MaxAge.TO_CONFIRM
-            seen = await cloud.get_resource(ctx.tenant, path, resource_id, since, deadline, proof=True)
-    except ValueError:  # an ID that cannot be part of a URL
+    if not is_id(resource_id):
         return _no_such_resource(ctx, resource_id, path)
+    since = ctx.now - MaxAge.TO_ADOPT
+    seen = await cloud.get_resource(ctx.tenant, path, resource_id, since, deadline, proof=False)
+    if not isinstance(seen, Failure) and (seen.live is None or any(map(is_owner_tag, seen.live.tags))):
+        since = ctx.now - MaxAge.TO_CONFIRM
+        seen = await cloud.get_resource(ctx.tenant, path, resource_id, since, deadline, proof=True)
     if isinstance(seen, Failure):
         return Observation(ResourceState.UNREACHABLE, failure=seen)
     if seen.live is None or state_of(ctx, seen.live) is StateClass.GONE:
@@ -44,6 +45,8 @@ async def find_named(ctx: Context, path: str, resource_id: str, cloud: CloudPort
 
 
 def _no_such_resource(ctx: Context, resource_id: str, path: str) -> Observation:
+    if not may_adopt(ctx, resource_id):  # the same answer as for an ID that exists
+        return not_allowed(ctx)
     text = (
         f"no {ctx.kind} with ID {resource_id[:64]!r} exists at {path}: correct or remove the annotation {RESOURCE_ID}"
     )

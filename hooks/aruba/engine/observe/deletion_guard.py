@@ -10,7 +10,7 @@ from hooks.aruba.engine.read.context import Context, Goal
 from hooks.aruba.engine.read.others import OtherObject, other_object
 from hooks.aruba.engine.read.policies import Policies, keeps_resource, namespace_annotations, read_policies
 from hooks.aruba.engine.read.status import History, origin_of, read_status
-from hooks.aruba.model.annotations import DELETE_POLICY, OWNER_LABEL, PROTECTION, create_attempt
+from hooks.aruba.model.annotations import DELETE_POLICY, OWNER_LABEL, PROTECTION, USED_BY, create_attempt
 from hooks.aruba.model.phases import API_VERSION
 from hooks.contract.requests import Parent, Related
 from hooks.meta.deadline import Deadline
@@ -36,6 +36,7 @@ async def find_dependents(
     if ctx.goal_failure is not None:
         return Dependents(failure=ctx.goal_failure)
     found = await _current_dependents(ctx, related, kube, deadline)
+    found = await _without_protected_guests(ctx, found, kube, deadline)
     if found.failure is not None:
         return found
     if ctx.policies.deletion == "orphan":  # the way out of every deadlock: neither users nor protections stop it
@@ -56,10 +57,23 @@ def _started(ctx: Context) -> bool:
 
 async def _current_dependents(ctx: Context, related: Related, kube: KubePort, deadline: Deadline) -> Dependents:
     """Lists the dependents live, unless all children in the hook call are already being deleted."""
-    shown = shown_dependents(ctx.kind, ctx.catalog, ctx.parent, related)
+    shown = shown_dependents(ctx, related)
     if _started(ctx) and shown.children and all(child.deleting for child in shown.children) and not ctx.overdue:
         return shown
-    return await list_dependents(ctx.kind, ctx.catalog, ctx.parent, kube, deadline)
+    return await list_dependents(ctx, kube, deadline)
+
+
+async def _without_protected_guests(ctx: Context, found: Dependents, kube: KubePort, deadline: Deadline) -> Dependents:
+    """Leaves out the children that may neither hold this deletion nor be deleted with it.
+
+    The admission policies refuse to delete an object that is protected or has the annotation used-by.
+    """
+    guests = [child for child in found.children if not ctx.relatives.holds(child)]
+    namespaces = await namespaces_of(guests, kube, deadline)
+    if isinstance(namespaces, KubeFailure):
+        return Dependents(failure=namespaces)
+    staying = {one.uid for one in guests if policies_of(ctx, one, namespaces).protected or one.annotation(USED_BY)}
+    return found._replace(children=tuple(child for child in found.children if child.uid not in staying))
 
 
 async def _subtree_blockers(
@@ -70,7 +84,7 @@ async def _subtree_blockers(
     An object whose resource must stay forbids it only if the parent's resource is deleted too.
     """
     found: list[OtherObject] = []
-    level = list(children)
+    level = list(filter(ctx.relatives.holds, children))
     while level:
         found += level
         below = await _children_of(ctx, level, kube, deadline)
@@ -87,12 +101,11 @@ async def _subtree_blockers(
 async def _children_of(
     ctx: Context, level: list[OtherObject], kube: KubePort, deadline: Deadline
 ) -> list[OtherObject] | KubeFailure:
-    """Lists the children of these objects: by label, confirmed by the spec."""
+    """Lists the children of these objects that may hold their deletion."""
     below: list[OtherObject] = []
     for kind in {other.kind.names.kind: other.kind for other in level}.values():
         owners = {other.uid: other for other in level if other.kind is kind}
         for child in ctx.catalog.children(kind):
-            assert child.owner is not None, "a child kind has an owner"
             for start in range(0, len(owners), OWNERS_PER_LIST):
                 some = list(owners.values())[start : start + OWNERS_PER_LIST]
                 selector = f"{OWNER_LABEL}{kind.names.singular} in ({','.join(owner.uid for owner in some)})"
@@ -100,8 +113,8 @@ async def _children_of(
                 if isinstance(listed, KubeFailure):
                     return listed
                 found = [other_object(child, raw) for raw in listed]
-                field = child.owner.name
-                below += [o for o in found if any(o.refers_to(field, owner.namespace, owner.name) for owner in some)]
+                families = [ctx.relatives.of(owner) for owner in some]
+                below += [o for o in found if any(family.is_child(o) and family.holds(o) for family in families)]
     return below
 
 
@@ -133,7 +146,7 @@ def _blocks(ctx: Context, other: OtherObject, namespaces: Mapping[str, Mapping[s
     """Says why this object forbids the deletion of the subtree; an empty string if it does not."""
     policies = policies_of(ctx, other, namespaces)
     if policies.protected:
-        return f"{other} is protected: {UNPROTECT}"
+        return f"{other} is protected{policies.fault_of(PROTECTION)}: {UNPROTECT}"
     parent = _as_parent(other)
     previous, attempt = read_status(parent), create_attempt(parent.metadata)
     if not deletes or other.deleting or not (previous.resource_id or attempt.at):
@@ -141,4 +154,5 @@ def _blocks(ctx: Context, other: OtherObject, namespaces: Mapping[str, Mapping[s
     if not keeps_resource(policies, origin_of(previous, parent.metadata, attempt, other.kind.names.singular)):
         return ""
     why = f"{DELETE_POLICY} is orphan" if policies.deletion == "orphan" else "it was adopted"
+    why += policies.fault_of(DELETE_POLICY)
     return f"the resource of {other} must stay, because {why}: set {DELETE_POLICY}: delete on it to delete it too"

@@ -5,12 +5,12 @@ from __future__ import annotations
 from enum import Enum, auto
 from typing import NamedTuple
 
+from hooks.aruba.engine.read.context import Context
 from hooks.aruba.engine.read.others import OtherObject, other_object
-from hooks.aruba.engine.read.users import confirmed_users, objects_of
+from hooks.aruba.engine.read.users import objects_of
 from hooks.aruba.model.annotations import OWNER_LABEL, user_label
-from hooks.aruba.model.catalog import Catalog, refers
-from hooks.aruba.model.kind import Kind
-from hooks.contract.requests import Parent, Related
+from hooks.aruba.model.catalog import refers
+from hooks.contract.requests import Related
 from hooks.meta.deadline import Deadline
 from hooks.meta.outcomes import KubeFailure
 from hooks.runtime.ports import KubePort
@@ -73,20 +73,18 @@ def _has_finalizer(child: OtherObject) -> bool:
     return not child.id or any(str(name).startswith("metacontroller.io/") for name in finalizers)
 
 
-def shown_dependents(kind: Kind, catalog: Catalog, parent: Parent, related: Related) -> Dependents:
+def shown_dependents(ctx: Context, related: Related) -> Dependents:
     """Returns the dependents in the hook call, which may show an older state."""
-    children = [other for child in catalog.children(kind) for other in objects_of(child, related)]
-    users = [other for user in catalog.users(kind) for other in objects_of(user, related)]
-    return _confirmed(kind, catalog, parent, children, users)
+    children = [other for child in ctx.catalog.children(ctx.kind) for other in objects_of(child, related)]
+    users = [other for user in ctx.catalog.users(ctx.kind) for other in objects_of(user, related)]
+    return _confirmed(ctx, children, users)
 
 
-async def list_dependents(
-    kind: Kind, catalog: Catalog, parent: Parent, kube: KubePort, deadline: Deadline
-) -> Dependents:
+async def list_dependents(ctx: Context, kube: KubePort, deadline: Deadline) -> Dependents:
     """Lists the dependents live, as a DELETE requires."""
     children: list[OtherObject] = []
     users: list[OtherObject] = []
-    uid = parent.metadata.uid
+    kind, catalog, uid = ctx.kind, ctx.catalog, ctx.parent.metadata.uid
     lists = [(child, f"{OWNER_LABEL}{kind.names.singular}={uid}", children) for child in catalog.children(kind)]
     lists += [(user, f"{user_label(uid)}=true", users) for user in catalog.users(kind)]
     for other, selector, into in lists:
@@ -94,21 +92,13 @@ async def list_dependents(
         if isinstance(found, KubeFailure):
             return Dependents(failure=found)
         into += [other_object(other, raw) for raw in found]
-    return _confirmed(kind, catalog, parent, children, users)
+    return _confirmed(ctx, children, users)
 
 
-def _confirmed(
-    kind: Kind, catalog: Catalog, parent: Parent, children: list[OtherObject], users: list[OtherObject]
-) -> Dependents:
-    """Keeps the objects whose spec refers to this one, because anybody can set a label."""
-    owned = sorted((child for child in children if is_child(child, parent)), key=str)
-    using = sorted(confirmed_users(kind, parent, users), key=str)
-    below = {one.names.kind for one in catalog.below(kind)}
+def _confirmed(ctx: Context, children: list[OtherObject], users: list[OtherObject]) -> Dependents:
+    """Keeps the objects that really depend on this one, because anybody can set a label."""
+    owned = sorted(filter(ctx.relatives.is_child, children), key=str)
+    using = sorted(filter(ctx.relatives.is_user, users), key=str)
+    below = {one.names.kind for one in ctx.catalog.below(ctx.kind)}
     outside = tuple(user for user in using if user.kind.names.kind not in below)
     return Dependents(tuple(owned), tuple(using), outside)
-
-
-def is_child(child: OtherObject, parent: Parent) -> bool:
-    """Whether the spec of the child names this parent as its owner."""
-    meta, owner = parent.metadata, child.kind.owner
-    return owner is not None and child.refers_to(owner.name, meta.namespace, meta.name)

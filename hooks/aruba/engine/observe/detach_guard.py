@@ -6,7 +6,7 @@ from hooks.aruba.engine.observe.deletion_guard import UNPROTECT, namespaces_of, 
 from hooks.aruba.engine.observe.diff import Diff, PendingChange, digest
 from hooks.aruba.engine.read.context import Context
 from hooks.aruba.engine.read.others import OtherObject, other_object
-from hooks.aruba.model.annotations import OWNER_LABEL
+from hooks.aruba.model.annotations import OWNER_LABEL, PROTECTION
 from hooks.aruba.model.fields import FieldSpec
 from hooks.aruba.model.kind import Kind
 from hooks.meta.deadline import Deadline
@@ -23,37 +23,44 @@ async def keep_protected(ctx: Context, diff: Diff, kube: KubePort, deadline: Dea
     protected: list[str] = []
     for pending in diff.changes:
         field = ctx.kind.by_name[pending.fields[0]]
-        found = await _protected(ctx, field, pending.remove, kube, deadline) if field.exclusive else []
+        found = await _protected(ctx, field, pending.remove, kube, deadline) if field.exclusive else {}
         if isinstance(found, KubeFailure):
             return diff._replace(failure=found)
         again = f"{UNPROTECT}, or add it to spec.{field.name} again"
-        protected += [f"{other} is protected, so it stays attached: {again}" for other in found]
-        changes += _without(pending, field, frozenset(other.id.lower() for other in found))
+        protected += [f"{text}, so it stays attached: {again}" for text in found.values()]
+        changes += _without(pending, field, frozenset(found))
     return diff._replace(changes=tuple(changes), protected=tuple(protected))
 
 
 async def _protected(
     ctx: Context, field: FieldSpec, ids: frozenset[str], kube: KubePort, deadline: Deadline
-) -> list[OtherObject] | KubeFailure:
-    """Returns the protected objects with these resources."""
+) -> dict[str, str] | KubeFailure:
+    """Says which objects protect these resources, by ID."""
     if not ids or field.to is None:
-        return []
+        return {}
     kind = ctx.catalog[field.to.kind]
-    listed = await kube.list_objects(kind.names.plural, _siblings(ctx, kind), deadline)
+    owner = _shared_owner(ctx, kind)
+    selector = f"{OWNER_LABEL}{owner.kind.names.singular}={owner.uid}" if owner else ""
+    listed = await kube.list_objects(kind.names.plural, selector, deadline)
     if isinstance(listed, KubeFailure):
         return listed
     found = [other for other in (other_object(kind, raw) for raw in listed) if other.id.lower() in ids]
+    if owner is not None:
+        found = list(filter(ctx.relatives.of(owner).is_child, found))
     namespaces = await namespaces_of(found, kube, deadline)
     if isinstance(namespaces, KubeFailure):
         return namespaces
-    return [other for other in found if policies_of(ctx, other, namespaces).protected]
+    return {
+        other.id.lower(): f"{other} is protected{policies.fault_of(PROTECTION)}"
+        for other in found
+        if (policies := policies_of(ctx, other, namespaces)).protected
+    }
 
 
-def _siblings(ctx: Context, kind: Kind) -> str:
-    """Returns the label selector for the objects of the owner that this object refers to, such as its Project."""
+def _shared_owner(ctx: Context, kind: Kind) -> OtherObject | None:
+    """Returns the referenced object that owns the objects of this kind, such as the Project."""
     owner = kind.owner.to.kind if kind.owner is not None and kind.owner.to is not None else ""
-    uid = next((reference.uid for reference in ctx.references.objects if str(reference.kind) == owner), "")
-    return f"{OWNER_LABEL}{owner.lower()}={uid}" if uid else ""
+    return next((one for one in ctx.references.objects if str(one.kind) == owner and one.uid), None)
 
 
 def _without(pending: PendingChange, field: FieldSpec, kept: frozenset[str]) -> list[PendingChange]:

@@ -8,6 +8,7 @@ from __future__ import annotations
 from datetime import datetime, timedelta
 
 from hooks.aruba.engine.observe.adoption import find_named, judge_namesakes
+from hooks.aruba.engine.observe.adoption_scope import within_scope
 from hooks.aruba.engine.observe.freshness import TOGETHER, fresh_since_by_id, fresh_since_by_tag
 from hooks.aruba.engine.observe.not_found import confirm_not_found, deletion_accepted
 from hooks.aruba.engine.observe.observation import MaxAge, Observation, ResourceState, state_of
@@ -43,6 +44,11 @@ NOT_SENT = (CreateMark.MISSING, CreateMark.INTENT)
 
 
 async def observe(ctx: Context, cloud: CloudPort, deadline: Deadline) -> Observation:
+    """Returns what the cloud shows of the resource, as far as the object may see it."""
+    return within_scope(ctx, await _look_up(ctx, cloud, deadline))
+
+
+async def _look_up(ctx: Context, cloud: CloudPort, deadline: Deadline) -> Observation:
     """Looks the resource up by its recorded ID, else by the ID to adopt if no create was sent, else by owner tag."""
     if _must_wait(ctx):
         return Observation(ResourceState.NOT_CHECKED)

@@ -8,6 +8,7 @@ recorded its ID, or if it fits the object's own last create request: tag, name a
 
 from __future__ import annotations
 
+import re
 from enum import Enum, auto
 
 from hooks.aruba.engine.observe.observation import Observation, ResourceState
@@ -30,6 +31,8 @@ from hooks.meta.deadline import Deadline
 from hooks.meta.outcomes import KubeFailure
 from hooks.meta.times import parse_time
 from hooks.runtime.ports import KubePort
+
+UNKNOWN_OWNER = "an unknown owner (Kubernetes did not list the other objects)"
 
 
 class Whose(Enum):
@@ -98,14 +101,44 @@ def others_tag(ctx: Context, live: Live) -> str:
     return next((tag for tag in live.tags if is_owner_tag(tag) and tag != ctx.owner_tag), "")
 
 
+async def reported_owner(ctx: Context, live: Live, kube: KubePort, deadline: Deadline) -> str | None:
+    """Returns the owner that the status names for this resource; empty if it names none, None if a list must tell.
+
+    Thousands of objects can wait in AlreadyExists. If every pass listed their kind, the load would be quadratic.
+    """
+    message = str(ctx.previous.raw.get("message") or "")
+    reported = ctx.previous.condition("Ready").get("reason") == "AlreadyExists" and live.id in message
+    if not reported or UNKNOWN_OWNER in message or ctx.edited or ctx.reconcile_requested:
+        return None
+    named = re.search(rf"belongs to {ctx.kind} ([a-z0-9-]+)/([a-z0-9.-]*[a-z0-9])", message)
+    if named is None:
+        return ""
+    raw = await kube.get_object(ctx.kind.names.plural, named[1], named[2], deadline)
+    other = OtherObject(ctx.kind, named[1], named[2], raw if isinstance(raw, dict) else None)
+    return str(other) if isinstance(raw, KubeFailure) or (raw is not None and owns(other, live)) else None
+
+
+async def _owner_of(ctx: Context, live: Live, kube: KubePort, deadline: Deadline) -> str:
+    reported = await reported_owner(ctx, live, kube, deadline)
+    if reported is not None:
+        return reported
+    listed = await list_others(ctx, kube, deadline)
+    if isinstance(listed, KubeFailure):
+        return UNKNOWN_OWNER
+    return next((str(other) for other in listed if owns(other, live)), "")
+
+
 async def find_owners(ctx: Context, observation: Observation, kube: KubePort, deadline: Deadline) -> dict[str, str]:
     """Returns the objects that own other resources, by the resource's ID in lower case.
 
     Looks only for the owner of a resource that is in the way, and of new namesakes.
     """
+    live = observation.live
+    if observation.state is ResourceState.NOT_OURS and live is not None:
+        if ctx.goal is Goal.KEEP and (observation.violation or ctx.violations or ctx.managed_by):
+            return {}  # the message is about something else
+        return {live.id.lower(): await _owner_of(ctx, live, kube, deadline)}
     rows = [row for row in observation.namesakes or () if not any(row.id in text for text in ctx.previous.namesakes)]
-    if observation.state is ResourceState.NOT_OURS and observation.live is not None:
-        rows.append(observation.live)
     listed = await list_others(ctx, kube, deadline) if rows else []
     if isinstance(listed, KubeFailure):
         return {}

@@ -14,7 +14,7 @@ from hooks.aruba.engine.read.policies import EngineSettings, own_deletion_policy
 from hooks.aruba.engine.read.references import named_references, spec_tenant
 from hooks.aruba.engine.read.status import PreviousStatus, read_status, recorded_parents
 from hooks.aruba.engine.read.tenancy import Namespace, read_namespaces
-from hooks.aruba.model.annotations import RESOURCE_PATH, RESOURCE_TENANT, create_attempt, recorded_value
+from hooks.aruba.model.annotations import RESOURCE_TENANT, create_attempt, recorded_path, recorded_value
 from hooks.aruba.model.catalog import Catalog
 from hooks.aruba.model.fields import FieldSpec
 from hooks.aruba.model.installation import Installation
@@ -117,7 +117,7 @@ def _needed(kind: Kind, catalog: Catalog, parent: Parent, settings: EngineSettin
 
 def _located(kind: Kind, parent: Parent, previous: PreviousStatus, attempted: bool) -> bool:
     """Whether the annotation or the status tells the collection of the resource."""
-    recorded = recorded_value(parent.metadata, RESOURCE_PATH)
+    recorded = recorded_path(parent.metadata, kind.collection)
     return bool(recorded and (previous.resource_id or attempted)) or recorded_parents(kind, previous) is not None
 
 

@@ -2,11 +2,9 @@
 
 from __future__ import annotations
 
-from collections.abc import Mapping
 from dataclasses import dataclass
 from datetime import datetime, timedelta
 from enum import Enum, auto
-from typing import Any
 
 from hooks.aruba.engine.read import tenancy
 from hooks.aruba.engine.read.cluster import NOT_READ, Cluster
@@ -20,6 +18,7 @@ from hooks.aruba.engine.read.policies import (
     read_policies,
 )
 from hooks.aruba.engine.read.references import References, resolve_references
+from hooks.aruba.engine.read.relatives import Relatives
 from hooks.aruba.engine.read.status import (
     TAKEN_OVER,
     History,
@@ -35,13 +34,13 @@ from hooks.aruba.engine.read.validation import SAME_VALUES, Violation, check_cre
 from hooks.aruba.model.annotations import (
     INSTALLATION,
     NOTHING_PENDING,
-    RESOURCE_PATH,
     RESOURCE_TENANT,
     CreateAttempt,
     CreateMark,
     create_attempt,
     named_resource_id,
     reconcile_at,
+    recorded_path,
     recorded_value,
     tag_of,
 )
@@ -51,6 +50,7 @@ from hooks.aruba.model.installation import Installation
 from hooks.aruba.model.kind import Kind
 from hooks.aruba.model.phases import Phase, Reason
 from hooks.contract.requests import Parent, Related, SyncCall
+from hooks.meta.objects import Raw
 from hooks.meta.outcomes import KubeFailure
 
 
@@ -86,6 +86,8 @@ class Context:
     attempt: CreateAttempt
     mark: CreateMark
     references: References
+    relatives: Relatives
+    adoptable_projects: frozenset[str]
     users: tuple[OtherObject, ...]
     """The servers that use this volume or address, as the hook call shows them; empty for other kinds."""
     claim: Claim
@@ -198,8 +200,10 @@ def build_context(
         # This mode writes no intent. Continuing as if it were recorded shows what would be created.
         history, mark = History.INTENT_RECORDED, CreateMark.INTENT
     references = resolve_references(kind, catalog, parent, _shown(kind, call, cluster), cluster.installation)
-    users = shown_users(kind, catalog, parent, call.related)
     tenant = _tenant(parent, previous, mark, tenancy.named_tenant(parent, references))
+    itself = OtherObject(kind, meta.namespace or "", meta.name, {"status": parent.status})
+    relatives = Relatives(itself, tenant, settings, tenancy.Namespace(_namespace(call, cluster)).grants)
+    users = shown_users(relatives, catalog, call.related)
     broken = tenancy.check_tenancy(kind, parent, references, tenant, settings, cluster.namespaces)
     exists = previous.resource_id or named_resource_id(meta)
     # With the policy same-tenant, `check_tenancy` already reports a reference to another tenant.
@@ -219,6 +223,8 @@ def build_context(
         attempt=attempt,
         mark=mark,
         references=references,
+        relatives=relatives,
+        adoptable_projects=tenancy.adoptable_projects(meta, settings, cluster.namespaces),
         users=users,
         claim=ownership_claim(kind, parent, references, users, previous, origin, cluster.installation),
         installation=cluster.installation,
@@ -248,7 +254,7 @@ def decide_goal(call: SyncCall, policies: Policies, origin: Origin, crd_deleting
     return Goal.ORPHAN if keeps_resource(policies, origin) else Goal.DELETE
 
 
-def _namespace(call: SyncCall, cluster: Cluster) -> Mapping[str, Any] | None:
+def _namespace(call: SyncCall, cluster: Cluster) -> Raw | None:
     """Returns the object's Namespace: as read live for a deletion, else as the hook call shows it."""
     shown = call.related.get("Namespace.v1", {}).get(call.parent.metadata.namespace or "")
     return cluster.own_namespace or shown
@@ -297,7 +303,7 @@ def _tenant(parent: Parent, previous: PreviousStatus, mark: CreateMark, named: s
 
 def _path(kind: Kind, parent: Parent, previous: PreviousStatus, mark: CreateMark, references: References) -> str | None:
     """Returns the collection in which the resource was created, else the one that the references lead to."""
-    recorded = recorded_value(parent.metadata, RESOURCE_PATH)
+    recorded = recorded_path(parent.metadata, kind.collection)
     if recorded and _may_exist(previous, mark):
         return recorded
     before, desired = recorded_parents(kind, previous), references.parent_ids(kind)

@@ -44,6 +44,8 @@ class EngineSettings(NamedTuple):
     """How long after its fence a POST may still leave."""
     hook_timeout: timedelta = timedelta(seconds=30)
     cluster_name: str = ""
+    adoption: str = "any"
+    """Where objects may adopt: in `any` project, in those that their `namespace` lists, or in `none`."""
 
     @property
     def restricts_tenants(self) -> bool:
@@ -85,6 +87,10 @@ class Policies(NamedTuple):
     timeout: timedelta | None = None
     invalid: tuple[str, ...] = ()
     """One clause per invalid value."""
+
+    def fault_of(self, annotation: str) -> str:
+        """Returns a remark in brackets for each invalid value of this annotation."""
+        return "".join(f" ({text})" for text in self.invalid if f" {annotation} has " in text)
 
 
 def read_policies(meta: ObjectMeta, namespace: Mapping[str, str], defaults: Mapping[str, str]) -> Policies:

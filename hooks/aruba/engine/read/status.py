@@ -12,11 +12,10 @@ from typing import Any, NamedTuple
 
 from hooks.aruba.engine.read.others import ids_in
 from hooks.aruba.model.annotations import (
-    CREATED_ID,
     CreateAttempt,
+    created_id,
     go_finalizer,
     named_resource_id,
-    recorded_value,
 )
 from hooks.aruba.model.kind import Kind
 from hooks.aruba.model.phases import Phase, Reason
@@ -140,7 +139,7 @@ def read_status(parent: Parent) -> PreviousStatus:
     return PreviousStatus(
         raw=raw,
         phase=text["phase"],
-        resource_id=recorded_value(parent.metadata, CREATED_ID) or text["resourceID"],
+        resource_id=created_id(parent.metadata) or text["resourceID"],
         origin=text["origin"],
         phase_start=parse_time(raw.get("phaseStartTime")),
         next_attempt=parse_time(raw.get("nextAttemptTime")),
@@ -174,7 +173,7 @@ def origin_of(previous: PreviousStatus, meta: ObjectMeta, pending: CreateAttempt
     """
     if go_finalizer(singular) in meta.finalizers:
         return Origin.GO_OPERATOR
-    if recorded_value(meta, CREATED_ID):
+    if created_id(meta):
         return Origin.CREATED
     if previous.origin == ADOPTED and previous.resource_id:
         return Origin.ADOPTED

@@ -27,6 +27,8 @@ ALLOWED_TENANTS = "arubacloud.com/tenants"
 """On a Namespace: the tenants that its objects may name, separated by commas."""
 REFERENCE_GRANTS = "arubacloud.com/allow-references-from"
 """On a Namespace: the Namespaces whose objects may refer to objects in it, separated by commas; `*` means all."""
+ADOPTION_GRANTS = "arubacloud.com/allow-adoption-in"
+"""On a Namespace: the IDs of the projects in which its objects may adopt, separated by commas; `*` means all."""
 SAME_TENANT = "same-tenant"
 NOT_ALLOWED = "TenantNotAllowed"
 NOT_PERMITTED = "ReferenceNotPermitted"
@@ -83,7 +85,7 @@ async def read_namespaces(
 
 def _relevant_namespaces(kind: Kind, parent: Parent, settings: EngineSettings) -> list[str]:
     own = parent.metadata.namespace or ""
-    names = [own] if settings.restricts_tenants else []
+    names = [own] if settings.restricts_tenants or settings.adoption == "namespace" else []
     if settings.requires_grants:
         names += other_namespaces(kind, parent)
     return [name for name in dict.fromkeys(names) if name]
@@ -92,6 +94,14 @@ def _relevant_namespaces(kind: Kind, parent: Parent, settings: EngineSettings) -
 def _names(raw: Raw | None, annotation: str) -> list[str]:
     listed = namespace_annotations(raw).get(annotation, "")
     return [name for part in listed.split(",") if (name := part.strip())]
+
+
+def adoptable_projects(meta: ObjectMeta, settings: EngineSettings, namespaces: Mapping[str, Namespace]) -> NameList:
+    """Returns the IDs of the projects in which this object may adopt, in lower case."""
+    if settings.adoption != "namespace":
+        return NameList(["*"] if settings.adoption == "any" else [])
+    home = namespaces.get(meta.namespace or "", Namespace(None))
+    return NameList(name.lower() for name in _names(home.raw, ADOPTION_GRANTS))
 
 
 def named_tenant(parent: Parent, references: References) -> str:

@@ -2,6 +2,8 @@
 
 from __future__ import annotations
 
+import re
+
 from hooks.aruba.engine.decide import failures
 from hooks.aruba.engine.decide.assessment import Assessment
 from hooks.aruba.engine.decide.step import PRESENT
@@ -29,6 +31,9 @@ from hooks.meta.outcomes import KubeFailure
 from hooks.meta.text import NAMED, sentence
 from hooks.runtime import requeue
 
+_ABOUT_TAGS = re.compile(r"\btags?(\[\d+\])?:", re.IGNORECASE)
+"""A fault that the cloud reports for the field of the tags."""
+
 
 def request_failed(ctx: Assessment, failure: Failure) -> Progress | RetryLater:
     """A create or a change failed, or its result is unknown."""
@@ -39,6 +44,8 @@ def request_failed(ctx: Assessment, failure: Failure) -> Progress | RetryLater:
     elapsed = (ctx.now - (began or ctx.now)).total_seconds()
     wait = failures.backoff(failure, rule, elapsed, ctx.parent.metadata.uid, flat=True)
     creating = not ctx.previous.resource_id
+    if creating and failure.cause is Cause.SEMANTIC and _ABOUT_TAGS.search(failure.text):
+        rule = rule._replace(advice=_tag_advice(ctx))
     text = rule.after(f"{CREATE_FAILED if creating else 'Change failed: '}{failure.text}")
     unknown = creating and failure.sent
     if failure.cause is Cause.SEMANTIC and not unknown:  # an existing resource stays, so that dependents can continue
@@ -66,6 +73,16 @@ def request_failed(ctx: Assessment, failure: Failure) -> Progress | RetryLater:
         requeue_after=min(wait + 0.1, requeue.MAX_WAIT),
         backoff=None if unknown else wait,
         says_retry=True,
+    )
+
+
+def _tag_advice(ctx: Assessment) -> str:
+    """Explains a refusal of tags: the request has one that the spec does not show."""
+    if ctx.parent.spec.get("tags"):
+        return "Correct the spec: the operator adds its owner tag to spec.tags, which counts towards the cloud's limit"
+    return (
+        "The only tag is the owner tag, without which the operator creates nothing: create the resource in the cloud, "
+        f"and adopt it with a new object that has the annotation {RESOURCE_ID}"
     )
 
 
@@ -150,7 +167,7 @@ def blocked(ctx: Assessment) -> Progress:
         text = f"{error}. Nothing was sent to the cloud. Check the resource there, and the references in the spec"
         return Progress(Phase.FAILED, Reason.POST_FAILED, text, "PostValidationFailed", stalled=True, error=error)
     if ctx.observation.violation is not None:
-        return _invalid(ctx, validation_message((ctx.observation.violation,)))
+        return _invalid(ctx, validation_message((ctx.observation.violation,)), ctx.observation.violation.reason)
     if ctx.situation.resource in (ResourceState.AMBIGUOUS, ResourceState.NOT_OURS) and ctx.observation.live is not None:
         return _not_ours(ctx, ctx.observation.live)
     if ctx.situation.history is History.INVALID:

@@ -11,12 +11,12 @@ from typing import Any
 
 from hooks.aruba.engine.act.outcome import Done, Outcome
 from hooks.aruba.engine.decide.assessment import Assessment
-from hooks.aruba.engine.decide.step import Step
+from hooks.aruba.engine.decide.step import PRESENT, Step
 from hooks.aruba.engine.observe.diff import as_set
 from hooks.aruba.engine.observe.observation import OTHERS, ResourceState
 from hooks.aruba.engine.read.context import Goal
+from hooks.aruba.engine.read.relatives import is_attached
 from hooks.aruba.engine.read.status import ACCEPTED, ADOPTED, CREATED, REJECTED, TAKEN_OVER, History, Origin
-from hooks.aruba.engine.read.users import is_attached
 from hooks.aruba.engine.report.conditions import conditions
 from hooks.aruba.engine.report.progress import Progress, has_progressed, next_attempt
 from hooks.aruba.engine.report.wording import same_failure
@@ -143,11 +143,12 @@ def _parents(ctx: Assessment, progress: Progress) -> Raw:
 
     If the resource may exist, they are those of the place where it was created.
     """
-    if ctx.goal is not Goal.KEEP or ctx.violations:
+    valid = ctx.goal is Goal.KEEP and not ctx.violations
+    if not valid and ctx.situation.resource not in PRESENT:
         return {}
     ids = ctx.kind.collection.ids(ctx.path or "")
     creating = progress.phase is Phase.CREATING and progress.restart_clock
-    if creating or ctx.mark in NOTHING_PENDING or ctx.history is History.NEW:
+    if valid and (creating or ctx.mark in NOTHING_PENDING or ctx.history is History.NEW):
         ids = ctx.references.parent_ids(ctx.kind) or ids
     return {ctx.kind.parent_field(name).id_field: value for name, value in ids.items()}
 

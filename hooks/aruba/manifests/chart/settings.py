@@ -21,6 +21,7 @@ _WORDS = MappingProxyType(
     {
         "tenant-policy": ["any", "namespace"],
         "reference-policy": ["any", "same-tenant", "granted"],
+        "adoption-scope": ["any", "namespace", "none"],
         "mode": ["manage", "observe"],
         "adoption-policy": ["never", "if-unowned", "always"],
         "delete-policy": ["delete", "orphan"],

@@ -1,0 +1,61 @@
+"""Keeps an object away from existing resources that its Namespace may not adopt (docs/decisions/0025).
+
+Many annotations lead a lookup to a resource, and the author of an object can write them all. So the result of the
+lookup is checked, with the two proofs that the author cannot write: the ID in the status, and the tag of the UID.
+"""
+
+from __future__ import annotations
+
+from hooks.aruba.engine.observe.observation import Observation, ResourceState
+from hooks.aruba.engine.read.context import Context
+from hooks.aruba.engine.read.tenancy import ADOPTION_GRANTS
+from hooks.aruba.engine.read.validation import Violation
+from hooks.aruba.model.annotations import CREATED_ID, RESOURCE_ID, RESOURCE_NAME, owner_tag
+from hooks.aruba.model.live import Live
+
+
+def within_scope(ctx: Context, found: Observation) -> Observation:
+    """Removes the resources that the object may not have, so that no step uses them and no message has their IDs."""
+    live = found.live
+    if live is None:
+        return found
+    if _is_proven(ctx, live) or may_adopt(ctx, live.id):
+        return found._replace(
+            candidates=tuple(one for one in found.candidates if one == live.id or may_adopt(ctx, one)),
+            namesakes=found.namesakes and tuple(row for row in found.namesakes if may_adopt(ctx, row.id)),
+        )
+    if found.violation is None:
+        return not_allowed(ctx)
+    text = found.violation.text.replace(live.id, "ID not shown")
+    return Observation(found.state, violation=found.violation._replace(text=text))
+
+
+def may_adopt(ctx: Context, resource_id: str) -> bool:
+    """Whether the Namespace may adopt in the project that contains this resource, or that is this resource."""
+    project = ctx.kind.collection.ids(ctx.path or "").get("project", resource_id)
+    return project.lower() in ctx.adoptable_projects
+
+
+def _is_proven(ctx: Context, live: Live) -> bool:
+    return (
+        live.id.lower() == ctx.previous.id_of("resourceID").lower() or owner_tag(ctx.parent.metadata.uid) in live.tags
+    )
+
+
+def not_allowed(ctx: Context) -> Observation:
+    """Returns the refusal, which says nothing about the resource."""
+    if ctx.previous.resource_id not in ("", ctx.previous.id_of("resourceID")):
+        what, step = f"the annotation {CREATED_ID} names a resource without this object's tag", "remove the annotation"
+    elif ctx.named_id:
+        what, step = f"the annotation {RESOURCE_ID} asks for an existing resource", "remove the annotation"
+    else:
+        what = "a resource with this name already exists"
+        step = f"choose another metadata.name or set the annotation {RESOURCE_NAME}"
+    allow = f"add the ID of the project to the annotation {ADOPTION_GRANTS} of the Namespace"
+    if ctx.settings.adoption == "none":
+        allow = "change the setting adoption-scope"
+    text = (
+        f"{what}, and Namespace {ctx.parent.metadata.namespace} may not adopt it: {step}, or ask a cluster "
+        f"administrator to {allow}"
+    )
+    return Observation(ResourceState.NOT_OURS, violation=Violation("AdoptionMustBeAllowed", text, "AdoptionNotAllowed"))

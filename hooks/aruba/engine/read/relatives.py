@@ -1,0 +1,87 @@
+"""Decides which other objects count as children or users, and which of them may hold a deletion (docs/decisions/0025).
+
+The author of an object writes its labels, annotations and spec, and knows its UID. Only the operator writes the status.
+So an object in another Namespace must prove with its status what it claims.
+"""
+
+from __future__ import annotations
+
+from typing import NamedTuple
+
+from hooks.aruba.engine.read.others import OtherObject
+from hooks.aruba.engine.read.policies import EngineSettings
+from hooks.aruba.engine.read.tenancy import SAME_TENANT
+from hooks.aruba.model.annotations import CREATE_PENDING, RESOURCE_TENANT
+from hooks.aruba.model.fields import FieldSpec
+from hooks.aruba.model.kind import Kind
+from hooks.aruba.model.phases import TIMED, Phase
+from hooks.meta.conditions import by_type
+from hooks.meta.times import parse_time
+
+
+class Relatives(NamedTuple):
+    """The filter for the objects that claim to depend on `target`."""
+
+    target: OtherObject
+    tenant: str
+    settings: EngineSettings
+    grants: frozenset[str]
+    """The Namespaces that may refer to the target's."""
+
+    def of(self, target: OtherObject) -> Relatives:
+        """Returns the filter for another object of the family. The grants of another Namespace are not known."""
+        same = target.namespace == self.target.namespace
+        return self._replace(target=target, grants=self.grants if same else frozenset())
+
+    def is_user(self, other: OtherObject) -> bool:
+        """Whether the object has or is getting a resource that needs the target's."""
+        fields = _fields(self.target.kind, other)
+        return any(self._refers(other, field) for field in fields) and self._may_have_resource(other)
+
+    def is_child(self, other: OtherObject) -> bool:
+        """Whether the target's deletion must still delete this object, or wait for it."""
+        owner = other.kind.owner
+        return owner is not None and self._refers(other, owner) and (self.holds(other) or not other.deleting)
+
+    def holds(self, child: OtherObject) -> bool:
+        """Whether a child may hold the deletion, with a policy or by staying."""
+        return child.namespace == self.target.namespace or self._may_have_resource(child)
+
+    def _refers(self, other: OtherObject, field: FieldSpec) -> bool:
+        """Whether the reference is permitted, or took effect in the cloud before a grant or the spec changed."""
+        named = other.refers_to(field.name, self.target.namespace, self.target.name)
+        if other.id and self.target.id.lower() in other.recorded_ids(field):
+            # The IDs of parents in a status follow the annotation resource-path, so they prove nothing alone.
+            return named or field not in map(other.kind.parent_field, other.kind.collection.placeholders)
+        return named and self._permitted(other)
+
+    def _permitted(self, other: OtherObject) -> bool:
+        if other.namespace == self.target.namespace:
+            return True
+        if self.settings.references == SAME_TENANT:
+            tenant = other.spec.get("tenant") or other.recorded(RESOURCE_TENANT) or self.tenant
+            account = other.status.get("account")
+            return tenant == self.tenant and account in (None, self.target.status.get("account"))
+        return not self.settings.requires_grants or other.namespace in self.grants
+
+    def _may_have_resource(self, other: OtherObject) -> bool:
+        """Whether the status has an ID, or a create request may have been sent.
+
+        The status records the intent before any request. Without that, the mark of a request counts only in the
+        target's Namespace, or until the operator has written a lost status again.
+        """
+        if other.phase == Phase.DELETED:
+            return False
+        intended = Phase.CREATING in by_type(other.status.get("conditions"))
+        believed = intended or not other.phase or other.namespace == self.target.namespace
+        attempted = parse_time(other.recorded(CREATE_PENDING)) is not None
+        return bool(other.id) or (believed and (attempted or other.phase in TIMED))
+
+
+def is_attached(kind: Kind, user: OtherObject, resource_id: str) -> bool:
+    """Whether the user's resource had this one when the cloud was last read."""
+    return any(resource_id.lower() in user.recorded_ids(field) for field in _fields(kind, user))
+
+
+def _fields(kind: Kind, user: OtherObject) -> list[FieldSpec]:
+    return [field for field in user.kind.references if field.to is not None and field.to.kind == kind.names.kind]
