@@ -132,6 +132,13 @@ POLICY = "arubacloud.com/adoption-policy: always"
 TAGGED = "tag of an object outside this cluster"
 STRANGER, STRANGERS_NAME = there(GONE_OBJECT, by_id=True), there(GONE_OBJECT)
 ADOPTION = [
+    Situation(
+        "The Namespace may not adopt",
+        "AdoptionNotAllowed",
+        STRANGER,
+        "allow-adoption-in",
+        options={"environ": {"ARUBA_ADOPTION_SCOPE": "namespace"}},
+    ),
     Situation("The named resource belongs to another object", "AlreadyExists", another_has_it, HAS_IT),
     Situation("The resource with this name belongs to another object", "AlreadyExists", another_has_its_name, HAS_IT),
     Situation("The named resource has the tag of an unknown object", "AlreadyExists", STRANGER, POLICY),

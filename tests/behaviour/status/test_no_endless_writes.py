@@ -8,14 +8,18 @@ from __future__ import annotations
 
 import asyncio
 import itertools
+import json
 from collections.abc import Callable, Coroutine
 from typing import Any
 
+import pytest
 from starlette.responses import JSONResponse
 
 from hooks.simulator import REALISTIC
 from tests.support.house import CLOUD, HOOKS, House, running_house
 from tests.support.manifests import fixture_set, project, vpc
+from tests.support.manual_calls import manual_calls
+from tests.support.tenants import last
 
 LATENCY = 0.004
 """Seconds that every request takes, as between pods."""
@@ -102,3 +106,21 @@ async def test_an_outage_with_changing_messages_causes_few_calls() -> None:
 
 async def _phase(house: House, phase: str) -> bool:
     return (await house.status("VPC", "net-a")).get("phase") == phase
+
+
+@pytest.mark.parametrize("kind", ["VPC", pytest.param("CloudServer", marks=pytest.mark.sweep)])
+async def test_case_17_a_hundred_passes_change_nothing(kind: str) -> None:
+    """The passes span several readings of the cloud. Only the time until the next pass may differ."""
+    async with manual_calls(kind, settled=True, environ={"ARUBA_LISTING_AGE": "20s"}) as caller:
+        await caller.keep((await caller.sync()).status)
+        before, since = await caller.parent(), await last(caller.house)
+        replies = set()
+        for _ in range(100):
+            answer = await caller.sync()
+            assert answer.status == before["status"]
+            replies.add(json.dumps(answer.body | {"resyncAfterSeconds": 0}))
+            await asyncio.sleep(1)
+        assert len(replies) == 1
+        assert await caller.parent() == before
+        assert len(await caller.house.calls(since)) >= 4
+        assert await caller.house.writes(since) == []

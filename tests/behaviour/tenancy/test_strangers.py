@@ -1,0 +1,114 @@
+"""An object in another Namespace holds a deletion only with a permitted reference and a resource."""
+
+from __future__ import annotations
+
+import asyncio
+from typing import Any
+
+import pytest
+
+from hooks.aruba.model.annotations import user_label
+from hooks.meta.times import format_time
+from tests.support import kinds
+from tests.support.adoption import annotations_patch
+from tests.support.house import House
+from tests.support.manifests import fixture_set, ref
+from tests.support.running_house import running_house
+from tests.support.tenants import OTHER, moved, say, tell, until_ready
+
+EVIL = "evil"
+
+
+async def labels_for(house: House, kind: str) -> dict[str, str]:
+    uid = (await kinds.shown(house, kind))["metadata"]["uid"]
+    return {f"arubacloud.com/owner-{kind.lower()}": uid, user_label(uid): "true"}
+
+
+async def plant(house: House, kind: str, victim: str, **annotations: str) -> None:
+    """Creates an object that never gets a resource and never goes away, with all the records of one that has one."""
+    item = moved(kinds.subject(kind), EVIL)
+    item["metadata"] |= annotations_patch(suspend="true", **annotations)["metadata"]
+    item["metadata"] |= {"labels": await labels_for(house, victim), "finalizers": ["example.com/stay"]}
+    await house.apply(item)
+    uid = (await until_ready(house, kind, "Suspended", EVIL))["metadata"]["uid"]
+    forged = annotations_patch(create_pending=f"{format_time(house.clock.now())} {uid}", created_id=f"abc {uid}")
+    await house.patch(kind, kinds.name(kind), forged, EVIL)
+    await asyncio.sleep(2)
+
+
+@pytest.mark.parametrize(
+    ("policy", "protected", "deleted"), [("any", "true", False), ("any", "false", True), ("granted", "false", False)]
+)
+async def test_descendants_without_a_resource_hold_nothing(policy: str, protected: str, deleted: bool) -> None:
+    async with running_house(environ={"ARUBA_REFERENCE_POLICY": policy}) as house:
+        await kinds.active(house, "VPC")
+        await plant(house, "VPC", "Project", deletion_protection=protected, delete_policy="orphan")
+        await plant(house, "Subnet", "VPC", deletion_protection=protected)
+        await house.delete("Project", "shop")
+        await house.until(lambda: kinds.absent(house, "Project"))
+        assert await house.resources() == []
+        assert ["deletionTimestamp" in item["metadata"] for item in await house.objects()] == [deleted] * 2
+
+
+async def test_a_server_that_was_never_created_does_not_use_an_address() -> None:
+    async with running_house() as house:
+        await kinds.active(house, "ElasticIP")
+        await plant(house, "CloudServer", "ElasticIP")
+        await assert_unused(house)
+
+
+async def assert_unused(house: House) -> None:
+    assert "arubacloud.com/used-by" not in (await kinds.shown(house, "ElasticIP"))["metadata"]["annotations"]
+    await house.delete("ElasticIP", "shop")
+    await house.until(lambda: kinds.absent(house, "ElasticIP"))
+
+
+@pytest.mark.sweep
+@pytest.mark.parametrize("policy", ["granted", "same-tenant"])
+async def test_a_real_server_does_not_use_an_address_that_it_may_not_name(policy: str) -> None:
+    async with running_house(environ={"ARUBA_REFERENCE_POLICY": policy}) as house:
+        await house.apply(*fixture_set("Test10", "theirs", EVIL, OTHER))
+        await kinds.active(house, "ElasticIP")
+        patch: dict[str, Any] = {"metadata": {"labels": await labels_for(house, "ElasticIP")}}
+        await house.patch("CloudServer", "theirs", patch | {"spec": {"elasticIPReference": ref("shop")}}, EVIL)
+        await asyncio.sleep(5)
+        await assert_unused(house)
+
+
+async def test_a_resource_keeps_its_protection_after_the_grant_and_an_invalid_value_is_named() -> None:
+    async with running_house(environ={"ARUBA_REFERENCE_POLICY": "granted"}) as house:
+        await say(house, "default", allow_references_from="guest")
+        await house.apply(moved(await kinds.prepared(house, "VPC"), "guest"))
+        await house.until(house.all_active)
+        await say(house, "default", allow_references_from=None)
+        await house.patch("VPC", "shop", annotations_patch(deletion_protection="nope"), "guest")
+        await house.delete("Project", "shop")
+        message = (await until_ready(house, "Project", "DeletionBlocked"))["status"]["message"]
+        assert "VPC guest/shop is protected" in message
+        assert "invalid value 'nope'" in message
+
+
+async def test_the_status_names_the_project_in_which_the_resource_was_seen() -> None:
+    """Otherwise a forged path would leave an ID in the status that makes a stranger a relative."""
+    async with running_house() as house:
+        await kinds.active(house, "VPC")
+        before = await kinds.shown(house, "VPC")
+        own, path = before["status"]["projectID"], before["metadata"]["annotations"]["arubacloud.com/resource-path"]
+        await tell(house, "VPC", resource_path=path.replace(own, "0" * 24), on_external_delete="report")
+        await asyncio.sleep(5)
+        await house.patch("VPC", "shop", annotations_patch(resource_path=path) | {"spec": {"tenant": OTHER}})
+        await asyncio.sleep(5)
+        assert (await house.status("VPC", "shop"))["projectID"] == own
+
+
+@pytest.mark.sweep
+async def test_a_stranger_with_the_id_of_an_address_does_not_keep_it_attached() -> None:
+    async with running_house(environ={"ARUBA_REFERENCE_POLICY": "granted"}) as house:
+        await kinds.active(house, "CloudServer")
+        await plant(house, "ElasticIP", "Project", deletion_protection="true")
+        item = await house.get("ElasticIP", "shop", EVIL) or {}
+        item["status"]["resourceID"] = (await house.status("ElasticIP", "shop"))["resourceID"]
+        assert (await house.kube.put(f"{house.path(item)}/shop/status", json=item)).status_code == 200
+        await house.patch("CloudServer", "shop", {"spec": {"elasticIPReference": None}})
+        await asyncio.sleep(30)
+        await assert_unused(house)

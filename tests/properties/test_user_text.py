@@ -1,0 +1,77 @@
+"""No text in an annotation or label of an object, a relative or their Namespace makes a pass fail."""
+
+from __future__ import annotations
+
+import asyncio
+import json
+from contextlib import suppress
+from datetime import timedelta
+
+import pytest
+from hypothesis import example, given, settings
+from hypothesis import strategies as st
+
+from hooks.aruba.engine.read import tenancy
+from hooks.aruba.model import annotations
+from hooks.clock import Random, seeded
+from hooks.meta.times import LONGEST, format_time, parse_duration, parse_time
+from tests.support import kinds
+from tests.support.house import House
+from tests.support.running_house import running_house
+from tests.support.tenants import MERGE
+
+CONSTANTS = [value for module in (annotations, tenancy) for value in vars(module).values() if isinstance(value, str)]
+KEYS = sorted({value for value in CONSTANTS if value.startswith("arubacloud.com/") and not value.endswith("-")})
+TIMES = ("0001-01-01T00:00:00+23:59", "9999-12-31T23:59:59-23:59", "none 0001-01-01T00:00:00Z")
+TEXTS = (*TIMES, "", " ", "0", "1ns", "9" * 25 + "h", "9" * 9000, "../..", "/projects/a?b#c", "{x}%s", "\x00\u202e\n٣h")
+LOCKS = {"ARUBA_REFERENCE_POLICY": "granted", "ARUBA_ADOPTION_SCOPE": "namespace"}
+
+
+@settings(max_examples=50, derandomize=True, deadline=None)
+@given(st.text() | st.text("0123456789.hmsnµ") | st.datetimes().map(str))
+@example(TIMES[0])
+@example(TIMES[1])
+@example("9" * 250_000)
+def test_every_time_and_duration_that_is_read_can_be_used(text: str) -> None:
+    year = timedelta(seconds=LONGEST)
+    with suppress(ValueError):
+        assert timedelta() <= parse_duration(text) <= year
+    if at := parse_time(text):
+        assert format_time(at - year) < "9999" > format_time(at + year)
+
+
+async def scribble(house: House, chance: Random, keys: list[str]) -> None:
+    """Writes a text into these annotations of all objects and their Namespace, and into a label of each object."""
+
+    def text(uid: str) -> str:
+        noise = "".join(chr(chance.randrange(0x3000)) for _ in range(8))
+        return chance.choice([*TEXTS, noise]) + chance.choice(["", f" {uid}", f" {uid}", f" {uid}"])
+
+    uids = [item["metadata"]["uid"] for item in await house.objects()]
+    for item in await house.objects():
+        meta = item["metadata"]
+        label = chance.choice([f"{annotations.OWNER_LABEL}vpc", annotations.user_label(chance.choice(uids))])
+        written = {annotations.RECONCILE_AT: str(chance.random())} | {key: text(meta["uid"]) for key in keys}
+        patch = {"annotations": written, "labels": {label: chance.choice(["", "true", *uids])}}
+        await house.kube.patch(f"{house.path(item)}/{meta['name']}", json={"metadata": patch}, headers=MERGE)
+    patch = {"annotations": {key: text("") for key in keys}}
+    await house.kube.patch("/api/v1/namespaces/default", json={"metadata": patch}, headers=MERGE)
+    await asyncio.sleep(2)
+
+
+@pytest.mark.parametrize("seed", [pytest.param(n, marks=[pytest.mark.sweep] if n >= 6 else []) for n in range(12)])
+async def test_no_text_raises_an_exception(seed: int) -> None:
+    """Six seeds cover all annotations. One seed takes only some, because `suspend` would hide the others."""
+    chance = seeded(seed)
+    keys = seeded(seed // 6).sample(KEYS, len(KEYS))[seed % 6 :: 6]
+    async with running_house(environ=LOCKS if seed >= 6 else {}) as house:
+        await kinds.active(house, "VPC")
+        await house.apply(kinds.subject("Subnet"))
+        for turn in range(6):
+            if turn == 4:
+                await house.delete("Project", "shop")
+            await scribble(house, chance, keys)
+            assert all(
+                len(json.dumps(item.get("status"), ensure_ascii=False)) < 16_000 for item in await house.objects()
+            )
+        assert [line for line in house.log.getvalue().splitlines() if '"level": "ERROR"' in line] == []
