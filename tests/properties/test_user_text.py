@@ -40,6 +40,17 @@ def test_every_time_and_duration_that_is_read_can_be_used(text: str) -> None:
         assert format_time(at - year) < "9999" > format_time(at + year)
 
 
+@pytest.mark.parametrize("key", [annotations.CREATED_ID, annotations.RESOURCE_PATH, annotations.OWNER_TAG])
+async def test_an_invalid_record_counts_as_missing(key: str) -> None:
+    async with running_house() as house:
+        await kinds.active(house, "Project")
+        uid = (await kinds.shown(house, "Project"))["metadata"]["uid"]
+        await house.patch("Project", "shop", {"metadata": {"annotations": {key: f"/projects/../a?b {uid}"}}})
+        await house.delete("Project", "shop")
+        await house.until(house.all_gone, within=30)
+        assert await house.resources() == []
+
+
 async def scribble(house: House, chance: Random, keys: list[str]) -> None:
     """Writes a text into these annotations of all objects and their Namespace, and into a label of each object."""
 
@@ -59,18 +70,20 @@ async def scribble(house: House, chance: Random, keys: list[str]) -> None:
     await asyncio.sleep(2)
 
 
-@pytest.mark.parametrize("seed", [pytest.param(n, marks=[pytest.mark.sweep] if n >= 6 else []) for n in range(12)])
+@pytest.mark.parametrize("seed", [pytest.param(n, marks=[pytest.mark.sweep] if n >= 2 else []) for n in range(12)])
 async def test_no_text_raises_an_exception(seed: int) -> None:
-    """Six seeds cover all annotations. One seed takes only some, because `suspend` would hide the others."""
+    """Six seeds cover all annotations. Those that pause an object come last, because they hide the others."""
     chance = seeded(seed)
     keys = seeded(seed // 6).sample(KEYS, len(KEYS))[seed % 6 :: 6]
+    pausing = (annotations.SUSPEND, annotations.MODE, annotations.INSTALLATION)
     async with running_house(environ=LOCKS if seed >= 6 else {}) as house:
         await kinds.active(house, "VPC")
+        await asyncio.sleep(61)  # beyond the create window
         await house.apply(kinds.subject("Subnet"))
         for turn in range(6):
             if turn == 4:
                 await house.delete("Project", "shop")
-            await scribble(house, chance, keys)
+            await scribble(house, chance, [key for key in keys if turn == 5 or key not in pausing])
             assert all(
                 len(json.dumps(item.get("status"), ensure_ascii=False)) < 16_000 for item in await house.objects()
             )

@@ -94,8 +94,10 @@ async def test_the_status_names_the_project_in_which_the_resource_was_seen() -> 
         await kinds.active(house, "VPC")
         before = await kinds.shown(house, "VPC")
         own, path = before["status"]["projectID"], before["metadata"]["annotations"]["arubacloud.com/resource-path"]
-        await tell(house, "VPC", resource_path=path.replace(own, "0" * 24), on_external_delete="report")
-        await asyncio.sleep(5)
+        other = (await house.admin("POST", "resources", {"kind": "Project", "name": "payments"}))["id"]
+        await asyncio.sleep(70)
+        await tell(house, "VPC", resource_path=path.replace(own, other), on_external_delete="report")
+        assert (await until_ready(house, "VPC", "ExternallyDeleted"))["status"]["projectID"] == other
         await house.patch("VPC", "shop", annotations_patch(resource_path=path) | {"spec": {"tenant": OTHER}})
         await asyncio.sleep(5)
         assert (await house.status("VPC", "shop"))["projectID"] == own
