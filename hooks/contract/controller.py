@@ -22,3 +22,7 @@ class Controller:
     customize: Callable[[CustomizeCall], CustomizeReply | Awaitable[CustomizeReply]]
     ends_with_caller: bool = False
     """Whether a pass makes no further calls once its caller has closed the connection. Otherwise it runs to its end."""
+
+    @property
+    def group(self) -> str:
+        return self.api_version.partition("/")[0]

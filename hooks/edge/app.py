@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from collections.abc import Awaitable, Callable, Mapping
+from collections.abc import Mapping
 
 from starlette.applications import Starlette
 from starlette.exceptions import HTTPException
@@ -20,7 +20,7 @@ from hooks.edge.passes import Passes
 from hooks.telemetry import Telemetry
 from hooks.telemetry.metrics import CONTENT_TYPE, Metrics
 
-Handler = Callable[[Request], Awaitable[Response]]
+PATH = "/v2/{plural}/{hook}"
 HOOKS = ("sync", "finalize", "customize")
 
 
@@ -35,12 +35,15 @@ def build(
 ) -> Starlette:
     """Returns the app with the webhooks of these controllers (by plural), health and metrics."""
     passes = Passes(gate, clock, telemetry, authorise)
-    routes = [
-        Route(f"/v2/{plural}/{hook}", _hook(passes, controller, hook), methods=["POST"])
-        for plural, controller in controllers.items()
-        for hook in HOOKS
-    ]
-    return _app([*routes, *_health(gate, health or Health()), _metrics(telemetry.metrics)])
+
+    async def call(request: Request) -> Response:
+        controller, hook = controllers.get(request.path_params["plural"]), request.path_params["hook"]
+        if controller is None or hook not in HOOKS:
+            raise HTTPException(404)
+        return await passes.handle(controller, hook, request)
+
+    hooks = Route(PATH, call, methods=["POST"])
+    return _app([hooks, *_health(gate, health or Health()), _metrics(telemetry.metrics)])
 
 
 def watch_app(metrics: Metrics, gate: Gate | None = None, health: Health | None = None) -> Starlette:
@@ -55,7 +58,7 @@ def waiting_app(health: Health) -> Starlette:
     async def not_yet(_request: Request) -> Response:
         return answers.refusal(503, "the settings are not valid yet", "see /readyz for the errors")
 
-    hook = Route("/v2/{plural}/{hook}", not_yet, methods=["POST"])
+    hook = Route(PATH, not_yet, methods=["POST"])
     return _app([hook, *_health(None, health), Route("/metrics", not_yet)])
 
 
@@ -63,13 +66,6 @@ def _app(routes: list[Route]) -> Starlette:
     app = Starlette(routes=routes, exception_handlers={HTTPException: answers.http_fault, Exception: answers.fault})
     app.router.redirect_slashes = False  # a redirect would double the requests of a caller with a wrong path
     return app
-
-
-def _hook(passes: Passes, controller: Controller, hook: str) -> Handler:
-    async def endpoint(request: Request) -> Response:
-        return await passes.handle(controller, hook, request)
-
-    return endpoint
 
 
 def _health(gate: Gate | None, health: Health) -> list[Route]:

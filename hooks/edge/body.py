@@ -5,17 +5,24 @@ from __future__ import annotations
 import asyncio
 from collections.abc import AsyncIterator, Callable
 from contextlib import asynccontextmanager
-from typing import NamedTuple, TypeVar
+from typing import Any, NamedTuple, TypeVar
 
 from pydantic import ValidationError
+from pydantic_core import PydanticSerializationError, from_json
 from starlette.requests import ClientDisconnect, Request
 
 from hooks.contract.controller import Controller
 from hooks.contract.requests import CustomizeCall, SyncCall
+from hooks.contract.shapes import check_types, trim
+from hooks.edge.gate import Gate
+from hooks.edge.memory import GROWTH, Memory, Share, weight
+from hooks.edge.pieces import PIECE, Pieces, TooLarge
 from hooks.meta.text import one_line
 
 Call = TypeVar("Call", SyncCall, CustomizeCall)
 
+SMALL = 128 * 2**10
+"""Bytes of a body that is parsed in one step."""
 LONGEST_VERSION = 40
 """Characters of a hook version in an error: the text comes from the caller."""
 TOO_OLD = (
@@ -25,35 +32,100 @@ TOO_OLD = (
 
 
 class Refused(NamedTuple):
-    """The response to an invalid call: HTTP status, what is wrong, and what to do."""
+    """The response to a call that is not handled: HTTP status, what is wrong, and what to do."""
 
     status: int
     error: str
     hint: str
 
 
-async def read(request: Request, limit: int, seconds: float) -> bytes | Refused:
-    """Reads the body, up to `limit` bytes and for up to `seconds`."""
-    size = request.headers.get("content-length", "")
-    if size.isdecimal() and int(size) > limit:
-        return _too_large(limit)
-    try:
-        async with asyncio.timeout(seconds):
-            return await _collect(request, limit)
-    except ClientDisconnect:
-        return Refused(400, "the caller closed the connection before the end of the body", "send the whole body")
-    except TimeoutError:
-        return Refused(400, f"the body did not arrive within {seconds:g} s", "send the whole body at once")
+NO_MEMORY = Refused(429, "other calls use the memory that this replica has for bodies", "call again in 1 s")
 
 
-async def _collect(request: Request, limit: int) -> bytes | Refused:
-    parts, total = [], 0
-    async for part in request.stream():
-        total += len(part)
-        if total > limit:
-            return _too_large(limit)
-        parts.append(part)
-    return b"".join(parts)
+class Body:
+    """The body of one call. It holds its share of the memory until `close`.
+
+    A finalize call has no limit of size, because its object could otherwise never be deleted.
+    """
+
+    def __init__(self, request: Request, controller: Controller, hook: str, gate: Gate) -> None:
+        self.left_out = False
+        """Whether the related objects did not fit."""
+        self._request = request
+        self._controller = controller
+        self._hook = hook
+        self._gate = gate
+        self._share: Share | None = None
+
+    def close(self) -> None:
+        if self._share is not None:
+            self._share.shrink(0)
+
+    async def read(self, model: type[Call]) -> Call | Refused:
+        """Reads and validates the call. For a pass, it waits for memory and for its turn."""
+        declared = self._request.headers.get("content-length", "")
+        seconds = self._gate.limits.budget
+        try:
+            size = int(declared) if declared.isdecimal() else None
+            self._check_size(size or 0)
+            async with asyncio.timeout(seconds):
+                body = await (self._small() if size is not None and size <= SMALL else self._large(size))
+        except ClientDisconnect:
+            return Refused(400, "the caller closed the connection before the end of the body", "send the whole body")
+        except TimeoutError:
+            return Refused(400, f"the body did not arrive within {seconds:g} s", "send the whole body at once")
+        except TooLarge as fault:
+            return Refused(413, *fault.args)
+        except (ValueError, RecursionError, PydanticSerializationError) as fault:
+            return _invalid(f"body: Invalid JSON: {one_line(str(fault), 200)}")
+        return body if isinstance(body, Refused) else _validate(model, body, self._controller)
+
+    async def _small(self) -> Any:
+        text = bytearray()
+        async for part in self._request.stream():
+            text += part
+        if self._hook != "customize" and await self._wait(self._gate.small_calls, weight(bytes(text))) is None:
+            return NO_MEMORY
+        return from_json(text, allow_inf_nan=False)
+
+    async def _large(self, size: int | None) -> Any:
+        """Reserves memory for the worst case before it reads, and gives back what the call does not need."""
+        room = self._gate.limits.one_call
+        room = room if size is None else min(room, (GROWTH + 1) * size)
+        if self._hook == "customize":
+            self._share = await self._gate.customize_calls.take(room)
+        else:
+            await self._wait(self._gate.large_calls, room)
+        if self._share is None:
+            return NO_MEMORY
+        pieces = Pieces(self._parts(), self._controller.group, room, may_leave_out=self._hook == "finalize")
+        body = await pieces.read()
+        self._share.shrink(pieces.weight)
+        self.left_out = pieces.left_out
+        return body
+
+    async def _wait(self, memory: Memory, size: int) -> Share | None:
+        """Waits for memory, then for the turn. Returns None if too little time would be left for the pass."""
+        try:
+            async with asyncio.timeout(self._gate.limits.budget / 2):
+                self._share = await memory.take(size)
+        except TimeoutError:
+            return None
+        await self._gate.turn()
+        return self._share
+
+    async def _parts(self) -> AsyncIterator[bytes]:
+        total = 0
+        async for part in self._request.stream():
+            total += len(part)
+            self._check_size(total)
+            for start in range(0, len(part), PIECE):
+                yield part[start : start + PIECE]
+
+    def _check_size(self, size: int) -> None:
+        limit = self._gate.limits.body
+        if size > limit and self._hook != "finalize":
+            raise TooLarge(f"the body is larger than {limit} bytes", "raise body-limit, or reference fewer objects")
 
 
 @asynccontextmanager
@@ -71,12 +143,21 @@ async def caller_gone(request: Request) -> AsyncIterator[Callable[[], bool]]:
         watch.cancel()
 
 
-def parse(model: type[Call], raw: bytes, controller: Controller) -> Call | Refused:
-    """Parses the body and checks the kind of its object and the version of the hooks."""
+def _validate(model: type[Call], body: Any, controller: Controller) -> Call | Refused:
+    """Checks the types in the body, the kind of its object and the version of the hooks."""
+    place: tuple[str, ...] = ()
+    group = controller.group
     try:
-        call = model.model_validate_json(raw)
+        call = model.model_validate(body)
+        place = ("parent",)
+        check_types(body["parent"], own=True)
+        for kind, objects in call.related.items() if isinstance(call, SyncCall) else ():
+            own = kind.endswith(f".{controller.api_version}")
+            for name, raw in objects.items():
+                place = ("related", kind, name)
+                check_types(trim(raw, group), own)
     except ValidationError as fault:
-        return Refused(400, f"not a hook call: {_first(fault)}", "send the body of a Metacontroller v2 hook")
+        return _invalid(_first(fault, place))
     named, expected = (call.parent.apiVersion, call.parent.kind), (controller.api_version, controller.kind)
     if named != expected:
         error = f"this path is for {expected[1]} ({expected[0]}), but the object has another kind or version"
@@ -87,11 +168,11 @@ def parse(model: type[Call], raw: bytes, controller: Controller) -> Call | Refus
     return call
 
 
-def _too_large(limit: int) -> Refused:
-    return Refused(413, f"the body is larger than {limit} bytes", "raise body-limit, or reference fewer objects")
+def _invalid(why: str) -> Refused:
+    return Refused(400, f"not a hook call: {why}", "send the body of a Metacontroller v2 hook")
 
 
-def _first(fault: ValidationError) -> str:
+def _first(fault: ValidationError, place: tuple[str, ...]) -> str:
     """Returns the first three errors with their fields, but without values: these may be secret or very long."""
     found = fault.errors(include_url=False, include_input=False, include_context=False)[:3]
-    return "; ".join(f"{'.'.join(str(part) for part in one['loc']) or 'body'}: {one['msg']}"[:200] for one in found)
+    return "; ".join(f"{'.'.join(map(str, place + one['loc'])) or 'body'}: {one['msg']}"[:200] for one in found)

@@ -11,6 +11,8 @@ from contextlib import contextmanager
 from dataclasses import dataclass
 from typing import Any, TypeVar
 
+from hooks.edge.memory import Memory
+
 Answer = TypeVar("Answer")
 CUT_OFF = 0.5
 """Seconds that cancelled passes get to end."""
@@ -23,6 +25,13 @@ class Limits:
     body: int = 64 * 2**20
     budget: float = 20.0
     in_flight: int = 200
+    memory: int = 192 * 2**20
+    """Bytes that the parsed bodies of all calls may take."""
+
+    @property
+    def one_call(self) -> int:
+        """Bytes that one parsed body may take. It leaves room for other large calls."""
+        return self.memory // 2
 
     @property
     def patience(self) -> float:
@@ -37,12 +46,25 @@ class Gate:
         """The process is stopping: it is not ready, and each response closes its connection."""
         self.draining = False
         """No new pass starts."""
+        self.large_calls = Memory(limits.memory * 4 // 6)
+        self.small_calls = Memory(limits.memory // 6)
+        self.customize_calls = Memory(limits.memory // 6)
+        """Each sort of call has its own memory, so that it never waits for a slower sort."""
+        self._turn = asyncio.Lock()
         self._objects: set[str] = set()
         self._passes: set[asyncio.Task[Any]] = set()
 
     @property
     def full(self) -> bool:
         return len(self._passes) >= self.limits.in_flight
+
+    async def turn(self) -> None:
+        """Lets one pass start in a round of the event loop.
+
+        Rounds then stay short, however many calls arrive together. Customize calls and probes need a few rounds each.
+        """
+        await self._turn.acquire()
+        asyncio.get_running_loop().call_soon(self._turn.release)
 
     @contextmanager
     def alone(self, uid: str) -> Iterator[bool]:

@@ -4,6 +4,7 @@ from __future__ import annotations
 
 import asyncio
 from collections.abc import Awaitable
+from contextlib import closing
 from typing import Any, NamedTuple
 
 from starlette.requests import Request
@@ -14,8 +15,9 @@ from hooks.contract.controller import Controller
 from hooks.contract.replies import Reply, RetryLater
 from hooks.contract.requests import CustomizeCall, Parent, SyncCall
 from hooks.edge import answers
-from hooks.edge.body import Call, Refused, caller_gone, parse, read
+from hooks.edge.body import NO_MEMORY, Body, Refused, caller_gone
 from hooks.edge.callers import Authorise
+from hooks.edge.connections import accept_connection
 from hooks.edge.gate import Gate
 from hooks.meta.conditions import by_type
 from hooks.meta.deadline import Deadline
@@ -42,29 +44,29 @@ class Passes:
         began = self._clock.monotonic()
         if (reason := self._authorise(request.headers)) is not None:
             result = self._denied(controller, hook, reason)
-        elif hook == "customize":
-            result = await self._customize(controller, request)
         else:
-            result = await self._guarded(controller, hook, request)
+            accept_connection(request.scope)
+            result = await (self._customize if hook == "customize" else self._guarded)(controller, hook, request)
         self._telemetry.metrics.hook(controller.kind, hook, result.outcome, self._clock.monotonic() - began)
         if self._gate.leaving:  # otherwise the caller's next call on this connection would fail
             result.response.headers["Connection"] = "close"
         return result.response
 
-    async def _customize(self, controller: Controller, request: Request) -> _Result:
+    async def _customize(self, controller: Controller, hook: str, request: Request) -> _Result:
         """Answers a customize call. The limit `in-flight` does not apply: Metacontroller loses the event if it fails.
 
         See mc §4.4.
         """
-        call = await self._call(CustomizeCall, controller, request)
-        if isinstance(call, Refused):
-            return self._refused(controller, "customize", call)
-        try:
-            reply = controller.customize(call)
-            return _Result("ok", answers.related(await reply if isinstance(reply, Awaitable) else reply))
-        except Exception as fault:  # noqa: BLE001 - callers get no details of an unexpected exception
-            with about(**_names(controller, "customize", call.parent)):
-                return self._failed(fault)
+        with closing(Body(request, controller, hook, self._gate)) as body:
+            call = await body.read(CustomizeCall)
+            if isinstance(call, Refused):
+                return self._refused(controller, hook, call)
+            try:
+                reply = controller.customize(call)
+                return _Result("ok", answers.related(await reply if isinstance(reply, Awaitable) else reply))
+            except Exception as fault:  # noqa: BLE001 - callers get no details of an unexpected exception
+                with about(**_names(controller, hook, call.parent)):
+                    return self._failed(fault)
 
     async def _guarded(self, controller: Controller, hook: str, request: Request) -> _Result:
         if self._gate.draining:
@@ -80,22 +82,20 @@ class Passes:
 
     async def _pass(self, controller: Controller, hook: str, request: Request) -> _Result:
         deadline = Deadline(self._clock.monotonic() + self._gate.limits.budget)
-        call = await self._call(SyncCall, controller, request)
-        if isinstance(call, Refused):
-            return self._refused(controller, hook, call)
-        with self._gate.alone(call.parent.metadata.uid) as alone, about(**_names(controller, hook, call.parent)):
-            if alone and controller.ends_with_caller:
-                async with caller_gone(request) as gone:
-                    return await self._timed(controller, hook, call, deadline._replace(abandoned=gone))
-            if alone:
-                return await self._timed(controller, hook, call, deadline)
-            self._line(call, "overlap", 0.0)
-            return _Result("overlap", answers.busy(1, "an earlier pass for this object is still running"))
-
-    async def _call(self, model: type[Call], controller: Controller, request: Request) -> Call | Refused:
-        limits = self._gate.limits
-        raw = await read(request, limits.body, limits.budget)
-        return parse(model, raw, controller) if isinstance(raw, bytes) else raw
+        with closing(Body(request, controller, hook, self._gate)) as body:
+            call = await body.read(SyncCall)
+            if isinstance(call, Refused):
+                return self._refused(controller, hook, call)
+            with self._gate.alone(call.parent.metadata.uid) as alone, about(**_names(controller, hook, call.parent)):
+                if body.left_out:
+                    self._telemetry.log.warning("the related objects do not fit into memory and are left out")
+                if alone and controller.ends_with_caller:
+                    async with caller_gone(request) as gone:
+                        return await self._timed(controller, hook, call, deadline._replace(abandoned=gone))
+                if alone:
+                    return await self._timed(controller, hook, call, deadline)
+                self._line(call, "overlap", 0.0)
+                return _Result("overlap", answers.busy(1, "an earlier pass for this object is still running"))
 
     async def _timed(self, controller: Controller, hook: str, call: SyncCall, deadline: Deadline) -> _Result:
         began = self._clock.monotonic()
@@ -129,6 +129,8 @@ class Passes:
         self._telemetry.log.info("pass", finalizing=call.finalizing, outcome=outcome, ms=ms, **fields)
 
     def _refused(self, controller: Controller, hook: str, why: Refused) -> _Result:
+        if why is NO_MEMORY:
+            return _Result("limited", answers.busy(1, why.error))
         self._telemetry.log.warning("refused", kind=controller.kind, hook=hook, status=why.status, error=why.error)
         # Closes the connection, because the rest of the body is not read.
         headers = {"Connection": "close"} if why.status == 413 else None

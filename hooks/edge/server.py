@@ -13,9 +13,11 @@ import uvicorn
 from starlette.types import ASGIApp
 
 from hooks.clock import Clock
+from hooks.edge.connections import Port, PortLimits
 from hooks.edge.gate import Gate
 from hooks.meta.deadline import Deadline
 
+BACKLOG = 2048
 KEEP_ALIVE = 120
 """Seconds; more than the 90 s for which Metacontroller keeps an idle connection (mc §2.1)."""
 STOP_WITHIN = 5.0
@@ -32,12 +34,22 @@ LAST_ANSWERS = 1
 class Server:
     """Serves one app on one socket; port 0 selects a free port."""
 
-    def __init__(self, app: ASGIApp, host: str = "127.0.0.1", port: int = 0, tls: ssl.SSLContext | None = None) -> None:
+    def __init__(
+        self,
+        app: ASGIApp,
+        host: str = "127.0.0.1",
+        port: int = 0,
+        tls: ssl.SSLContext | None = None,
+        limits: PortLimits | None = None,
+    ) -> None:
         self._socket = listen(host, port)
         self._scheme = "http" if tls is None else "https"
         self.host = host
         self.port: int = self._socket.getsockname()[1]
-        self._server = uvicorn.Server(_config(app, tls))
+        self._server = uvicorn.Server(_config(app))
+        self._tls = tls
+        self._limits = limits or PortLimits()
+        self._port: Port | None = None
         self._loop: asyncio.Task[None] | None = None
 
     @property
@@ -50,19 +62,21 @@ class Server:
         config = self._server.config
         config.load()
         self._server.lifespan = config.lifespan_class(config)
-        await self._server.startup(sockets=[self._socket])
+        await self._server.startup(sockets=[])
+        self._port = Port(self._socket, self._server, self._tls, self._limits)
         self._loop = asyncio.get_running_loop().create_task(self._server.main_loop())
 
     async def stop(self) -> None:
         """Closes the port, sends the remaining responses, then closes the connections."""
-        if self._loop is not None:
+        if self._loop is not None and self._port is not None:
             self._server.should_exit = True
             await self._loop
+            self._port.close()
             await self._server.shutdown(sockets=[self._socket])
         self._socket.close()
 
 
-def _config(app: ASGIApp, tls: ssl.SSLContext | None) -> uvicorn.Config:
+def _config(app: ASGIApp) -> uvicorn.Config:
     return uvicorn.Config(
         app,
         http="httptools",
@@ -77,7 +91,6 @@ def _config(app: ASGIApp, tls: ssl.SSLContext | None) -> uvicorn.Config:
         date_header=False,  # the local Kubernetes API adds its own; the webhooks need none
         timeout_keep_alive=KEEP_ALIVE,
         timeout_graceful_shutdown=LAST_ANSWERS,
-        ssl_context_factory=None if tls is None else lambda _config, _default: tls,
     )
 
 
@@ -97,7 +110,7 @@ def listen(host: str, port: int) -> socket.socket:
         listener = socket.socket(family, kind, socket.IPPROTO_TCP)
         listener.setsockopt(socket.SOL_SOCKET, socket.SO_REUSEADDR, 1)
         listener.bind(address)
-        listener.listen()
+        listener.listen(BACKLOG)
     except OSError as fault:
         if listener is not None:
             listener.close()
