@@ -207,7 +207,7 @@ networkPolicy:
   enabled: true
   # additional NetworkPolicy peers that may call the webhooks
   hooksFrom: []
-  # NetworkPolicy peers that may read metrics and health; if empty, all may
+  # NetworkPolicy peers that may read metrics and health; if empty, only the kubelet's probes get through
   metricsFrom: []
 
 metricsService:

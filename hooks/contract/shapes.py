@@ -21,7 +21,9 @@ def _mapping(**fields: CoreSchema) -> CoreSchema:
 
 
 _TEXT, _NUMBER = schema.str_schema(), schema.int_schema()
-_TIME, _TEXTS = schema.nullable_schema(_TEXT), schema.dict_schema(values_schema=_TEXT)
+_TEXTS = schema.dict_schema(values_schema=_TEXT)
+_TIME = schema.nullable_schema(schema.str_schema(pattern=r"^[12][0-9]{3}-.*(Z|[+-][0-9]{2}:[0-9]{2})$"))
+"""A time from the API server's own clock."""
 _METADATA = _mapping(
     name=_TEXT,
     namespace=_TEXT,
@@ -35,7 +37,12 @@ _METADATA = _mapping(
     deletionTimestamp=_TIME,
 )
 _CONDITION = _mapping(
-    type=_TEXT, status=_TEXT, reason=_TEXT, message=_TEXT, observedGeneration=_NUMBER, lastTransitionTime=_TIME
+    type=_TEXT,
+    status=_TEXT,
+    reason=_TEXT,
+    message=_TEXT,
+    observedGeneration=_NUMBER,
+    lastTransitionTime=schema.nullable_schema(_TEXT),
 )
 _STATUS = schema.nullable_schema(_mapping(conditions=schema.list_schema(_CONDITION)))
 _OWN = SchemaValidator(_mapping(metadata=_METADATA, spec=_mapping(), status=_STATUS))

@@ -78,7 +78,7 @@ class Body:
             return Refused(413, *fault.args)
         except (ValueError, RecursionError, PydanticSerializationError) as fault:
             return _invalid(f"body: Invalid JSON: {one_line(str(fault), 200)}")
-        return body if isinstance(body, Refused) else _validate(model, body, self._controller)
+        return body if isinstance(body, Refused) else _validate(model, body, self._controller, self._hook)
 
     async def _small(self) -> Any:
         text = bytearray()
@@ -106,11 +106,7 @@ class Body:
 
     async def _wait(self, memory: Memory, size: int) -> Share | None:
         """Waits for memory, then for the turn. Returns None if too little time would be left for the pass."""
-        try:
-            async with asyncio.timeout(self._gate.limits.budget / 2):
-                self._share = await memory.take(size)
-        except TimeoutError:
-            return None
+        self._share = await memory.take(size, self._gate.limits.budget / 2)
         await self._gate.turn()
         return self._share
 
@@ -143,7 +139,7 @@ async def caller_gone(request: Request) -> AsyncIterator[Callable[[], bool]]:
         watch.cancel()
 
 
-def _validate(model: type[Call], body: Any, controller: Controller) -> Call | Refused:
+def _validate(model: type[Call], body: Any, controller: Controller, hook: str) -> Call | Refused:
     """Checks the types in the body, the kind of its object and the version of the hooks."""
     place: tuple[str, ...] = ()
     group = controller.group
@@ -151,6 +147,9 @@ def _validate(model: type[Call], body: Any, controller: Controller) -> Call | Re
         call = model.model_validate(body)
         place = ("parent",)
         check_types(body["parent"], own=True)
+        if hook == "sync" and controller.spec is not None:
+            place = ("parent", "spec")
+            controller.spec.model_validate(call.parent.spec)
         for kind, objects in call.related.items() if isinstance(call, SyncCall) else ():
             own = kind.endswith(f".{controller.api_version}")
             for name, raw in objects.items():

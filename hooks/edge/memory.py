@@ -19,17 +19,25 @@ class Memory:
 
     def __init__(self, size: int) -> None:
         self._size = self._free = size
+        self._waiting = 0
         self._line = asyncio.Lock()
         self._returned = asyncio.Event()
 
-    async def take(self, size: int) -> Share:
-        """Waits until `size` bytes are free, or all of them if there are fewer."""
+    async def take(self, size: int, seconds: float | None = None) -> Share | None:
+        """Waits until `size` bytes are free, or all of them if there are fewer. Returns None after `seconds`."""
         size = min(size, self._size)
-        async with self._line:
-            while self._free < size:
-                self._returned.clear()
-                await self._returned.wait()
-            self._free -= size
+        if self._waiting or self._free < size:
+            self._waiting += 1
+            try:
+                async with asyncio.timeout(seconds), self._line:
+                    while self._free < size:
+                        self._returned.clear()
+                        await self._returned.wait()
+            except TimeoutError:
+                return None
+            finally:
+                self._waiting -= 1
+        self._free -= size
         return Share(self, size)
 
     def give_back(self, size: int) -> None:

@@ -4,6 +4,7 @@ from __future__ import annotations
 
 import os
 from collections.abc import Mapping
+from contextlib import suppress
 from pathlib import Path
 from typing import Generic, NamedTuple, TypeVar
 
@@ -56,6 +57,10 @@ def _entries(directory: Path) -> list[os.DirEntry[str]]:
 
 def _stamp(directory: Path | None) -> object:
     """Returns a value that changes with the files. It is fast, because each pass calls it several times."""
+    if directory is not None:
+        with suppress(OSError):  # the kubelet changes files only by replacing the folder behind this link
+            data = (directory / "..data").stat()
+            return data.st_ino, data.st_ctime_ns, directory.stat().st_mtime_ns
     try:
         stats = [(one.name, one.stat()) for one in _entries(directory)] if directory else []
     except OSError as fault:

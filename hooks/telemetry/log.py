@@ -11,6 +11,7 @@ import re
 from collections.abc import Callable, Iterable
 from contextlib import AbstractContextManager, suppress
 from datetime import UTC, datetime
+from functools import lru_cache
 from typing import Any, TextIO, cast
 
 import structlog
@@ -39,6 +40,8 @@ _SECRET_TEXT = re.compile(
 )
 _TOKEN = re.compile(r"\beyJ[\w-]{8,}(?:\.[\w-]*){1,4}|\b(?:hv[sbr]|s)\.[A-Za-z0-9_-]{20,}")
 """Matches JWTs and Vault tokens."""
+_SEPARATOR = re.compile(r"[\s=:.]")
+"""Every match of the two patterns above contains one of these, and most fields of a line do not."""
 
 
 def logger(stream: TextIO, level: str, now: Callable[[], datetime]) -> Log:
@@ -81,12 +84,17 @@ def redact(_logger: Any, _method: str, event: EventDict) -> EventDict:
     return {key: _clean(key, value, 0) for key, value in event.items()}
 
 
+@lru_cache(maxsize=256)
+def _is_secret(key: str) -> bool:
+    return _SECRET_KEY.match(key) is not None
+
+
 def _clean(key: str, value: Any, depth: int) -> Any:
-    if _SECRET_KEY.match(key) and value not in (None, "", True, False):
+    if _is_secret(key) and value not in (None, "", True, False):
         return HIDDEN
     if isinstance(value, str):
         text = value if len(value) <= LONGEST else value[:LONGEST] + "…"
-        return _TOKEN.sub(HIDDEN, _SECRET_TEXT.sub(rf"\1{HIDDEN}", text))
+        return _TOKEN.sub(HIDDEN, _SECRET_TEXT.sub(rf"\1{HIDDEN}", text)) if _SEPARATOR.search(text) else text
     if isinstance(value, dict) and depth < 8:
         return {str(name): _clean(str(name), item, depth + 1) for name, item in value.items()}
     if isinstance(value, list | tuple | set | frozenset) and depth < 8:

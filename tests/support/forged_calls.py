@@ -46,8 +46,9 @@ class Recorder:
 def forged(real: Sequence[HookCall], count: int, seed: int = 0) -> Iterator[HookCall]:
     """Yields calls with up to three changed values. Some have a broken text, or go to another hook."""
     chance = Random(seed)
+    newest = list({call.path: call for call in real if call.path.endswith("/sync")}.values())
     for _ in range(count):
-        path, text = chance.choice(real)
+        path, text = chance.choice(chance.choice((real, newest)))  # an old call often ends early, as stale
         body = json.loads(text)
         for _ in range(chance.choice((1, 1, 2, 3))):
             _mutate(body, chance)
@@ -77,6 +78,9 @@ def _mutate(body: dict[str, Any], chance: Random) -> None:
             del holder[key]
         case 1:
             holder[key] = json.loads(json.dumps(other[other_key]))
+        case 2 | 3 | 4:
+            alike = [value for value in VALUES if type(value) is type(holder[key])]
+            holder[key] = json.loads(json.dumps(chance.choice(alike)))
         case _:
             holder[key] = json.loads(json.dumps(chance.choice(VALUES)))
 

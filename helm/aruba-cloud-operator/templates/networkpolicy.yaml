@@ -18,10 +18,10 @@ spec:
         {{- end }}
       ports:
         - {port: hooks, protocol: TCP}
-    - ports:
-        - {port: metrics, protocol: TCP}
-      {{- with .Values.networkPolicy.metricsFrom }}
-      from:
+    {{- with .Values.networkPolicy.metricsFrom }}
+    - from:
         {{- toYaml . | nindent 8 }}
-      {{- end }}
+      ports:
+        - {port: metrics, protocol: TCP}
+    {{- end }}
 {{- end }}

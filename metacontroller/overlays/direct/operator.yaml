@@ -556,8 +556,6 @@ spec:
               kubernetes.io/metadata.name: metacontroller
       ports:
         - {port: hooks, protocol: TCP}
-    - ports:
-        - {port: metrics, protocol: TCP}
 ---
 apiVersion: apps/v1
 kind: Deployment

@@ -141,11 +141,13 @@ def test_additional_pod_labels_cannot_break_the_selector():
     assert spec["template"]["metadata"]["labels"]["team"] == "a"
 
 
-def test_the_network_policy_allows_metacontroller_and_metrics():
-    first, second = only("NetworkPolicy", objects(BASE))["spec"]["ingress"]
+def test_the_network_policy_allows_metacontroller_and_only_named_readers_of_metrics():
+    (first,) = only("NetworkPolicy", objects(BASE))["spec"]["ingress"]
     assert first["from"] == [{"namespaceSelector": {"matchLabels": {"kubernetes.io/metadata.name": "metacontroller"}}}]
     assert first["ports"] == [{"port": "hooks", "protocol": "TCP"}]
-    assert second == {"ports": [{"port": "metrics", "protocol": "TCP"}]}
+    peers = [{"podSelector": {}}]
+    _, second = only("NetworkPolicy", objects(mixed(BASE, at("networkPolicy.metricsFrom", peers))))["spec"]["ingress"]
+    assert second == {"from": peers, "ports": [{"port": "metrics", "protocol": "TCP"}]}
 
 
 @pytest.mark.parametrize("replicas", [1, 2])

@@ -297,7 +297,7 @@ _AROUND = (
         "networkPolicy.metricsFrom",
         [],
         _LIST,
-        "NetworkPolicy peers that may read metrics and health; if empty, all may",
+        "NetworkPolicy peers that may read metrics and health; if empty, only the kubelet's probes get through",
     ),
     Value(
         "metricsService.type",

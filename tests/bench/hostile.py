@@ -1,0 +1,170 @@
+"""A real `serve` process under forged calls, slow connections and very large bodies. It reads `/proc`."""
+
+from __future__ import annotations
+
+import asyncio
+import json
+import os
+import time
+from collections import Counter
+from collections.abc import AsyncIterator, Awaitable, Iterable
+from contextlib import AsyncExitStack, asynccontextmanager
+from pathlib import Path
+from tempfile import TemporaryDirectory
+from typing import NamedTuple
+from urllib.parse import urlsplit
+
+from hooks.aruba.kinds import discover
+from hooks.aruba.names import operator_names
+from hooks.clock import SystemClock, seeded
+from hooks.http import AsyncClient
+from hooks.local.kubernetes import KubernetesApi, kubeconfig
+from hooks.local.metacontroller import Metacontroller
+from hooks.manifests import composite_controllers
+from hooks.simulator import FAST, Simulator
+from hooks.stack.local import served
+from tests.bench.figures import Figure
+from tests.process.serve.process import Serve
+from tests.support import kinds
+from tests.support.forged_calls import HookCall, Recorder, forged
+from tests.support.house import BEHIND, KUBE, House
+
+BODIES = 10_000
+SLOW = 300
+CALLERS = 8
+TOKEN = "token-of-the-bench-0123456789abcdef"
+BEGINNINGS = (
+    b"GET /healthz HTTP/1.1\r\nSlow: ",
+    b"GET /",
+    b"POST /v2/vpcs/sync HTTP/1.1\r\nContent-Length: 9999\r\n\r\n",
+)
+
+
+class Target(NamedTuple):
+    house: House
+    serve: Serve
+    client: AsyncClient
+    real: list[HookCall]
+
+    def megabytes(self, name: str = "VmRSS") -> float:
+        return int(Path(f"/proc/{self.serve.process.pid}/status").read_text().split(f"{name}:")[1].split()[0]) / 1024
+
+    def cpu(self) -> float:
+        fields = Path(f"/proc/{self.serve.process.pid}/stat").read_text().rpartition(")")[2].split()
+        return (int(fields[11]) + int(fields[12])) / os.sysconf("SC_CLK_TCK")
+
+
+async def hostile() -> list[Figure]:
+    """The goal: no 5xx, no write to the cloud, and memory within 20 % of what it was."""
+    async with _target() as target:
+        writes, before = len(await target.house.writes()), target.megabytes()
+        urls = [target.serve.told[name] for name in ("url", "watch")]
+        async with asyncio.TaskGroup() as group:
+            slow = [group.create_task(_drip(urls[n % 2], BEGINNINGS[n % 3])) for n in range(SLOW)]
+            codes = await _send(target, forged(target.real, BODIES))
+            after = target.megabytes()
+            for task in slow:
+                task.cancel()
+        return [
+            Figure("hostile_bodies", codes.total(), "calls"),
+            Figure("hostile_refused", codes[400], "calls"),
+            Figure("hostile_5xx", sum(count for code, count in codes.items() if code >= 500), "calls"),
+            Figure("hostile_cloud_writes", len(await target.house.writes()) - writes, "calls"),
+            Figure("hostile_rss_before", before, "MB"),
+            Figure("hostile_rss_after", after, "MB"),
+            Figure("hostile_rss_ratio", after / before, "of-before"),
+            *await _large(target, "annotated_children", 240, {f"k{n}": "v" for n in range(17_000)}),
+            *await _large(target, "5000_children", 5000, {"last-applied": "x" * 1000}),
+        ]
+
+
+@asynccontextmanager
+async def _target() -> AsyncIterator[Target]:
+    """Records the calls of a stack's life, and leaves a second stack Active, without Metacontroller."""
+    async with AsyncExitStack() as stack:
+        folder = Path(stack.enter_context(TemporaryDirectory()))
+        house, clock, recorder = House(), SystemClock(), Recorder()
+        house.kubernetes, house.simulator = KubernetesApi(clock, seeded(0)), Simulator(clock, timings=FAST)
+        house.net.hosts |= {KUBE: house.kubernetes.app, BEHIND: house.simulator.app}
+        await house.prepare()
+        cloud = await served(stack, house.simulator.app)
+        (folder / "kubeconfig").write_text(kubeconfig(await served(stack, house.kubernetes.app)))
+        stack.push_async_callback(house.kubernetes.aclose)
+        serve = Serve(
+            folder,
+            config={"api-gateway": cloud, "keycloak-url": f"{cloud}/auth"},
+            secret={"client-id": "aruba-local", "client-secret": "aruba-local-secret", "hook-token": TOKEN},
+            kubeconfig=folder / "kubeconfig",
+        )
+        stack.push_async_callback(asyncio.to_thread, serve.stop)
+        url = (await asyncio.to_thread(serve.serving))["url"]
+        client = AsyncClient(base_url=url, headers={"Authorization": f"Bearer {TOKEN}"}, timeout=120)
+        await stack.enter_async_context(client)
+        client.event_hooks["request"].append(recorder)
+        controllers = composite_controllers(operator_names(discover(), url))
+        running = asyncio.create_task(Metacontroller(controllers, kube=house.kube, hooks=client, clock=clock).run())
+        try:
+            await kinds.active(house, "CloudServer")
+            await house.delete("Project", kinds.name("Project"))
+            await house.until(house.all_gone)
+            await kinds.active(house, "CloudServer")
+        finally:
+            running.cancel()
+            await asyncio.gather(running, return_exceptions=True)
+        client.event_hooks["request"].clear()
+        yield Target(house, serve, client, recorder.calls)
+
+
+async def _drip(url: str, beginning: bytes) -> None:
+    """Sends a byte a second, and comes back whenever it is dropped."""
+    address = urlsplit(url)
+    while True:
+        reader, writer = await asyncio.open_connection(address.hostname, address.port)
+        try:
+            writer.write(beginning)
+            while not (writer.is_closing() or reader.at_eof()):
+                writer.write(b"a")
+                await asyncio.sleep(1)
+        finally:
+            writer.close()
+
+
+async def _send(target: Target, calls: Iterable[HookCall]) -> Counter[int]:
+    codes, rest = Counter[int](), iter(calls)
+
+    async def caller() -> None:
+        for path, body in rest:
+            answer = await target.client.post(path, content=body)
+            codes[answer.status_code] += 1
+
+    await asyncio.gather(*(caller() for _ in range(CALLERS)))
+    return codes
+
+
+async def _large(target: Target, name: str, children: int, annotations: dict[str, str]) -> list[Figure]:
+    """Sends a Project's finalize call with copies of a real child."""
+    path, text = next(call for call in target.real if call.path == "/v2/projects/finalize")
+    body = json.loads(text)
+    vpcs = body["related"]["VPC.arubacloud.com/v1alpha1"]
+    _, child = vpcs.popitem()
+    child["metadata"]["annotations"] |= annotations
+    vpcs |= {f"default/net-{n}": child for n in range(children)}
+    text, began = json.dumps(body).encode(), target.cpu()
+    sending = asyncio.create_task(_send(target, [HookCall(path, text)]))
+    slowest = 0.0
+    while not sending.done():
+        slowest = max(slowest, await _seconds(target.client.get("/healthz")))
+        await asyncio.sleep(0.05)
+    assert set(sending.result()) <= {200, 429}, sending.result()  # 429: the Project of this call is gone
+    return [
+        Figure(f"{name}_body", len(text) / 2**20, "MB"),
+        Figure(f"{name}_cpu", target.cpu() - began, "seconds"),
+        Figure(f"{name}_peak_rss", target.megabytes("VmHWM"), "MB"),
+        Figure(f"{name}_slowest_probe", slowest, "seconds"),
+    ]
+
+
+async def _seconds(work: Awaitable[object]) -> float:
+    began = time.monotonic()
+    await work
+    return time.monotonic() - began
