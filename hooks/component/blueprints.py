@@ -48,7 +48,13 @@ class Blueprints:
 
     def controller(self) -> Controller:
         return Controller(
-            BLUEPRINT.plural, BLUEPRINT.kind, API_VERSION, sync=self.sync, finalize=self.finalize, customize=_no_rules
+            BLUEPRINT.plural,
+            BLUEPRINT.kind,
+            API_VERSION,
+            sync=self.sync,
+            finalize=self.finalize,
+            customize=_no_rules,
+            spec=BlueprintSpec,
         )
 
     async def sync(self, call: SyncCall, deadline: Deadline) -> Reply:

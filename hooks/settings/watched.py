@@ -60,7 +60,7 @@ def _stamp(directory: Path | None) -> object:
     if directory is not None:
         with suppress(OSError):  # the kubelet changes files only by replacing the folder behind this link
             data = (directory / "..data").stat()
-            return data.st_ino, data.st_ctime_ns, directory.stat().st_mtime_ns
+            return data.st_ino, data.st_ctime_ns, os.listdir(directory)  # noqa: PTH208 - paths are slower
     try:
         stats = [(one.name, one.stat()) for one in _entries(directory)] if directory else []
     except OSError as fault:

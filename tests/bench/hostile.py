@@ -5,6 +5,7 @@ from __future__ import annotations
 import asyncio
 import json
 import os
+import sys
 import time
 from collections import Counter
 from collections.abc import AsyncIterator, Awaitable, Iterable
@@ -65,6 +66,7 @@ async def hostile() -> list[Figure]:
             after = target.megabytes()
             for task in slow:
                 task.cancel()
+        sys.stderr.writelines(f"{line}\n" for line in target.serve.lines if '"exception"' in line)
         return [
             Figure("hostile_bodies", codes.total(), "calls"),
             Figure("hostile_refused", codes[400], "calls"),

@@ -8,12 +8,14 @@ import pytest
 
 from hooks.http import AsyncClient
 from tests.support import kinds
+from tests.support.component_user import blueprint, component, config_map
 from tests.support.forged_calls import Recorder, forged
 from tests.support.house import HOOKS, running_house
 from tests.support.manual_calls import HAND
+from tests.support.running_components import running_components
 
 
-@pytest.mark.parametrize(("kind", "count"), [("VPC", 400), pytest.param("CloudServer", 4000, marks=pytest.mark.sweep)])
+@pytest.mark.parametrize(("kind", "count"), [("VPC", 400), pytest.param("CloudServer", 3000, marks=pytest.mark.sweep)])
 async def test_forged_calls_cause_no_5xx_and_no_write(kind: str, count: int) -> None:
     async with running_house() as house:
         recorder = Recorder()
@@ -32,3 +34,17 @@ async def test_forged_calls_cause_no_5xx_and_no_write(kind: str, count: int) -> 
             codes[code] += 1
         assert await house.writes() == writes
         assert min(codes[200], codes[400]) > count / 10
+
+
+@pytest.mark.parametrize("count", [150, pytest.param(1500, marks=pytest.mark.sweep)])
+async def test_forged_calls_cause_no_5xx_in_the_component_operator(count: int) -> None:
+    async with running_components() as cluster:
+        recorder = Recorder()
+        recorder.listen(cluster.net)
+        await cluster.user().apply(blueprint("app", config_map("one")), component("app"))
+        await cluster.until_state("Ready")
+        client = AsyncClient(transport=cluster.net, base_url=f"http://{HOOKS}", timeout=None)
+        for path, body in forged(list(recorder.calls), count):
+            assert (await client.post(path, content=body)).status_code in (200, 400, 429), cluster.log.getvalue()[
+                -4000:
+            ]

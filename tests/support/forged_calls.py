@@ -4,7 +4,7 @@ from __future__ import annotations
 
 import json
 from collections.abc import Iterator, Sequence
-from random import Random
+from random import Random  # noqa: TID251 - always with a seed
 from typing import Any, NamedTuple
 
 from hooks.http import Request
@@ -45,7 +45,7 @@ class Recorder:
 
 def forged(real: Sequence[HookCall], count: int, seed: int = 0) -> Iterator[HookCall]:
     """Yields calls with up to three changed values. Some have a broken text, or go to another hook."""
-    chance = Random(seed)
+    chance = Random(seed)  # noqa: S311 - test data
     newest = list({call.path: call for call in real if call.path.endswith("/sync")}.values())
     for _ in range(count):
         path, text = chance.choice(chance.choice((real, newest)))  # an old call often ends early, as stale

@@ -11,11 +11,12 @@ from collections.abc import Iterator, Mapping
 from types import MappingProxyType
 from typing import NamedTuple
 
-from hooks.cli.checks.finding import Finding, fail, not_checked, ok, warn
+from hooks.cli.checks.finding import Finding, Level, fail, not_checked, ok, warn
 from hooks.cli.checks.readiness import fetch, readiness
 from hooks.cli.checks.workloads import Workload
 from hooks.cli.cluster import Cluster, at
 from hooks.http import URL, AsyncClient, InvalidURL
+from hooks.kube.answers import body
 from hooks.meta.objects import Raw
 from hooks.meta.outcomes import KubeFailure
 
@@ -76,13 +77,18 @@ async def serving(cluster: Cluster, direct: AsyncClient, base: str, found: list[
     findings = [*_ports(raw, service), *await _endpoints(cluster, service), *_running(workload, service)]
     probed = await _metrics_service(cluster, service) or service
     answer = await cluster.ask("GET", f"{probed.proxy_path}/readyz")
+    unreached = isinstance(answer, KubeFailure) or (answer.is_server_error and "ready" not in body(answer))
+    if unreached and probed != service and all(finding.level is Level.OK for finding in findings):
+        what = f"/readyz not checked: the Pods are ready, but the API server does not reach Service {probed.path}"
+        fix = "allow the API server in the NetworkPolicy (networkPolicy.metricsFrom), or use kubectl port-forward"
+        return Serving([*findings, warn(what, fix)], workload, service)
     fix = f"kubectl -n {service.namespace} get pods,endpointslices"
     health, peers = readiness(f"Service {probed.path}", answer, fix)
     return Serving([*findings, *health], workload, service, peers)
 
 
 async def _metrics_service(cluster: Cluster, service: Service) -> Service | None:
-    """Returns the Service for metrics, or None. It serves `/readyz` too, and to everybody: the port of the hooks may
+    """Returns the Service for metrics, or None. It serves `/readyz` too, to any client: the port of the hooks may
     require a client certificate or accept only Metacontroller.
     """
     name = f"{service.name}-metrics"

@@ -154,3 +154,11 @@ async def test_problems_are_also_read_from_the_metrics_port() -> None:
     world.paths[METRICS_READYZ] = (503, {"ready": False, "reasons": ["draining"], "notes": [], "peers": {}})
     (found,) = [f for f in await world.run_doctor() if f.level is not Level.OK]
     assert "draining" in found.what
+
+
+async def test_a_closed_metrics_port_of_ready_pods_is_only_a_warning() -> None:
+    world = Installed()
+    world.paths[METRICS] = {"spec": {"ports": [{"port": 8081}]}}
+    world.paths[METRICS_READYZ] = installed.status(503, "error trying to reach service: i/o timeout")
+    (found,) = [f for f in await world.run_doctor() if f.level is not Level.OK]
+    assert (found.level, "metricsFrom" in found.fix) == (Level.WARN, True)
