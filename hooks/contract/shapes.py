@@ -10,8 +10,6 @@ from typing import Any
 from pydantic_core import CoreSchema, SchemaValidator
 from pydantic_core import core_schema as schema
 
-from hooks.meta.objects import Raw
-
 
 def _mapping(**fields: CoreSchema) -> CoreSchema:
     """Returns the schema of a mapping that may have other fields too. Only `metadata` is required."""
@@ -21,7 +19,7 @@ def _mapping(**fields: CoreSchema) -> CoreSchema:
 
 
 _TEXT, _NUMBER = schema.str_schema(), schema.int_schema()
-_TEXTS = schema.dict_schema(values_schema=_TEXT)
+_TEXTS = schema.dict_schema(values_schema=_TEXT, fail_fast=True)
 _TIME = schema.nullable_schema(schema.str_schema(pattern=r"^[12][0-9]{3}-.*(Z|[+-][0-9]{2}:[0-9]{2})$"))
 """A time from the API server's own clock."""
 _METADATA = _mapping(
@@ -32,7 +30,7 @@ _METADATA = _mapping(
     generation=_NUMBER,
     labels=_TEXTS,
     annotations=_TEXTS,
-    finalizers=schema.list_schema(_TEXT),
+    finalizers=schema.list_schema(_TEXT, fail_fast=True),
     creationTimestamp=_TIME,
     deletionTimestamp=_TIME,
 )
@@ -44,13 +42,13 @@ _CONDITION = _mapping(
     observedGeneration=_NUMBER,
     lastTransitionTime=schema.nullable_schema(_TEXT),
 )
-_STATUS = schema.nullable_schema(_mapping(conditions=schema.list_schema(_CONDITION)))
+_STATUS = schema.nullable_schema(_mapping(conditions=schema.list_schema(_CONDITION, fail_fast=True)))
 _OWN = SchemaValidator(_mapping(metadata=_METADATA, spec=_mapping(), status=_STATUS))
 _FOREIGN = SchemaValidator(_mapping(metadata=_METADATA))
 """The CRD of another API group may allow anything beside the metadata."""
 
 
-def check_types(raw: Raw, own: bool) -> None:
+def check_types(raw: Any, own: bool) -> None:
     """Raises ValidationError for wrong types in an object. `own` says that it is of the operator's API group."""
     (_OWN if own else _FOREIGN).validate_python(raw, strict=True)
 

@@ -23,6 +23,8 @@ Call = TypeVar("Call", SyncCall, CustomizeCall)
 
 SMALL = 128 * 2**10
 """Bytes of a body that is parsed in one step."""
+MOST_ERRORS = 1000
+"""Pydantic lists all errors or none, and each takes 200 times the bytes that caused it."""
 LONGEST_VERSION = 40
 """Characters of a hook version in an error: the text comes from the caller."""
 TOO_OLD = (
@@ -141,12 +143,12 @@ async def caller_gone(request: Request) -> AsyncIterator[Callable[[], bool]]:
 
 def _validate(model: type[Call], body: Any, controller: Controller, hook: str) -> Call | Refused:
     """Checks the types in the body, the kind of its object and the version of the hooks."""
-    place: tuple[str, ...] = ()
+    place: tuple[str, ...] = ("parent",)
     group = controller.group
     try:
+        check_types(body.get("parent") if isinstance(body, dict) else None, own=True)
+        place = ()
         call = model.model_validate(body)
-        place = ("parent",)
-        check_types(body["parent"], own=True)
         if hook == "sync" and controller.spec is not None:
             place = ("parent", "spec")
             controller.spec.model_validate(call.parent.spec)
@@ -173,5 +175,7 @@ def _invalid(why: str) -> Refused:
 
 def _first(fault: ValidationError, place: tuple[str, ...]) -> str:
     """Returns the first three errors with their fields, but without values: these may be secret or very long."""
+    if fault.error_count() > MOST_ERRORS:
+        return f"{fault.error_count()} values have a wrong type"
     found = fault.errors(include_url=False, include_input=False, include_context=False)[:3]
     return "; ".join(f"{'.'.join(map(str, place + one['loc'])) or 'body'}: {one['msg']}"[:200] for one in found)

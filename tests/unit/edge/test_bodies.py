@@ -178,3 +178,8 @@ async def test_odd_objects_that_kubernetes_can_store_are_accepted(padding):
     }
     body = call(vpc(status=status, spec={"tenant": ["\x00", None]}), related=related)
     assert (await World().post("sync", text(body, padding))).status_code == 200
+
+
+async def test_thousands_of_errors_are_only_counted():
+    answer = await World().post("sync", call(children=dict.fromkeys(range(2000), 7)))
+    assert "2000 values have a wrong type" in answer.json()["error"]
