@@ -12,7 +12,7 @@ from pydantic_core import PydanticSerializationError, from_json
 from starlette.requests import ClientDisconnect, Request
 
 from hooks.contract.controller import Controller
-from hooks.contract.requests import CustomizeCall, SyncCall
+from hooks.contract.requests import CustomizeCall, Related, SyncCall
 from hooks.contract.shapes import check_types, trim
 from hooks.edge.gate import Gate
 from hooks.edge.memory import GROWTH, Memory, Share, weight
@@ -152,7 +152,8 @@ def _validate(model: type[Call], body: Any, controller: Controller, hook: str) -
         if hook == "sync" and controller.spec is not None:
             place = ("parent", "spec")
             controller.spec.model_validate(call.parent.spec)
-        for kind, objects in call.related.items() if isinstance(call, SyncCall) else ():
+        related: Related = getattr(call, "related", {})
+        for kind, objects in related.items():
             own = kind.endswith(f".{controller.api_version}")
             for name, raw in objects.items():
                 place = ("related", kind, name)

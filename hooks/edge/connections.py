@@ -147,8 +147,7 @@ class Connection(HttpToolsProtocol):
     @property
     def busy(self) -> bool:
         """Whether the caller waits for us, as in a pass or a watch, and not we for the caller."""
-        answering = self.cycle is not None and not self.cycle.response_complete
-        return answering and not self._receiving and not self.flow.write_paused
+        return not (self._receiving or self.cycle.response_complete or self.flow.write_paused)
 
     def check_time(self) -> None:
         if self.busy:
