@@ -11,6 +11,7 @@ from datetime import datetime, timedelta
 from typing import Any, NamedTuple
 
 from hooks.aruba.cloud.errors import classify
+from hooks.aruba.model.asker import Asker
 from hooks.aruba.model.failure import Cause, Failure
 from hooks.aruba.model.live import Live, last_segment
 from hooks.aruba.model.wire import Call, Listing, ProjectVisibility, Reading
@@ -77,6 +78,12 @@ class CloudSide:
         self._weather = weather
         self._used = used
         self._clock = Clock(world)
+
+    def begin_pass(self, asker: Asker) -> None:
+        """Does nothing: passes do not compete here."""
+
+    async def take_turn(self, tenant: str, deadline: Deadline) -> Failure | None:
+        return None
 
     async def reserve(self, tenant: str, deadline: Deadline) -> Failure | None:
         return None

@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 from collections.abc import Awaitable, Callable, MutableMapping
+from contextvars import ContextVar
 from datetime import datetime
 from typing import NamedTuple, TypeVar
 
@@ -17,8 +18,10 @@ from hooks.aruba.cloud.problem import read_json
 from hooks.aruba.cloud.project_visibility import VisibilityCheck
 from hooks.aruba.cloud.session import Origin, Session
 from hooks.aruba.cloud.tasks import wait_for
+from hooks.aruba.cloud.turns import Pass, Turns
 from hooks.aruba.cloud.wire import Answer, Observer, Wire, ignore
 from hooks.aruba.credentials.credential import Credential, Credentials, unavailable
+from hooks.aruba.model.asker import Asker
 from hooks.aruba.model.failure import Cause, Failure
 from hooks.aruba.model.live import Live
 from hooks.aruba.model.wire import Call, Listing, ProjectVisibility, Reading
@@ -80,6 +83,18 @@ class Cloud:
         self._limits = limits
         self._observe_age = observe_age
         self._connections: MutableMapping[tuple[str, Origin], _Connection] = LRUCache(SESSIONS)
+        self._pass: ContextVar[Pass | None] = ContextVar("pass", default=None)
+        """The pass of the running task. A shared read inherits it from the pass that starts it."""
+
+    def begin_pass(self, asker: Asker) -> None:
+        """Says for whom the calling task makes its next requests."""
+        self._pass.set(Pass(asker))
+
+    async def take_turn(self, tenant: str, deadline: Deadline) -> Failure | None:
+        """Asks for the turn to write, without waiting for it. A failure is `BUSY` and says when to ask again."""
+        connection = await self._connection(tenant, deadline)
+        # The write itself reports missing credentials, after the pass has checked that its object is not stale.
+        return None if isinstance(connection, Failure) else connection.session.may_write()
 
     async def reserve(self, tenant: str, deadline: Deadline) -> Failure | None:
         """Gets a token and a slot in the rate limit, so that the next `write` is sent at once."""
@@ -187,7 +202,8 @@ class Cloud:
         return connection
 
     def _connect(self, credential: Credential, origin: Origin) -> _Connection:
-        session = Session(credential, origin, self._wire, self._clock, self._chance, self._limits.rate)
-        listings = Listings(Pager(session, self._clock, self._limits.page), self._wire.tasks, self._clock)
+        turns = Turns(self._clock, self._chance, self._limits.rate, self._pass.get)
+        session = Session(credential, origin, self._wire, self._clock, self._chance, turns)
+        listings = Listings(session, Pager(session, self._clock, self._limits.page), self._wire.tasks, self._clock)
         items = Items(session, listings, self._wire.tasks, self._clock)
         return _Connection(credential, session, listings, items, VisibilityCheck(session, listings, items))

@@ -95,8 +95,13 @@ class Items:
         """Reads a resource by its own URL. Callers share a GET that is running or recent enough."""
         url = paths.item(path, resource_id)
         get = self._gets.get(url)
-        if get is None or get.started < since:
-            get = self._start(url)
+        if get is not None and get.started < since:
+            get = None
+        if get is None or not get.task.done():
+            failure = self._session.may_read(url, joins=get is not None)
+            if failure is not None:
+                return failure
+        get = get or self._start(url)
         left = deadline.remaining(self._clock.monotonic())
         text = f"the Aruba API did not answer GET {url} within {left:.0f} s"
         return await wait_for(get.task, left) or Failure(Cause.TECHNICAL, text, sent=False)

@@ -14,6 +14,7 @@ from cachetools import TTLCache
 
 from hooks.aruba.cloud.monotonic import monotonic_now
 from hooks.aruba.cloud.paging import Pager, Read
+from hooks.aruba.cloud.session import Session
 from hooks.aruba.cloud.tasks import Tasks, wait_for
 from hooks.aruba.model.failure import Cause, Failure
 from hooks.clock import Clock
@@ -44,7 +45,8 @@ class Cached(NamedTuple):
 class Listings:
     """The collections of one credential. Callers that ask at about the same time share one read."""
 
-    def __init__(self, pager: Pager, tasks: Tasks, clock: Clock) -> None:
+    def __init__(self, session: Session, pager: Pager, tasks: Tasks, clock: Clock) -> None:
+        self._session = session
         self._pager = pager
         self._tasks = tasks
         self._clock = clock
@@ -72,7 +74,11 @@ class Listings:
         found = self.cached(path, since, proof=proof)
         if found is not None:
             return found
-        if not self.is_running(path, since, proof=proof):
+        joins = self.is_running(path, since, proof=proof)
+        failure = self._session.may_read(path, joins=joins)
+        if failure is not None:
+            return failure
+        if not joins:
             self._start(path, proof)
         left = deadline.remaining(self._clock.monotonic())
         text = f"the Aruba API did not list {path} within {left:.0f} s"

@@ -14,9 +14,10 @@ from cachetools import LRUCache
 from hooks.aruba.cloud.endpoint import TokenEndpoint
 from hooks.aruba.cloud.errors import busy, without
 from hooks.aruba.cloud.paths import checked, label, project
-from hooks.aruba.cloud.rate import Rate
+from hooks.aruba.cloud.pauses import Pauses
 from hooks.aruba.cloud.retry import is_temporary, not_connected, to_failure, unauthorized
 from hooks.aruba.cloud.token import TokenSource
+from hooks.aruba.cloud.turns import Turns
 from hooks.aruba.cloud.wire import PATIENCE, SHORTEST, Answer, Message, Wire
 from hooks.aruba.credentials.credential import Credential
 from hooks.aruba.model.failure import Cause, Failure
@@ -28,6 +29,8 @@ DEFAULT_PAUSE = 5.0
 """Pause in seconds after a 429 without `Retry-After`."""
 REMEMBERED_FOR = 900.0
 """Seconds for which a resource seen in a project proves that the project exists: the API deletes only empty ones."""
+SLOW_AFTER = 5.0
+"""Seconds without a response from a collection after which no further pass waits for it."""
 UNRESPONSIVE_AFTER = 10.0
 """A project counts as unresponsive if a GET in it waited this long, in seconds, without a response."""
 UNRESPONSIVE_PAUSE = 20.0
@@ -57,14 +60,16 @@ class Session:
     """The requests of one credential. Errors of the API are returned as a `Failure`, not raised."""
 
     def __init__(
-        self, credential: Credential, origin: Origin, wire: Wire, clock: Clock, chance: Random, rate: float
+        self, credential: Credential, origin: Origin, wire: Wire, clock: Clock, chance: Random, turns: Turns
     ) -> None:
         self._gateway = origin.gateway.rstrip("/")
         self._secrets = credential.forms
         self._wire = wire
         self._clock = clock
         self._chance = chance
-        self._rate = Rate(clock, rate)
+        self._turns = turns
+        self._rate = turns.rate
+        self._pauses = Pauses(clock)
         self._tokens = TokenSource(TokenEndpoint(origin.token, credential, wire, clock), wire.tasks, clock)
         self._projects: LRUCache[str, float] = LRUCache(_PROJECTS)
         """When each project was last seen."""
@@ -73,10 +78,26 @@ class Session:
         self._deleted: LRUCache[str, bool] = LRUCache(_PROJECTS)
         self._unresponsive: LRUCache[str, float] = LRUCache(_PROJECTS)
         """When the pause of each unresponsive project ends."""
+        self._unanswered: LRUCache[tuple[str, str], float] = LRUCache(_PROJECTS)
+        """Since when a GET is running in each project and collection without any having ended."""
+
+    def may_read(self, path: str, *, joins: bool) -> Failure | None:
+        """Says why the pass must not start a read, or wait for the running one that it `joins`."""
+        project_id, now = project(path), self._clock.monotonic()
+        if self._left_alone(project_id) or (joins and project_id and project_id in self._unresponsive):
+            return _no_answer(project_id)
+        if self._turns.current() and now - self._unanswered.get((project_id, label(path)), now) >= SLOW_AFTER:
+            return busy(f"project {project_id} has not answered a running request yet", SLOW_AFTER)
+        return None if joins else self._pauses.holds(path) or self._turns.to_read()
+
+    def may_write(self) -> Failure | None:
+        """Says why it is not the turn of the pass."""
+        return self._turns.to_write()
 
     async def ready(self, deadline: Deadline) -> Failure | None:
         """Gets a token and reserves a rate slot for the write that follows."""
-        token = self._throttled() or await self._tokens.get(deadline)
+        one = self._turns.current()
+        token = self._pauses.holds(one.asker.path if one else "") or await self._tokens.get(deadline)
         if isinstance(token, Failure):
             return token
         failure = await self._take_slot(deadline, PATIENCE)
@@ -101,12 +122,17 @@ class Session:
     async def _read_responsive(self, request: _Request) -> Answer | Failure:
         """Sends the GET unless its project is unresponsive. After the pause, only one caller at a time tries it."""
         project_id, began = project(request.call.path), self._clock.monotonic()
-        if project_id and self._unresponsive.get(project_id, began) > began:
-            text = f"project {project_id} did not answer the last request"
-            return Failure(Cause.TECHNICAL, text, sent=False, retry_after=5)
+        if self._left_alone(project_id):
+            return _no_answer(project_id)
         if project_id in self._unresponsive:
             self._unresponsive[project_id] = began + READ_TIME
-        answer = await self._run(request)
+        collection = project_id, label(request.call.path)
+        if project_id:
+            self._unanswered.setdefault(collection, began)
+        try:
+            answer = await self._run(request)
+        finally:
+            self._unanswered.pop(collection, None)
         now = self._clock.monotonic()
         if isinstance(answer, Failure) and answer.status == 0 and answer.sent and now - began >= UNRESPONSIVE_AFTER:
             self._unresponsive[project_id] = now + UNRESPONSIVE_PAUSE
@@ -119,8 +145,13 @@ class Session:
         request = _Request(call, deadline, leave_by=leave_by)
         if call.method == "DELETE":
             self._deleted[call.path.rpartition("/")[2]] = True
+        began = self._clock.monotonic()
         answer = await self._run(request)
-        return await self._run(request) if isinstance(answer, Failure) and not_connected(answer) else answer
+        if isinstance(answer, Failure) and not_connected(answer):
+            answer = await self._run(request)
+        if isinstance(answer, Answer) or answer.cause is Cause.TECHNICAL:
+            self._turns.record_write(isinstance(answer, Failure), self._clock.monotonic() - began)
+        return answer
 
     def has_contents(self, project_id: str) -> bool:
         """Whether a resource was seen in this project recently."""
@@ -149,15 +180,14 @@ class Session:
     def _read_deadline(self, deadline: Deadline) -> Deadline:
         return deadline.within(self._clock.monotonic(), READ_TIME)
 
-    def _throttled(self) -> Failure | None:
-        left = self._rate.paused
-        text = "the Aruba API limits the request rate of this API key"
-        return Failure(Cause.THROTTLED, text, retry_after=left, sent=False) if left else None
+    def _left_alone(self, project_id: str) -> bool:
+        now = self._clock.monotonic()
+        return bool(project_id) and self._unresponsive.get(project_id, now) > now
 
     async def _take_slot(self, deadline: Deadline, patience: float) -> Failure | None:
         """Waits for the next slot of the rate limit, unless that takes too long."""
         left = deadline.remaining(self._clock.monotonic()) - SHORTEST
-        wait = self._rate.take(min(patience, left))
+        wait = self._turns.take_slot(min(patience, left))
         if wait is None:
             return busy("the operator's rate limit for this API key is reached", self._rate.wait())
         if wait:
@@ -170,7 +200,7 @@ class Session:
         A create, which has a `leave_by`, is never sent twice: a later pass first checks that it had no effect.
         """
         checked(request.call.path)
-        token = self._throttled() or await self._tokens.get(request.deadline)
+        token = self._pauses.holds(request.call.path) or await self._tokens.get(request.deadline)
         if isinstance(token, Failure):
             return token
         answer, tokens = await self._attempt(request, token), [token]
@@ -188,7 +218,9 @@ class Session:
     async def _attempt(self, request: _Request, token: str) -> Answer | Failure:
         call = request.call
         reserved = call.method != "GET" and self._rate.use_reserved()
-        failure = self._throttled() or (None if reserved else await self._take_slot(request.deadline, request.patience))
+        failure = self._pauses.holds(call.path)
+        if failure is None and not reserved:  # a pause may begin while the request waits
+            failure = await self._take_slot(request.deadline, request.patience) or self._pauses.holds(call.path)
         if failure is not None:
             return failure
         headers = {"accept": "application/json", "authorization": f"Bearer {token}"}
@@ -198,11 +230,12 @@ class Session:
         query = {"api-version": call.version} | dict(call.query)
         url, name = self._gateway + call.path, label(call.path)
         message = Message(call.method, url, name, headers, query, content, leave_by=request.leave_by)
-        return await self._wire.exchange(message, request.deadline)
+        return await self._wire.exchange(message, request.deadline, project(call.path))
 
     def _evaluate(self, call: Call, answer: Answer | Failure, tokens: list[str]) -> Answer | Failure:
-        """Returns the response, or its failure without secrets. A 429 also pauses all requests of this session."""
+        """Returns the response, or its failure without secrets. A 429 also starts a pause."""
         if isinstance(answer, Answer) and answer.good and (answer.whole or call.method != "GET"):
+            self._pauses.record_success(call.path)
             if call.method == "POST":
                 self.record_seen(call.path)
             return answer
@@ -210,5 +243,9 @@ class Session:
         if failure.status == 429:
             pause = DEFAULT_PAUSE if failure.retry_after is None else failure.retry_after
             failure = failure._replace(retry_after=pause)
-            self._rate.pause(pause)
+            self._pauses.record_throttled(call.path, pause)
         return failure
+
+
+def _no_answer(project_id: str) -> Failure:
+    return Failure(Cause.TECHNICAL, f"project {project_id} did not answer the last request", sent=False, retry_after=5)

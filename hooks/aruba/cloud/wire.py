@@ -7,7 +7,9 @@ from __future__ import annotations
 
 import asyncio
 from collections.abc import Callable, Mapping
+from contextlib import ExitStack
 from typing import NamedTuple
+from weakref import WeakValueDictionary
 
 from hooks.aruba.cloud.errors import busy, unanswered
 from hooks.aruba.cloud.tasks import Tasks, wait_for
@@ -23,6 +25,8 @@ PATIENCE = 2.0
 """Longest time in seconds that a request waits for a free slot."""
 OVERTIME = 10.0
 """Seconds after the deadline when a request that still runs is cancelled."""
+PER_PROJECT = 16
+"""Parallel reads, and parallel writes, in one project: one that hangs must not take all slots (cases 52)."""
 LARGEST = 32 * 1024 * 1024
 
 Observer = Callable[[str, str, int, float], None]
@@ -74,31 +78,41 @@ class Wire:
         self._observe = observe
         self._reads = asyncio.Semaphore(in_flight)
         self._writes = asyncio.Semaphore(in_flight)
+        self._projects: WeakValueDictionary[tuple[str, bool], asyncio.Semaphore] = WeakValueDictionary()
         self.tasks = Tasks()
 
-    async def exchange(self, message: Message, deadline: Deadline) -> Answer | Failure:
+    async def exchange(self, message: Message, deadline: Deadline, project: str = "") -> Answer | Failure:
         """Sends the request once. It continues if the deadline passes or the caller is cancelled."""
-        slots = self._reads if message.method == "GET" else self._writes
-        if not await self._acquire(slots, deadline):
-            return busy("the operator's limit of parallel requests to the cloud is reached")
-        now = self._clock.monotonic()
-        left = deadline.remaining(now)
-        too_late = _too_late(message, now, left)
-        if too_late is not None:
-            slots.release()
-            return too_late
+        patience = deadline.within(self._clock.monotonic(), PATIENCE + SHORTEST)
+        with ExitStack() as taken:
+            for slots in self._limits(project, message.method == "GET"):
+                if not await self._acquire(slots, patience):
+                    return busy("the operator's limit of parallel requests to the cloud is reached")
+                taken.callback(slots.release)
+            now = self._clock.monotonic()
+            left = deadline.remaining(now)
+            too_late = _too_late(message, now, left)
+            if too_late is not None:
+                return too_late
+            held = taken.pop_all()
         task = self.tasks.start(self._send(message, left))
-        task.add_done_callback(lambda _: slots.release())
+        task.add_done_callback(lambda _: held.close())
         answer = await wait_for(task, left)
         host = URL(message.url).host
         return answer or Failure(Cause.TECHNICAL, f"{host} did not answer {message.method} within {left:.0f} s")
+
+    def _limits(self, project: str, reads: bool) -> tuple[asyncio.Semaphore, ...]:
+        shared = self._reads if reads else self._writes
+        if not project:
+            return (shared,)
+        return self._projects.setdefault((project, reads), asyncio.Semaphore(PER_PROJECT)), shared
 
     async def _acquire(self, slots: asyncio.Semaphore, deadline: Deadline) -> bool:
         if not slots.locked():
             return await slots.acquire()
         left = deadline.remaining(self._clock.monotonic()) - SHORTEST
         try:
-            async with asyncio.timeout(min(PATIENCE, left)):
+            async with asyncio.timeout(left):
                 return await slots.acquire()
         except TimeoutError:
             return False

@@ -4,6 +4,7 @@ from __future__ import annotations
 
 from hooks.aruba.engine.act.dispatch import act
 from hooks.aruba.engine.decide.assessment import assess
+from hooks.aruba.engine.decide.standing import asker
 from hooks.aruba.engine.decide.step import apply_mode
 from hooks.aruba.engine.observe.deletion_guard import find_dependents
 from hooks.aruba.engine.observe.detach_guard import keep_protected
@@ -14,8 +15,10 @@ from hooks.aruba.engine.read.cluster import read_cluster
 from hooks.aruba.engine.read.context import build_context
 from hooks.aruba.engine.read.policies import EngineSettings
 from hooks.aruba.engine.report.events import record_events
+from hooks.aruba.engine.report.progress import retry_cloud
 from hooks.aruba.engine.report.reply import report
 from hooks.aruba.model.catalog import Catalog
+from hooks.aruba.model.failure import Cause
 from hooks.aruba.model.kind import Kind
 from hooks.aruba.model.ports import Ports
 from hooks.contract.replies import Reply, RetryLater, SyncReply
@@ -50,7 +53,10 @@ async def _pass(
         return retry_kubernetes(call.parent, cluster, ports.clock.now(), "cannot read the Namespace: ")
     ctx = build_context(kind, catalog, call, settings, ports.clock.now(), cluster)
 
+    ports.cloud.begin_pass(asker(ctx))
     observation = await observe(ctx, ports.cloud, deadline.within(ports.clock.monotonic(), LOOKUP_TIME))
+    if observation.failure is not None and observation.failure.cause is Cause.BUSY:
+        return retry_cloud(observation.failure, 2)
     dependents = await find_dependents(ctx, observation, call.related, ports.kube, deadline)
     owners = await find_owners(ctx, observation, ports.kube, deadline)
 

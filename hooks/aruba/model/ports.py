@@ -5,6 +5,7 @@ from __future__ import annotations
 from datetime import datetime
 from typing import NamedTuple, Protocol
 
+from hooks.aruba.model.asker import Asker
 from hooks.aruba.model.failure import Failure
 from hooks.aruba.model.live import Live
 from hooks.aruba.model.wire import Call, Listing, ProjectVisibility, Reading
@@ -14,6 +15,12 @@ from hooks.runtime.ports import Clock, KubePort
 
 class CloudPort(Protocol):
     """The Aruba Cloud API as the engine uses it. Errors are returned as a `Failure`, not raised."""
+
+    def begin_pass(self, asker: Asker) -> None:
+        """Says for whom the calling task makes its next requests."""
+
+    async def take_turn(self, tenant: str, deadline: Deadline) -> Failure | None:
+        """Asks for the turn to write, without waiting for it. A failure is `BUSY` and says when to ask again."""
 
     async def reserve(self, tenant: str, deadline: Deadline) -> Failure | None:
         """Gets a token and a slot in the rate limit, so that the next `write` is sent at once."""

@@ -11,6 +11,7 @@ from datetime import datetime
 from typing import Any, Protocol
 
 from hooks.aruba.model.catalog import Catalog
+from hooks.aruba.model.asker import Asker
 from hooks.aruba.model.failure import Cause, Failure
 from hooks.aruba.model.kind import Action, Kind
 from hooks.aruba.model.live import Live, last_segment
@@ -50,6 +51,12 @@ class Resources:
         self._items: dict[tuple[str, str, str], Live | Failure | None] = {}
         self._made = 0
         self.sent: list[Call] = []
+
+    def begin_pass(self, asker: Asker) -> None:
+        """Does nothing: passes do not compete here."""
+
+    async def take_turn(self, tenant: str, deadline: Deadline) -> Failure | None:
+        return None
 
     async def reserve(self, tenant: str, deadline: Deadline) -> Failure | None:
         return None

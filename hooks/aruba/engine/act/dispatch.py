@@ -31,6 +31,8 @@ async def act(step: Step, ctx: Assessment, ports: Ports, deadline: Deadline) -> 
     """Carries out the step, unless Kubernetes has another version of the object than the hook call (cases 19)."""
     if nothing_new(step, ctx) or (step is Step.RELEASE and not has_go_finalizer(ctx)):
         return Done()
+    if step in _CLOUD_WRITES and (no_turn := await ports.cloud.take_turn(ctx.tenant, deadline)):
+        return no_turn
     writes = step in _CLOUD_WRITES or step in _KUBERNETES_WRITES
     stale: Stale | KubeFailure | SchemaChanged | None = await check_fresh(
         ports.kube, ctx.kind.names.plural, ctx.parent, deadline, whole=writes or step is Step.DONE

@@ -6,6 +6,7 @@ from email.utils import format_datetime
 import pytest
 
 from hooks.aruba.cloud.rate import Rate
+from hooks.aruba.model.asker import Asker, Standing
 from hooks.aruba.model.failure import Cause, Failure
 from hooks.aruba.model.live import Live
 from tests.support.time import EPOCH, LoopClock
@@ -91,9 +92,10 @@ async def test_reserve_returns_the_reason_of_a_failure():
     ("value", "pause"),
     [("7", 7.0), (format_datetime(EPOCH.replace(second=9), usegmt=True), 9.0), (None, 5.0), ("100000", 600.0)],
 )
-async def test_case_89_a_pause_applies_to_all_calls_with_the_credential(value, pause):
+async def test_case_89_a_pause_applies_to_all_calls_to_the_collection(value, pause):
     headers = {} if value is None else {"retry-after": value}
     world = World(lambda asked: Reply(429, {"title": "Too Many Requests"}, headers))
+    world.cloud.begin_pass(Asker("shop", CREATE.path, Standing.WORKING))
     failure = await world.send()
     assert (failure.cause, failure.sent, failure.status, failure.retry_after) == (Cause.THROTTLED, False, 429, pause)
     world.api.handler = lambda asked: Reply(200, {"total": 0, "values": []})

@@ -1,0 +1,22 @@
+"""Who asks for the requests of a pass, so that the client can share the rate limit fairly (docs/decisions/0024)."""
+
+from __future__ import annotations
+
+from enum import Enum, auto
+from typing import NamedTuple
+
+
+class Standing(Enum):
+    """How the last pass over the object ended."""
+
+    AT_REST = auto()
+    WORKING = auto()
+    FAILING = auto()
+
+
+class Asker(NamedTuple):
+    """The object of a pass. `path` is its collection in the cloud; empty while that is unknown."""
+
+    namespace: str
+    path: str
+    standing: Standing

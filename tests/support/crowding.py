@@ -1,0 +1,66 @@
+"""A crowd of addresses that compete for one API key, and the time that another user's address needs beside them."""
+
+from __future__ import annotations
+
+import asyncio
+import json
+from typing import Any
+
+from tests.support.house import CLOUD, House
+from tests.support.manifests import make, project, ref
+
+CROWD, OTHER = "crowd", "other"
+"""The two Namespaces."""
+
+
+def address(name: str, namespace: str, project_name: str) -> dict[str, Any]:
+    return make("ElasticIP", name, {"tenant": "t-100", "projectReference": ref(project_name)}, namespace)
+
+
+class Crowding:
+    """Stands in front of the cloud. While `failing`, it answers each create of the crowd with 503, after `delay`."""
+
+    def __init__(self, house: House, *, failing: bool = True, delay: float = 0.0) -> None:
+        self.house = house
+        self.failing = failing
+        self.requests = 0
+        self._delay = delay
+        self._projects: list[str] = []
+        self._timed = 0
+        house.net.hosts[CLOUD] = self
+
+    async def __call__(self, scope: Any, receive: Any, send: Any) -> None:
+        self.requests += 1
+        inbox = [await receive()]
+        if self.failing and scope["method"] == "POST" and b'"crowd-' in inbox[0]["body"]:
+            await asyncio.sleep(self._delay)
+            await send({"type": "http.response.start", "status": 503, "headers": []})
+            await send({"type": "http.response.body", "body": json.dumps({"title": "Unavailable"}).encode()})
+            return
+
+        async def again() -> Any:
+            return inbox.pop() if inbox else await receive()
+
+        await self.house.simulator.app(scope, again, send)
+
+    async def prepare(self, projects: int = 1) -> float:
+        """Creates `prj-other`, and `prj-0`, `prj-1`, … for the crowd. Returns the usual time of an address."""
+        self._projects = [f"prj-{at}" for at in range(projects)]
+        await self.house.apply(*map(project, ("prj-other", *self._projects)))
+        await self.house.until(self.house.all_active)
+        await asyncio.sleep(2)
+        return await self.time_to_active()
+
+    async def arrive(self, number: int) -> None:
+        names = self._projects
+        await self.house.apply(*(address(f"crowd-{at}", CROWD, names[at % len(names)]) for at in range(number)))
+
+    async def time_to_active(self, namespace: str = OTHER, project_name: str = "prj-other") -> float:
+        self._timed += 1
+        name = f"timed-{self._timed}"
+        await self.house.apply(address(name, namespace, project_name))
+
+        async def active() -> bool:
+            return (await self.house.status("ElasticIP", name, namespace)).get("phase") == "Active"
+
+        return await self.house.until(active, within=300, every=0.1)

@@ -1,0 +1,89 @@
+"""How users of one credential share its rate, its pauses and its connections (cases 52, 89)."""
+
+import asyncio
+from collections import Counter
+from math import ceil
+
+from hooks.aruba.model.asker import Asker, Standing
+from hooks.aruba.model.failure import Cause, Failure
+from hooks.aruba.model.live import Live
+from hooks.aruba.model.wire import Call
+from tests.unit.aruba.cloud.script import Reply, World
+
+LIMITED = Reply(429, {}, {"retry-after": "60"})
+
+
+def post(project, collection="vpcs"):
+    return Call("POST", f"/projects/{project}/providers/Aruba.Network/{collection}", {})
+
+
+async def one_pass(world, namespace, project, standing=Standing.WORKING):
+    world.cloud.begin_pass(Asker(namespace, post(project).path, standing))
+    return await world.cloud.take_turn("t", world.deadline()) or await world.send(post(project))
+
+
+async def test_passes_without_a_turn_return_at_once_and_are_spread_at_the_rate():
+    world = World(rate=10.0)
+    answers = [await one_pass(world, "a", "p1") for _ in range(60)]
+    assert world.clock.monotonic() == 0
+    returning = Counter(ceil(one.retry_after) for one in answers if isinstance(one, Failure))
+    assert all(9 <= returning[second] <= 11 for second in (1, 2, 3, 4))
+    assert await one_pass(world, "b", "p1") == Live({})
+
+
+async def test_many_projects_give_a_namespace_no_larger_share():
+    world = World(rate=10.0)
+    for at in range(30):
+        await one_pass(world, "a", f"p{at}")
+    assert world.api.count() <= 11
+
+
+async def test_a_busy_project_leaves_a_turn_for_another_of_its_namespace():
+    world = World(rate=20.0)
+    for _ in range(30):
+        await one_pass(world, "a", "p1")
+    assert await one_pass(world, "a", "p2") == Live({})
+
+
+async def test_failing_objects_of_many_namespaces_stay_within_one_share():
+    world = World(rate=50.0)
+    for at in range(60):
+        await one_pass(world, f"n{at}", "p1", Standing.FAILING)
+    assert world.api.count() == 20
+
+
+async def test_case_91_objects_at_rest_read_at_an_even_pace():
+    world = World(lambda asked: Reply(200, {"total": 0, "values": []}), rate=10.0)
+    for at in range(22):
+        world.cloud.begin_pass(Asker("a", post(at).path, Standing.AT_REST))
+        assert (await world.listing(world.ago(), path=post(at).path)).complete
+    assert world.clock.monotonic() >= 1.99
+
+
+async def test_case_89_a_pause_widens_with_the_evidence():
+    world = World(lambda asked: LIMITED)
+    calls = post("p1"), post("p1"), post("p1", "elasticIps"), post("p1", "keyPairs"), post("p2"), post("p3")
+    assert [(await world.send(call)).status for call in calls] == [429, 0, 429, 0, 429, 0]
+
+
+async def test_case_89_a_limit_on_the_whole_key_gets_few_requests():
+    world = World(lambda asked: LIMITED)
+    for at in range(59):
+        assert (await world.send(post(at))).cause is Cause.THROTTLED
+        await asyncio.sleep(1)
+    assert world.api.count() == 5
+
+
+async def test_case_89_a_success_shows_that_the_key_is_not_limited():
+    world = World(lambda asked: Reply(200, {}) if "/free/" in asked.path else LIMITED)
+    for at in range(4):
+        await world.send(post(at))
+        assert await world.send(post("free")) == Live({})
+
+
+async def test_case_52_a_hanging_project_leaves_connections_for_others():
+    world = World(lambda asked: Reply(200, {}, delay=5 if "/p1/" in asked.path else 0))
+    hanging = asyncio.gather(*(world.send(post("p1")) for _ in range(60)))
+    await asyncio.sleep(0.5)
+    assert await world.send(post("p2")) == Live({})
+    await hanging
