@@ -43,7 +43,7 @@ def at(call: Object) -> float:
 
 
 @pytest.mark.parametrize("kind", KINDS)
-async def test_a_429_pauses_all_requests(kind: str) -> None:
+async def test_a_429_pauses_the_requests(kind: str) -> None:
     """The operator sends nothing until the time in `Retry-After` is over, and then continues."""
     async with running_house() as house:
         item = await needs_up(house, kind)

@@ -48,7 +48,7 @@ ANSWERS: dict[str, Object] = {
     "503": {"status": 503, "headers": {"retry-after": "3"}},
     "cut": {"drop": "before"},
 }
-"""All responses except for 429, which stops all requests and has its own test."""
+"""All responses except for 429, which pauses the collection and has its own test."""
 SAID = {"invalid": "Name: is not liked", "busy": "Status: is Updating", "in use": "BootVolume in use"}
 UNCLEAR = ("408", "500", "html 502", "503", "cut")
 

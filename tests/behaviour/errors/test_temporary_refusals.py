@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 import asyncio
+from collections import Counter
 from datetime import datetime
 from typing import Any
 
@@ -85,7 +86,7 @@ WHERE = {"reads": {"method": "GET", "path": "/projects"}, "everything": {}, "tok
 async def test_case_104_a_429_does_not_change_ready(kind: str, where: str) -> None:
     """Reads get a 429 for some minutes, also after a restart. Ready stays True with the same reason.
 
-    The operator retries only as often as the cloud allows.
+    The operator retries each collection only as often as the cloud allows.
     """
     film = Film(kind)
     async with running_house(delivery=film, environ={"ARUBA_LISTING_AGE": "20s"}) as house:
@@ -100,8 +101,9 @@ async def test_case_104_a_429_does_not_change_ready(kind: str, where: str) -> No
         await asyncio.sleep(70)
         restart_operator(house)
         await asyncio.sleep(70)
-        limited = [row["time"][:19] for row in await house.admin("GET", f"calls?since={since}") if row["status"] == 429]
-        assert 2 <= len(set(limited)) <= 8
+        limited = [row for row in await house.admin("GET", f"calls?since={since}") if row["status"] == 429]
+        tries = Counter(path for path, _ in {(row["path"], row["time"][:19]) for row in limited})
+        assert 2 <= max(tries.values()) <= 8
         assert await house.writes(since) == []
         for item in (await shown(house, kind), *(sample.item for sample in film.samples)):
             now = condition(item, "Ready")
@@ -117,10 +119,11 @@ async def _quiet(house: House, kind: str) -> bool:
 
 
 async def _paused(house: House, since: int) -> float:
-    """Returns the seconds between the 429 and the next call."""
+    """Returns the seconds between the 429 and the next call in its project."""
     rows = await house.calls(since)
     at = next(number for number, row in enumerate(rows) if row["status"] == 429)
-    first, second = (datetime.fromisoformat(row["time"]) for row in rows[at : at + 2])
+    inside = [row for row in rows[at:] if row["path"] != "/projects"]
+    first, second = (datetime.fromisoformat(row["time"]) for row in inside[:2])
     return (second - first).total_seconds()
 
 

@@ -74,7 +74,7 @@ async def struck(house: House, kind: str) -> bool:
 
 
 async def test_case_89_a_pause_applies_to_one_tenant() -> None:
-    """All objects of the throttled tenant wait. Objects of other tenants continue."""
+    """The objects of the throttled collection wait. Objects of other tenants continue."""
     async with two_tenants(ARUBA_LISTING_AGE="5s") as house:
         for name, tenant in (("ours", OWN), ("theirs", OTHER)):
             spec = {**kinds.subject("VPC")["spec"], "tenant": tenant, "projectReference": ref(name)}
@@ -88,7 +88,7 @@ async def test_case_89_a_pause_applies_to_one_tenant() -> None:
         await house.patch("VPC", "ours", {"spec": {"tags": ["changed-ours"]}})
         await house.patch("VPC", "theirs", {"spec": {"tags": ["changed-theirs"]}})
         await asyncio.sleep(50)
-        assert {row["clientId"] for row in await house.calls(since)} == {"two"}
+        assert {row["clientId"] for row in await house.calls(since, path="/vpcs")} == {"two"}
         assert len([row for row in await house.writes(since) if row["clientId"] == "two"]) == 1
         await asyncio.sleep(60)
         assert len([row for row in await house.writes(since) if row["clientId"] == "one"]) == 1

@@ -197,7 +197,8 @@ async def test_case_4_no_cookie_is_sent_with_a_later_call():
 async def test_case_88_requests_finish_after_their_pass_was_cancelled():
     world = World(lambda asked: Reply(201, {}, delay=2))
     world.net.latency = 0.5
-    passes = [asyncio.create_task(world.send(CREATE)) for _ in range(30)]
+    calls = [CREATE._replace(path=CREATE.path.replace("p1", f"p{at % 2}")) for at in range(30)]
+    passes = [asyncio.create_task(world.send(call)) for call in calls]
     await asyncio.sleep(1.2)
     for one in passes:
         one.cancel()
