@@ -49,7 +49,9 @@ class Crowding:
         await self.house.apply(*map(project, ("prj-other", *self._projects)))
         await self.house.until(self.house.all_active)
         await asyncio.sleep(2)
-        return await self.time_to_active()
+        usual = await self.time_to_active()
+        await asyncio.sleep(1)  # these requests must not count for the next address
+        return usual
 
     async def arrive(self, number: int) -> None:
         names = self._projects

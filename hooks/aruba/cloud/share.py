@@ -8,7 +8,7 @@ from typing import NamedTuple
 from hooks.clock import Clock, Random
 
 DIVIDED = 0.8
-"""The part that present users divide. The rest stays free for one that arrives."""
+"""The part that present Namespaces divide. The rest stays free for one that arrives."""
 FEWEST = 5
 """Requests are counted for a second; at a low rate, for as long as this many take."""
 LONGEST_REQUEUE = 30.0
@@ -47,7 +47,8 @@ class Share:
         if projects is None:
             return True
         part = self._size * DIVIDED / len(self._used)
-        return projects.total() < part and projects[lane.project] < part * DIVIDED / len(projects)
+        # The projects leave one part free, for a project that arrives.
+        return projects.total() < part and projects[lane.project] < part / (len(projects) + 1)
 
     def _expire(self) -> None:
         now = self._clock.monotonic()

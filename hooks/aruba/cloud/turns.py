@@ -14,7 +14,7 @@ from cachetools import TTLCache
 from hooks.aruba.cloud.errors import busy
 from hooks.aruba.cloud.paths import project
 from hooks.aruba.cloud.rate import Rate
-from hooks.aruba.cloud.share import DIVIDED, Lane, Requeues, Share
+from hooks.aruba.cloud.share import Lane, Requeues, Share
 from hooks.aruba.model.asker import Asker, Standing
 from hooks.aruba.model.failure import Failure
 from hooks.clock import Clock, Random
@@ -67,7 +67,7 @@ class Turns:
         self._working = Share(clock, per_second * PROMISED)
         self._failing = Share(clock, per_second * FOR_FAILING)
         self._working_later = Requeues(clock, chance, per_second)
-        self._failing_later = Requeues(clock, chance, per_second * FOR_FAILING * DIVIDED)
+        self._failing_later = Requeues(clock, chance, per_second * FOR_FAILING / 2)
         self._streaks: TTLCache[tuple[str, str], _Streak] = TTLCache(_STREAKS, _STREAK_KEPT, clock.monotonic)
 
     def to_read(self) -> Failure | None:

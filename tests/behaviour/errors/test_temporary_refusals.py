@@ -119,11 +119,11 @@ async def _quiet(house: House, kind: str) -> bool:
 
 
 async def _paused(house: House, since: int) -> float:
-    """Returns the seconds between the 429 and the next call in its project."""
+    """Returns the seconds between the 429 and the next call to its path."""
     rows = await house.calls(since)
     at = next(number for number, row in enumerate(rows) if row["status"] == 429)
-    inside = [row for row in rows[at:] if row["path"] != "/projects"]
-    first, second = (datetime.fromisoformat(row["time"]) for row in inside[:2])
+    same = [row for row in rows[at:] if row["path"] == rows[at]["path"]]
+    first, second = (datetime.fromisoformat(row["time"]) for row in same[:2])
     return (second - first).total_seconds()
 
 

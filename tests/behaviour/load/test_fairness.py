@@ -10,7 +10,7 @@ from tests.support.checks import no_duplicates
 from tests.support.crowding import CROWD, OTHER, Crowding
 from tests.support.house import running_house
 
-LOW_RATE = {"ARUBA_RATE_LIMIT": "15"}
+LOW_RATE = {"ARUBA_RATE_LIMIT": "30"}
 SWEEP = pytest.mark.sweep
 
 
