@@ -10,8 +10,8 @@ from copy import deepcopy
 from datetime import datetime
 from typing import Any, Protocol
 
-from hooks.aruba.model.catalog import Catalog
 from hooks.aruba.model.asker import Asker
+from hooks.aruba.model.catalog import Catalog
 from hooks.aruba.model.failure import Cause, Failure
 from hooks.aruba.model.kind import Action, Kind
 from hooks.aruba.model.live import Live, last_segment

@@ -8,6 +8,8 @@ from hooks.aruba.model.asker import Asker, Standing
 from hooks.aruba.model.phases import Phase
 
 _FAILED = frozenset({"CreateOutcomeUnknown", *(rule.reason for rule in (*CREATING.values(), *DELETING.values()))})
+_WAITING = frozenset({"DependencyNotReady", "DependencyInUse", "InUse"})
+"""Reasons that show a failure only together with a backoff. Without one, the object waits for another."""
 
 
 def asker(ctx: Context) -> Asker:
@@ -19,6 +21,8 @@ def _standing(ctx: Context) -> Standing:
     if ctx.edited or ctx.reconcile_requested:
         return Standing.WORKING
     ready = ctx.previous.condition("Ready")
-    if ctx.previous.phase == Phase.FAILED or str(ready.get("reason")) in _FAILED:
+    reason = str(ready.get("reason"))
+    waits = reason in _WAITING and ctx.previous.next_attempt is None
+    if ctx.previous.phase == Phase.FAILED or (reason in _FAILED and not waits):
         return Standing.FAILING
     return Standing.AT_REST if ready.get("status") == "True" and ctx.goal is Goal.KEEP else Standing.WORKING
