@@ -8,6 +8,7 @@ from typing import NamedTuple
 from hooks.aruba.engine.act.dispatch import act
 from hooks.aruba.engine.act.stale import at_rest
 from hooks.aruba.engine.decide.assessment import assess
+from hooks.aruba.engine.decide.standing import asker
 from hooks.aruba.engine.decide.step import Step, apply_mode
 from hooks.aruba.engine.observe.deletion_guard import awaited_dependents, find_dependents
 from hooks.aruba.engine.observe.detach_guard import keep_protected
@@ -19,8 +20,10 @@ from hooks.aruba.engine.read.cluster import read_cluster, read_deletion
 from hooks.aruba.engine.read.context import build_context
 from hooks.aruba.engine.read.policies import EngineSettings
 from hooks.aruba.engine.report.events import record_events
+from hooks.aruba.engine.report.progress import retry_cloud
 from hooks.aruba.engine.report.reply import report
 from hooks.aruba.model.catalog import Catalog
+from hooks.aruba.model.failure import Cause
 from hooks.aruba.model.kind import Kind
 from hooks.aruba.model.ports import Ports
 from hooks.contract.replies import Reply, RetryLater, SyncReply
@@ -93,7 +96,10 @@ async def _pass(
     first_poll = memory.times.first_poll(kind, meta.uid, ctx.previous)
     ctx = replace(ctx, shows_last_reply=view is View.CURRENT, first_poll=first_poll)
 
+    ports.cloud.begin_pass(asker(ctx))
     observation = await observe(ctx, ports.cloud, deadline.within(ports.clock.monotonic(), LOOKUP_TIME))
+    if observation.failure is not None and observation.failure.cause is Cause.BUSY:
+        return retry_cloud(observation.failure, 2)
     dependents = awaited or await find_dependents(ctx, observation, ports.kube, deadline)
     owners = await find_owners(ctx, observation, ports.kube, deadline)
 

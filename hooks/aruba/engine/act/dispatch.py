@@ -31,6 +31,8 @@ async def act(step: Step, ctx: Assessment, ports: Ports, deadline: Deadline) -> 
         return Done()
     if step not in _CLOUD_WRITES and not _writes_to_kubernetes(step, ctx):
         return await before_reply(step, ctx, ports.kube, deadline) or Done()
+    if step in _CLOUD_WRITES and (no_turn := await ports.cloud.take_turn(ctx.tenant, deadline)):
+        return no_turn
     doubt = await before_write(step, ctx, ports.kube, deadline)
     if doubt is not None:
         return doubt
