@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+from collections.abc import Callable
 from typing import Any
 
 from hooks.http import Response
@@ -19,10 +20,10 @@ def one_line(text: str, limit: int = LONGEST) -> str:
     return clean if len(raw) <= limit else raw[: limit - 3].decode("utf-8", "ignore") + "..."
 
 
-def body(response: Response) -> Raw:
-    """Returns the JSON object of a response, or an empty one."""
+def body(response: Response, each: Callable[[Raw], Raw] | None = None) -> Raw:
+    """Returns the JSON object of a response, or an empty one. `each` replaces every object in it."""
     try:
-        read = response.json()
+        read = response.json(object_hook=each)
     except ValueError:
         return {}
     return read if isinstance(read, dict) else {}

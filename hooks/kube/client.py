@@ -24,7 +24,8 @@ from hooks.meta.labels import selects
 from hooks.meta.objects import Raw
 from hooks.meta.outcomes import KubeFailure, Patched, Stale
 
-PAGE = 500
+PAGE = 100
+"""Objects in one response. Anybody who may create objects can make each half a megabyte large."""
 PER_SELECTOR = 20
 """How many more objects in a list cost as much as one more request."""
 REMEMBERED = 30.0
@@ -174,15 +175,17 @@ class Kube:
         answer = await self._ask("GET", (plural, "", None), deadline, query=query)
         if isinstance(answer, KubeFailure):
             return answer
-        page = body(answer)
+        page = body(answer, self._slim)
         if answer.status_code != 200 or not isinstance(page.get("items"), list):
             return trouble(answer)
-        items = [self._slim(item) for item in page["items"] if isinstance(item, dict)]
+        items = [item for item in page["items"] if isinstance(item, dict)]
         return items, str((page.get("metadata") or {}).get("continue") or "")
 
     def _slim(self, item: Raw) -> Raw:
-        """Removes what no pass reads of a listed object, and what takes most of its memory."""
-        meta = item.get("metadata") or {}
+        """Removes what no pass reads of a listed object, as soon as it is decoded: it takes most of the memory."""
+        meta = item.get("metadata")
+        if not isinstance(meta, dict):
+            return item
         meta.pop("managedFields", None)
         if annotations := meta.get("annotations"):
             meta["annotations"] = {key: text for key, text in annotations.items() if self._group in key}

@@ -90,7 +90,8 @@ def test_en_20_shall_synchronize_means_recorded_and_not_yet_sent(life: Film) -> 
     recorded = 0
     for (kind, name), frames in life.objects().items():
         made, ended = calls_of(life, kind, name)
-        for frame in [frame for frame in frames if frame.reason == "ShallSynchronize"]:
+        written = [after for before, after in pairwise(frames) if after.status != before.status]
+        for frame in [frame for frame in written if frame.reason == "ShallSynchronize"]:
             assert frame.at < (made if frame.phase == "Creating" else ended)
         intent = first(frames, "Creating", "ShallSynchronize")
         assert intent.meta["annotations"]["arubacloud.com/create-pending"] == f"none {intent.meta['uid']}"

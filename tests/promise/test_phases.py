@@ -15,15 +15,15 @@ MADE = ["Pending", "Creating", "Provisioning", "Active", "Deleting", "Deleted"]
 WALKS = {
     "Project": ["Creating", "Active", "Deleting", "Deleted"],
     "VPC": MADE,
-    "Subnet": MADE,
-    "SecurityGroup": MADE,
+    "Subnet": [phase for phase in MADE if phase != "Provisioning"],
+    "SecurityGroup": [phase for phase in MADE if phase != "Provisioning"],
     "SecurityRule": [phase for phase in MADE if phase != "Provisioning"],
     "KeyPair": [phase for phase in MADE if phase != "Provisioning"],
     "ElasticIP": MADE,
     "BlockStorage": MADE,
     "CloudServer": ["Pending", "Creating", "Provisioning", "WaitingCondition", "Active", "Deleting", "Deleted"],
 }
-"""The phases at the platform's pace. Projects, keys and rules are ready at the first read."""
+"""The phases at the platform's pace. What is ready at the first lookup never shows Provisioning."""
 PHASES = {phase for walked in WALKS.values() for phase in walked} | {"Updating", "Failed"}
 LIMIT = timedelta(minutes=10)
 LOOK = timedelta(seconds=31)
@@ -114,7 +114,7 @@ def test_en_14_provisioning_and_waiting_condition_are_shown(life: Film) -> None:
 def test_en_15_the_pipeline_advances_without_the_user(life: Film) -> None:
     """The spec stays at its first generation until the object is Active."""
     through = [frames for frames in life.objects().values() if "Provisioning" in walk(frames)]
-    assert len(through) == 7
+    assert len(through) == 5
     for frames in through:
         active = first(frames, "Active")
         before = [frame for frame in frames if frame.at <= active.at]

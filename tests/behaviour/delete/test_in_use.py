@@ -63,7 +63,7 @@ async def test_a_resource_in_use_stays(kind: str, name: str) -> None:
         await house.until(lambda: waits(house, kind, name), within=5)
         await asyncio.sleep(700)
         message = (await house.status(kind, name))["message"]
-        assert message == f"Still used by {SERVER} (Active). Delete it first, or remove the reference from its spec"
+        assert message == f"Still used by {SERVER}. Delete it first, or remove the reference from its spec"
         assert settled(await house.get("CloudServer", "shop") or {})
         assert await house.writes(since) == []
         await house.delete("CloudServer", "shop")

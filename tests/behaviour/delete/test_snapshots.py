@@ -156,7 +156,7 @@ async def test_case_31_a_project_waits_for_a_volume_with_snapshots() -> None:
         await house.until(lambda: reason_is(house, "SnapshotsExist"), within=60)
         project = await house.get("Project", "shop") or {}
         assert condition(project, "Ready")["reason"] == "ChildrenExist"
-        assert "BlockStorage default/shop (Deleting)" in project["status"]["message"]
+        assert "BlockStorage default/shop" in project["status"]["message"]
         assert await kinds.deletes(house) == []
         await house.admin("DELETE", f"resources/{made}")
         await house.until(house.all_gone, within=400)

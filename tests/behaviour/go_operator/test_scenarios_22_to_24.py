@@ -79,7 +79,7 @@ async def test_s23_the_boot_volume_is_not_ready_yet() -> None:
         await asyncio.sleep(90)
         assert await standing(house, "CloudServer") == "Pending/Synchronized"
         told = (await shown(house, "CloudServer"))["status"]["message"]
-        assert told == "Waiting: BlockStorage default/shop is Provisioning. No action is needed"
+        assert told == "Waiting until BlockStorage default/shop is Active. No action is needed"
         assert await kinds.posts(house, "CloudServer") == []
         await house.quirks(neverSettle=None)
         async with filming(house) as film:

@@ -17,7 +17,11 @@ from tests.support.watch_events import watching
 def reads(house: House) -> float:
     """Returns how often the hooks have read the Kubernetes API."""
     lines = house.operator.telemetry.metrics.page().decode().splitlines()
-    return sum(float(one.split()[-1]) for one in lines if "kube_requests_total{" in one and '"GET"' in one)
+    return sum(
+        float(one.split()[-1])
+        for one in lines
+        if "kubernetes_request_duration_seconds_count{" in one and '"GET"' in one
+    )
 
 
 async def test_a_quick_stack_needs_few_seconds_passes_and_reads() -> None:

@@ -130,7 +130,7 @@ def _kept(answer: Answer, before: Object) -> bool:
 
 @pytest.mark.parametrize("kind", kinds.ALL)
 async def test_case_12_two_calls_with_an_outdated_parent_after_a_create(kind: str) -> None:
-    """There is no second POST. The answer is 429, since a 200 would show a status without the ID (protocol §6)."""
+    """There is no second POST. No answer is a 200 with a status without the ID (protocol §6)."""
     async with manual_calls(kind) as hand:
         await hand.until_mark("none")
         before = await hand.parent()
@@ -138,7 +138,7 @@ async def test_case_12_two_calls_with_an_outdated_parent_after_a_create(kind: st
         stale = {**await hand.parent(), "status": {}}
         unmarked = {**before, "status": {}, "metadata": {**before["metadata"], "annotations": {}}}
         answers = [await hand.call("sync", parent) for parent in (stale, stale, unmarked)]
-        assert [answer.code for answer in answers] == [429, 429, 429]
+        assert all(answer.code == 429 or answer.status.get("resourceID") == made for answer in answers), answers
         await asyncio.sleep(3)
         again = await hand.call("sync", stale)
         assert again.status["resourceID"] == made

@@ -171,17 +171,17 @@ async def test_case_100_the_message_names_all_missing_references(kind: str) -> N
 
 
 async def test_case_100_the_message_names_references_that_are_not_active() -> None:
-    """It shows their phase, next to references that do not exist."""
+    """It shows them next to references that do not exist."""
     async with running_house() as house:
         await house.quirks(neverSettle="VPC")
         await house.apply(kinds.subject("Subnet"), *(item for item in kinds.needs("Subnet") if item["kind"] == "VPC"))
         await asyncio.sleep(2)
         message = (await house.status("Subnet", "shop"))["message"]
-        assert "Project default/shop does not exist; VPC default/shop is Pending. Create the missing " in message
+        assert "Project default/shop does not exist; VPC default/shop is not Active yet. Create the missing " in message
         await house.apply(kinds.subject("Project"))
-        await asyncio.sleep(10)
+        await asyncio.sleep(95)
         message = (await house.status("Subnet", "shop"))["message"]
         assert "Project" not in message
-        assert message == "Waiting: VPC default/shop is Provisioning. No action is needed"
+        assert message == "Waiting until VPC default/shop is Active. No action is needed"
         await house.quirks(neverSettle=None)
         await house.until(house.all_active, within=40)

@@ -27,6 +27,7 @@ from hooks.aruba.engine.read.status import (
     history_of,
     origin_of,
     read_status,
+    reconcile_requested,
     recorded_parents,
 )
 from hooks.aruba.engine.read.users import shown_users
@@ -39,7 +40,6 @@ from hooks.aruba.model.annotations import (
     CreateMark,
     create_attempt,
     named_resource_id,
-    reconcile_at,
     recorded_path,
     recorded_value,
     tag_of,
@@ -199,7 +199,7 @@ def build_context(
     """Combines the hook call with what was read live."""
     parent, meta = call.parent, call.parent.metadata
     previous, attempt = read_status(parent), create_attempt(meta)
-    requested = _reconcile_requested(previous, parent)
+    requested = reconcile_requested(parent)
     policies = read_policies(meta, namespace_annotations(_namespace(call, cluster)), settings.default_policies)
     origin = origin_of(previous, meta, attempt, kind.names.singular)
     history = history_of(previous, meta, now, requested)
@@ -277,11 +277,6 @@ def _shown(kind: Kind, call: SyncCall, cluster: Cluster) -> Related:
     shown = tenancy.permitted_objects(kind, call.parent, call.related, cluster.namespaces)
     read = {group: {**shown.get(group, {}), **objects} for group, objects in cluster.references.items()}
     return {**shown, **read}
-
-
-def _reconcile_requested(previous: PreviousStatus, parent: Parent) -> bool:
-    requested = reconcile_at(parent.metadata)
-    return bool(requested) and requested != previous.handled_reconcile_at
 
 
 def _mark(previous: PreviousStatus, origin: Origin, mark: CreateMark) -> CreateMark:

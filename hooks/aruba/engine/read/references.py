@@ -71,7 +71,7 @@ class References(NamedTuple):
             step = "The message of the failed object says what to correct"
         elif any(reference.managed_by for reference in awaited):
             step = "Its message says how to manage it from here"
-        return f"Waiting: {'; '.join(wait for wait in waits if wait not in coming)}. {step}"
+        return f"Waiting: {'; '.join(waits)}. {step}"
 
     def of(self, field: str) -> tuple[OtherObject, ...]:
         return tuple(reference for reference in self.objects if reference.field == field)

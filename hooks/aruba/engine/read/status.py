@@ -16,6 +16,7 @@ from hooks.aruba.model.annotations import (
     created_id,
     go_finalizer,
     named_resource_id,
+    reconcile_at,
 )
 from hooks.aruba.model.kind import Kind
 from hooks.aruba.model.phases import Phase, Reason
@@ -66,7 +67,6 @@ _TEXT_FIELDS = (
     "cloudState",
     "lastChange",
     "appliedSpec",
-    "lastHandledReconcileAt",
     "account",
     "installation",
 )
@@ -97,7 +97,6 @@ class PreviousStatus(NamedTuple):
     """The installation that managed the object at the last pass."""
     defaulted_fields: tuple[str, ...]
     namesakes: tuple[str, ...]
-    handled_reconcile_at: str
     cloud_state: str
     conditions: Mapping[str, Mapping[str, Any]]
 
@@ -158,10 +157,14 @@ def read_status(parent: Parent) -> PreviousStatus:
         installation=text["installation"],
         defaulted_fields=_texts(raw.get("defaultedFields")),
         namesakes=_texts(raw.get("namesakes")),
-        handled_reconcile_at=text["lastHandledReconcileAt"],
         cloud_state=text["cloudState"],
         conditions=by_type(raw.get("conditions")),
     )
+
+
+def reconcile_requested(parent: Parent) -> bool:
+    """Whether the annotation reconcile-at has a value that the status does not show yet."""
+    return reconcile_at(parent.metadata) not in ("", (parent.status or {}).get("lastHandledReconcileAt"))
 
 
 def _texts(value: Any) -> tuple[str, ...]:

@@ -12,6 +12,7 @@ from typing import NamedTuple
 from hooks.aruba.engine.read.others import OtherObject
 from hooks.aruba.engine.read.policies import EngineSettings, namespace_annotations
 from hooks.aruba.engine.read.references import References, named_references, other_namespaces, spec_tenant
+from hooks.aruba.engine.read.status import reconcile_requested
 from hooks.aruba.engine.read.validation import Violation
 from hooks.aruba.model.annotations import DELETE_POLICY, RESOURCE_TENANT
 from hooks.aruba.model.kind import Kind
@@ -74,7 +75,8 @@ async def read_namespaces(
         return found  # the way out of every failure must depend on as little as possible
     for name in _relevant_namespaces(kind, call.parent, settings):
         # A deletion needs a new read. Other writes get theirs in `act.stale`.
-        shown = {} if call.finalizing else call.related.get("Namespace.v1", {}).get(name, {})
+        anew = call.finalizing or reconcile_requested(call.parent)
+        shown = {} if anew else call.related.get("Namespace.v1", {}).get(name, {})
         raw = await kube.get_namespace(name, deadline, str(shown.get("metadata", {}).get("resourceVersion", "")))
         if not isinstance(raw, KubeFailure):
             found[name] = Namespace(raw)

@@ -28,7 +28,8 @@ class Corrected:
         self._error = error
 
     async def patch_metadata(self, *place: str, annotations: dict[str, str | None], **fence: Any) -> Patched:
-        self.marks.append(annotations[CREATE_PENDING])
+        if CREATE_PENDING in annotations:
+            self.marks.append(annotations[CREATE_PENDING])
         return Patched(self._live)
 
     def now(self) -> datetime:
