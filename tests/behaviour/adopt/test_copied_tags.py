@@ -201,3 +201,19 @@ async def test_the_records_of_another_object_are_copied(kind: str) -> None:
         await house.delete(kind, kinds.name(kind))
         await house.until(lambda: absent(house, kind), within=60)
         assert not await remains(house, resource)
+
+
+async def test_a_strangers_records_do_not_hold_the_deletion_of_an_adopted_resource() -> None:
+    async with running_house() as house:
+        await kinds.prepared(house, "VPC")
+        resource = await foreign_resource(house, "VPC")
+        await house.apply(adopted_subject("VPC", resource))
+        await house.until(house.all_active)
+        await house.apply(make("VPC", "other", kinds.subject("VPC")["spec"], "evil", suspend="true"))
+        await asyncio.sleep(5)
+        uid = (await house.get("VPC", "other", "evil") or {})["metadata"]["uid"]
+        await house.patch("VPC", "other", annotations_patch(resource_id=resource, resource_path=f"/x {uid}"), "evil")
+        await house.patch("VPC", kinds.name("VPC"), annotations_patch(delete_policy="delete"))
+        await house.delete("VPC", kinds.name("VPC"))
+        await house.until(lambda: absent(house, "VPC"), within=30)
+        assert not await remains(house, resource)

@@ -85,7 +85,7 @@ async def test_without_a_selector_all_objects_are_listed():
     world = World()
     world.api.answers = [JSONResponse({"kind": "List", "metadata": {}, "items": [vpc()]})]
     assert await world.kube.list_objects("vpcs", "", world.soon()) == [vpc()]
-    assert world.api.requests[0][2] == {"limit": "500"}
+    assert world.api.requests[0][2] == {"limit": "100"}
 
 
 async def test_a_patch_contains_only_the_given_fields():
