@@ -20,6 +20,8 @@ from hooks.http import AsyncClient, HTTPError
 from hooks.kube import connect
 from hooks.local.guard import CONTROLLERS, DEFINITIONS, Guard
 from hooks.local.kubernetes import KubernetesApi, kubeconfig
+from hooks.local.lean_client import LeanClient
+from hooks.local.loopback import Loopback
 from hooks.local.metacontroller import Metacontroller
 from hooks.manifests import OperatorNames, composite_controllers
 from hooks.settings.common import S
@@ -53,6 +55,7 @@ class Cluster(NamedTuple):
     guard: Guard
     clock: Clock
     name: str
+    builtin: KubernetesApi | None = None
 
 
 async def open_cluster(
@@ -64,11 +67,12 @@ async def open_cluster(
     Raises `Unusable` for an invalid kubeconfig, and `NotOurs` for a cluster with other objects of the operator.
     """
     options.state_dir.mkdir(parents=True, exist_ok=True)
-    config = await _kubernetes(stack, options, clock, no_orphans)
+    api = KubernetesApi(clock, unpredictable(), no_orphans=no_orphans) if options.kubernetes == "builtin" else None
+    config = Path(options.kubernetes) if api is None else await _kubernetes(stack, options, api)
     kube = await stack.enter_async_context(connect(config, name))
     guard = Guard(kube, options.state_dir, clock, group)
     await guard.check()
-    return Cluster(kube, config, guard, clock, name)
+    return Cluster(kube, config, guard, clock, name, api)
 
 
 async def install(
@@ -126,11 +130,8 @@ async def served(stack: AsyncExitStack, app: Any) -> str:
     return server.url
 
 
-async def _kubernetes(stack: AsyncExitStack, options: LocalOptions, clock: Clock, no_orphans: str) -> Path:
-    """Returns the kubeconfig of the small Kubernetes API, which it starts, or the given one."""
-    if options.kubernetes != "builtin":
-        return Path(options.kubernetes)
-    api = KubernetesApi(clock, unpredictable(), no_orphans=no_orphans)
+async def _kubernetes(stack: AsyncExitStack, options: LocalOptions, api: KubernetesApi) -> Path:
+    """Serves the small Kubernetes API and returns its kubeconfig."""
     url = await served(stack, api.app)
     stack.push_async_callback(api.aclose)  # ends open watches first, because the server waits for them
     file = (options.state_dir / "kubeconfig").absolute()
@@ -181,14 +182,22 @@ async def _served_at(kube: AsyncClient, path: str) -> bool:
 
 
 async def _metacontroller(stack: AsyncExitStack, cluster: Cluster, controllers: list[dict[str, Any]]) -> None:
-    kube = await stack.enter_async_context(connect(cluster.kubeconfig, cluster.name))
-    hooks = await stack.enter_async_context(AsyncClient(timeout=None))
+    kube = await stack.enter_async_context(_client_of_metacontroller(cluster))
+    hooks = await stack.enter_async_context(LeanClient(timeout=None))
     engine = Metacontroller(controllers, kube=kube, hooks=hooks, clock=cluster.clock)
     running = asyncio.get_running_loop().create_task(engine.run())
     stack.push_async_callback(_cancel, running)
     await engine.started()
     if running.done():
         running.result()
+
+
+def _client_of_metacontroller(cluster: Cluster) -> AsyncClient:
+    """Connects one fake to the other without a socket, which would cost more than the call."""
+    if cluster.builtin is None:
+        return connect(cluster.kubeconfig, cluster.name)
+    net = Loopback({"kubernetes": cluster.builtin.app})
+    return LeanClient(transport=net, base_url="http://kubernetes", headers={"User-Agent": cluster.name}, timeout=None)
 
 
 async def _cancel(task: asyncio.Task[None]) -> None:

@@ -15,6 +15,7 @@ from hooks.component.sources.source import Source
 from hooks.http import AsyncClient
 from hooks.kube.objects import Objects
 from hooks.local.kubernetes import KubernetesApi
+from hooks.local.lean_client import LeanClient
 from hooks.meta.deadline import Deadline
 from hooks.meta.resources import Resource
 from tests.support.loopback import Loopback
@@ -31,7 +32,7 @@ class Cluster:
         self.clock = LoopClock()
         self.api = KubernetesApi(self.clock, seeded(1))
         self.net = Loopback({KUBE: self.api.app})
-        self.client = AsyncClient(transport=self.net, base_url=f"http://{KUBE}", timeout=30)
+        self.client = LeanClient(transport=self.net, base_url=f"http://{KUBE}", timeout=30)
         self.objects = Objects(self.client, self.clock, NAME)
         self.sources = Sources(self.objects, AsyncClient(transport=self.net), self.clock, lambda: True)
 

@@ -22,6 +22,7 @@ from hooks.aruba.sources import VaultPort
 from hooks.clock import seeded
 from hooks.http import AsyncClient
 from hooks.local.kubernetes import KubernetesApi
+from hooks.local.lean_client import LeanClient
 from hooks.local.metacontroller import Delivery, Metacontroller
 from hooks.manifests import composite_controllers
 from hooks.simulator import ADMIN, FAST, Simulator, Timings, token_path
@@ -59,8 +60,8 @@ class House:
         self.simulator.world.set_quirks(Quirks(unsafe_defaults=True))
         self.kubernetes = KubernetesApi(self.clock, seeded(seed))
         self.net = Loopback({CLOUD: self.simulator.app, BEHIND: self.simulator.app, KUBE: self.kubernetes.app})
-        self.kube = AsyncClient(transport=self.net, base_url=f"http://{KUBE}", timeout=30)
-        self.cloud = AsyncClient(transport=self.net, base_url=f"http://{BEHIND}", timeout=30)
+        self.kube = LeanClient(transport=self.net, base_url=f"http://{KUBE}", timeout=30)
+        self.cloud = LeanClient(transport=self.net, base_url=f"http://{BEHIND}", timeout=30)
         self.log = io.StringIO()
         self.environ = {
             "ARUBA_API_GATEWAY": f"http://{CLOUD}",
@@ -80,7 +81,7 @@ class House:
         telemetry = Telemetry(logger(self.log, settings.log_level, self.clock.now), Metrics("aruba"))
         operator = assemble(
             settings,
-            kube=AsyncClient(transport=self.net, base_url=f"http://{KUBE}"),
+            kube=LeanClient(transport=self.net, base_url=f"http://{KUBE}"),
             http=AsyncClient(transport=self.net),
             clock=self.clock,
             chance=seeded(self.seed),
@@ -93,8 +94,8 @@ class House:
     def new_metacontroller(self) -> Metacontroller:
         return Metacontroller(
             composite_controllers(operator_names(discover(), f"http://{HOOKS}")),
-            kube=AsyncClient(transport=self.net, base_url=f"http://{KUBE}", timeout=30),
-            hooks=AsyncClient(transport=self.net, timeout=None),
+            kube=LeanClient(transport=self.net, base_url=f"http://{KUBE}", timeout=30),
+            hooks=LeanClient(transport=self.net, timeout=None),
             clock=self.clock,
             delivery=self._delivery,
         )
@@ -191,7 +192,7 @@ class House:
 
     async def calls(self, since: int = 0, method: str = "", path: str = "") -> list[Object]:
         """Returns the calls to the cloud API, without token requests."""
-        rows = (await self.cloud.get(f"{ADMIN}/calls", params={"since": since})).json()
+        rows = (await self.cloud.get(f"{ADMIN}/calls?since={since}")).json()
         return [
             row
             for row in rows
@@ -202,8 +203,7 @@ class House:
         return [row for row in await self.calls(since) if row["method"] != "GET"]
 
     async def resources(self, kind: str = "", everything: bool = False) -> list[Object]:
-        params = {"all": "1"} if everything else {}
-        rows = (await self.cloud.get(f"{ADMIN}/state", params=params)).json()["resources"]
+        rows = (await self.cloud.get(f"{ADMIN}/state{'?all=1' if everything else ''}")).json()["resources"]
         return [row for row in rows if not kind or row["kind"] == kind]
 
     async def admin(self, method: str, path: str, body: Any = None) -> Any:

@@ -12,7 +12,7 @@ from collections.abc import Awaitable, Callable
 from typing import Any, NamedTuple
 from urllib.parse import parse_qs
 
-from hooks.http import AsyncClient
+from hooks.local.lean_client import LeanClient
 from tests.support.house import KUBE, House
 from tests.support.loopback import App
 
@@ -55,7 +55,7 @@ class FaultyKubernetes:
         self._app = house.kubernetes.app
         house.net.hosts[BEHIND_KUBE] = self._app
         house.net.hosts[host] = self
-        house.kube = AsyncClient(transport=house.net, base_url=f"http://{BEHIND_KUBE}", timeout=30)
+        house.kube = LeanClient(transport=house.net, base_url=f"http://{BEHIND_KUBE}", timeout=30)
         self.drop()
 
     async def __call__(self, scope: Scope, receive: Any, send: Any) -> None:

@@ -46,7 +46,7 @@ def fixture_set(name: str, stem: str = "shop", namespace: str = "default", tenan
 
     The data volume is named `<stem>-data`. The sample uses the boot volume's placeholder for it, so both would be one.
     """
-    sets = yaml.safe_load((SAMPLES / "fixture-sets.yaml").read_text())["fixtureSets"]
+    sets = yaml.load((SAMPLES / "fixture-sets.yaml").read_text(), yaml.CSafeLoader)["fixtureSets"]
     return [item for file in sets[name] for item in filled(file, stem, namespace, tenant)]
 
 
@@ -87,4 +87,4 @@ def filled(file: str, stem: str, namespace: str, tenant: str) -> list[Object]:
     }
     for place, value in places.items():
         text = text.replace(place, value)
-    return [item for item in yaml.safe_load_all(text) if item]
+    return [item for item in yaml.load_all(text, yaml.CSafeLoader) if item]

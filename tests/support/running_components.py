@@ -17,6 +17,7 @@ from hooks.component.operator import assemble
 from hooks.component.render.pool import Pool
 from hooks.component.settings import Settings
 from hooks.http import AsyncClient, Request
+from hooks.local.lean_client import LeanClient
 from hooks.local.metacontroller import Delivery, Metacontroller
 from hooks.manifests import composite_controllers
 from hooks.telemetry import Telemetry
@@ -48,7 +49,7 @@ class RunningCluster(Cluster):
         return Metacontroller(
             composite_controllers(operator_names(f"http://{HOOKS}")),
             kube=self._client(KUBE),
-            hooks=AsyncClient(transport=self.net, timeout=None),
+            hooks=LeanClient(transport=self.net, timeout=None),
             clock=self.clock,
             delivery=self._delivery,
         )
@@ -77,7 +78,7 @@ class RunningCluster(Cluster):
 
     def _client(self, host: str, *observers: Callable[[Request], Awaitable[None]]) -> AsyncClient:
         hooks = {"request": list(observers)}
-        return AsyncClient(transport=self.net, base_url=f"http://{host}", timeout=30, event_hooks=hooks)
+        return LeanClient(transport=self.net, base_url=f"http://{host}", timeout=30, event_hooks=hooks)
 
     async def _note(self, request: Request) -> None:
         self.requests.append((request.method, request.url.path))

@@ -7,7 +7,7 @@ from contextlib import AbstractAsyncContextManager
 from dataclasses import dataclass
 from typing import Any, TypeAlias
 
-from pydantic_core import to_json
+from pydantic_core import from_json, to_json
 
 from hooks.clock import Clock
 from hooks.http import AsyncClient, HTTPError, Response, Timeout
@@ -123,8 +123,8 @@ class Api:
             answer = await self._client.request(
                 method, path, content=None if body is None else to_json(body), headers=headers
             )
-            if answer.is_success:
-                decoded: Object = answer.json()
+            if 200 <= answer.status_code < 300:
+                decoded: Object = from_json(answer.content)
                 return decoded
         except (HTTPError, ValueError) as error:  # ValueError: the request or the response is not valid JSON
             raise ApiError(503, f"{method} {path}: {error!r}") from error

@@ -40,8 +40,8 @@ class Hook:
         self._count()
         try:
             async with asyncio.timeout(self._webhook.timeout):
-                answer = await self._client.post(
-                    self._webhook.url, content=to_json(body), headers=JSON, timeout=None, follow_redirects=True
+                answer = await self._client.request(
+                    "POST", self._webhook.url, content=to_json(body), headers=JSON, timeout=None, follow_redirects=True
                 )
         except TimeoutError:
             raise HookError(f"http error: no answer from {self._webhook.url} in {self._webhook.timeout:g} s") from None

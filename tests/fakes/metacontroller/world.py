@@ -11,7 +11,7 @@ from starlette.requests import Request
 from starlette.responses import JSONResponse, Response
 from starlette.routing import Route
 
-from hooks.http import AsyncClient
+from hooks.local.lean_client import LeanClient
 from hooks.local.metacontroller import Metacontroller
 from tests.fakes.metacontroller.kubernetes import FakeKubernetes
 from tests.support.loopback import Loopback
@@ -68,8 +68,8 @@ class World:
 
     @contextlib.asynccontextmanager
     async def running(self):
-        kube = AsyncClient(transport=self.net, base_url="http://kube")
-        hooks = AsyncClient(transport=self.net)
+        kube = LeanClient(transport=self.net, base_url="http://kube")
+        hooks = LeanClient(transport=self.net)
         self.engine = Metacontroller(self.controllers, kube=kube, hooks=hooks, clock=LoopClock(), **self.options)
         async with kube, hooks:
             task = asyncio.create_task(self.engine.run())

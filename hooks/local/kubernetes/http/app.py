@@ -2,7 +2,8 @@
 
 from __future__ import annotations
 
-from email.utils import format_datetime
+from email.utils import formatdate
+from functools import lru_cache
 
 from starlette.requests import ClientDisconnect, Request
 from starlette.responses import PlainTextResponse, Response
@@ -16,6 +17,11 @@ from hooks.local.kubernetes.objects import Object
 from hooks.local.kubernetes.registry.errors import ApiError, no_such_path
 
 _HEALTH = ("/healthz", "/livez", "/readyz")
+
+
+@lru_cache(1)
+def _date(second: int) -> bytes:
+    return formatdate(second, usegmt=True).encode()
 
 
 class App:
@@ -35,11 +41,11 @@ class App:
             response = replies.failure(error)
         except ClientDisconnect:
             return
-        response.headers["date"] = format_datetime(self._context.clock.now(), usegmt=True)
+        response.raw_headers.append((b"date", _date(int(self._context.clock.now().timestamp()))))
         await response(scope, receive, send)
 
     async def _answer(self, request: Request) -> Response:
-        path = request.url.path.rstrip("/")
+        path = request.scope["path"].rstrip("/")
         accepted = negotiate(request.headers.get("accept", ""))
         if request.method == "GET":
             information = self._api_information(path, accepted, request.headers.get("if-none-match", ""))

@@ -46,7 +46,7 @@ class Call:
         self._context = context
         self._life = context.life
         self._request = request
-        self._query = dict(request.query_params)
+        self._query = dict(request.query_params) if request.scope["query_string"] else {}
         self._address = address
         self._accepted = accepted
         self._raw = raw

@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 from dataclasses import dataclass
+from functools import lru_cache
 
 from hooks.local.kubernetes.registry.errors import ApiError
 
@@ -27,6 +28,7 @@ class Format:
         return f"{self.media};g={self.group};v={self.version};as={self.form}"
 
 
+@lru_cache(64)
 def negotiate(accept: str) -> Format:
     """Returns the first supported format. Raises ApiError 406 if there is none."""
     if not accept.strip():

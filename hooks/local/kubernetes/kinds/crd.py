@@ -8,7 +8,7 @@ from hooks.local.kubernetes.kinds.resources import Column, Resource
 from hooks.local.kubernetes.kinds.table import path_column
 from hooks.local.kubernetes.objects import Object, metadata
 from hooks.local.kubernetes.schema.faults import Fault, immutable, invalid_value, plain_fault
-from hooks.local.kubernetes.schema.schema import Schema
+from hooks.local.kubernetes.schema.schema import compiled
 
 GROUP = "apiextensions.k8s.io"
 TABLE = f"customresourcedefinitions.{GROUP}"
@@ -96,7 +96,7 @@ def _check_version(version: Object, where: str) -> Iterable[Fault]:
     if source.get("type") != "object":
         yield plain_fault(f"{where}.schema.openAPIV3Schema.type", "FieldValueInvalid", "must be object at the root")
     try:
-        Schema(source).validate({}, None)  # compiles its patterns too
+        compiled(source).validate({}, None)  # compiles its patterns too
         _columns(version)
     except ValueError as error:
         yield plain_fault(f"{where}.schema.openAPIV3Schema", "FieldValueInvalid", str(error))
@@ -150,7 +150,7 @@ def _resource(spec: Object, version: Object) -> Resource:
         kind=names["kind"],
         list_kind=names.get("listKind") or f"{names['kind']}List",
         namespaced=spec["scope"] == "Namespaced",
-        schema=Schema(version["schema"]["openAPIV3Schema"]),
+        schema=compiled(version["schema"]["openAPIV3Schema"]),
         short_names=tuple(names.get("shortNames") or ()),
         categories=tuple(names.get("categories") or ()),
         status=(version.get("subresources") or {}).get("status") is not None,

@@ -4,6 +4,7 @@ from __future__ import annotations
 
 import re
 from collections.abc import Callable, Iterable, Iterator
+from functools import lru_cache
 from typing import Any
 
 _TOKEN = re.compile(
@@ -18,6 +19,7 @@ _TOKEN = re.compile(
 Move = Callable[[Any], Iterable[Any]]
 
 
+@lru_cache(256)
 def compile_path(text: str) -> Callable[[Any], list[Any]]:
     """Returns a function that finds all values at the path. Raises ValueError for unsupported syntax."""
     moves = list(_moves(text.strip().removeprefix("{").removesuffix("}").removeprefix("$")))

@@ -7,7 +7,8 @@ index. The format is that of structured-merge-diff, package `fieldpath`.
 from __future__ import annotations
 
 import json
-from collections.abc import Iterable, Iterator
+from collections.abc import Iterator
+from functools import lru_cache
 from typing import Any
 
 from hooks.local.kubernetes.kinds.resources import Resource
@@ -75,7 +76,8 @@ def item_step(item: Any, schema: Object) -> Step:
     return f"{mark}:{json.dumps(identity(item, schema), sort_keys=True, separators=(',', ':'))}"
 
 
-def encode(paths: Iterable[FieldPath]) -> Object:
+@lru_cache(256)
+def encode(paths: frozenset[FieldPath]) -> Object:
     """Encodes paths as `fieldsV1`: nested maps, with `.` for a path that has other paths below it."""
     root: Object = {}
     for path in sorted(paths):

@@ -38,7 +38,7 @@ class Table:
         self.objects: dict[Key, Object] = {}
         self.history: deque[Change] = deque(maxlen=history)
         self.discarded = 0
-        self.feeds: set[Feed] = set()
+        self.feeds: list[Feed] = []
 
     def record(self, change: Change) -> None:
         if len(self.history) == self.history.maxlen:
@@ -59,7 +59,9 @@ class Store:
         self._closed = False
 
     def _table(self, name: str) -> Table:
-        return self._tables.setdefault(name, Table(self._history))
+        if name not in self._tables:
+            self._tables[name] = Table(self._history)
+        return self._tables[name]
 
     def get(self, table: str, key: Key) -> Object | None:
         return self._table(table).objects.get(key)
@@ -106,11 +108,12 @@ class Store:
                 feed.put_nowait(change)
         if self._closed:
             feed.put_nowait(None)
-        rows.feeds.add(feed)
+        rows.feeds.append(feed)
         return feed
 
     def unsubscribe(self, table: str, feed: Feed) -> None:
-        self._table(table).feeds.discard(feed)
+        rows = self._table(table)
+        rows.feeds = [other for other in rows.feeds if other is not feed]
 
     def feeds(self, table: str) -> int:
         """Returns the number of open watches."""

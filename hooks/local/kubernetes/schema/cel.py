@@ -8,12 +8,14 @@ from __future__ import annotations
 
 from collections.abc import Iterator
 from dataclasses import dataclass, field
-from functools import lru_cache
+from functools import cached_property, lru_cache
 from typing import Any
 
 import cel
+from cachetools import LRUCache
 
 from hooks.local.kubernetes.objects import Object
+from hooks.local.kubernetes.schema.celinputs import Input, fingerprint, inputs
 from hooks.local.kubernetes.schema.celvalues import FUNCTIONS, to_cel
 from hooks.local.kubernetes.schema.faults import Fault, invalid_value, shown
 from hooks.local.kubernetes.schema.validation import Path, dotted
@@ -52,6 +54,15 @@ class Node:
     properties: dict[str, Node] = field(default_factory=dict)
     items: Node | None = None
     values: Node | None = None
+
+    @cached_property
+    def read(self) -> list[Input]:
+        return inputs(rule.source["rule"] for rule in self.rules)
+
+    @cached_property
+    def passed(self) -> LRUCache[str, bool]:
+        """Whether all rules have passed, by the fingerprint of what they read."""
+        return LRUCache(1024)
 
     def __bool__(self) -> bool:
         return bool(self.rules or self.properties or self.items or self.values)
@@ -97,8 +108,10 @@ def check(node: Node, value: Any, old: Any, path: Path = ()) -> Iterator[tuple[P
     """Yields failed rules: the path, whether it is a transition rule, and the error."""
     if value is None:
         return
-    if node.rules:
-        yield from _check_here(node, value, old, path)
+    if node.rules and not node.passed.get(seen := fingerprint(node.read, value, old)):
+        failed = list(_check_here(node, value, old, path))
+        node.passed[seen] = not failed
+        yield from failed
     if isinstance(value, dict):
         before = old if isinstance(old, dict) else {}
         for name, item in value.items():

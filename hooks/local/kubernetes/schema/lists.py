@@ -26,8 +26,7 @@ def identity(item: Any, schema: Object) -> Any:
 def duplicates(schema: Object, value: Any, path: Path = ()) -> Iterator[Finding]:
     if isinstance(value, dict):
         for name, item in value.items():
-            inner = member(schema, name)
-            if inner:
+            if not isinstance(item, str) and (inner := member(schema, name)):
                 yield from duplicates(inner, item, (*path, name))
     elif isinstance(value, list):
         yield from _in_list(schema, value, path)

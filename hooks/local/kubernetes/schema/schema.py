@@ -6,10 +6,11 @@ under an older schema can still be changed and deleted.
 
 from __future__ import annotations
 
-from functools import cached_property
+from functools import cached_property, lru_cache
 from typing import Any
 
 from jsonschema_rs import Draft202012Validator
+from pydantic_core import from_json, to_json
 
 from hooks.local.kubernetes.objects import Object
 from hooks.local.kubernetes.schema import cel
@@ -58,6 +59,16 @@ class Schema:
             return [*faults, invalid_value("", None, _UNCHECKED)] if faults and self._rules else faults
         verdicts = cel.check(self._rules, new, old)
         return [fault for path, moves, fault in verdicts if moves or not _unchanged(path, new, old)]
+
+
+def compiled(source: Object) -> Schema:
+    """Compiles a schema once in a process: each write of a CRD needs it twice."""
+    return _compiled(to_json(source))
+
+
+@lru_cache(64)
+def _compiled(source: bytes) -> Schema:
+    return Schema(from_json(source))
 
 
 _ENVELOPE = ("apiVersion", "kind", "metadata")

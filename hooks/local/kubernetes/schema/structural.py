@@ -33,7 +33,7 @@ def _prune_map(value: Object, schema: Object, path: str, unknown: list[str]) -> 
         if inner is None:
             unknown.append(where)
         else:
-            kept[name] = prune(item, inner, where, unknown)
+            kept[name] = item if isinstance(item, str) else prune(item, inner, where, unknown)
     return kept
 
 
@@ -68,14 +68,19 @@ def fill(value: Any, schema: Object, applied: bool = False) -> Any:
         return [fill(item, schema["items"], applied) for item in value]
     if not isinstance(value, dict) or _STRUCTURE.isdisjoint(schema):
         return value
-    filled = {name: item for name, item in value.items() if not _yields(item, member(schema, name), applied)}
+    filled = {
+        name: item for name, item in value.items() if item is not None or not _yields(member(schema, name), applied)
+    }
     for name, inner in (schema.get("properties") or {}).items():
         if name not in filled and "default" in inner:
             filled[name] = deepcopy(inner["default"])
-    return {name: fill(item, member(schema, name) or {}, applied) for name, item in filled.items()}
+    return {
+        name: item if isinstance(item, str) else fill(item, member(schema, name) or {}, applied)
+        for name, item in filled.items()
+    }
 
 
-def _yields(item: Any, schema: Object | None, applied: bool) -> bool:
-    if item is not None or schema is None or schema.get("nullable"):
+def _yields(schema: Object | None, applied: bool) -> bool:
+    if schema is None or schema.get("nullable"):
         return False
     return "default" in schema or not applied

@@ -1,0 +1,32 @@
+"""A rule that has passed runs again when anything that it reads changes."""
+
+from __future__ import annotations
+
+from typing import Any
+
+import pytest
+
+from hooks.local.kubernetes.schema.cel import RULES, check, compile_rules
+
+
+@pytest.mark.parametrize(
+    ("rule", "good", "bad"),
+    [
+        ("self.a.b == 1", {"a": {"b": 1}}, {"a": {"b": 2}}),
+        ("!has(self.a.b)", {"a": {}}, {"a": {"b": 2}}),
+        ("!has(self.a.b)", {"a": {}}, {}),
+        ("size(self.a) == 1", {"a": [1]}, {"a": [1, 2]}),
+        ("self.a.size () == 1", {"a": {"b": 1}}, {"a": {"b": 1, "c": 2}}),
+        ("has(self.a[0].b)", {"a": [{"b": 1}]}, {"a": [{}]}),
+        ("self.a__dash__b == 1", {"a-b": 1}, {"a-b": 2}),
+        ("self['a'] == 1", {"a": 1}, {"a": 2}),
+    ],
+)
+def test_a_changed_input_is_checked_again(rule: str, good: Any, bad: Any) -> None:
+    node = compile_rules({"properties": {"a-b": {}}, RULES: [{"rule": rule}]})
+    assert [len(list(check(node, value, None))) for value in (good, bad, bad, good)] == [0, 1, 1, 0]
+
+
+def test_a_changed_old_value_is_checked_again() -> None:
+    node = compile_rules({RULES: [{"rule": "self.a == oldSelf.a"}]})
+    assert [len(list(check(node, {"a": 1}, old))) for old in (None, {"a": 1}, {"a": 2}, {})] == [0, 0, 1, 1]
