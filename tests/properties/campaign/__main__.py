@@ -1,44 +1,49 @@
-"""Runs long fault schedules: `make campaign SEEDS=100`, or one: `python -m tests.properties.campaign --seed 17`.
+"""Runs long fault schedules: `make campaign SEEDS=100 FIRST=5000`.
 
+To run one: `python -m tests.properties.campaign --seed 17`.
 `OPERATOR=component` or `--operator component` runs them for the Component operator.
-Prints one line per seed, then each failing seed with the command that repeats it. Exits with 1 if a seed failed.
+Prints each failing seed with the command that repeats it, the progress and a summary. Exits with 1 if a seed failed.
 """
 
 from __future__ import annotations
 
 import argparse
-import gc
 import os
 import sys
+import time
 from concurrent.futures import ProcessPoolExecutor
 from functools import partial
+from hashlib import sha256
 from multiprocessing import get_context
 
-from tests.properties.campaign.run import TRIALS, run
+from tests.properties.campaign.run import TRIALS, prepare, run
 
 
 def alone(operator: str, seed: int) -> int:
     """Runs one seed and prints everything that happened."""
+    prepare()
     result = run(operator, seed)
     print("\n".join([*result.story, *result.problems, str(result)]))
     return int(bool(result.problems))
 
 
 def many(operator: str, first: int, count: int, jobs: int) -> int:
-    """Runs seeds in parallel, and prints the results in the order of the seeds."""
-    failed: list[int] = []
-    # Helm's library, which reads the YAML, hangs in forked processes. `freeze` saves a fifth of the time: the garbage
-    # collector no longer visits all modules again and again.
-    with ProcessPoolExecutor(jobs, mp_context=get_context("spawn"), initializer=gc.freeze) as pool:
-        for result in pool.map(partial(run, operator), range(first, first + count)):
-            print(result, flush=True)
+    """Runs seeds in parallel. The digest of the summary covers the traces of all of them."""
+    again = f"{os.path.relpath(sys.executable)} -m tests.properties.campaign --operator {operator} --seed"
+    failed, traces, began = 0, sha256(), time.monotonic()
+    # Helm's library, which reads the YAML, hangs in forked processes.
+    with ProcessPoolExecutor(jobs, mp_context=get_context("spawn"), initializer=prepare) as pool:
+        for done, result in enumerate(pool.map(partial(run, operator), range(first, first + count)), 1):
+            traces.update(result.digest.encode())
             if result.problems:
-                failed.append(result.seed)
-    for seed in failed:
-        print(
-            f"again: {os.path.relpath(sys.executable)} -m tests.properties.campaign --operator {operator} --seed {seed}"
-        )
-    print(f"campaign: {count} seeds of the {operator} operator, {len(failed)} failed")
+                failed += 1
+                print(f"{result}\n  again: {again} {result.seed}", flush=True)
+            if done % max(100, count // 20) == 0 and done < count:
+                print(f"{done} of {count} seeds, {failed} failed, {time.monotonic() - began:.0f} s", flush=True)
+    print(
+        f"campaign: {count} seeds of the {operator} operator from {first}, {failed} failed, "
+        f"{time.monotonic() - began:.0f} s, {sum(os.times()[:4]):.0f} s of CPU, trace {traces.hexdigest()[:12]}"
+    )
     return int(bool(failed))
 
 

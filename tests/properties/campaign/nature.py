@@ -7,6 +7,7 @@ the operator's assumptions: a POST and a listing together are delayed by less th
 from __future__ import annotations
 
 import asyncio
+import re
 from collections.abc import Awaitable, Callable
 from typing import Any
 
@@ -16,7 +17,9 @@ from hooks.aruba.model.annotations import CREATED_ID
 from hooks.clock import Random
 from hooks.local.metacontroller.api import Resource
 from hooks.simulator import token_path
+from tests.properties.campaign.plan import Plan
 from tests.properties.campaign.replicas import Replicas
+from tests.properties.campaign.traffic import MOMENTS, Traffic, Write
 from tests.support.house import CLOUD, KUBE, House
 
 Object = dict[str, Any]
@@ -26,9 +29,12 @@ LONGEST_LAG = 20.0
 LAG_AFTER_REFUSAL = 15.0
 """Seconds that the operator waits for listings after a refusal that names no faulty field (protocol §5)."""
 HTML = "<html><body><h1>502 Bad Gateway</h1></body></html>"
-THIN = (None, "noUri", "noStatus", "noBody", "204")
+THIN = (None, None, None, "noUri", "noStatus", "noBody", "204")
 COPIED = ("ElasticIP", "KeyPair", "BlockStorage")
-BUSY_PLACES = ("", "projects", "vpcs", "subnets", "securityGroups", "blockStorages", "cloudServers", "keyPairs")
+OF_REQUESTS = ("slow_post", "lost_call", "bad_answer", "done_but_refused", "throttled", "lists_fail")
+COLLECTIONS = (
+    "(projects|resources|vpcs|subnets|securityGroups|securityRules|elasticIps|blockStorages|cloudServers|keyPairs)"
+)
 
 
 def other_account(app: App) -> App:
@@ -67,6 +73,9 @@ class Nature:
         replicas: Replicas,
         delivery: Lagging,
         chance: Random,
+        *,
+        plan: Plan,
+        traffic: Traffic,
         prey: frozenset[str],
         note: Callable[[str], None],
     ) -> None:
@@ -81,36 +90,32 @@ class Nature:
         self.untagged: set[str] = set()
         self._lag = 0.0
         """Seconds by which lists or reads are behind."""
-        self._kinds: list[tuple[int, Callable[[], Awaitable[None]]]] = [
-            (4, self._slow_post),
-            (4, self._lost_call),
-            (4, self._bad_answer),
-            (2, self._done_but_refused),
-            (2, self._throttled),
-            (2, self._revoked),
-            (1, self._token_endpoint_down),
-            (3, self._restart),
-            (2, self._second_replica),
-            (1, self._cloud_outage),
-            (1, self._kube_outage),
-            (2, self._removed_in_console),
-            (2, self._copied_in_console),
-            (1, self._tags_removed),
-            (1, self._moved_in_console),
-            (1, self._wrong_key),
-            (2, self._lists_fail),
-        ]
+        self._plan = plan
+        self._traffic = traffic
+        self._target: Write | None = None
+        """The write that the present disturbance is aimed at."""
 
     async def storm(self, seconds: float, count: int) -> None:
-        """Causes `count` disturbances at random times within this period."""
+        """Causes `count` disturbances in about this time: most at a write of the operator, the others at any time."""
         await self._set_quirks()
         self._delivery.longest = self._chance.choice((0.0, 0.5, 3.0))
-        weights, kinds = zip(*self._kinds, strict=True)
-        pauses = sorted(self._chance.uniform(0.0, seconds) for _ in range(count))
-        for before, at in zip([0.0, *pauses], pauses, strict=False):
-            await asyncio.sleep(at - before)
-            await self._chance.choices(kinds, weights)[0]()
-        await asyncio.sleep(seconds - (pauses[-1] if pauses else 0.0))
+        end = self._house.clock.monotonic() + seconds
+        for _ in range(count):
+            kind = self._chance.choice(self._plan.faults)
+            await self._aim(kind, self._chance.uniform(0.0, 2 * seconds / count))
+            await getattr(self, f"_{kind}")()
+        await asyncio.sleep(max(0.0, end - self._house.clock.monotonic()))
+
+    async def _aim(self, kind: str, pause: float) -> None:
+        """Often lets a write pass, or all disturbances would meet the first object."""
+        self._target = None
+        if self._chance.random() < 0.25:
+            await asyncio.sleep(pause)
+            return
+        moment = "sending" if kind in OF_REQUESTS else self._chance.choice(MOMENTS)
+        for _ in range(self._chance.choice((1, 1, 2))):
+            write = await self._traffic.next(moment, pause)
+        self._target = write if moment == "sending" else None
 
     async def calm(self) -> None:
         """Ends all faults and delays. What has already happened stays."""
@@ -123,9 +128,10 @@ class Nature:
         self._replicas.ensure()
 
     async def _set_quirks(self) -> None:
+        lags = "lag" in self._plan.extras
         quirks: Object = {
-            "listLag": self._chance.choice((0.0, 0.0, self._chance.uniform(0.0, LONGEST_LAG))),
-            "readLag": self._chance.choice((0.0, 0.0, 3.0)),
+            "listLag": self._chance.uniform(0.0, LONGEST_LAG) if lags and self._chance.random() < 0.8 else 0.0,
+            "readLag": self._chance.choice((0.0, 3.0)) if lags else 0.0,
             "thinCreate": self._chance.choice(THIN),
             "errorShape": self._chance.choice((None, 1, 2, 3, 4)),
             "uriCasing": self._chance.random() < 0.3,
@@ -143,9 +149,16 @@ class Nature:
         await self._house.faults(fault)
 
     def _place(self) -> str:
-        return self._chance.choice(BUSY_PLACES)
+        """Returns a pattern for the collection of the target, or for any."""
+        return (
+            re.findall(COLLECTIONS, self._target.path, re.IGNORECASE)[-1]
+            if self._target
+            else self._chance.choice(("", COLLECTIONS))
+        )
 
     def _method(self) -> str | None:
+        if self._target and self._chance.random() < 0.7:
+            return self._target.method
         return self._chance.choice(("POST", "GET", "DELETE", None))
 
     async def _slow_post(self) -> None:
@@ -206,7 +219,7 @@ class Nature:
 
     async def _lists_fail(self) -> None:
         """Only lists fail; single resources can still be read."""
-        await self._fault({"status": 503}, self._chance.randint(2, 12), "GET", f"/{self._place() or 'elasticIps'}$")
+        await self._fault({"status": 503}, self._chance.randint(2, 12), "GET", f"/{self._place() or COLLECTIONS}$")
 
     async def _copied_in_console(self) -> None:
         rows = [row for row in await self._house.resources() if row["kind"] in COPIED and row["id"] not in self.copies]

@@ -14,7 +14,9 @@ class Result:
     problems: list[str] = field(default_factory=list)
     story: list[str] = field(default_factory=list)
     figures: str = ""
+    digest: str = ""
+    """Of all requests. The same seed has the same digest in every process."""
 
     def __str__(self) -> str:
         outcome = "ok" if not self.problems else "FAILED " + " | ".join(text.splitlines()[0] for text in self.problems)
-        return f"seed {self.seed} {self.name}: {outcome} ({self.figures})"
+        return f"seed {self.seed} {self.name}: {outcome} ({self.figures}, trace {self.digest})"

@@ -3,18 +3,31 @@
 from __future__ import annotations
 
 import asyncio
+import gc
 import logging
+import traceback
+from pkgutil import resolve_name
 
-from tests.properties import component_campaign
 from tests.properties.campaign.result import Result
-from tests.properties.campaign.trial import trial
 from tests.support.time import virtual_loop
 
-TRIALS = {"aruba": trial, "component": component_campaign.trial}
+TRIALS = {"aruba": "tests.properties.campaign.trial:trial", "component": "tests.properties.component_campaign:trial"}
+"""By name, so that a process loads only one operator."""
+IN_CI = range(1, 1001)
+"""The seeds that `.ci/run` runs."""
+
+
+def prepare() -> None:
+    """Hides Metacontroller's messages about lost watches, and lets the garbage collector run less often."""
+    logging.getLogger("hooks.local").setLevel(logging.ERROR)
+    gc.set_threshold(50_000)
 
 
 def run(operator: str, seed: int) -> Result:
-    """Runs one trial on its own event loop, in virtual time. Hides Metacontroller's messages about lost watches."""
-    logging.getLogger("hooks.local").setLevel(logging.ERROR)
-    with asyncio.Runner(loop_factory=virtual_loop) as runner:
-        return runner.run(TRIALS[operator](seed))
+    """Runs one trial on its own event loop, in virtual time. An exception fails this seed, not the campaign."""
+    trial = resolve_name(TRIALS[operator])
+    try:
+        with asyncio.Runner(loop_factory=virtual_loop) as runner:
+            return runner.run(trial(seed))
+    except Exception as error:  # noqa: BLE001 - reported with its seed
+        return Result(seed, problems=[f"the trial raised {error!r:.200}\n{traceback.format_exc()}"])

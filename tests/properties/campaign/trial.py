@@ -13,8 +13,10 @@ from typing import Any
 from hooks.clock import Random, seeded
 from hooks.simulator import FAST
 from tests.properties.campaign.nature import Lagging, Nature
+from tests.properties.campaign.plan import Plan, plan_of
 from tests.properties.campaign.replicas import Replicas
 from tests.properties.campaign.result import Result
+from tests.properties.campaign.traffic import Traffic
 from tests.properties.campaign.user import USED, User
 from tests.support.checks import owner_tags, twins
 from tests.support.house import House, running_house
@@ -22,7 +24,6 @@ from tests.support.manifests import fixture_set
 from tests.support.second_cluster import restore_database, second_cluster
 
 Object = dict[str, Any]
-SETS = ("Test2", "Test12_00", "Test4", "Test5", "Test8", "Test9", "Test10")
 ENVIRON = {"ARUBA_LISTING_AGE": "30s"}
 """The operator soon notices resources that were removed in the console."""
 PATIENCE = 900.0
@@ -33,45 +34,53 @@ REPLIES = {200, 429, 503}
 """Allowed statuses of responses to Metacontroller. Only a replica that is being stopped returns 503."""
 
 
-async def trial(seed: int, sets: tuple[str, ...] = SETS) -> Result:
+async def trial(seed: int, plan: Plan | None = None) -> Result:
     """Runs a trial that depends only on the seed."""
-    chance, result = seeded(seed), Result(seed)
-    result.name = chance.choice(sets)
+    plan = plan or plan_of(seed)
+    result = Result(seed, plan.objects, story=[f"with {', '.join([*sorted(set(plan.faults)), *plan.extras])}"])
     delivery = Lagging(seeded(seed + 1))
     async with running_house(timings=FAST, seed=seed, environ=ENVIRON, delivery=delivery) as house:
-
-        def note(text: str) -> None:
-            result.story.append(f"{house.clock.monotonic():8.2f} {text}")
-
-        replicas = Replicas(house, seeded(seed + 2))
+        replicas, traffic = Replicas(house, seeded(seed + 2)), Traffic(house.net)
         try:
-            await _live(house, replicas, delivery, chance, result, note)
+            await _live(house, replicas, delivery, traffic, plan, result)
+            _hooks_were_well(house, replicas, result)
         finally:
             replicas.end()
         cloud, hooks = len(await house.calls()), sum(house.metacontroller.calls.values())
         result.figures = f"{house.clock.monotonic():.0f} s, {cloud} cloud calls, {hooks} hook calls"
+        result.digest = traffic.digest
     return result
 
 
 async def _live(
-    house: House, replicas: Replicas, delivery: Lagging, chance: Random, result: Result, note: Callable[[str], None]
+    house: House, replicas: Replicas, delivery: Lagging, traffic: Traffic, plan: Plan, result: Result
 ) -> None:
-    wanted = [_renewable(item) for item in fixture_set(result.name)]
+    def note(text: str) -> None:
+        result.story.append(f"{house.clock.monotonic():8.2f} {text}")
+
+    chance = seeded(result.seed)
+    wanted = [_renewable(item) for item in fixture_set(plan.objects)]
     leaves = _leaves(wanted)
-    nature = Nature(house, replicas, delivery, chance, leaves, note)
+    nature = Nature(house, replicas, delivery, chance, plan=plan, traffic=traffic, prey=leaves, note=note)
     user = User(house, wanted, leaves, chance, note)
     length = chance.choice((8.0, 20.0, 45.0, 90.0))
-    await _together(nature.storm(length, chance.randint(2, 14)), _busy(user, length, chance))
+    faults = nature.storm(length, chance.randint(2, 4 + len(wanted)))
+    await _together(faults, _busy(user, length, chance, traffic, plan))
     await nature.calm()
     copies = set(nature.copies)
     await _within(house, lambda: _whole(house, user, copies), result, "not all Active")
     _judge(result, await house.resources(everything=True), nature, copies)
-    if chance.random() < 0.2:
+    if result.problems:
+        _judge_writes(result, await house.writes(), copies)
+        return
+    if "second_cluster" in plan.extras:
         await _restored_elsewhere(house, note)
-    if "CloudServer" in leaves and chance.random() < 0.5:
+    if "CloudServer" in leaves and "deleted_in_use" in plan.extras:
         await _deleted_while_in_use(house, nature, user, result)
     length = chance.choice((6.0, 15.0, 40.0))
-    await _together(nature.storm(length, chance.randint(0, 8)), user.delete_all(chance.uniform(0.0, 3.0)))
+    await _together(
+        nature.storm(length, chance.randint(1, 3 + len(wanted) // 2)), user.delete_all(chance.uniform(0.0, 3.0))
+    )
     await nature.calm()
     copies |= nature.copies
     result.problems += [f"a copy was deleted: {one}" for one in await nature.missing_copies()]
@@ -79,7 +88,6 @@ async def _live(
     _judge(result, await house.resources(everything=True), nature, copies)
     result.problems += [f"left over {row['kind']} {row['id']}" for row in await house.resources()]
     _judge_writes(result, await house.writes(), copies)
-    _hooks_were_well(house, replicas, result)
 
 
 def _renewable(item: Object) -> Object:
@@ -97,9 +105,9 @@ def _leaves(wanted: list[Object]) -> frozenset[str]:
     return frozenset(kinds - inner)
 
 
-async def _busy(user: User, seconds: float, chance: Random) -> None:
+async def _busy(user: User, seconds: float, chance: Random, traffic: Traffic, plan: Plan) -> None:
     await user.apply_all(chance.choice((0.0, 1.0, 4.0)))
-    await user.meddle(seconds / 2, chance.randint(1, 6))
+    await user.meddle(seconds / 2, chance.randint(1, 6), traffic, plan.extras)
 
 
 async def _together(*work: Any) -> None:
@@ -117,8 +125,7 @@ async def _within(house: House, condition: Callable[[], Any], result: Result, ot
 
 async def _whole(house: House, user: User, copies: set[str]) -> bool:
     """Checks that every object is Active and has a resource: the operator may notice a removed one only later."""
-    rows = [row for row in await house.resources() if row["id"] not in copies]
-    return await user.complete() and len(rows) == len(user.wanted)
+    return await user.complete() and sum(row["id"] not in copies for row in await house.resources()) == len(user.wanted)
 
 
 async def _restored_elsewhere(house: House, note: Callable[[str], None]) -> None:

@@ -9,6 +9,7 @@ from typing import Any
 
 from hooks.clock import Random
 from hooks.http import HTTPError
+from tests.properties.campaign.traffic import MOMENTS, Traffic
 from tests.support.checks import condition, settled
 from tests.support.house import House
 from tests.support.manifests import name_of
@@ -33,25 +34,28 @@ class User:
         order = [*self.wanted]
         self._chance.shuffle(order)
         for item in order:
+            await asyncio.sleep(self._chance.uniform(0.01, longest_pause))
             await self._create(item)
-            await asyncio.sleep(self._chance.uniform(0.0, longest_pause))
 
-    async def meddle(self, seconds: float, count: int) -> None:
-        """Replaces random objects, or deletes them, permanently or for a while."""
+    async def meddle(self, seconds: float, count: int, traffic: Traffic, may: tuple[str, ...]) -> None:
+        """Replaces random objects, or deletes them for a while. Often does so at a write of the operator."""
         for _ in range(count):
-            await asyncio.sleep(self._chance.uniform(0.0, 2 * seconds / count))
+            pause, moment = self._chance.uniform(0.0, 2 * seconds / count), self._chance.choice(MOMENTS)
+            await (traffic.next(moment, pause) if self._chance.random() < 0.5 else asyncio.sleep(pause))
             item = self._chance.choice(self.wanted)
-            if item["kind"] in self._leaves and self._chance.random() < 0.5:
+            spare = item["kind"] in self._leaves or len(self.wanted) == 1
+            if "delete" in may and spare and self._chance.random() < 0.5:
                 await self._delete(item)
-            else:
+            elif "replace" in may:
                 await self._replace(item)
 
     async def complete(self) -> bool:
         """Checks that all wanted objects exist and are Active. Missing ones are applied again."""
         await self._answer()
         whole = True
+        found = {(item["kind"], name_of(item)): item for item in await self._house.objects()}
         for item in self.wanted:
-            live = await self._house.get(item["kind"], name_of(item))
+            live = found.get((item["kind"], name_of(item)))
             if live is None:
                 await self._create(item)
             whole = whole and live is not None and settled(live) and "deletionTimestamp" not in live["metadata"]
@@ -83,8 +87,8 @@ class User:
         if self._chance.random() < 0.3:
             order = [item for item in order if item["kind"] == "Project"]
         for item in order:
+            await asyncio.sleep(self._chance.uniform(0.01, longest_pause))
             await self._delete(item)
-            await asyncio.sleep(self._chance.uniform(0.0, longest_pause))
 
     async def _create(self, item: Object) -> None:
         self._note(f"apply {item['kind']} {name_of(item)}")

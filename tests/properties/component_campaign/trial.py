@@ -12,6 +12,7 @@ from hooks.component.model.names import OWNER_ID
 from hooks.component.model.resources import COMPONENT
 from tests.properties.campaign.nature import Lagging
 from tests.properties.campaign.result import Result
+from tests.properties.campaign.traffic import Traffic
 from tests.properties.component_campaign.manifests import SHARED, draw, is_purged, key_of, text
 from tests.properties.component_campaign.nature import Nature
 from tests.properties.component_campaign.observer import Observer
@@ -32,6 +33,7 @@ async def trial(seed: int) -> Result:
     def note(event: str) -> None:
         result.story.append(f"{cluster.clock.monotonic():8.2f} {event}")
 
+    traffic = Traffic(cluster.net)
     observer = Observer(cluster.api._store)
     nature = Nature(cluster, observer, delivery, chance, note)
     user = User(cluster, observer, chance, note, nature.pause)
@@ -44,6 +46,7 @@ async def trial(seed: int) -> Result:
     errors = [line for line in cluster.log.getvalue().splitlines() if json.loads(line)["level"] == "ERROR"]
     result.problems += [f"hooks logged {line[:2000]}" for line in errors[:3]]
     result.figures = f"{cluster.clock.monotonic():.0f} s, {cluster.api._store.version} writes"
+    result.digest = traffic.digest
     return result
 
 

@@ -1,0 +1,61 @@
+"""What a seed is about: which objects, and which kinds of faults.
+
+Most seeds have few objects and few kinds of faults (swarm testing). They are cheap, and their faults meet the same
+object again and again instead of hiding each other. Some seeds have a whole stack, or all kinds of faults.
+"""
+
+from __future__ import annotations
+
+from typing import NamedTuple
+
+from hooks.clock import seeded
+
+SETS = {
+    "Test1": 260,  # a Project
+    "Test_kp_00": 170,  # ... with a KeyPair
+    "Test_eip_00": 170,  # ... with an ElasticIP
+    "Test1_01": 170,  # ... with a BlockStorage
+    "Test2": 100,  # ... with a VPC
+    "Test12_00": 60,  # ... and a Subnet
+    "Test4": 25,  # ... or a SecurityGroup and a SecurityRule
+    "Test5": 10,  # ... or all three
+    "Test8": 5,  # every kind but the server
+    "Test9": 15,  # every kind
+    "Test10": 15,  # ... and a data volume
+}
+"""The fixture sets, each with its share of 1,000 seeds."""
+FAULTS = {
+    "slow_post": 4,
+    "lost_call": 4,
+    "bad_answer": 3,
+    "done_but_refused": 4,
+    "throttled": 2,
+    "revoked": 2,
+    "token_endpoint_down": 1,
+    "restart": 3,
+    "second_replica": 2,
+    "cloud_outage": 1,
+    "kube_outage": 2,
+    "removed_in_console": 2,
+    "copied_in_console": 2,
+    "tags_removed": 1,
+    "moved_in_console": 1,
+    "wrong_key": 2,
+    "lists_fail": 2,
+}
+"""The disturbances of `Nature`, with their weights."""
+EXTRAS = {"lag": 0.5, "replace": 0.5, "delete": 0.5, "second_cluster": 0.06, "deleted_in_use": 0.5}
+"""What else a seed may contain, with its probability: a cloud that shows changes late, and actions of the user."""
+
+
+class Plan(NamedTuple):
+    objects: str
+    faults: tuple[str, ...]
+    extras: tuple[str, ...]
+
+
+def plan_of(seed: int) -> Plan:
+    chance = seeded(seed + 2**32)
+    [objects] = chance.choices(list(SETS), list(SETS.values()))
+    faults = chance.choices(list(FAULTS), list(FAULTS.values()), k=chance.choice((1, 2, 2, 3, 3, 4, 6, 100)))
+    return Plan(objects, tuple(faults), tuple(name for name, share in EXTRAS.items() if chance.random() < share))

@@ -1,0 +1,139 @@
+"""Guards of the operator that the campaign must miss when they are gone: each entry replaces one function."""
+
+from __future__ import annotations
+
+import inspect
+import sys
+from collections.abc import Callable, Iterator
+from contextlib import ExitStack, contextmanager
+from datetime import timedelta
+from pkgutil import resolve_name
+from typing import Any, NamedTuple
+from unittest.mock import patch
+
+from hooks.aruba.engine.decide.step import Step
+from hooks.aruba.engine.observe.dependents import Dependents
+from hooks.aruba.engine.observe.resource_owner import Whose
+from hooks.aruba.model.annotations import CreateMark
+from tests.properties.campaign.plan import SETS, plan_of
+from tests.properties.campaign.run import IN_CI
+from tests.support.time import EPOCH
+
+
+class Planted(NamedTuple):
+    function: str
+    """`module:name`, below `hooks.aruba`."""
+    returns: Callable[..., Any]
+    """Receives the true result and the positional arguments, and returns the wrong result."""
+    finding: str
+    """A pattern for what the campaign must report. A mere crash is no finding."""
+    likely: str
+    """Words of the plans that are tried first. They only save time."""
+
+
+HARM = "twins|left over|not all gone"
+"""A resource exists twice, or has lost its object. In a project, it then also keeps the project from going."""
+PLANTED = {
+    "the fence records no attempt": Planted("model.annotations:mark_attempt", lambda *_: {}, HARM, "lost_call lag"),
+    "a create is repeated within its window": Planted(
+        "model.annotations:CreateAttempt.mark",
+        lambda mark, *_: CreateMark.EXPIRED if mark is CreateMark.RECENT else mark,
+        HARM,
+        "lost_call lag",
+    ),
+    "a lost mark is not restored": Planted(
+        "engine.decide.step:_mark_lost", lambda *_: False, "not all", "replace bad_answer"
+    ),
+    "a refusal counts before listings can disagree": Planted(
+        "model.annotations:listing_delay", lambda *_: timedelta(0), HARM, "done_but_refused lag"
+    ),
+    "a request without a response counts as not sent": Planted(
+        "cloud.errors:unanswered", lambda failure, *_: failure._replace(sent=False), HARM, "lost_call lag"
+    ),
+    "the error of a gateway counts as a refusal": Planted(
+        "cloud.errors:classify", lambda failure, *_: failure._replace(sent=False), HARM, "done_but_refused lag"
+    ),
+    "the client repeats any failed write": Planted(
+        "cloud.retry:not_connected", lambda *_: True, HARM, "done_but_refused"
+    ),
+    "a rejected token is kept": Planted("cloud.retry:unauthorized", lambda *_: False, "not all", "revoked"),
+    "nobody looks for the owner tag": Planted(
+        "engine.observe.resource:_from_tagged", lambda *_: None, HARM, "done_but_refused"
+    ),
+    "an old listing proves absence": Planted(
+        "engine.observe.freshness:fresh_since_by_tag", lambda since, *_: since and EPOCH, HARM, "done_but_refused"
+    ),
+    "a new resource that is not shown yet counts as gone": Planted(
+        "engine.decide.step:_absence_counts", lambda *_: True, HARM, "lag delete"
+    ),
+    "every 404 is believed": Planted("engine.observe.not_found:confirm_not_found", lambda *_: None, HARM, "wrong_key"),
+    "the account of a resource is forgotten": Planted(
+        "engine.observe.not_found:_recorded_account", lambda *_: "", HARM, "wrong_key Test1"
+    ),
+    "the owner tag alone proves ownership": Planted(
+        "engine.observe.resource_owner:whose",
+        lambda whose, ctx, live: Whose.OURS if ctx.owner_tag in live.tags else whose,
+        "a copy",
+        "copied_in_console removed_in_console",
+    ),
+    "a resource without tags is given up": Planted(
+        "engine.observe.resource_owner:_recorded",
+        lambda whose, _, live: whose if live.tags else Whose.OTHERS,
+        "not all|left over",
+        "tags_removed",
+    ),
+    "a restored cluster acts": Planted(
+        "engine.decide.step:apply_mode", lambda _, step, *__: step, "a restored copy", "second_cluster"
+    ),
+    "a deletion does not wait for a create in flight": Planted(
+        "engine.decide.step:_delete",
+        lambda step, s: Step.DONE if s.resource.name == "NOT_FOUND" else step,
+        HARM,
+        "delete lag done_but_refused",
+    ),
+    "children are not deleted": Planted(
+        "engine.observe.deletion_guard:find_dependents", lambda *_: Dependents(), "not all gone", "Test_kp_00"
+    ),
+    "users do not hold a deletion": Planted(
+        "engine.observe.deletion_guard:find_dependents",
+        lambda found, *_: found._replace(users=(), outside_users=()),
+        "taken from its server",
+        "deleted_in_use Test9",
+    ),
+    "a pass acts on a stale object": Planted(
+        "engine.act.dispatch:check_fresh", lambda *_: None, "without end|" + HARM, "replace"
+    ),
+}
+
+
+def seeds_for(fault: Planted) -> list[int]:
+    """Returns all seeds of the CI: first those with the likely words, few other faults and few objects."""
+
+    def rank(seed: int) -> tuple[int, bool, int]:
+        plan = plan_of(seed)
+        missing = set(fault.likely.split()) - {plan.objects, *plan.faults, *plan.extras}
+        return len(missing), SETS[plan.objects] < 100, len(set(plan.faults))
+
+    return sorted(IN_CI, key=rank)
+
+
+@contextmanager
+def planted(fault: Planted) -> Iterator[None]:
+    """Replaces the function in all modules that have imported it. Raises an error if it no longer exists."""
+    resolve_name("hooks.aruba.operator")  # a module that is imported later would keep the replacement
+    real = resolve_name(f"hooks.aruba.{fault.function}")
+
+    def wrong(*given: Any, **named: Any) -> Any:
+        return fault.returns(real(*given, **named), *given)
+
+    async def wrong_later(*given: Any, **named: Any) -> Any:
+        return fault.returns(await real(*given, **named), *given)
+
+    places = [module for name, module in sys.modules.items() if name.startswith("hooks.")]
+    places.append(resolve_name(f"{real.__module__}:{real.__qualname__.rpartition('.')[0]}"))  # the class of a method
+    replacement = wrong_later if inspect.iscoroutinefunction(real) else wrong
+    with ExitStack() as stack:
+        for place in places:
+            if vars(place).get(real.__name__) is real:
+                stack.enter_context(patch.object(place, real.__name__, replacement))
+        yield

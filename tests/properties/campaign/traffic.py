@@ -1,0 +1,66 @@
+"""Watches the requests of a trial: sums them up in a digest, and lets faults wait for the operator's next write."""
+
+from __future__ import annotations
+
+import asyncio
+from hashlib import sha256
+from typing import NamedTuple
+
+from hooks.http import Request, Response
+from hooks.simulator import token_path
+from tests.support.house import CLOUD
+from tests.support.loopback import Loopback
+
+MOMENTS = ("sending", "answering", "marking")
+HELD = 0.002
+"""Seconds that a request or its response waits, so that what was aimed at it comes first."""
+
+
+class Write(NamedTuple):
+    method: str
+    path: str
+
+
+class Traffic:
+    def __init__(self, net: Loopback) -> None:
+        self._trace = sha256()
+        self._waiting: dict[str, list[asyncio.Future[Write]]] = {}
+        self._pass_on = net.handle_async_request
+        net.handle_async_request = self._handle  # type: ignore[method-assign]  # all clients share this transport
+
+    @property
+    def digest(self) -> str:
+        """Changes with the time, the order, the content and the status of any request."""
+        return self._trace.hexdigest()[:12]
+
+    async def next(self, moment: str, within: float) -> Write | None:
+        """Waits for a moment, and returns None if it does not come.
+
+        `sending`: a write is about to reach the cloud. `answering`: its response is on the way back.
+        `marking`: a patch is about to reach an object, such as the fence of a create.
+        """
+        came: asyncio.Future[Write] = asyncio.get_running_loop().create_future()
+        self._waiting.setdefault(moment, []).append(came)
+        try:
+            return await asyncio.wait_for(came, within)
+        except TimeoutError:
+            return None
+
+    async def _handle(self, request: Request) -> Response:
+        method, url = request.method, request.url
+        self._trace.update(f"{asyncio.get_running_loop().time()} {method} {url}".encode() + await request.aread())
+        writes = method != "GET" and url.host == CLOUD and url.path != token_path()
+        if writes or (method == "PATCH" and "/events/" not in url.path):
+            await self._announce("sending" if writes else "marking", request)
+        response = await self._pass_on(request)
+        self._trace.update(b"%d" % response.status_code)
+        if writes:
+            await self._announce("answering", request)
+        return response
+
+    async def _announce(self, moment: str, request: Request) -> None:
+        waiting = [one for one in self._waiting.pop(moment, ()) if not one.done()]
+        for one in waiting:
+            one.set_result(Write(request.method, request.url.path))
+        if waiting:
+            await asyncio.sleep(HELD)
