@@ -2,6 +2,7 @@
 PYTHON ?= python3
 VENV ?= .venv
 SEEDS ?= 20
+FIRST ?= 1
 OPERATOR ?= aruba
 TENANTS ?=
 IMAGE ?= $(if $(filter component,$(OPERATOR)),component-operator,aruba-cloud-operator)
@@ -57,8 +58,8 @@ compare-charts: $(VENV)/.test ## render charts here and with helm template: make
 bench: $(VENV)/.test ## figures, one NAME VALUE UNIT a line
 	@$(RUN) -m tests.bench
 
-campaign: $(VENV)/.test ## long fault schedules: make campaign SEEDS=100 OPERATOR=component
-	@$(RUN) -m tests.properties.campaign --operator $(OPERATOR) --seeds $(SEEDS)
+campaign: $(VENV)/.test ## fault schedules on all cores: make campaign SEEDS=1000 [FIRST=5000] [OPERATOR=component]
+	@$(RUN) -m tests.properties.campaign --operator $(OPERATOR) --seeds $(SEEDS) --first $(FIRST)
 
 fmt: $(VENV)/.test ## format, and fix what can be fixed safely
 	$(BIN)/ruff check --fix --quiet || true

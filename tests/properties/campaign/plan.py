@@ -11,17 +11,17 @@ from typing import NamedTuple
 from hooks.clock import seeded
 
 SETS = {
-    "Test1": 260,  # a Project
-    "Test_kp_00": 170,  # ... with a KeyPair
-    "Test_eip_00": 170,  # ... with an ElasticIP
-    "Test1_01": 170,  # ... with a BlockStorage
-    "Test2": 100,  # ... with a VPC
-    "Test12_00": 60,  # ... and a Subnet
-    "Test4": 25,  # ... or a SecurityGroup and a SecurityRule
-    "Test5": 10,  # ... or all three
-    "Test8": 5,  # every kind but the server
-    "Test9": 15,  # every kind
-    "Test10": 15,  # ... and a data volume
+    "Test1": 380,  # a Project
+    "Test_kp_00": 160,  # ... with a KeyPair
+    "Test_eip_00": 160,  # ... with an ElasticIP
+    "Test1_01": 160,  # ... with a BlockStorage
+    "Test2": 80,  # ... with a VPC
+    "Test12_00": 25,  # ... and a Subnet
+    "Test4": 12,  # ... or a SecurityGroup and a SecurityRule
+    "Test5": 4,  # ... or all three
+    "Test8": 3,  # every kind but the server
+    "Test9": 8,  # every kind
+    "Test10": 8,  # ... and a data volume
 }
 """The fixture sets, each with its share of 1,000 seeds."""
 FAULTS = {

@@ -112,7 +112,7 @@ def seeds_for(fault: Planted) -> list[int]:
     def rank(seed: int) -> tuple[int, bool, int]:
         plan = plan_of(seed)
         missing = set(fault.likely.split()) - {plan.objects, *plan.faults, *plan.extras}
-        return len(missing), SETS[plan.objects] < 100, len(set(plan.faults))
+        return len(missing), SETS[plan.objects] < 50, len(set(plan.faults))
 
     return sorted(IN_CI, key=rank)
 

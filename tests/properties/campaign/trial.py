@@ -63,7 +63,7 @@ async def _live(
     leaves = _leaves(wanted)
     nature = Nature(house, replicas, delivery, chance, plan=plan, traffic=traffic, prey=leaves, note=note)
     user = User(house, wanted, leaves, chance, note)
-    length = chance.choice((8.0, 20.0, 45.0, 90.0))
+    length = chance.choice((8.0, 8.0, 20.0, 20.0, 45.0, 90.0))
     faults = nature.storm(length, chance.randint(2, 4 + len(wanted)))
     await _together(faults, _busy(user, length, chance, traffic, plan))
     await nature.calm()
@@ -118,7 +118,7 @@ async def _together(*work: Any) -> None:
 
 async def _within(house: House, condition: Callable[[], Any], result: Result, otherwise: str) -> None:
     try:
-        await house.until(condition, within=PATIENCE, every=1.0)
+        await house.until(condition, within=PATIENCE, every=2.0)
     except AssertionError as late:
         result.problems.append(f"{otherwise}\n{late}")
 
