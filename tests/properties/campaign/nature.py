@@ -32,6 +32,8 @@ HTML = "<html><body><h1>502 Bad Gateway</h1></body></html>"
 THIN = (None, None, None, "noUri", "noStatus", "noBody", "204")
 COPIED = ("ElasticIP", "KeyPair", "BlockStorage")
 OF_REQUESTS = ("slow_post", "lost_call", "bad_answer", "done_but_refused", "throttled", "lists_fail")
+OF_RESOURCES = ("removed_in_console", "copied_in_console", "tags_removed", "moved_in_console")
+"""These need a resource, and at a write it often does not exist yet."""
 COLLECTIONS = (
     "(projects|resources|vpcs|subnets|securityGroups|securityRules|elasticIps|blockStorages|cloudServers|keyPairs)"
 )
@@ -109,7 +111,7 @@ class Nature:
     async def _aim(self, kind: str, pause: float) -> None:
         """Often lets a write pass, or all disturbances would meet the first object."""
         self._target = None
-        if self._chance.random() < 0.25:
+        if self._chance.random() < (0.75 if kind in OF_RESOURCES else 0.25):
             await asyncio.sleep(pause)
             return
         moment = "sending" if kind in OF_REQUESTS else self._chance.choice(MOMENTS)
@@ -229,13 +231,17 @@ class Nature:
             made = await self._house.admin("POST", "resources", {**copy, "tags": row["tags"]})
             self._note(f"{row['kind']} {row['id']} copied in the console as {made['id']}")
             self.copies.add(made["id"])
+            if row["kind"] in self._prey and self._chance.random() < 0.4:
+                self._note("the original removed in the console")
+                await self._house.admin("DELETE", f"resources/{row['id']}")
 
     async def _tags_removed(self) -> None:
         """Only of resources that an object has recorded: the tags are the only way to find the others.
 
         Key pairs cannot change, so the operator could not put their tags back.
         """
-        known = {item["metadata"].get("annotations", {}).get(CREATED_ID) for item in await self._house.objects()}
+        records = (item["metadata"].get("annotations", {}).get(CREATED_ID, "") for item in await self._house.objects())
+        known = {record.partition(" ")[0] for record in records}
         rows = [row for row in await self._house.resources() if row["id"] in known - self.copies]
         rows = [row for row in rows if row["kind"] != "KeyPair"]
         if rows:

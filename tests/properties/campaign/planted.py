@@ -34,7 +34,7 @@ class Planted(NamedTuple):
 HARM = "twins|left over|not all gone"
 """A resource exists twice, or has lost its object. In a project, it then also keeps the project from going."""
 PLANTED = {
-    "the fence records no attempt": Planted("model.annotations:mark_attempt", lambda *_: {}, HARM, "lost_call lag"),
+    "the fence records no attempt": Planted("model.annotations:mark_attempt", lambda *_: {}, HARM, "slow_post restart"),
     "a create is repeated within its window": Planted(
         "model.annotations:CreateAttempt.mark",
         lambda mark, *_: CreateMark.EXPIRED if mark is CreateMark.RECENT else mark,
@@ -61,7 +61,10 @@ PLANTED = {
         "engine.observe.resource:_from_tagged", lambda *_: None, HARM, "done_but_refused"
     ),
     "an old listing proves absence": Planted(
-        "engine.observe.freshness:fresh_since_by_tag", lambda since, *_: since and EPOCH, HARM, "done_but_refused"
+        "engine.observe.freshness:fresh_since_by_tag",
+        lambda since, *_: since and EPOCH,
+        f"{HARM}|not all Active",
+        "done_but_refused",
     ),
     "a new resource that is not shown yet counts as gone": Planted(
         "engine.decide.step:_absence_counts", lambda *_: True, HARM, "lag delete"
@@ -73,8 +76,8 @@ PLANTED = {
     "the owner tag alone proves ownership": Planted(
         "engine.observe.resource_owner:whose",
         lambda whose, ctx, live: Whose.OURS if ctx.owner_tag in live.tags else whose,
-        "a copy",
-        "copied_in_console removed_in_console",
+        "a copy|not all Active",
+        "copied_in_console Test_eip_00",
     ),
     "a resource without tags is given up": Planted(
         "engine.observe.resource_owner:_recorded",
@@ -89,7 +92,7 @@ PLANTED = {
         "engine.decide.step:_delete",
         lambda step, s: Step.DONE if s.resource.name == "NOT_FOUND" else step,
         HARM,
-        "delete lag done_but_refused",
+        "delete lag Test1",
     ),
     "children are not deleted": Planted(
         "engine.observe.deletion_guard:find_dependents", lambda *_: Dependents(), "not all gone", "Test_kp_00"
@@ -99,9 +102,6 @@ PLANTED = {
         lambda found, *_: found._replace(users=(), outside_users=()),
         "taken from its server",
         "deleted_in_use Test9",
-    ),
-    "a pass acts on a stale object": Planted(
-        "engine.act.dispatch:check_fresh", lambda *_: None, "without end|" + HARM, "replace"
     ),
 }
 

@@ -10,8 +10,9 @@ import json
 from collections.abc import Callable
 from typing import Any
 
+from hooks.aruba.model.annotations import owner_tag
 from hooks.clock import Random, seeded
-from hooks.simulator import FAST
+from hooks.simulator import FAST, token_path
 from tests.properties.campaign.nature import Lagging, Nature
 from tests.properties.campaign.plan import Plan, plan_of
 from tests.properties.campaign.replicas import Replicas
@@ -19,7 +20,7 @@ from tests.properties.campaign.result import Result
 from tests.properties.campaign.traffic import Traffic
 from tests.properties.campaign.user import USED, User
 from tests.support.checks import owner_tags, twins
-from tests.support.house import House, running_house
+from tests.support.house import CLOUD, House, running_house
 from tests.support.manifests import fixture_set
 from tests.support.second_cluster import restore_database, second_cluster
 
@@ -28,8 +29,6 @@ ENVIRON = {"ARUBA_LISTING_AGE": "30s"}
 """The operator soon notices resources that were removed in the console."""
 PATIENCE = 900.0
 """Seconds without faults after which all objects must be correct. It is more than the timeout of a phase."""
-SECOND_KEY = "second-cluster"
-"""Another API key of the same account, so that the cloud's records show who sent a request."""
 REPLIES = {200, 429, 503}
 """Allowed statuses of responses to Metacontroller. Only a replica that is being stopped returns 503."""
 
@@ -68,13 +67,14 @@ async def _live(
     await _together(faults, _busy(user, length, chance, traffic, plan))
     await nature.calm()
     copies = set(nature.copies)
+    result.problems += await _abandoned(house, copies)
     await _within(house, lambda: _whole(house, user, copies), result, "not all Active")
     _judge(result, await house.resources(everything=True), nature, copies)
     if result.problems:
         _judge_writes(result, await house.writes(), copies)
         return
     if "second_cluster" in plan.extras:
-        await _restored_elsewhere(house, note)
+        await _restored_elsewhere(house, result, note)
     if "CloudServer" in leaves and "deleted_in_use" in plan.extras:
         await _deleted_while_in_use(house, nature, user, result)
     length = chance.choice((6.0, 15.0, 40.0))
@@ -123,16 +123,29 @@ async def _within(house: House, condition: Callable[[], Any], result: Result, ot
         result.problems.append(f"{otherwise}\n{late}")
 
 
+async def _abandoned(house: House, copies: set[str]) -> list[str]:
+    """Finds resources whose object is gone. Later, the user would let a new object adopt them."""
+    rows = [row for row in await house.resources() if row["id"] not in copies]
+    tags = {owner_tag(item["metadata"]["uid"]) for item in await house.objects()}
+    return [f"left over {row['kind']} {row['id']}" for row in rows if owner_tags(row) - tags]
+
+
 async def _whole(house: House, user: User, copies: set[str]) -> bool:
     """Checks that every object is Active and has a resource: the operator may notice a removed one only later."""
     return await user.complete() and sum(row["id"] not in copies for row in await house.resources()) == len(user.wanted)
 
 
-async def _restored_elsewhere(house: House, note: Callable[[str], None]) -> None:
+async def _restored_elsewhere(house: House, result: Result, note: Callable[[str], None]) -> None:
     """Restores the database in a second cluster and deletes everything there. It must not reach the cloud."""
     note("the database is restored in a second cluster")
-    await house.admin("POST", "tokens", {"clients": {SECOND_KEY: "secret"}})
-    async with second_cluster(house, ARUBA_CLIENT_ID=SECOND_KEY, ARUBA_CLIENT_SECRET="secret") as second:
+
+    async def cloud(scope: Any, receive: Any, send: Any) -> None:
+        if scope["method"] != "GET" and scope["path"] != token_path():
+            result.problems.append(f"a restored copy of the cluster sent {scope['method']} {scope['path']}")
+        await house.simulator.app(scope, receive, send)
+
+    async with second_cluster(house) as second:
+        second.net.hosts[CLOUD] = cloud
         await restore_database(house, second)
         await asyncio.sleep(5)
         for item in await second.objects():
@@ -144,7 +157,8 @@ async def _deleted_while_in_use(house: House, nature: Nature, user: User, result
     """Deletes the objects that the server uses during a period with faults. Their resources must stay."""
     used = {row["id"] for row in await house.resources() if row["kind"] in USED}
     await _together(nature.storm(30.0, 4), user.delete_used())
-    taken = used - {row["id"] for row in await house.resources()}
+    asked = {call["path"].rpartition("/")[2] for call in await house.calls(method="DELETE")}
+    taken = (used & asked) | (used - {row["id"] for row in await house.resources()})
     result.problems += [f"taken from its server: {one}" for one in sorted(taken)]
 
 
@@ -152,8 +166,6 @@ def _judge_writes(result: Result, writes: list[Object], copies: set[str]) -> Non
     """Adds the requests that no operator may send. The user never edits a spec, so nothing may be detached."""
     for call in writes:
         request, body = f"{call['method']} {call['path']}", call["requestBody"] or {}
-        if call["clientId"] == SECOND_KEY:
-            result.problems.append(f"a restored copy of the cluster sent {request}")
         if copies & set(call["path"].split("/")):
             result.problems.append(f"a copy in the console got {request}")
         if any(value for name, value in body.items() if name.endswith(("ToDetach", "ToDisassociate"))):
