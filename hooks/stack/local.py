@@ -1,6 +1,6 @@
 """Local mode of any operator: a small Kubernetes API, a small Metacontroller and the same webhooks as in production.
 
-All of them run in one process on loopback sockets. Local mode is for trying and testing, not for production.
+All of them run in one process and listen on loopback. Local mode is for trying and testing, not for production.
 """
 
 from __future__ import annotations

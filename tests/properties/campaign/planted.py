@@ -1,4 +1,4 @@
-"""Guards of the operator that the campaign must miss when they are gone: each entry replaces one function."""
+"""Faults that the campaign must find. Each takes one guard out of the operator, by replacing a function."""
 
 from __future__ import annotations
 
@@ -12,7 +12,7 @@ from typing import Any, NamedTuple
 from unittest.mock import patch
 
 from hooks.aruba.engine.decide.step import Step
-from hooks.aruba.engine.observe.dependents import Dependents
+from hooks.aruba.engine.observe.dependents import Dependents, DependentState
 from hooks.aruba.engine.observe.resource_owner import Whose
 from hooks.aruba.model.annotations import CreateMark
 from tests.properties.campaign.plan import SETS, plan_of
@@ -98,8 +98,8 @@ PLANTED = {
         "engine.observe.deletion_guard:find_dependents", lambda *_: Dependents(), "not all gone", "Test_kp_00"
     ),
     "users do not hold a deletion": Planted(
-        "engine.observe.deletion_guard:find_dependents",
-        lambda found, *_: found._replace(users=(), outside_users=()),
+        "engine.decide.step:classify",
+        lambda s, *_: s._replace(dependents=DependentState.NONE) if s.dependents is DependentState.IN_USE else s,
         "taken from its server",
         "deleted_in_use Test9",
     ),
