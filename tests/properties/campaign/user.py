@@ -70,6 +70,8 @@ class User:
         for item in await self._house.objects():
             if condition(item, "Ready").get("reason") in ("Ambiguous", "AlreadyExists"):
                 [resource, *_] = re.findall(r"\b[0-9a-f]{24}\b", item["status"]["message"])
+                if resource not in {row["id"] for row in await self._house.resources()}:
+                    continue  # deleted since the operator's listing: it must notice that by itself
                 self._note(f"{item['kind']} {name_of(item)} gets {resource}")
                 answer = {"arubacloud.com/resource-id": resource, "arubacloud.com/delete-policy": "delete"}
                 await self._house.patch(item["kind"], name_of(item), {"metadata": {"annotations": answer}})
