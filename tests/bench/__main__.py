@@ -1,35 +1,60 @@
-"""`make bench`: prints one figure per line as `NAME VALUE UNIT`, and `bench: done` at the end.
+"""`make bench`: prints one figure per line as `NAME VALUE UNIT`, with its limit if it has one, then `bench: done`.
 
-Most figures are measured in virtual time, so they do not depend on this machine. Only the micro figures and those of
-the Component operator use real time; compare their ratios within one run.
+docs/explanation/performance.md describes the scenarios. Those in real time need an idle machine.
 """
 
 from __future__ import annotations
 
 import asyncio
+import gc
 import sys
+from argparse import ArgumentParser
 
 import uvloop
 
-from tests.bench.component import large_component
 from tests.bench.figures import Figure
-from tests.bench.life import whole_life
-from tests.bench.rendering import rendering
-from tests.bench.rest import at_rest
+from tests.bench.scenarios import SCENARIOS, Scenario
+from tests.e2e.installed import BINARY, DEFINITIONS
 from tests.support.time import virtual_loop
 
 
-async def figures() -> list[Figure]:
-    return [*await whole_life(), *await at_rest()]
+def chosen(only: str) -> list[tuple[str, int]]:
+    """Returns name and size of each run for a text such as `life:20,idle`. Size 0 is for scenarios without sizes."""
+    runs = []
+    for word in only.replace(",", " ").split() or [name for name, one in SCENARIOS.items() if one.default]:
+        name, _, size = word.partition(":")
+        if name not in SCENARIOS:
+            sys.exit(f"bench: ONLY names the unknown scenario {name}: use {', '.join(SCENARIOS)}")
+        sizes = SCENARIOS[name].sizes
+        if size and not (sizes and size.isdecimal() and int(size)):
+            sys.exit(f"bench: ONLY has the invalid size {word}: write {name}{f':{sizes[0]}' if sizes else ''}")
+        runs += [(name, one) for one in ((int(size),) if size else sizes or (0,))]
+    return runs
+
+
+def measure(scenario: Scenario, size: int, real: bool) -> list[Figure]:
+    gc.collect()  # otherwise this scenario pays for the garbage of the last one
+    with asyncio.Runner(loop_factory=virtual_loop if scenario.virtual_time else uvloop.new_event_loop) as runner:
+        return runner.run(scenario.measure(*([size] if size else []), **({"real": True} if real else {})))
 
 
 def main() -> int:
-    with asyncio.Runner(loop_factory=virtual_loop) as runner:
-        for figure in runner.run(figures()):
-            print(figure)
-    with asyncio.Runner(loop_factory=uvloop.new_event_loop) as runner:
-        for figure in (*runner.run(large_component()), *runner.run(rendering())):
-            print(figure)
+    parser = ArgumentParser(prog="python -m tests.bench")
+    parser.add_argument("--only", default="", help=f"NAME or NAME:SIZE, with commas between: {', '.join(SCENARIOS)}")
+    args = parser.parse_args()
+    if bool(BINARY) != bool(DEFINITIONS):
+        sys.exit("bench: only one of METACONTROLLER and METACONTROLLER_CRDS is set: set both or none")
+    missed = []
+    for name, size in chosen(args.only):
+        real = bool(BINARY) and SCENARIOS[name].either_plane
+        series = f"real_{name}" if real else name
+        figures = measure(SCENARIOS[name], size, real)
+        for figure in figures:
+            prefix = f"{series}_{size}_" if size else ""
+            print(f"{prefix}{figure}", flush=True)
+            missed += [prefix + figure.name] if figure.missed else []
+    if missed:
+        print(f"bench: limits missed: {', '.join(missed)}")
     print("bench: done")
     return 0
 

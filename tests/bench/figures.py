@@ -12,14 +12,26 @@ ACTIONS = "attachDetachDataVolumes"
 
 
 class Figure(NamedTuple):
-    """Printed as `NAME VALUE UNIT`."""
+    """Printed as `NAME VALUE UNIT`. `limit` is the highest acceptable value."""
 
     name: str
     value: float
     unit: str
+    limit: float | None = None
+
+    @property
+    def missed(self) -> bool:
+        return self.limit is not None and self.value > self.limit
 
     def __str__(self) -> str:
-        return f"{self.name} {self.value:.4g} {self.unit}"
+        limit = "" if self.limit is None else f" (limit {self.limit:g}{', MISSED' if self.missed else ''})"
+        return f"{self.name} {self.value:{'.4g' if self.value < 1000 else '.0f'}} {self.unit}{limit}"
+
+
+def limited(figures: list[Figure], **limits: float) -> list[Figure]:
+    """Returns the figures with these limits, by name."""
+    assert limits.keys() <= {figure.name for figure in figures}, f"a limit has no figure: {limits}"
+    return [figure._replace(limit=limits.get(figure.name, figure.limit)) for figure in figures]
 
 
 def collection(path: str) -> str:

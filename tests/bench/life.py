@@ -7,7 +7,7 @@ from collections.abc import Iterator
 
 from hooks.clock import seeded
 from hooks.simulator import REALISTIC
-from tests.bench.figures import Figure, collection, purposes
+from tests.bench.figures import Figure, collection, limited, purposes
 from tests.support import shortest_time
 from tests.support.apply_and_delete import apply_all, delete_all
 from tests.support.checks import refused, twins
@@ -15,6 +15,7 @@ from tests.support.house import running_house
 from tests.support.manifests import fixture_set
 
 SEED = 1
+LIMITS = {"apply_to_active_ratio": 1.1, "delete_to_gone_ratio": 1.1, "cloud_calls": 80, "cloud_calls_refused": 0}
 
 
 async def whole_life() -> list[Figure]:
@@ -40,7 +41,7 @@ async def whole_life() -> list[Figure]:
     figures += _counted("hook_calls", by_hook)
     figures += _counted("cloud_calls_by_method", Counter(call["method"] for call in calls))
     figures += _counted("cloud_calls_by_collection", Counter(collection(call["path"]) for call in calls))
-    return [*figures, *_counted("cloud_calls_for", purposes(calls, before + 1))]
+    return [*limited(figures, **LIMITS), *_counted("cloud_calls_for", purposes(calls, before + 1))]
 
 
 def _counted(name: str, counts: Counter[str]) -> Iterator[Figure]:

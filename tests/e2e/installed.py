@@ -53,6 +53,16 @@ async def install_operator(kube: AsyncClient, names: OperatorNames, crds: list[O
         await _served_now(kube, f"/apis/{names.group}/{names.version}/{item['spec']['names']['plural']}")
 
 
+async def install_controllers(kube: AsyncClient, controllers: list[Object]) -> None:
+    """Installs the CRDs of a real Metacontroller, and these CompositeControllers."""
+    theirs = _definitions()
+    for item in theirs:
+        await apply(kube, PATHS[item["kind"]], item)
+    await _established(kube, [item["metadata"]["name"] for item in theirs])
+    for item in controllers:
+        await apply(kube, PATHS["CompositeController"], item)
+
+
 @asynccontextmanager
 async def metacontroller(cluster: Cluster, controllers: list[Object], folder: Path) -> AsyncIterator[None]:
     """Runs Metacontroller for these CompositeControllers. `folder` gets the log of a real one."""
@@ -109,13 +119,8 @@ async def _small(cluster: Cluster, controllers: list[Object], account: Path) -> 
 
 @asynccontextmanager
 async def _real(cluster: Cluster, controllers: list[Object], account: Path, folder: Path) -> AsyncIterator[None]:
-    theirs = _definitions()
     async with cluster.client() as kube:
-        for item in theirs:
-            await apply(kube, PATHS[item["kind"]], item)
-        await _established(kube, [item["metadata"]["name"] for item in theirs])
-        for item in controllers:
-            await apply(kube, PATHS["CompositeController"], item)
+        await install_controllers(kube, controllers)
     with (folder / "metacontroller.log").open("ab") as log:
         process = await asyncio.create_subprocess_exec(
             BINARY, f"--kubeconfig={account}", *FLAGS, stdout=log, stderr=log

@@ -1,0 +1,129 @@
+"""The two control planes of the benchmark: the fakes in this process, and a real one with a real Metacontroller."""
+
+from __future__ import annotations
+
+import asyncio
+import re
+from collections.abc import AsyncIterator, Awaitable, Callable
+from contextlib import AsyncExitStack, asynccontextmanager
+from pathlib import Path
+from typing import Self
+
+from hooks.aruba.kinds import discover
+from hooks.aruba.manifests import crds
+from hooks.aruba.names import ACCOUNT, NAMESPACE, operator_names
+from hooks.clock import SystemClock, seeded
+from hooks.http import AsyncClient
+from hooks.local.kubernetes import KubernetesApi, kubeconfig
+from hooks.local.metacontroller import Metacontroller
+from hooks.manifests import composite_controllers
+from hooks.manifests.controllers import SecretKey, Trust
+from hooks.stack.local import served
+from tests.bench.caller import HOST, TOKEN, Caller
+from tests.bench.figures import Figure
+from tests.bench.process import Process, running
+from tests.e2e.controlplane.cluster import Cluster, apply, free_ports
+from tests.e2e.house import install
+from tests.e2e.installed import BINARY, MC_ACCOUNT, MC_NAMESPACE, PATHS, install_controllers
+from tests.support.loopback import Loopback
+
+Report = Callable[[], Awaitable[list[Figure]]]
+"""Returns the figures of Metacontroller since its start."""
+WORKERS = 20
+FLAGS = ("--zap-log-level=4", "--discovery-interval=20s", "--client-go-qps=100", "--client-go-burst=200")
+"""With `WORKERS`, the flags of docs/how-to/install.md."""
+FAILED_CALL = re.compile("http error:|unsupported status code:|can't read response body|webhookResponse")
+SECRET = SecretKey(NAMESPACE, "aruba-hook-token", "token")
+
+
+class SmallPlane:
+    """`kube` is an administrator's client, and `kubeconfig` is for the webhooks."""
+
+    def __init__(self, kube: AsyncClient, config: Path) -> None:
+        self.kube, self.kubeconfig = kube, config
+
+    @classmethod
+    async def start(cls, opened: AsyncExitStack, folder: Path) -> Self:
+        api, config = KubernetesApi(SystemClock(), seeded(1)), folder / "kubeconfig"
+        config.write_text(kubeconfig(await served(opened, api.app)))
+        opened.push_async_callback(api.aclose)
+        direct = AsyncClient(base_url="http://kubernetes", transport=Loopback({"kubernetes": api.app}), timeout=None)
+        kube = await opened.enter_async_context(direct)
+        for item in crds(discover()):
+            await apply(kube, PATHS[item["kind"]], item)
+        return cls(kube, config)
+
+    @asynccontextmanager
+    async def metacontroller(self, port: int) -> AsyncIterator[Report]:
+        """Runs Metacontroller for the webhooks at this port."""
+        controllers, caller = composite_controllers(operator_names(discover())), Caller(port)
+
+        async def report() -> list[Figure]:
+            return [Figure("failed_calls", caller.failed, "calls", 0)]
+
+        async with AsyncClient(transport=caller) as hooks, asyncio.TaskGroup() as group:
+            engine = Metacontroller(controllers, kube=self.kube, hooks=hooks, clock=SystemClock(), workers=WORKERS)
+            task = group.create_task(engine.run())
+            await engine.started()
+            yield report
+            task.cancel()
+
+
+class RealPlane:
+    """Like `SmallPlane`, with etcd, the API server and the binary that METACONTROLLER names."""
+
+    def __init__(self, kube: AsyncClient, config: Path, cluster: Cluster) -> None:
+        self.kube, self.kubeconfig, self._cluster = kube, config, cluster
+
+    @classmethod
+    async def start(cls, opened: AsyncExitStack, folder: Path) -> Self:
+        cluster = Cluster(folder)
+        opened.callback(cluster.stop)
+        await asyncio.to_thread(cluster.start)
+        kube = await opened.enter_async_context(cluster.client())
+        await install(kube)
+        await _share_token(kube)
+        return cls(kube, await cluster.account(NAMESPACE, ACCOUNT), cluster)
+
+    @asynccontextmanager
+    async def metacontroller(self, port: int) -> AsyncIterator[Report]:
+        names = operator_names(discover(), f"http://{HOST}:{port}")
+        await install_controllers(self.kube, composite_controllers(names, trust=Trust(bearer=SECRET)))
+        account, (metrics,) = await self._cluster.account(MC_NAMESPACE, MC_ACCOUNT), free_ports(1)
+        ports = (f"--metrics-address={HOST}:{metrics}", "--health-probe-bind-address=0")
+        command = [BINARY, f"--kubeconfig={account}", f"--workers={WORKERS}", *FLAGS, *ports]
+        async with running(command, self._cluster.folder / "metacontroller.log", metrics) as process:
+            await process.ready("Waiting for CompositeController caches to sync", len(names.plurals))
+            await asyncio.sleep(1)  # it does not log when its caches are filled
+            began = process.cpu()
+            yield lambda: _report(process, began)
+
+
+async def _share_token(kube: AsyncClient) -> None:
+    """Stores the token for the webhooks. To read it, Metacontroller gets all rights, as its own chart grants them."""
+    secret = {"metadata": {"name": SECRET.name}, "stringData": {SECRET.key: TOKEN}}
+    binding = {
+        "metadata": {"name": MC_ACCOUNT},
+        "roleRef": {"kind": "ClusterRole", "name": "cluster-admin"},
+        "subjects": [{"kind": "ServiceAccount", "name": MC_ACCOUNT, "namespace": MC_NAMESPACE}],
+    }
+    (await kube.post(f"/api/v1/namespaces/{NAMESPACE}/secrets", json=secret)).raise_for_status()
+    (await kube.post(PATHS["ClusterRoleBinding"], json=binding)).raise_for_status()
+
+
+async def _report(process: Process, began: float) -> list[Figure]:
+    cpu, metrics = process.cpu() - began, await process.metrics()
+    customize = "metacontroller_customize_request_duration_histogram_seconds"
+    calls = metrics.total(f"{customize}_count")
+    assert calls, f"this Metacontroller has no metric {customize}"
+    with process.log.open() as log:
+        errors = [line for line in log if "failed to sync" in line]
+    failed = sum(bool(FAILED_CALL.search(line)) for line in errors)
+    return [
+        Figure("failed_calls", failed, "calls", 0),
+        Figure("customize_beyond_1s", calls - metrics.total(f"{customize}_bucket", le="1 1.0"), "calls", 0),
+        Figure("metacontroller_other_errors", len(errors) - failed, "lines"),
+        Figure("metacontroller_requests", metrics.total("rest_client_requests_total"), "calls"),
+        Figure("metacontroller_cpu", cpu, "seconds"),
+        Figure("metacontroller_memory", process.peak_memory(), "MB"),
+    ]

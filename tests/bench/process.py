@@ -1,0 +1,78 @@
+"""A child process whose CPU time and memory are measured. It reads /proc, so it needs Linux."""
+
+from __future__ import annotations
+
+import asyncio
+import os
+import subprocess
+from collections.abc import AsyncIterator
+from contextlib import asynccontextmanager
+from pathlib import Path
+from typing import NamedTuple
+
+from prometheus_client.parser import text_string_to_metric_families
+from prometheus_client.samples import Sample
+
+from tests.bench.caller import Caller
+from tests.e2e.controlplane.children import die_with_us
+from tests.e2e.waiting import until
+
+
+class Metrics(list[Sample]):
+    def total(self, name: str, **labels: str) -> float:
+        """Adds up the samples with these labels. A label can list several values, separated by spaces."""
+        named = (sample for sample in self if sample.name == name)
+        return sum(one.value for one in named if all(one.labels[key] in text.split() for key, text in labels.items()))
+
+
+class Process(NamedTuple):
+    child: subprocess.Popen[bytes]
+    log: Path
+    metrics_port: int
+
+    def cpu(self) -> float:
+        """Returns the CPU seconds of all threads since the start."""
+        fields = Path(f"/proc/{self.child.pid}/stat").read_text().rpartition(")")[2].split()
+        return (int(fields[11]) + int(fields[12])) / os.sysconf("SC_CLK_TCK")
+
+    def peak_memory(self) -> float:
+        """Returns the largest resident size since the start, in millions of bytes."""
+        status = Path(f"/proc/{self.child.pid}/status").read_text()
+        return int(status.partition("VmHWM:")[2].split()[0]) * 1024 / 1e6
+
+    async def metrics(self) -> Metrics:
+        async with Caller(self.metrics_port) as caller:
+            page = (await caller.send("GET", "/metrics")).body.decode()
+        return Metrics(sample for family in text_string_to_metric_families(page) for sample in family.samples)
+
+    async def ready(self, line: str, times: int = 1) -> None:
+        """Waits until the log contains `line` often enough and the metrics are served."""
+
+        async def answers() -> bool:
+            assert self.child.poll() is None, self.log.read_text()[-2000:]
+            try:
+                return self.log.read_text().count(line) >= times and bool(await self.metrics())
+            except OSError:
+                return False
+
+        await until(answers, lambda: self.log.read_text()[-2000:])
+
+
+@asynccontextmanager
+async def running(command: list[str], log: Path, metrics_port: int) -> AsyncIterator[Process]:
+    child = _start(command, log)
+    try:
+        yield Process(child, log, metrics_port)
+    finally:
+        child.terminate()
+        await asyncio.to_thread(child.wait)
+
+
+def _start(command: list[str], log: Path) -> subprocess.Popen[bytes]:
+    with log.open("wb") as file:
+        return subprocess.Popen(
+            command,
+            stdout=file,
+            stderr=file,
+            preexec_fn=die_with_us,  # noqa: PLW1509 - it makes one system call and takes no lock
+        )

@@ -1,0 +1,140 @@
+"""What the scenarios in real time share: the simulated cloud, a control plane, and the webhooks as a real process."""
+
+from __future__ import annotations
+
+import sys
+import time
+from collections.abc import AsyncIterator
+from contextlib import AsyncExitStack, asynccontextmanager
+from pathlib import Path
+from tempfile import TemporaryDirectory
+from typing import NamedTuple
+
+from starlette.responses import Response
+from starlette.types import Receive, Scope, Send
+
+from hooks.clock import SystemClock
+from hooks.local.metacontroller.rate import TokenBucket
+from hooks.simulator import FAST, Simulator
+from hooks.stack.local import served
+from tests.bench.caller import TOKEN, probing_customize
+from tests.bench.figures import Figure
+from tests.bench.objects import Objects
+from tests.bench.planes import RealPlane, SmallPlane
+from tests.bench.process import Process, running
+from tests.e2e.controlplane.cluster import free_ports
+
+CALLS = "aruba_hook_duration_seconds_count"
+KUBERNETES = "aruba_kubernetes_request_duration_seconds_count"
+
+
+class Cloud:
+    """The simulator at fast timings. It counts calls, and answers 429 to those beyond `limit`."""
+
+    def __init__(self) -> None:
+        self.simulator = Simulator(SystemClock(), timings=FAST)
+        self.limit: TokenBucket | None = None
+        self.calls = self.throttled = 0
+
+    async def __call__(self, scope: Scope, receive: Receive, send: Send) -> None:
+        self.calls += 1
+        if self.limit is None or self.limit.allow(time.monotonic()):
+            await self.simulator.app(scope, receive, send)
+        else:
+            self.throttled += 1
+            await Response(status_code=429, headers={"Retry-After": "1"})(scope, receive, send)
+
+
+class Work(NamedTuple):
+    """What the webhooks have done so far. `bench_cpu` is that of this process, with the fakes."""
+
+    cpu: float
+    bench_cpu: float
+    cloud_calls: float
+    passes: float
+    busy: float
+    reads: float
+    writes: float
+
+    def since(self, before: Work) -> Work:
+        return Work(*(now - then for now, then in zip(self, before, strict=True)))
+
+
+class Hooks(NamedTuple):
+    process: Process
+    port: int
+    cloud: Cloud
+
+    async def work(self) -> Work:
+        cpu, metrics = self.process.cpu(), await self.process.metrics()
+        passes = metrics.total(CALLS, hook="sync finalize")
+        busy = metrics.total(CALLS, hook="sync finalize", outcome="busy limited overlap")
+        reads = metrics.total(KUBERNETES, verb="GET")
+        return Work(cpu, time.process_time(), self.cloud.calls, passes, busy, reads, metrics.total(KUBERNETES) - reads)
+
+    @asynccontextmanager
+    async def measured(self, objects: int) -> AsyncIterator[list[Figure]]:
+        """Yields a list, and adds the cost of the block to it afterwards."""
+        figures, before = [], await self.work()
+        async with probing_customize(self.port) as seconds:
+            yield figures
+        work = (await self.work()).since(before)
+        figures += [
+            Figure("objects", objects, "objects"),
+            Figure("hooks_cpu", work.cpu, "seconds"),
+            Figure("hooks_memory", self.process.peak_memory(), "MB"),
+            Figure("kubernetes_reads", work.reads / objects, "per-object"),
+            Figure("kubernetes_writes", work.writes / objects, "per-object"),
+            Figure("passes", work.passes / objects, "per-object"),
+            Figure("passes_with_429", 100 * work.busy / work.passes, "percent"),
+            Figure("cloud_calls", work.cloud_calls, "calls"),
+            Figure("slowest_customize", max(seconds), "seconds", 1),
+            Figure("bench_cpu", work.bench_cpu, "seconds"),
+        ]
+
+
+class Rig(NamedTuple):
+    folder: Path
+    cloud: Cloud
+    plane: SmallPlane | RealPlane
+    objects: Objects
+
+    @asynccontextmanager
+    async def hooks(self) -> AsyncIterator[Hooks]:
+        """Starts `serve` as the chart does for one replica."""
+        port, metrics = free_ports(2)
+        command = [sys.executable, "-m", "hooks", "serve", f"--port={port}", f"--metrics-port={metrics}"]
+        command += [f"--{name}-dir={self.folder / name}" for name in ("config", "secret")]
+        command += [f"--kubeconfig={self.plane.kubeconfig}"]
+        async with running(command, self.folder / "hooks.log", metrics) as process:
+            await process.ready("serving")
+            yield Hooks(process, port, self.cloud)
+
+    def resources(self) -> int:
+        """Returns the number of resources that exist in the cloud."""
+        world = self.cloud.simulator.world
+        world.settle()
+        return sum(resource.alive for resource in world.store)
+
+
+@asynccontextmanager
+async def running_rig(real: bool = False) -> AsyncIterator[Rig]:
+    """Starts an empty cloud and an empty control plane."""
+    async with AsyncExitStack() as opened:
+        folder, cloud = Path(opened.enter_context(TemporaryDirectory(prefix="bench-"))), Cloud()
+        _mount(folder, await served(opened, cloud))
+        plane = await (RealPlane if real else SmallPlane).start(opened, folder)
+        yield Rig(folder, cloud, plane, Objects(plane.kube))
+
+
+def _mount(folder: Path, cloud: str) -> None:
+    files = {
+        "config/api-gateway": cloud,
+        "config/keycloak-url": f"{cloud}/auth",
+        "secret/client-id": "aruba-local",
+        "secret/client-secret": "aruba-local-secret",
+        "secret/hook-token": TOKEN,
+    }
+    for name, text in files.items():
+        (folder / name).parent.mkdir(exist_ok=True)
+        (folder / name).write_text(text)

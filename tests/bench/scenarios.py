@@ -1,0 +1,33 @@
+"""The table of scenarios. To add one, write an `async` function that returns figures, and add a row."""
+
+from __future__ import annotations
+
+from collections.abc import Callable, Coroutine
+from typing import Any, NamedTuple
+
+from tests.bench.component import large_component
+from tests.bench.figures import Figure
+from tests.bench.life import whole_life
+from tests.bench.rendering import rendering
+from tests.bench.rest import at_rest
+from tests.bench.stacks import stacks
+
+
+class Scenario(NamedTuple):
+    measure: Callable[..., Coroutine[Any, Any, list[Figure]]]
+    sizes: tuple[int, ...] = ()
+    """`measure` is called once with each size; without sizes, once without an argument."""
+    virtual_time: bool = False
+    either_plane: bool = False
+    """`measure` accepts `real=True`."""
+    default: bool = True
+    """Otherwise it runs only when it is named."""
+
+
+SCENARIOS = {
+    "realistic": Scenario(whole_life, virtual_time=True),
+    "idle": Scenario(at_rest, virtual_time=True),
+    "life": Scenario(stacks, (1, 5, 20), either_plane=True),
+    "component": Scenario(large_component),
+    "rendering": Scenario(rendering),
+}

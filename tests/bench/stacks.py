@@ -1,0 +1,34 @@
+"""The life of several stacks at once, in real time. A stack is the set Test10: a server and all that it needs."""
+
+from __future__ import annotations
+
+import time
+
+from tests.bench.figures import Figure, limited
+from tests.bench.objects import for_each
+from tests.bench.rig import running_rig
+from tests.support.manifests import fixture_set
+
+LIMITS = {1: {"to_active": 5, "to_gone": 4}, 20: {"to_active": 20, "to_gone": 20, "hooks_cpu": 10}}
+
+
+async def stacks(count: int, real: bool = False) -> list[Figure]:
+    items = [item for number in range(count) for item in fixture_set("Test10", f"shop-{number}")]
+    async with (
+        running_rig(real) as rig,
+        rig.hooks() as hooks,
+        rig.plane.metacontroller(hooks.port) as report,
+        rig.objects.watching(),
+    ):
+        async with hooks.measured(len(items)) as figures:
+            began = time.monotonic()
+            await for_each(items, rig.objects.create)
+            await rig.objects.until_active(items)
+            active = time.monotonic()
+            assert rig.resources() == len(items), f"{rig.resources()} resources for {len(items)} objects"
+            await for_each(items, rig.objects.delete)
+            await rig.objects.until_gone(items)
+            figures.append(Figure("to_active", active - began, "seconds"))
+            figures.append(Figure("to_gone", time.monotonic() - active, "seconds"))
+        assert not rig.resources(), f"{rig.resources()} resources are left in the cloud"
+        return limited([*figures, *await report()], kubernetes_reads=10, passes=20, **LIMITS.get(count, {}))
