@@ -6,10 +6,12 @@ from collections.abc import Callable, Coroutine
 from typing import Any, NamedTuple
 
 from tests.bench.component import large_component
+from tests.bench.deletion import delete_all, delete_project
 from tests.bench.figures import Figure
 from tests.bench.life import whole_life
 from tests.bench.rendering import rendering
 from tests.bench.rest import at_rest
+from tests.bench.restart import restart
 from tests.bench.stacks import stacks
 
 
@@ -28,6 +30,9 @@ SCENARIOS = {
     "realistic": Scenario(whole_life, virtual_time=True),
     "idle": Scenario(at_rest, virtual_time=True),
     "life": Scenario(stacks, (1, 5, 20), either_plane=True),
+    "rest": Scenario(restart, (100, 1_000, 10_000)),
+    "delete_all": Scenario(delete_all, (2_000,), either_plane=True, default=False),
+    "delete_project": Scenario(delete_project, (5_000,), either_plane=True, default=False),
     "component": Scenario(large_component),
     "rendering": Scenario(rendering),
 }

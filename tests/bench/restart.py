@@ -1,0 +1,95 @@
+"""Many objects at rest, and webhooks that have just started. The benchmark itself makes Metacontroller's calls."""
+
+from __future__ import annotations
+
+import asyncio
+import gc
+import json
+import time
+from math import ceil
+from typing import NamedTuple
+from uuid import UUID
+
+from hooks.aruba.model.phases import API_VERSION
+from hooks.aruba.settings import Settings
+from hooks.local.metacontroller.rate import TokenBucket
+from tests.bench.caller import Caller
+from tests.bench.families import PROJECTS, copied, founded, members, missing
+from tests.bench.figures import Figure, Object, limited
+from tests.bench.objects import for_each
+from tests.bench.planes import WORKERS
+from tests.bench.rig import Rig, running_rig
+from tests.support.manifests import name_of
+
+LIMITS = {10_000: {"hooks_memory": 100, "cpu_per_pass": 1, "first_wave_cloud_calls": 111}}
+FEWEST_PASSES = 2_000
+"""Small waves are repeated, because the kernel reports CPU time in steps of 10 ms."""
+BURST = 20
+"""The cloud accepts the default `rate-limit`, and this many calls at once. The real one documents no limit."""
+ATTEMPTS = 30
+
+
+class Call(NamedTuple):
+    path: str
+    body: bytes
+    status: Object
+
+
+async def restart(size: int) -> list[Figure]:
+    async with running_rig() as rig:
+        calls = await _calls(rig, size)
+        gc.collect()
+        rig.cloud.limit = TokenBucket(1 / Settings().rate_limit, BURST)
+        async with rig.hooks() as hooks, Caller(hooks.port) as caller:
+            start, empty = await hooks.work(), hooks.process.peak_memory()
+            first_seconds = await _wave(caller, calls)
+            between = await hooks.work()
+            seconds = sum([await _wave(caller, calls) for _ in range(ceil(FEWEST_PASSES / len(calls)))])
+            first, later = between.since(start), (await hooks.work()).since(between)
+            figures = [
+                Figure("objects", len(calls), "objects"),
+                Figure("first_wave", first_seconds, "seconds"),
+                Figure("first_wave_cpu", first.cpu, "seconds"),
+                Figure("first_wave_cloud_calls", first.cloud_calls, "calls"),
+                Figure("first_wave_kubernetes_calls", first.reads + first.writes, "calls"),
+                Figure("cloud_429", rig.cloud.throttled, "calls", 0),
+                Figure("cpu_per_pass", 1000 * later.cpu / later.passes, "ms"),
+                Figure("pass_rate", later.passes / seconds, "per-second", 990 if size in LIMITS else None, True),
+                Figure("hooks_memory_at_start", empty, "MB"),
+                Figure("hooks_memory", hooks.process.peak_memory(), "MB"),
+            ]
+    return limited(figures, **LIMITS.get(size, {}))
+
+
+async def _calls(rig: Rig, size: int) -> list[Call]:
+    """Returns one call for each object. The copies are not in the cluster, because a pass at rest does not look."""
+    families = await founded(rig, PROJECTS)
+    projects = {name_of(family.project): family.project for family in families}
+    namespace = (await rig.plane.kube.get("/api/v1/namespaces/default")).json()
+
+    def call(item: Object) -> Call:
+        related = {"Namespace.v1": {"default": namespace}}
+        if owner := item["spec"].get("projectReference"):
+            related[f"Project.{API_VERSION}"] = {f"default/{owner['name']}": projects[owner["name"]]}
+            related[f"CloudServer.{API_VERSION}"] = {}
+        body = {"controller": {}, "parent": item, "children": {}, "related": related, "finalizing": False}
+        return Call(f"/v2/{item['kind'].lower()}s/sync", json.dumps(body).encode(), item["status"])
+
+    copies = (copied(rig, *wanted, str(UUID(int=number))) for number, wanted in enumerate(missing(families, size)))
+    return [*map(call, members(families)), *map(call, copies)]
+
+
+async def _wave(caller: Caller, calls: list[Call]) -> float:
+    """Makes each call, checks that its object stays as it is, and returns the seconds for all."""
+
+    async def make(call: Call) -> None:
+        for _ in range(ATTEMPTS):
+            answer = await caller.send("POST", call.path, call.body)
+            if answer.status != 429:
+                break
+            await asyncio.sleep(int(answer.headers["retry-after"]))
+        assert json.loads(answer.body).get("status") == call.status, f"not at rest: {call.status} got {answer}"
+
+    began = time.monotonic()
+    await for_each(calls, make, WORKERS)
+    return time.monotonic() - began
