@@ -3,9 +3,9 @@
 from __future__ import annotations
 
 from collections.abc import Callable
+from functools import cache
 from typing import NamedTuple
 
-from hooks.aruba.credentials import vault as hvac_vault
 from hooks.aruba.credentials.access import Access
 from hooks.aruba.credentials.credential import Credential, Credentials
 from hooks.aruba.credentials.direct import Direct
@@ -27,7 +27,9 @@ class VaultPort(NamedTuple):
 class Sources:
     """Chooses the source at each call, so that a changed setting applies without a restart."""
 
-    def __init__(self, current: Callable[[], Settings], direct: Credentials, tenants: Credentials) -> None:
+    def __init__(
+        self, current: Callable[[], Settings], direct: Credentials, tenants: Callable[[], Credentials]
+    ) -> None:
         self._current = current
         self._direct = direct
         self._tenants = tenants
@@ -39,7 +41,7 @@ class Sources:
         self._source().refused(tenant, credential)
 
     def _source(self) -> Credentials:
-        return self._tenants if self._current().vault_enabled else self._direct
+        return self._tenants() if self._current().vault_enabled else self._direct
 
 
 def sources(
@@ -49,14 +51,26 @@ def sources(
     vault: VaultPort | None = None,
 ) -> Sources:
     """`current` returns the present settings. `on_lookup` is called with outcome and text of each lookup in Vault."""
-    port = vault or VaultPort(hvac_vault, Threads())
 
     def pair() -> tuple[str, str]:
         now = current()
         return now.client_id, now.client_secret
 
-    vaulted = VaultReader(port.vault, lambda: access(current()), clock)
-    return Sources(current, Direct(pair), Tenants(vaulted.look_up, lambda: ages(current()), clock, port.run, on_lookup))
+    @cache
+    def tenants() -> Credentials:
+        port = vault or _real_vault()
+        vaulted = VaultReader(port.vault, lambda: access(current()), clock)
+        return Tenants(vaulted.look_up, lambda: ages(current()), clock, port.run, on_lookup)
+
+    if current().vault_enabled:
+        tenants()  # now, so that no pass waits for the import
+    return Sources(current, Direct(pair), tenants)
+
+
+def _real_vault() -> VaultPort:
+    from hooks.aruba.credentials import vault  # noqa: PLC0415 - its libraries need 6 MB, and only Vault mode uses them
+
+    return VaultPort(vault, Threads())
 
 
 def access(settings: Settings) -> Access:

@@ -11,6 +11,7 @@ from datetime import timedelta
 from functools import cached_property
 from typing import Any, NamedTuple
 
+from hooks.aruba.cloud.compact import compact
 from hooks.aruba.cloud.monotonic import monotonic_now
 from hooks.aruba.cloud.paths import project
 from hooks.aruba.cloud.problem import read_json
@@ -142,6 +143,7 @@ def _read(answer: Answer) -> Page | Failure:
         return Failure(Cause.TECHNICAL, f"the response to a list request (HTTP {answer.status}) is not a list")
     values = body.get("values")
     values = values if isinstance(values, list) else []
+    compact(values)
     rows = tuple(Live(row) for row in values if isinstance(row, dict))
     return Page(rows, len(values), _total(body), bool(body.get("next")))
 

@@ -1,0 +1,19 @@
+"""The libraries for Vault need memory only in Vault mode."""
+
+import subprocess
+import sys
+
+PROGRAM = """
+import sys
+from hooks.aruba.operator import Settings, sources
+from hooks.clock import SystemClock
+
+for enabled in (False, True):
+    sources(lambda: Settings(vault_enabled=enabled), SystemClock())
+    print("hvac" in sys.modules)
+"""
+
+
+def test_hvac_is_loaded_at_startup_in_vault_mode_only():
+    done = subprocess.run([sys.executable, "-c", PROGRAM], capture_output=True, text=True, check=True)
+    assert done.stdout.split() == ["False", "True"]

@@ -1,0 +1,40 @@
+"""The rows of a listing share their equal parts, and still say what the API said."""
+
+import json
+
+import pytest
+
+from hooks.aruba.cloud.compact import compact
+from tests.unit.aruba.cloud.script import Reply, World
+
+
+async def test_a_listing_stores_equal_parts_once():
+    place = {"city": "Bergamo", "zones": [], "country": {"code": "IT"}}
+    rows = [{"metadata": {"id": f"v{number}", "location": place}} for number in range(3)]
+    world = World(lambda asked: Reply(200, {"total": 3, "values": rows}))
+    listing = await world.listing(world.ago())
+    assert [live.body for live in listing.rows] == rows
+    assert len({id(live.meta("location")) for live in listing.rows}) == 1
+
+
+@pytest.mark.parametrize(
+    "values",
+    [
+        [{"a": 1}, {"a": True}, {"a": 1.0}],
+        [[0], [False], []],
+        [{"a": None}, {"b": None}, {}, [], "", None, {}],
+        [{"a": "same", "b": "one"}, {"a": "same", "b": "two"}, {"a": "same"}],
+    ],
+)
+def test_similar_values_stay_different(values):
+    text = json.dumps([None, *({"member": value} for value in values), 7])
+    rows = json.loads(text)
+    compact(rows)
+    assert json.dumps(rows) == text
+
+
+def test_deep_rows_do_not_exhaust_the_stack():
+    rows = [{}, {}]
+    for _ in range(5000):
+        rows = [{"inner": row} for row in rows]
+    compact(rows)
