@@ -54,9 +54,9 @@ e2e: $(VENV)/.test ## the same scenarios against a real control plane, built fro
 compare-charts: $(VENV)/.test ## render charts here and with helm template: make compare-charts CHARTS=DIR [HELM=PROGRAM]
 	@$(RUN) -m tests.e2e.rendering "$(CHARTS)" $(if $(HELM),--helm "$(HELM)")
 
-bench: $(VENV)/.test ## figures, one NAME VALUE UNIT a line: make bench ONLY=life:20,idle
+bench: $(VENV)/.test ## figures, one NAME VALUE UNIT a line: make bench ONLY=life:20,rest WRITE=1
 	@$(if $(METACONTROLLER),$(RUN) -m tests.e2e.controlplane.build)
-	@$(RUN) -m tests.bench --only "$(ONLY)"
+	@$(RUN) -m tests.bench --only "$(ONLY)" $(if $(filter 1,$(WRITE)),--write)
 
 campaign: $(VENV)/.test ## long fault schedules: make campaign SEEDS=100 OPERATOR=component
 	@$(RUN) -m tests.properties.campaign --operator $(OPERATOR) --seeds $(SEEDS)

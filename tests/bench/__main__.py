@@ -12,7 +12,9 @@ from argparse import ArgumentParser
 
 import uvloop
 
+from tests.bench import page
 from tests.bench.figures import Figure
+from tests.bench.record import Record
 from tests.bench.scenarios import SCENARIOS, Scenario
 from tests.e2e.installed import BINARY, DEFINITIONS
 from tests.support.time import virtual_loop
@@ -41,10 +43,11 @@ def measure(scenario: Scenario, size: int, real: bool) -> list[Figure]:
 def main() -> int:
     parser = ArgumentParser(prog="python -m tests.bench")
     parser.add_argument("--only", default="", help=f"NAME or NAME:SIZE, with commas between: {', '.join(SCENARIOS)}")
+    parser.add_argument("--write", action="store_true", help="update the page in docs, not its copy in dist")
     args = parser.parse_args()
     if bool(BINARY) != bool(DEFINITIONS):
         sys.exit("bench: only one of METACONTROLLER and METACONTROLLER_CRDS is set: set both or none")
-    missed = []
+    record, folder, missed = Record(page.DOCS / page.DATA), page.DOCS if args.write else page.DIST, []
     for name, size in chosen(args.only):
         real = bool(BINARY) and SCENARIOS[name].either_plane
         series = f"real_{name}" if real else name
@@ -53,6 +56,9 @@ def main() -> int:
             prefix = f"{series}_{size}_" if size else ""
             print(f"{prefix}{figure}", flush=True)
             missed += [prefix + figure.name] if figure.missed else []
+        record.put(series, size, figures)
+        page.write(record, folder)  # now, because a later scenario may fail
+    print(f"bench: wrote {(folder / page.PAGE).relative_to(page.ROOT)}")
     if missed:
         print(f"bench: limits missed: {', '.join(missed)}")
     print("bench: done")

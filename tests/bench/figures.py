@@ -30,6 +30,11 @@ class Figure(NamedTuple):
         return f"{self.name} {self.value:{'.4g' if self.value < 1000 else '.0f'}} {self.unit}{limit}"
 
 
+def rounded(value: float) -> str:
+    """Formats a value for a table or a chart."""
+    return f"{value:,.0f}" if value >= 100 else f"{round(value, 2):.3g}"
+
+
 def limited(figures: list[Figure], **limits: float) -> list[Figure]:
     """Returns the figures with these limits, by name."""
     assert limits.keys() <= {figure.name for figure in figures}, f"a limit has no figure: {limits}"

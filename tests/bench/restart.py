@@ -22,8 +22,8 @@ from tests.bench.rig import Rig, running_rig
 from tests.support.manifests import name_of
 
 LIMITS = {10_000: {"hooks_memory": 100, "cpu_per_pass": 1, "first_wave_cloud_calls": 111}}
-FEWEST_PASSES = 2_000
-"""Small waves are repeated, because the kernel reports CPU time in steps of 10 ms."""
+PASSES = 2_000
+"""The passes after the first wave. Few would not do: the kernel reports CPU time in steps of 10 ms."""
 BURST = 20
 """The cloud accepts the default `rate-limit`, and this many calls at once. The real one documents no limit."""
 ATTEMPTS = 30
@@ -44,7 +44,7 @@ async def restart(size: int) -> list[Figure]:
             start, empty = await hooks.work(), hooks.process.peak_memory()
             first_seconds = await _wave(caller, calls)
             between = await hooks.work()
-            seconds = sum([await _wave(caller, calls) for _ in range(ceil(FEWEST_PASSES / len(calls)))])
+            seconds = sum([await _wave(caller, calls[:PASSES]) for _ in range(ceil(PASSES / len(calls)))])
             first, later = between.since(start), (await hooks.work()).since(between)
             figures = [
                 Figure("objects", len(calls), "objects"),
