@@ -12,14 +12,33 @@ ACTIONS = "attachDetachDataVolumes"
 
 
 class Figure(NamedTuple):
-    """Printed as `NAME VALUE UNIT`."""
+    """Printed as `NAME VALUE UNIT`. `limit` is the highest acceptable value; with `at_least`, the lowest."""
 
     name: str
     value: float
     unit: str
+    limit: float | None = None
+    at_least: bool = False
+
+    @property
+    def missed(self) -> bool:
+        return self.limit is not None and (self.value < self.limit if self.at_least else self.value > self.limit)
 
     def __str__(self) -> str:
-        return f"{self.name} {self.value:.4g} {self.unit}"
+        word = "at least" if self.at_least else "limit"
+        limit = "" if self.limit is None else f" ({word} {self.limit:g}{', MISSED' if self.missed else ''})"
+        return f"{self.name} {self.value:{'.4g' if self.value < 1000 else '.0f'}} {self.unit}{limit}"
+
+
+def rounded(value: float) -> str:
+    """Formats a value for a table or a chart."""
+    return f"{value:,.0f}" if value >= 100 else f"{round(value, 2):.3g}"
+
+
+def limited(figures: list[Figure], **limits: float) -> list[Figure]:
+    """Returns the figures with these limits, by name."""
+    assert limits.keys() <= {figure.name for figure in figures}, f"a limit has no figure: {limits}"
+    return [figure._replace(limit=limits.get(figure.name, figure.limit)) for figure in figures]
 
 
 def collection(path: str) -> str:

@@ -12,11 +12,12 @@ import pytest
 
 from hooks.aruba.model.annotations import owner_tag
 from tests.support import kinds
-from tests.support.adoption import annotations_patch, foreign_resource
+from tests.support.adoption import adopted_subject, annotations_patch, foreign_resource
 from tests.support.checks import condition
 from tests.support.console import last_call, row
 from tests.support.house import House
 from tests.support.kinds import absent, reason_is, shown
+from tests.support.manifests import make
 from tests.support.running_house import running_house
 
 pytestmark = pytest.mark.every_kind("VPC")
@@ -205,10 +206,7 @@ async def test_the_records_of_another_object_are_copied(kind: str) -> None:
 
 async def test_a_strangers_records_do_not_hold_the_deletion_of_an_adopted_resource() -> None:
     async with running_house() as house:
-        await kinds.prepared(house, "VPC")
-        resource = await foreign_resource(house, "VPC")
-        await house.apply(adopted_subject("VPC", resource))
-        await house.until(house.all_active)
+        resource = await adopted_subject(house, "VPC")
         await house.apply(make("VPC", "other", kinds.subject("VPC")["spec"], "evil", suspend="true"))
         await asyncio.sleep(5)
         uid = (await house.get("VPC", "other", "evil") or {})["metadata"]["uid"]
