@@ -13,6 +13,7 @@ from pathlib import Path
 import uvloop
 
 from hooks.cli.operators import add_operator, missing, part
+from hooks.clock import SystemClock
 from hooks.edge import CannotListen
 from hooks.settings import Watched
 
@@ -54,7 +55,9 @@ def run(args: Namespace) -> int:
     if lacking := missing(args.operator):
         print(f"serve: {lacking}", file=sys.stderr)
         return 2
-    settings = Watched(part(args.operator, "settings").Settings, args.config_dir, args.secret_dir, os.environ)
+    settings = Watched(
+        part(args.operator, "settings").Settings, args.config_dir, args.secret_dir, os.environ, SystemClock().monotonic
+    )
     for line in settings.faults:
         print(line, file=sys.stderr)
     if settings.current is None and args.config_dir is None and args.secret_dir is None:

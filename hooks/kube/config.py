@@ -10,6 +10,7 @@ from pathlib import Path
 
 from hooks.http import AsyncClient, Limits, Request, Timeout
 from hooks.kube.kubeconfig import Access, Unusable, read_kubeconfig
+from hooks.kube.transport import Transport
 
 __all__ = ["ACCOUNT", "Unusable", "client_for", "connect"]
 
@@ -17,21 +18,29 @@ ACCOUNT = Path("/var/run/secrets/kubernetes.io/serviceaccount")
 
 
 def connect(
-    kubeconfig: Path | None, user_agent: str, environ: Mapping[str, str] = os.environ, account: Path = ACCOUNT
+    kubeconfig: Path | None,
+    user_agent: str,
+    environ: Mapping[str, str] = os.environ,
+    account: Path = ACCOUNT,
+    *,
+    lean: bool = False,
 ) -> AsyncClient:
     """Returns a client with the server as its base URL. Without a kubeconfig, it uses the pod's service account.
 
-    Raises `Unusable` with the reason and what to do.
+    `lean`: only `Wire` uses the client, so the cheaper `Transport` will do. Raises `Unusable` with the reason.
     """
-    return client_for(read_kubeconfig(kubeconfig) if kubeconfig else _in_cluster(environ, account), user_agent)
+    return client_for(
+        read_kubeconfig(kubeconfig) if kubeconfig else _in_cluster(environ, account), user_agent, lean=lean
+    )
 
 
-def client_for(access: Access, user_agent: str) -> AsyncClient:
+def client_for(access: Access, user_agent: str, *, lean: bool = False) -> AsyncClient:
     """Returns a client with the server as its base URL. Raises `Unusable`."""
-    token = access.token
+    token, tls = access.token, _trust(access)
     return AsyncClient(
         base_url=access.server,
-        verify=_trust(access),
+        verify=tls or True,
+        transport=Transport(tls) if lean else None,
         auth=_Bearer(token) if token else None,
         timeout=Timeout(10.0),
         limits=Limits(max_connections=50, max_keepalive_connections=20, keepalive_expiry=30.0),
@@ -51,9 +60,9 @@ def _in_cluster(environ: Mapping[str, str], account: Path) -> Access:
     return Access(server, token=token, authority=authority.read_text("utf-8"))
 
 
-def _trust(access: Access) -> ssl.SSLContext | bool:
-    if not access.server.startswith("https://"):
-        return True
+def _trust(access: Access) -> ssl.SSLContext | None:
+    if access.server.startswith("http://"):
+        return None
     try:
         context = ssl.create_default_context(cadata=access.authority or None)
         if access.insecure:

@@ -2,23 +2,34 @@
 
 from __future__ import annotations
 
+import math
 import os
-from collections.abc import Mapping
-from contextlib import suppress
+from collections.abc import Callable, Mapping
 from pathlib import Path
 from typing import Generic, NamedTuple, TypeVar
 
 from hooks.settings.common import CommonSettings
 
 S_co = TypeVar("S_co", bound=CommonSettings, covariant=True)
+INTERVAL = 0.05
+BURST = 500
+"""Checks that are made at once after a quiet time."""
 
 
 class Watched(Generic[S_co]):
     """Reads the settings again when a file changes, and keeps the last valid ones."""
 
     def __init__(
-        self, settings: type[S_co], config_dir: Path | None, secret_dir: Path | None, environ: Mapping[str, str]
+        self,
+        settings: type[S_co],
+        config_dir: Path | None,
+        secret_dir: Path | None,
+        environ: Mapping[str, str],
+        monotonic: Callable[[], float] | None = None,
     ) -> None:
+        """With `monotonic`, a busy process checks the files only every `INTERVAL` seconds."""
+        self._monotonic = monotonic
+        self._next_check = -math.inf
         self._settings = settings
         self._dirs = {"--config-dir": config_dir, "--secret-dir": secret_dir}
         self._environ = dict(environ)
@@ -31,6 +42,11 @@ class Watched(Generic[S_co]):
 
     def refresh(self) -> bool:
         """Reads the settings again if a file has changed. Returns whether `current` changed."""
+        if self._monotonic is not None:
+            now = self._monotonic()
+            if now < self._next_check:
+                return False
+            self._next_check = max(self._next_check, now - BURST * INTERVAL) + INTERVAL
         stamp = tuple(_stamp(directory) for directory in self._dirs.values())
         if stamp == self._stamp:
             return False
@@ -56,11 +72,7 @@ def _entries(directory: Path) -> list[os.DirEntry[str]]:
 
 
 def _stamp(directory: Path | None) -> object:
-    """Returns a value that changes with the files. It is fast, because each pass calls it several times."""
-    if directory is not None:
-        with suppress(OSError):  # the kubelet changes files only by replacing the folder behind this link
-            data = (directory / "..data").stat()
-            return data.st_ino, data.st_ctime_ns, os.listdir(directory)  # noqa: PTH208 - paths are slower
+    """Returns a value that changes with the files."""
     try:
         stats = [(one.name, one.stat()) for one in _entries(directory)] if directory else []
     except OSError as fault:

@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 import asyncio
+import gc
 import os
 import sys
 from argparse import Namespace
@@ -43,7 +44,7 @@ async def serve(
         if settings.current is None:
             return 0
         try:
-            kube = connect(args.kubeconfig, user_agent, os.environ)
+            kube = connect(args.kubeconfig, user_agent, os.environ, lean=True)
         except Unusable as fault:
             sys.stderr.write(f"serve: {fault}\n")
             return 2
@@ -62,6 +63,9 @@ async def serve(
             access.log(telemetry.log)
             servers = _servers(operator, access, args)
             telemetry.log.info("serving", url=servers[0].url, watch=servers[-1].url)
+            # What exists now stays, and the objects of a pass are freed without the collector.
+            gc.freeze()
+            gc.set_threshold(10_000)
             await serve_apps(servers, operator.gate, clock, stop, closing=operator.closing)
     return 0
 

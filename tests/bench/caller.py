@@ -17,7 +17,7 @@ HOST = "127.0.0.1"
 TOKEN = "bench-" * 8
 IDLE = 2.0
 """Seconds after which a connection is not used again, because the server may be closing it."""
-PROBE_INTERVAL = 0.1
+PROBE_INTERVAL = 0.25
 
 
 class Answer(NamedTuple):

@@ -29,6 +29,6 @@ async def fairness() -> list[Figure]:
         Figure("fairness_failing_objects", FAILING, "objects"),
         Figure("fairness_usual_to_active", usual, "seconds"),
         Figure("fairness_slowest_to_active", max(times), "seconds"),
-        Figure("fairness_ratio", max(times) / usual, "of-usual-time"),
+        Figure("fairness_ratio", max(times) / usual, "of-usual-time", 2),
         Figure("fairness_rate_used", rate / Settings().rate_limit, "of-rate-limit"),
     ]

@@ -70,11 +70,11 @@ async def hostile() -> list[Figure]:
         return [
             Figure("hostile_bodies", codes.total(), "calls"),
             Figure("hostile_refused", codes[400], "calls"),
-            Figure("hostile_5xx", sum(count for code, count in codes.items() if code >= 500), "calls"),
-            Figure("hostile_cloud_writes", len(await target.house.writes()) - writes, "calls"),
+            Figure("hostile_5xx", sum(count for code, count in codes.items() if code >= 500), "calls", 0),
+            Figure("hostile_cloud_writes", len(await target.house.writes()) - writes, "calls", 0),
             Figure("hostile_rss_before", before, "MB"),
             Figure("hostile_rss_after", after, "MB"),
-            Figure("hostile_rss_ratio", after / before, "of-before"),
+            Figure("hostile_rss_ratio", after / before, "of-before", 1.2),
             *await _large(target, "annotated_children", 240, {f"k{n}": "v" for n in range(17_000)}),
             *await _large(target, "5000_children", 5000, {"last-applied": "x" * 1000}),
         ]

@@ -7,7 +7,9 @@ from typing import Any, NamedTuple
 
 from tests.bench.component import large_component
 from tests.bench.deletion import delete_all, delete_project
+from tests.bench.fairness import fairness
 from tests.bench.figures import Figure
+from tests.bench.hostile import hostile
 from tests.bench.life import whole_life
 from tests.bench.rendering import rendering
 from tests.bench.rest import at_rest
@@ -33,6 +35,8 @@ SCENARIOS = {
     "rest": Scenario(restart, (100, 1_000, 10_000)),
     "delete_all": Scenario(delete_all, (2_000,), either_plane=True, default=False),
     "delete_project": Scenario(delete_project, (5_000,), either_plane=True, default=False),
+    "fairness": Scenario(fairness, virtual_time=True),
+    "hostile": Scenario(hostile),
     "component": Scenario(large_component),
     "rendering": Scenario(rendering),
 }

@@ -1,0 +1,120 @@
+"""Sends the webhooks' requests to the API server over kept HTTP/1.1 connections.
+
+The library's own transport took a quarter of all CPU time (docs/decisions/0023). This one can do less: one server, no
+proxy, and no streams, so no watches. The parser is that of uvicorn.
+"""
+
+from __future__ import annotations
+
+import asyncio
+import re
+import ssl
+from typing import cast
+
+from httptools import HttpParserError, HttpParserUpgrade, HttpResponseParser
+
+from hooks.http import AsyncBaseTransport, ByteStream, ConnectError, ReadError, Request, Response, WriteError
+
+CONNECTIONS = 50
+IDLE = 30.0
+"""Seconds after which an unused connection is not used again; the API server closes it after 90."""
+_LINE_BREAK = re.compile(rb"[\r\n\0]")
+
+
+class Transport(AsyncBaseTransport):
+    """A pool of connections. It has no time limits: the caller cancels a request, which closes its connection."""
+
+    def __init__(self, tls: ssl.SSLContext | None) -> None:
+        self._tls = tls
+        self._slots = asyncio.Semaphore(CONNECTIONS)
+        self._idle: list[_Connection] = []
+
+    async def handle_async_request(self, request: Request) -> Response:
+        lines = [b"%s %s HTTP/1.1" % (request.method.encode(), request.url.raw_path)]
+        lines += map(b": ".join, request.headers.raw)
+        if _LINE_BREAK.search(b"".join(lines)):
+            raise WriteError("a header contains a line break")
+        async with self._slots:
+            connection = await self._connection(request)
+            try:
+                response = await connection.exchange(b"\r\n".join([*lines, b"", request.content]))
+            except BaseException:
+                connection.close()  # otherwise the next request would get this one's response
+                raise
+            self._idle.append(connection)
+            return response
+
+    async def aclose(self) -> None:
+        while self._idle:
+            self._idle.pop().close()
+
+    async def _connection(self, request: Request) -> _Connection:
+        loop = asyncio.get_running_loop()
+        while self._idle:
+            connection = self._idle.pop()
+            if loop.time() < connection.usable_until:
+                return connection
+            connection.close()
+        port = request.url.port or (443 if self._tls else 80)
+        try:
+            return (await loop.create_connection(_Connection, request.url.host, port, ssl=self._tls))[1]
+        except OSError as fault:
+            raise ConnectError(str(fault)) from fault
+
+
+class _Connection(asyncio.Protocol):
+    """One connection, with one request at a time. The parser calls the methods `on_…`."""
+
+    def __init__(self) -> None:
+        self.usable_until = 0.0
+        self._loop = asyncio.get_running_loop()
+        self._parser = HttpResponseParser(self)
+        self._response: asyncio.Future[Response] | None = None
+        self._headers: list[tuple[bytes, bytes]] = []
+        self._body: list[bytes] = []
+
+    def exchange(self, message: bytes) -> asyncio.Future[Response]:
+        if self._socket.is_closing():
+            raise WriteError("the server closed the connection")
+        self._response = self._loop.create_future()
+        self._socket.write(message)
+        return self._response
+
+    def close(self) -> None:
+        self.usable_until = 0.0
+        self._socket.abort()
+
+    def connection_made(self, transport: asyncio.BaseTransport) -> None:
+        self._socket = cast(asyncio.Transport, transport)
+
+    def connection_lost(self, exc: Exception | None) -> None:
+        has_length = any(name.lower() in (b"content-length", b"transfer-encoding") for name, _ in self._headers)
+        if exc is None and self._body and not has_length:  # such a body ends with the connection
+            self.on_message_complete()
+        self.usable_until = 0.0
+        if self._response is not None and not self._response.done():
+            self._response.set_exception(ReadError("the connection ended without a complete and valid response"))
+
+    def data_received(self, data: bytes) -> None:
+        try:
+            self._parser.feed_data(data)
+        except (HttpParserError, HttpParserUpgrade):
+            self.close()
+
+    def on_message_begin(self) -> None:
+        if self._response is None or self._response.done():  # nobody asked, as with a proxy's 408
+            self.close()
+
+    def on_header(self, name: bytes, value: bytes) -> None:
+        self._headers.append((name, value))
+
+    def on_body(self, part: bytes) -> None:
+        self._body.append(part)
+
+    def on_message_complete(self) -> None:
+        status, headers, body = self._parser.get_status_code(), self._headers, b"".join(self._body)
+        self._headers, self._body = [], []
+        if status >= 200 and self._response is not None and not self._response.done():
+            self.usable_until = self._loop.time() + IDLE if self._parser.should_keep_alive() else 0.0
+            self._response.set_result(Response(status, headers=headers, stream=ByteStream(body)))
+            self._response = None
