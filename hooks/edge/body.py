@@ -88,7 +88,7 @@ class Body:
             text += part
         if self._hook != "customize" and await self._wait(self._gate.small_calls, weight(bytes(text))) is None:
             return NO_MEMORY
-        return from_json(text, allow_inf_nan=False)
+        return from_json(text, allow_inf_nan=False, cache_strings="keys")
 
     async def _large(self, size: int | None) -> Any:
         """Reserves memory for the worst case before it reads, and gives back what the call does not need."""

@@ -17,8 +17,10 @@ _READ = 16
 
 def one_line(text: str, limit: int = LIMIT) -> str:
     """Returns at most `limit` characters without escape sequences, control characters and repeated spaces."""
-    seen = _ESCAPES.sub("", text[: _READ * limit])
-    line = " ".join("".join(map(_visible, seen)).split())
+    seen = text[: _READ * limit]
+    if not seen.isprintable():
+        seen = "".join(map(_visible, _ESCAPES.sub("", seen)))
+    line = " ".join(seen.split())
     return line if len(line) <= limit else line[: limit - 1].rstrip() + "…"
 
 

@@ -56,7 +56,7 @@ def parse_time(text: object) -> datetime | None:
 
 def format_time(at: datetime) -> str:
     """Formats a time in UTC with whole seconds, as Kubernetes does: `2026-07-01T08:00:00Z`."""
-    return at.astimezone(UTC).replace(microsecond=0).strftime("%Y-%m-%dT%H:%M:%SZ")
+    return at.astimezone(UTC).isoformat()[:19] + "Z"
 
 
 def format_precise(at: datetime) -> str:

@@ -6,12 +6,12 @@ nothing reads the live object to find that out, so this memory only saves reques
 
 from __future__ import annotations
 
-import json
 from collections.abc import Callable
 from enum import Enum, auto
 from typing import NamedTuple
 
 from cachetools import TTLCache
+from pydantic_core import to_json
 
 from hooks.contract.requests import Parent
 from hooks.meta.objects import Raw
@@ -78,4 +78,7 @@ class LastReplies:
 
 
 def _digest(status: Raw | None) -> int:
-    return hash(json.dumps(status, sort_keys=True))
+    """Ignores the order of fields, which the API server changes."""
+    fields = dict(status or {})
+    conditions = [sorted(one.items()) for one in fields.pop("conditions", ())]
+    return hash(to_json([sorted(fields.items()), conditions]))

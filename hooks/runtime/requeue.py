@@ -8,6 +8,7 @@ from __future__ import annotations
 import hashlib
 from bisect import bisect_left, bisect_right
 from datetime import UTC, datetime, timedelta
+from functools import lru_cache
 from math import ceil, floor
 
 from hooks.contract.replies import RetryLater
@@ -49,6 +50,7 @@ def poll_times(
     return last, last + timedelta(seconds=POLL_INTERVAL)
 
 
+@lru_cache(1024)
 def jitter(uid: str, turn: int = 0) -> float:
     """Returns a number in [0, 1) that depends only on the object, so that no random source is needed."""
     digest = hashlib.sha256(f"{uid}/{turn}".encode()).digest()

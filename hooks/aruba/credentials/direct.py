@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 from collections.abc import Callable
+from functools import lru_cache
 
 from hooks.aruba.credentials.credential import Credential
 from hooks.aruba.model.failure import Failure
@@ -13,10 +14,11 @@ class Direct:
 
     def __init__(self, current: Callable[[], tuple[str, str]]) -> None:
         self._current = current
+        self._made = lru_cache(1)(Credential)  # it keeps its digests
 
     async def credential(self, tenant: str) -> Credential | Failure:
         client_id, client_secret = self._current()
-        return Credential(client_id.strip(), client_secret.strip())
+        return self._made(client_id.strip(), client_secret.strip())
 
     def refused(self, tenant: str, credential: Credential) -> None:
         """Does nothing, because nothing is cached here."""

@@ -11,6 +11,7 @@ import hashlib
 from collections.abc import Iterable
 from datetime import datetime, timedelta
 from enum import Enum, auto
+from functools import lru_cache
 from typing import NamedTuple
 
 from hooks.aruba.model.kind import Collection
@@ -77,6 +78,7 @@ TAG = "k8s-"
 BASE32 = frozenset("abcdefghijklmnopqrstuvwxyz234567")
 
 
+@lru_cache(1024)
 def owner_tag(uid: str) -> str:
     """Returns the tag of the resources that this object creates: `k8s-` and 16 characters derived from the UID."""
     digest = base64.b32encode(hashlib.sha256(uid.encode()).digest()).decode().lower()

@@ -5,7 +5,7 @@ from __future__ import annotations
 import re
 from collections.abc import Callable, Mapping
 from dataclasses import dataclass, field
-from functools import cached_property
+from functools import cache, cached_property
 from typing import Any, NamedTuple
 
 from hooks.aruba.model.fields import FieldSpec, spec_fields
@@ -30,6 +30,11 @@ class Names(NamedTuple):
         return self.kind.lower()
 
 
+@cache
+def _pattern(path: str) -> re.Pattern[str]:
+    return re.compile(re.sub(r"\\{(\w+)\\}", r"(?P<\1>[^/]+)", re.escape(path)))
+
+
 class Collection(NamedTuple):
     """The API path of the resources of a kind. Placeholders are kinds in lower case: `{project}`, `{vpc}`."""
 
@@ -38,12 +43,11 @@ class Collection(NamedTuple):
 
     @property
     def placeholders(self) -> tuple[str, ...]:
-        return tuple(re.findall(r"\{(\w+)\}", self.path))
+        return tuple(_pattern(self.path).groupindex)
 
     def ids(self, path: str) -> dict[str, str]:
         """Returns the IDs in a path by placeholder, or an empty dict if the path does not match."""
-        pattern = re.sub(r"\\{(\w+)\\}", r"(?P<\1>[^/]+)", re.escape(self.path))
-        found = re.fullmatch(pattern, path)
+        found = _pattern(self.path).fullmatch(path)
         return found.groupdict() if found else {}
 
     @property

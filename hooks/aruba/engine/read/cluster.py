@@ -94,7 +94,7 @@ async def _lost_references(
     """Reads the referenced objects that tell where the resource is, or under which tenant, if no record does."""
     found: Related = {}
     fields = set(_needed(kind, catalog, parent, settings))
-    for field, ref in named_references(kind, parent.spec):
+    for field, ref in named_references(kind, parent.spec) if fields else ():
         if field.name in fields and field.to is not None:
             plural = catalog[field.to.kind].names.plural
             raw = await kube.get_object(plural, ref.namespace, ref.name, deadline)

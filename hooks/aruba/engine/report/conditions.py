@@ -13,13 +13,14 @@ from hooks.meta.conditions import Condition, carry
 from hooks.meta.objects import Raw
 from hooks.meta.times import format_time
 
+_PHASES = frozenset(Phase)
 ORDER = (*map(str, Phase), "Ready", "Stalled", "ChangeRefused", "Suspended")
 
 
 def conditions(ctx: Assessment, progress: Progress, ended: datetime, seen: bool) -> list[Raw]:
     """Returns all conditions. `seen`: this pass saw the resource in the cloud."""
     previous, generation = ctx.previous, ctx.parent.metadata.generation
-    earlier = [name for name in previous.conditions if name in set(Phase) and name != progress.phase]
+    earlier = [name for name in previous.conditions if name in _PHASES and name != progress.phase]
     found = {name: _earlier_phase(progress, previous, name, seen) for name in earlier}
     error = progress.error if progress.reason is Reason.FAILED and progress.error else condition_message(progress)
     found[progress.phase] = Condition(progress.phase, "True", progress.reason, error, generation)
