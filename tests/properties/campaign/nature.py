@@ -283,7 +283,8 @@ class Nature:
     async def missing_copies(self) -> set[str]:
         """Returns the copies that are gone, and removes the others, because they would keep their project."""
         left = {row["id"] for row in await self._house.resources()} & self.copies
-        gone, self.copies = self.copies - left, set()
+        gone = self.copies - left
+        self.copies.clear()
         for copy in left:
             await self._house.admin("DELETE", f"resources/{copy}")
         return gone

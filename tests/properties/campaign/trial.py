@@ -61,7 +61,7 @@ async def _live(
     wanted = [_renewable(item) for item in fixture_set(plan.objects)]
     leaves = _leaves(wanted)
     nature = Nature(house, replicas, delivery, chance, plan=plan, traffic=traffic, prey=leaves, note=note)
-    user = User(house, wanted, leaves, chance, note)
+    user = User(house, wanted, leaves, nature.copies, chance, note)
     length = chance.choice((8.0, 8.0, 20.0, 20.0, 45.0, 90.0))
     faults = nature.storm(length, chance.randint(2, 4 + len(wanted)))
     await _together(faults, _busy(user, length, chance, traffic, plan))

@@ -7,6 +7,7 @@ import re
 from collections.abc import Callable
 from typing import Any
 
+from hooks.aruba.model.annotations import DELETE_POLICY, RESOURCE_ID
 from hooks.clock import Random
 from hooks.http import HTTPError
 from tests.properties.campaign.traffic import MOMENTS, Traffic
@@ -15,6 +16,8 @@ from tests.support.house import House
 from tests.support.manifests import name_of
 
 Object = dict[str, Any]
+LONGEST_RETRY = 360.0
+"""Seconds after which the operator has tried again, whatever had failed."""
 USED = ("BlockStorage", "ElasticIP", "KeyPair", "Subnet")
 
 
@@ -22,11 +25,19 @@ class User:
     """`wanted` are the objects that must exist in the end. `leaves` are the kinds that may be missing for a while."""
 
     def __init__(
-        self, house: House, wanted: list[Object], leaves: frozenset[str], chance: Random, note: Callable[[str], None]
+        self,
+        house: House,
+        wanted: list[Object],
+        leaves: frozenset[str],
+        copies: set[str],
+        chance: Random,
+        note: Callable[[str], None],
     ) -> None:
         self.wanted = wanted
         self._house = house
         self._leaves = leaves
+        self._copies = copies
+        self._asked_at: dict[str, float] = {}
         self._chance = chance
         self._note = note
 
@@ -66,15 +77,34 @@ class User:
         return await self._house.all_gone()
 
     async def _answer(self) -> None:
-        """Says which resource is an object's own, if the operator asks."""
+        """Does what the operator asks a person to do."""
         for item in await self._house.objects():
+            status = item.get("status", {})
             if condition(item, "Ready").get("reason") in ("Ambiguous", "AlreadyExists"):
-                [resource, *_] = re.findall(r"\b[0-9a-f]{24}\b", item["status"]["message"])
-                if resource not in {row["id"] for row in await self._house.resources()}:
-                    continue  # deleted since the operator's listing: it must notice that by itself
-                self._note(f"{item['kind']} {name_of(item)} gets {resource}")
-                answer = {"arubacloud.com/resource-id": resource, "arubacloud.com/delete-policy": "delete"}
-                await self._house.patch(item["kind"], name_of(item), {"metadata": {"annotations": answer}})
+                await self._decide(item, re.findall(r"\b[0-9a-f]{24}\b", status["message"])[0])
+            elif "API key is not the one" in status.get("message", "") and not status.get("resourceID"):
+                await self._give_up(item)
+
+    async def _decide(self, item: Object, resource: str) -> None:
+        """Removes a copy, or confirms the object's own resource. If it is gone, the operator must notice by itself."""
+        if resource in self._copies:
+            self._note(f"the copy {resource} removed in the console")
+            self._copies.remove(resource)
+            await self._house.admin("DELETE", f"resources/{resource}")
+        elif resource in {row["id"] for row in await self._house.resources()}:
+            self._note(f"{item['kind']} {name_of(item)} gets {resource}")
+            await self._annotate(item, {RESOURCE_ID: resource, DELETE_POLICY: "delete"})
+
+    async def _give_up(self, item: Object) -> None:
+        """A create with an unknown result went to another account, where the operator can no longer look."""
+        now = self._house.clock.monotonic()
+        if now - self._asked_at.setdefault(item["metadata"]["uid"], now) > LONGEST_RETRY:
+            self._note(f"{item['kind']} {name_of(item)} is orphaned")
+            await self._annotate(item, {DELETE_POLICY: "orphan"})
+            await self._delete(item)
+
+    async def _annotate(self, item: Object, annotations: dict[str, str]) -> None:
+        await self._house.patch(item["kind"], name_of(item), {"metadata": {"annotations": annotations}})
 
     async def delete_used(self) -> None:
         """Deletes the objects that the server uses, but not the server."""
