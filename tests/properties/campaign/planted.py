@@ -64,7 +64,7 @@ PLANTED = {
         "engine.observe.freshness:fresh_since_by_tag",
         lambda since, *_: since and EPOCH,
         f"{HARM}|not all Active",
-        "done_but_refused",
+        "lost_call lag Test1",
     ),
     "a new resource that is not shown yet counts as gone": Planted(
         "engine.decide.step:_absence_counts", lambda *_: True, HARM, "lag delete"
