@@ -30,8 +30,8 @@ from tests.support.loopback import Loopback
 Report = Callable[[], Awaitable[list[Figure]]]
 """Returns the figures of Metacontroller since its start."""
 WORKERS = 20
-FLAGS = ("--zap-log-level=4", "--discovery-interval=20s", "--client-go-qps=100", "--client-go-burst=200")
-"""With `WORKERS`, the flags of docs/how-to/install.md."""
+FLAGS = ("--zap-log-level=4", "--discovery-interval=20s", "--client-go-qps=500", "--client-go-burst=1000")
+"""With `WORKERS`, the flags that docs/how-to/operate.md gives for many changes at once."""
 FAILED_CALL = re.compile("http error:|unsupported status code:|can't read response body|webhookResponse")
 SECRET = SecretKey(NAMESPACE, "aruba-hook-token", "token")
 

@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+import asyncio
 from collections.abc import Awaitable, Callable, MutableMapping
 from contextvars import ContextVar
 from datetime import datetime
@@ -17,7 +18,6 @@ from hooks.aruba.cloud.paging import PAGE, Pager, Read
 from hooks.aruba.cloud.problem import read_json
 from hooks.aruba.cloud.project_visibility import VisibilityCheck
 from hooks.aruba.cloud.session import Origin, Session
-from hooks.aruba.cloud.tasks import wait_for
 from hooks.aruba.cloud.turns import Pass, Turns
 from hooks.aruba.cloud.wire import Answer, Observer, Wire, ignore
 from hooks.aruba.credentials.credential import Credential, Credentials, unavailable
@@ -91,10 +91,10 @@ class Cloud:
         self._pass.set(Pass(asker))
 
     async def take_turn(self, tenant: str, deadline: Deadline) -> Failure | None:
-        """Asks for the turn to write, without waiting for it. A failure is `BUSY` and says when to ask again."""
+        """Asks for the turn to write. A failure is `BUSY` and says when to ask again."""
         connection = await self._connection(tenant, deadline)
         # The write itself reports missing credentials, after the pass has checked that its object is not stale.
-        return None if isinstance(connection, Failure) else connection.session.may_write()
+        return None if isinstance(connection, Failure) else await connection.session.may_write()
 
     async def reserve(self, tenant: str, deadline: Deadline) -> Failure | None:
         """Gets a token and a slot in the rate limit, so that the next `write` is sent at once."""
@@ -178,6 +178,8 @@ class Cloud:
             return connection
         try:
             result = await use(connection)
+            if await connection.session.waited_for_turn(result):
+                result = await use(connection)
             if not isinstance(result, Failure) or result.cause is not Cause.CREDENTIALS:
                 return result
             self._credentials.refused(tenant, connection.credential)
@@ -190,8 +192,10 @@ class Cloud:
 
     async def _connection(self, tenant: str, deadline: Deadline) -> _Connection | Failure:
         left = deadline.remaining(self._clock.monotonic())
-        credential = await wait_for(self._wire.tasks.start(self._credentials.credential(tenant)), left)
-        if credential is None:
+        try:
+            async with asyncio.timeout(left):  # a lookup in Vault has its own task, and continues
+                credential = await self._credentials.credential(tenant)
+        except TimeoutError:
             return unavailable(f"the credentials could not be read within {left:.0f} s")
         if isinstance(credential, Failure):
             return credential

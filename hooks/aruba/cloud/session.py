@@ -17,7 +17,7 @@ from hooks.aruba.cloud.paths import checked, label, project
 from hooks.aruba.cloud.pauses import Pauses
 from hooks.aruba.cloud.retry import is_temporary, not_connected, to_failure, unauthorized
 from hooks.aruba.cloud.token import TokenSource
-from hooks.aruba.cloud.turns import Turns
+from hooks.aruba.cloud.turns import IN_LINE, Turns
 from hooks.aruba.cloud.wire import PATIENCE, SHORTEST, Answer, Message, Wire
 from hooks.aruba.credentials.credential import Credential
 from hooks.aruba.model.failure import Cause, Failure
@@ -90,9 +90,16 @@ class Session:
             return busy(f"project {project_id} has not answered a running request yet", SLOW_AFTER)
         return None if joins else self._pauses.holds(path) or self._turns.to_read()
 
-    def may_write(self) -> Failure | None:
+    async def may_write(self) -> Failure | None:
         """Says why it is not the turn of the pass."""
-        return self._turns.to_write()
+        failure = self._turns.to_write()
+        return None if await self.waited_for_turn(failure) else failure
+
+    async def waited_for_turn(self, result: object) -> bool:
+        """Waits for the turn of the pass if the result offers that."""
+        if result is IN_LINE:
+            await self._turns.wait()
+        return result is IN_LINE
 
     async def ready(self, deadline: Deadline) -> Failure | None:
         """Gets a token and reserves a rate slot for the write that follows."""

@@ -1,18 +1,20 @@
 """Decides whether a pass may use the rate limit of a credential now (docs/decisions/0024).
 
-A pass never waits for its turn: it would block a worker of Metacontroller, and with it every object behind it. A pass
+Only a few passes wait for their turn: each blocks a worker of Metacontroller, and with it the objects behind it. A pass
 that has its turn keeps it, because giving up would waste its earlier requests.
 """
 
 from __future__ import annotations
 
+import asyncio
+from collections import Counter
 from collections.abc import Callable
 from dataclasses import dataclass
 
 from cachetools import TTLCache
 
 from hooks.aruba.cloud.errors import busy
-from hooks.aruba.cloud.paths import project
+from hooks.aruba.cloud.paths import label, project
 from hooks.aruba.cloud.rate import Rate
 from hooks.aruba.cloud.share import Lane, Requeues, Share
 from hooks.aruba.model.asker import Asker, Standing
@@ -27,6 +29,12 @@ STREAK = 5
 """After this many failed writes in a row, all objects of the Namespace in that collection count as failing."""
 SLOW = 1.0
 """If such writes take this many seconds to fail, only one starts in the time that the last one took."""
+LONGEST_WAIT = 2.0
+"""Seconds of the rate that waiting passes may fill. A requeue takes at least a second, and costs another pass."""
+WAITING_PER_KIND = 16
+"""At most a third of this replica's rate, so that all replicas together leave some of 20 workers free."""
+WAITING_PER_COLLECTION = 2
+IN_LINE = busy("the pass may wait for its turn")
 _STREAKS, _STREAK_KEPT = 1024, 60.0
 
 
@@ -69,6 +77,34 @@ class Turns:
         self._working_later = Requeues(clock, chance, per_second)
         self._failing_later = Requeues(clock, chance, per_second * FOR_FAILING / 2)
         self._streaks: TTLCache[tuple[str, str], _Streak] = TTLCache(_STREAKS, _STREAK_KEPT, clock.monotonic)
+        self._per_second = per_second
+        self._line = asyncio.Lock()
+        self._waiting: Counter[object] = Counter()
+
+    async def wait(self) -> None:
+        """After `IN_LINE`: gives the pass a turn that nobody else needs, or any turn after `LONGEST_WAIT`."""
+        one, until = self.current(), self._clock.monotonic() + LONGEST_WAIT
+        assert one is not None, "only a pass gets a place in the line"
+        places = Counter(self._places(one).keys())
+        self._waiting += places
+        try:
+            async with self._line:
+                while True:
+                    await self._clock.sleep(1 / self._per_second)
+                    if self.rate.has_spare() or self._clock.monotonic() >= until:
+                        break
+        finally:
+            self._waiting -= places
+        one.has_turn = True
+
+    def _places(self, one: Pass) -> dict[object, float]:
+        """Returns how many passes may wait in each group that this one belongs to."""
+        per_kind = min(self._per_second / 3, WAITING_PER_KIND)
+        return {
+            one.collection: WAITING_PER_COLLECTION,
+            label(one.asker.path or "/"): per_kind,
+            None: self._per_second * LONGEST_WAIT,
+        }
 
     def to_read(self) -> Failure | None:
         """Gives the pass its turn, or says when to return. Objects at rest need none: one read serves many of them."""
@@ -124,7 +160,9 @@ class Turns:
             one.share = self._failing
         elif self._working.has_room(lane):
             one.share = self._working
-        elif not self.rate.has_spare():
+        elif self._waiting or not self.rate.has_spare():
+            if all(self._waiting[group] + 1 <= most for group, most in self._places(one).items()):
+                return IN_LINE
             text = "this Namespace or project has used its share of the rate limit for this API key"
             return busy(text, self._working_later.book(lane))
         one.has_turn = True

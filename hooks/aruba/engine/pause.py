@@ -31,11 +31,11 @@ class Pauses:
 
     def __init__(self, sleep: Callable[[float], Awaitable[None]], replicas: int) -> None:
         self._sleep = sleep
-        self._free = max(1, WORKERS // replicas)
+        self._free = self._most = max(1, WORKERS // replicas)
 
     async def before(self, reply: Reply, call: SyncCall) -> None:
         """Waits before the reply is sent, unless other objects could then find no free worker."""
-        seconds = _pause(call, reply) if self._free else 0.0
+        seconds = _pause(call, reply, crowded=self._free < self._most / 2) if self._free else 0.0
         if seconds:
             self._free -= 1
             try:
@@ -44,7 +44,8 @@ class Pauses:
                 self._free += 1
 
 
-def _pause(call: SyncCall, reply: Reply) -> float:
+def _pause(call: SyncCall, reply: Reply, crowded: bool) -> float:
+    """`crowded`: many objects wait, so they all advance more slowly."""
     if not isinstance(reply, SyncReply) or reply.status != call.parent.status or _waits_for_cloud(reply.status):
         return 0.0
     groups = (group for name, group in call.related.items() if name != "Namespace.v1")
@@ -57,7 +58,8 @@ def _pause(call: SyncCall, reply: Reply) -> float:
     if not changing:
         return 0.0
     soon = reply.status.get("phase") != Phase.ACTIVE and not any(map(_waits_for_others, changing))
-    return min(max(SHORT if soon else LONG, PER_OBJECT * len(related)), LONGEST, reply.resyncAfterSeconds / 3)
+    usual = (SHORT if soon else LONG) * (3 if crowded else 1)
+    return min(max(usual, PER_OBJECT * len(related)), LONGEST, reply.resyncAfterSeconds / 3)
 
 
 def _waits_for_cloud(status: Raw) -> bool:

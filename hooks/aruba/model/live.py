@@ -16,7 +16,7 @@ def last_segment(uri: object) -> str:
 def dig(body: Any, path: str) -> Any:
     """Returns the value at a dotted path, or None if a member is missing."""
     for step in path.split("."):
-        if not isinstance(body, Mapping):
+        if not isinstance(body, (dict, Mapping)):
             return None
         body = body.get(step)
     return body

@@ -20,7 +20,7 @@ class CloudPort(Protocol):
         """Says for whom the calling task makes its next requests."""
 
     async def take_turn(self, tenant: str, deadline: Deadline) -> Failure | None:
-        """Asks for the turn to write, without waiting for it. A failure is `BUSY` and says when to ask again."""
+        """Asks for the turn to write. A failure is `BUSY` and says when to ask again."""
 
     async def reserve(self, tenant: str, deadline: Deadline) -> Failure | None:
         """Gets a token and a slot in the rate limit, so that the next `write` is sent at once."""

@@ -74,7 +74,7 @@ async def test_the_key_of_another_account_never_proves_that_a_resource_is_gone(k
         await house.delete(kind, kinds.name(kind))
         await asyncio.sleep(600)
         assert not await absent(house, kind)
-        assert "until the API key is corrected" in (await shown(house, kind))["status"]["message"]
+        assert "until it has that API key again" in (await shown(house, kind))["status"]["message"]
         await house.admin("DELETE", "faults")
         restart(house, right)
         await house.until(lambda: absent(house, kind), within=100)

@@ -99,7 +99,7 @@ def _project_missing(ctx: Context) -> Failure:
 def _other_account(ctx: Context) -> Failure:
     text = (
         f"the API does not show {_project(ctx)}, and the API key is not the one that the resource was created with: "
-        f"the operator creates and deletes nothing until the API key is corrected"
+        f"the operator creates and deletes nothing until it has that API key again"
     )
     return Failure(Cause.BLIND, text, title="Another API key")
 

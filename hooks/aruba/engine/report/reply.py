@@ -108,7 +108,7 @@ def _report_wanted(step: Step, ctx: Assessment, outcome: Outcome) -> Progress | 
     if isinstance(outcome, Failure):
         return request_failed(ctx, outcome)
     if step is Step.CLAIM and ctx.previous.phase == Phase.ACTIVE:
-        return RetryLater(5, "the ownership metadata was updated; the next pass continues")
+        return RetryLater(30, "the ownership metadata was updated; the next pass continues")
     if step in (Step.CLAIM, Step.WAIT):
         return _report_waiting(ctx)
     if step is Step.BLOCKED:

@@ -1,0 +1,27 @@
+"""Delayed replies leave workers free for other objects."""
+
+from __future__ import annotations
+
+import asyncio
+
+import pytest
+
+from hooks.aruba.engine.pause import WORKERS, Pauses
+from hooks.contract.replies import SyncReply
+from hooks.contract.requests import SyncCall
+
+
+@pytest.mark.parametrize(
+    ("related", "replied", "delayed"),
+    [("Creating", "Pending", WORKERS // 2), ("Creating", "Failed", 0), ("Failed", "Pending", 0)],
+)
+async def test_only_a_few_unchanged_replies_wait_for_changing_objects(related: str, replied: str, delayed: int) -> None:
+    meta = {"name": "net", "namespace": "default", "uid": "u-1"}
+    parent = {"apiVersion": "a/v1", "kind": "VPC", "metadata": meta, "status": {"phase": "Pending"}}
+    others = {"Project.a/v1": {"default/shop": {"metadata": {}, "status": {"phase": related}}}}
+    call = SyncCall.model_validate({"parent": parent, "related": others})
+    reply, pauses = SyncReply(status={"phase": replied}, resyncAfterSeconds=30), Pauses(asyncio.sleep, replicas=2)
+    for _ in range(2):
+        calls = [asyncio.ensure_future(pauses.before(reply, call)) for _ in range(30)]
+        assert len((await asyncio.wait(calls, timeout=0.01))[1]) == delayed
+        await asyncio.gather(*calls)
