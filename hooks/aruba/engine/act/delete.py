@@ -42,9 +42,9 @@ async def delete_children(ctx: Assessment, ports: Ports, deadline: Deadline) -> 
             if start and deadline.remaining(ports.clock.monotonic()) < TIME_TO_REPORT:
                 return Done()  # the changes of the children start the next pass
             some = children[start : start + AT_ONCE]
-            failures = await ports.kube.together(write(child, ports.kube, deadline) for child in some)
-            if failure := next(filter(None, failures), None):
-                return failure
+            for failure in await ports.kube.together(write(child, ports.kube, deadline) for child in some):
+                if failure is not None:
+                    return failure
     return Done()
 
 

@@ -45,8 +45,10 @@ async def before_write(step: Step, ctx: Assessment, kube: KubePort, deadline: De
     checks = [_check_reference(reference, kube, deadline) for reference in _references_in_use(step, ctx)]
     if _follows_policies(step, ctx):
         checks += [_check_namespace(name, used, kube, deadline) for name, used in ctx.namespaces_used]
-    doubt = next(filter(None, await kube.together(checks)), None)
-    return doubt or await check_fresh(kube, ctx.kind.names.plural, ctx.parent, deadline, whole=True)
+    for doubt in await kube.together(checks):
+        if doubt is not None:
+            return doubt
+    return await check_fresh(kube, ctx.kind.names.plural, ctx.parent, deadline, whole=True)
 
 
 def _follows_policies(step: Step, ctx: Assessment) -> bool:
