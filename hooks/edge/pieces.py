@@ -84,8 +84,7 @@ class _Text:
                     return value
             size = len(self._text) - self._at
             if size >= LARGEST_OBJECT:
-                error = f"an object in the body does not end within {LARGEST_OBJECT} characters"
-                raise TooLarge(error, "send valid JSON with smaller objects")
+                raise ValueError(f"an object does not end within {LARGEST_OBJECT} characters")
             await self._read(2 * size + PIECE)
 
     async def _expect(self, mark: str) -> None:

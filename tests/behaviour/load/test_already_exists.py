@@ -37,7 +37,8 @@ async def test_waiting_objects_list_nothing(by_id: bool, owned_here: bool) -> No
         refuse(house, lambda scope: bool(requests.append(scope)))
         await asyncio.sleep(125)
         assert sum(map(lists_projects, requests)) == 0
-        assert len(requests) <= len(TEAMS) * 5 * 3  # a pass reads object and owner, Metacontroller the object
+        # A pass reads object, owner and Namespace, and Metacontroller the object.
+        assert len(requests) <= len(TEAMS) * 5 * 4
         assert [await house.get("Project", "shop", team) for team in TEAMS] == before
 
 

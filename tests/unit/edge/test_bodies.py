@@ -92,8 +92,8 @@ async def test_large_invalid_calls_get_a_400():
         assert (await world.post("finalize", body + b" " * SMALL)).status_code == 400, body[:300]
 
 
-async def test_an_endless_object_gets_a_413_in_finalize_too():
-    assert (await World().post("finalize", call(vpc(spec={"x": "y" * 5 * 2**20})))).status_code == 413
+async def test_an_endless_object_gets_a_400_in_finalize_too():
+    assert (await World().post("finalize", call(vpc(spec={"x": "y" * 5 * 2**20})))).status_code == 400
 
 
 async def test_the_body_limit_does_not_stop_a_deletion():

@@ -4,6 +4,7 @@ import asyncio
 from collections import Counter
 from math import ceil
 
+from hooks.aruba.cloud.turns import WAITING_PER_COLLECTION
 from hooks.aruba.model.asker import Asker, Standing
 from hooks.aruba.model.failure import Cause, Failure
 from hooks.aruba.model.live import Live
@@ -22,27 +23,38 @@ async def one_pass(world, namespace, project, standing=Standing.WORKING):
     return await world.cloud.take_turn("t", world.deadline()) or await world.send(post(project))
 
 
+async def crowd(world, projects):
+    """Starts passes of one Namespace together. Returns the answers that came at once, and the other passes."""
+    passes = []
+    for project in projects:
+        passes.append(asyncio.ensure_future(one_pass(world, "a", project)))
+        await asyncio.sleep(0.0001)
+    return [one.result() for one in passes if one.done()], [one for one in passes if not one.done()]
+
+
 async def test_passes_without_a_turn_return_at_once_and_are_spread_at_the_rate():
     world = World(rate=10.0)
-    answers = [await one_pass(world, "a", "p1") for _ in range(60)]
-    assert world.clock.monotonic() == 0
+    answers, waiting = await crowd(world, ["p1"] * 60)
+    assert len(waiting) == WAITING_PER_COLLECTION
     returning = Counter(ceil(one.retry_after) for one in answers if isinstance(one, Failure))
     assert all(9 <= returning[second] <= 11 for second in (1, 2, 3, 4))
     assert await one_pass(world, "b", "p1") == Live({})
+    assert world.clock.monotonic() < 0.1
+    assert await asyncio.gather(*waiting) == [Live({})] * len(waiting)
 
 
 async def test_many_projects_give_a_namespace_no_larger_share():
     world = World(rate=10.0)
-    for at in range(30):
-        await one_pass(world, "a", f"p{at}")
+    _, waiting = await crowd(world, [f"p{at}" for at in range(30)])
     assert world.api.count() <= 11
+    assert len(await asyncio.gather(*waiting)) == 3, "a third of the rate"
 
 
 async def test_a_busy_project_leaves_a_turn_for_another_of_its_namespace():
     world = World(rate=20.0)
-    for _ in range(30):
-        await one_pass(world, "a", "p1")
-    assert await one_pass(world, "a", "p2") == Live({})
+    _, waiting = await crowd(world, ["p1"] * 30)
+    assert await crowd(world, ["p2"]) == ([Live({})], [])
+    await asyncio.gather(*waiting)
 
 
 async def test_failing_objects_of_many_namespaces_stay_within_one_share():
