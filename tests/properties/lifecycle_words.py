@@ -18,14 +18,14 @@ from tests.properties.lifecycle_fulfilled import bound
 from tests.support.checks import condition, owner_tags
 
 Object = dict[str, Any]
-WAITS = re.compile(r"(\w+) default/([\w-]+) (does not exist|is being deleted|has failed|is (\w+))")
+WAITS = re.compile(r"(\w+) default/([\w-]+) (does not exist|is being deleted|has failed|is not Active yet)")
 REFERENCE = re.compile(r"(\w+) \(([A-Z]\w+) default/([\w-]+)\)")
 VALUES = re.compile(r"spec\.([\w.]+) is (.+?), the cloud has (.+?)(?=; spec\.|\. [A-Z]|\.?$)")
 ALSO = re.compile(r"[Tt]he cloud also has (.+?) at spec\.(\w+), which the operator did not attach[^;]*")
 UNREADABLE = re.compile(r"[Tt]he annotation arubacloud\.com/([\w-]+) has the invalid value '(.*?)'[^;]*")
 RULE = re.compile(r"\[(\w+)\] ")
 NAMED = re.compile(r"\(([0-9a-f]{24})\)")
-MEMBER = re.compile(r"([A-Z]\w+) default/([\w-]+) \((\w+)\)")
+MEMBER = re.compile(r"([A-Z]\w+) default/([\w-]+)( \(Failed\))?")
 TAG = re.compile(r"[A-Za-z0-9-]{4,30}")
 POLICIES = {"drift-policy": ("correct", "report"), "on-external-delete": ("recreate", "report")}
 RECREATED = ("VPC", "Subnet", "SecurityGroup", "SecurityRule", "KeyPair")
@@ -81,7 +81,10 @@ def _noted(case: Case) -> Iterator[str]:
 
 
 def _waits(case: Case) -> Iterator[str]:
-    found = list(WAITS.finditer(case.message))
+    message = case.message
+    if message.startswith("Waiting until "):
+        message = MEMBER.sub(r"\g<0> is not Active yet", message)
+    found = list(WAITS.finditer(message))
     if not found:
         yield "it names nothing that it waits for"
     for match in found:
@@ -91,7 +94,7 @@ def _waits(case: Case) -> Iterator[str]:
             "does not exist": other is None,
             "is being deleted": other is not None and leaving(other),
             "has failed": phase == "Failed",
-        }.get(match[3], phase == match[4])
+        }.get(match[3], other is not None and phase not in ("Active", "Failed"))
         if not true:
             yield f"{match[1]} {match[2]} is {'not there' if other is None else phase}"
 
@@ -215,7 +218,9 @@ def _late(case: Case) -> Iterator[str]:
     """Checks that the phase took longer than the timeout and is not finished."""
     text = case.annotation("timeout")
     limit = parse_duration(text) if text == "3m" else timedelta(minutes=10)
-    began = datetime.fromisoformat(case.status.get("phaseStartTime", "2999-01-01T00:00:00Z"))
+    began = datetime.fromisoformat(
+        case.status.get("lastProgressTime") or case.status.get("phaseStartTime", "2999-01-01T00:00:00Z")
+    )
     if case.now - began <= limit:
         yield f"it began at {began}"
     resource = case.resource
@@ -240,10 +245,10 @@ def _kin(case: Case) -> Iterator[str]:
     named = MEMBER.findall(case.message)
     if not leaving(case.item) or not named:
         yield "it names nobody"
-    for kind, name, phase in named:
+    for kind, name, failed in named:
         other = case.objects.get((kind, name))
-        if other is None or str(other.get("status", {}).get("phase") or "Pending") != phase:
-            yield f"{kind} {name} is not {phase}"
+        if other is None or (other.get("status", {}).get("phase") == "Failed") != bool(failed):
+            yield f"{kind} {name} is gone, or {'has not' if failed else 'has'} failed"
 
 
 def _invisible(case: Case) -> Iterator[str]:

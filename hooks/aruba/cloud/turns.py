@@ -77,6 +77,7 @@ class Turns:
         self._working_later = Requeues(clock, chance, per_second)
         self._failing_later = Requeues(clock, chance, per_second * FOR_FAILING / 2)
         self._streaks: TTLCache[tuple[str, str], _Streak] = TTLCache(_STREAKS, _STREAK_KEPT, clock.monotonic)
+        self._had_failures: TTLCache[str, None] = TTLCache(_STREAKS, _STREAK_KEPT, clock.monotonic)
         self._per_second = per_second
         self._line = asyncio.Lock()
         self._waiting: Counter[object] = Counter()
@@ -142,6 +143,7 @@ class Turns:
             return
         streak = self._streaks.pop(one.collection, _Streak())
         if failed:
+            self._had_failures[one.asker.namespace] = None
             gap = seconds if seconds >= SLOW else 0.0
             self._streaks[one.collection] = _Streak(streak.length + 1, gap, streak.next_write)
 
@@ -161,7 +163,8 @@ class Turns:
         elif self._working.has_room(lane):
             one.share = self._working
         elif self._waiting or not self.rate.has_spare():
-            if all(self._waiting[group] + 1 <= most for group, most in self._places(one).items()):
+            healthy = lane.namespace not in self._had_failures
+            if healthy and all(self._waiting[group] + 1 <= most for group, most in self._places(one).items()):
                 return IN_LINE
             text = "this Namespace or project has used its share of the rate limit for this API key"
             return busy(text, self._working_later.book(lane))

@@ -10,7 +10,7 @@ from hooks.aruba.engine.act.stale import at_rest
 from hooks.aruba.engine.decide.assessment import assess
 from hooks.aruba.engine.decide.standing import asker
 from hooks.aruba.engine.decide.step import Step, apply_mode
-from hooks.aruba.engine.observe.deletion_guard import awaited_dependents, find_dependents
+from hooks.aruba.engine.observe.deletion_guard import awaited_dependents, checked_recently, find_dependents
 from hooks.aruba.engine.observe.detach_guard import keep_protected
 from hooks.aruba.engine.observe.diff import compare
 from hooks.aruba.engine.observe.resource import observe
@@ -90,9 +90,10 @@ async def _pass(
         return retry_kubernetes(call.parent, cluster, ports.clock.now(), "cannot read the Namespace: ")
     ctx = build_context(kind, catalog, call, settings, ports.clock.now(), cluster)
     awaited = awaited_dependents(ctx, call.related)
-    if meta.deleting and awaited is None and not ctx.previous.deletion_sent:
+    if meta.deleting and not ctx.previous.deletion_sent and not (awaited and checked_recently(ctx)):
         cluster = await read_deletion(kind, call.parent, cluster, ports.kube, deadline)
         ctx = build_context(kind, catalog, call, settings, ports.clock.now(), cluster)
+        awaited = awaited and awaited_dependents(ctx, call.related)
     first_poll = memory.times.first_poll(kind, meta.uid, ctx.previous)
     ctx = replace(ctx, shows_last_reply=view is View.CURRENT, first_poll=first_poll)
 

@@ -92,7 +92,7 @@ class CommonStatus(Schema):
     missingSince: datetime | None = None
     """During a deletion: when the operator first found both the resource and its project missing in the cloud."""
     lastChange: str | None = None
-    """Digest of the last change that was sent, and whether the API accepted it. Removed when the change is visible."""
+    """Digest of the last change sent, the IDs to attach, and whether the API accepted it. Removed once it is done."""
     appliedSpec: str | None = None
     """Digest of the spec that the cloud resource last matched. If the spec is still the same, a difference is drift."""
     defaultedFields: list[str] | None = None

@@ -254,7 +254,7 @@ async def _waits_for_children(house: House) -> bool:
         return False
     message = shown["status"]["message"]
     assert shown["status"]["phase"] == "Deleting"
-    assert 1 <= message.count(" (") <= 5
+    assert 1 <= message.count("/") <= 5
     return "CloudServer team-green/shop (" in message
 
 

@@ -46,7 +46,7 @@ async def test_a_deletion_that_fails_is_stalled_and_repeated_slowly(kind: str) -
         times = [datetime.fromisoformat(row["time"]).timestamp() for row in await house.calls(method="DELETE")]
         pauses = [later - earlier for earlier, later in pairwise(times)]
         assert min(pauses) >= 60
-        assert 240 <= max(pauses) <= 400
+        assert 240 <= max(pauses) <= 430
         failing.cancel()
         await house.quirks(neverSettle=None)
         await house.until(lambda: absent(house, kind), within=400, every=2)

@@ -19,8 +19,8 @@ from tests.support.running_house import running_house
 
 pytestmark = pytest.mark.every_kind
 
-AT_ONCE = ("Project", "KeyPair", "SecurityRule")
-"""Kinds that are ready at the first read, so that they skip Provisioning."""
+AT_ONCE = ("Project", "KeyPair", "SecurityRule", "Subnet", "SecurityGroup")
+"""Kinds that are ready at the first read, so that they skip Provisioning. The last two take as long as their VPC."""
 
 
 @pytest.mark.parametrize("kind", kinds.ALL)

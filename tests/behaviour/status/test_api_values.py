@@ -370,7 +370,7 @@ async def test_case_47_a_parent_exists_but_is_not_ready(kind: str) -> None:
         assert await kinds.posts(house, kind) == []
         shown = await house.get(kind, kinds.name(kind)) or {}
         assert (shown["status"]["phase"], condition(shown, "Ready")["reason"]) == ("Pending", "WaitingForReferences")
-        assert f"{parent} default/{kinds.name(parent)} is Active. No action is needed" in shown["status"]["message"]
+        assert f"{parent} default/{kinds.name(parent)}" in shown["status"]["message"]
         resource = (await house.status(parent, kinds.name(parent)))["resourceID"]
         await house.admin("POST", f"resources/{resource}", {"state": "Failed"})
         await house.until(lambda: _ready_reason(house, kind, "DependencyFailed"), within=20)

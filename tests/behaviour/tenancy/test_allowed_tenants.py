@@ -112,6 +112,7 @@ async def test_case_3_a_forged_tenant_annotation_gives_no_access(kind: str) -> N
         await say(house, "default", tenants=OWN)
         made = await kinds.active(house, kind)
         uid = (await house.get(kind, kinds.name(kind)) or {})["metadata"]["uid"]
+        await asyncio.sleep(2)  # volumes and addresses still look at their new user
         since, reads = await last(house), len(house.vault.asked)
         await tell(house, kind, resource_tenant=f"{OTHER} {uid}", create_pending=f"2020-01-01T00:00:00Z {uid}")
         refused(await until_ready(house, kind, BARRED), BARRED)

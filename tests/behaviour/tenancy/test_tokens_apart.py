@@ -173,9 +173,10 @@ async def cut_short(house: House) -> None:
 
 
 async def revocation(house: House) -> None:
-    """All tokens are revoked while calls are in progress."""
+    """All tokens are revoked while calls are in progress. It ends, because a refused create needs a valid token."""
     await asyncio.sleep(0.15)
-    await house.admin("POST", "tokens", {"revoke": "all"})
+    if house.clock.monotonic() < 60:
+        await house.admin("POST", "tokens", {"revoke": "all"})
 
 
 @pytest.mark.sweep

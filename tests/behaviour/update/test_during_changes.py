@@ -185,3 +185,17 @@ async def test_case_13_a_failed_change_is_reported(kind: str, field: str) -> Non
             await edit(house, kind, field, value)
             await house.until(lambda wanted=value: fulfilled(house, kind, made, field, wanted), within=20)
         assert [call["status"] // 100 for call in await house.writes(since)] == [5, 5, 2, 4, 2]
+
+
+@pytest.mark.parametrize("field", sorted(ACTIONS))
+async def test_an_edit_is_undone_before_the_first_lookup(field: str) -> None:
+    """What the request attached is the operator's own, so it is detached again."""
+    kind = "CloudServer"
+    async with running_house() as house:
+        made = await up(house, kind, field)
+        since, start = await last_call(house), present(kind, field)
+        await edit(house, kind, field, values(kind, field)[0])
+        await house.until(lambda: house.writes(since), every=0.05)
+        await edit(house, kind, field, start)
+        await asyncio.sleep(30)
+        assert await fulfilled(house, kind, made, field, start)

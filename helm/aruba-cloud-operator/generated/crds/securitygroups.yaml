@@ -151,8 +151,8 @@ spec:
                   type: string
                   format: date-time
                 lastChange:
-                  description: Digest of the last change that was sent, and whether the API accepted it. Removed when the
-                    change is visible.
+                  description: Digest of the last change sent, the IDs to attach, and whether the API accepted it. Removed
+                    once it is done.
                   type: string
                 appliedSpec:
                   description: Digest of the spec that the cloud resource last matched. If the spec is still the same, a

@@ -26,9 +26,9 @@ async def before_reply(step: Step, ctx: Assessment, kube: KubePort, deadline: De
     """Checks a call whose step only reports.
 
     A reply to an old status could overwrite our own later reply, wake the next pass, and so on without end (mc §3.5,
-    cases 17).
+    cases 17). That an edit needs no request must hold for the live spec, which may have a newer schema (cases 113).
     """
-    if ctx.shows_last_reply or at_rest(step, ctx):
+    if (ctx.shows_last_reply and not (ctx.edited and step is Step.DONE)) or at_rest(step, ctx):
         return None
     return await check_fresh(kube, ctx.kind.names.plural, ctx.parent, deadline, whole=step is Step.DONE)
 

@@ -11,12 +11,13 @@ from hooks.aruba.engine.read.others import OtherObject, other_object
 from hooks.aruba.engine.read.policies import Policies, keeps_resource, namespace_annotations, read_policies
 from hooks.aruba.engine.read.status import History, origin_of, read_status
 from hooks.aruba.model.annotations import DELETE_POLICY, OWNER_LABEL, PROTECTION, USED_BY, create_attempt
-from hooks.aruba.model.phases import API_VERSION
+from hooks.aruba.model.phases import API_VERSION, Phase
 from hooks.contract.requests import Parent, Related
 from hooks.meta.deadline import Deadline
 from hooks.meta.outcomes import KubeFailure
 from hooks.meta.text import NAMED
 from hooks.runtime.ports import KubePort
+from hooks.runtime.requeue import MAX_WAIT
 
 UNPROTECT = f"remove {PROTECTION} from it, its Namespace or the settings"
 OWNERS_PER_LIST = 40
@@ -53,12 +54,20 @@ def _started(ctx: Context) -> bool:
     return bool(ctx.previous.condition("Ready").get("reason") == "ChildrenExist")
 
 
+def checked_recently(ctx: Context) -> bool:
+    """Whether an earlier pass has just seen that the CRD stays. No event tells a waiting object about its deletion."""
+    began = ctx.parent.metadata.deletionTimestamp or ctx.now
+    return ctx.previous.phase == Phase.DELETING and (ctx.now - began).total_seconds() < MAX_WAIT
+
+
 def awaited_dependents(ctx: Context, related: Related) -> Dependents | None:
     """Returns the dependents in the hook call if the deletion can only wait for them, so that it needs no live read.
 
     Each change of a dependent starts another pass. After the timeout the hook call is no longer trusted.
     """
-    unusual = ctx.policies.protected or ctx.tenant_violations or ctx.overdue or ctx.reconcile_requested
+    unusual = (
+        ctx.goal_failure or ctx.policies.protected or ctx.tenant_violations or ctx.overdue or ctx.reconcile_requested
+    )
     if ctx.goal is not Goal.DELETE or ctx.previous.deletion_sent or unusual:
         return None
     shown = shown_dependents(ctx, related)

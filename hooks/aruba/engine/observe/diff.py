@@ -190,7 +190,7 @@ def _pending(
     references = ctx.references.of(field.name)
     wanted, attached = as_set(desired[field.name]), as_set(actual[field.name])
     known = all(reference.id for reference in references)
-    ours = ctx.previous.ids_of(field.id_field) if known else frozenset()
+    ours = ctx.previous.ids_of(field.id_field) | ctx.previous.attaching if known else frozenset()
     ready = frozenset(reference.id.lower() for reference in references if reference.ready)
     add, remove = (wanted - attached) & ready, (attached & ours) - wanted
     if not field.many and not wanted <= attached | add:
@@ -213,7 +213,7 @@ def _unmanaged(ctx: Context, differing: list[FieldSpec], desired: Values, actual
     actions = {name for change in ctx.kind.changes if isinstance(change, Action) for name in change.fields}
     for field in differing:
         if field.name in actions:
-            ours = as_set(desired[field.name]) | ctx.previous.ids_of(field.id_field)
+            ours = as_set(desired[field.name]) | ctx.previous.ids_of(field.id_field) | ctx.previous.attaching
             if more := as_set(actual[field.name]) - ours:
                 yield UnmanagedLink(field.name, more)
 

@@ -23,6 +23,8 @@ def fresh_since_by_id(ctx: Context) -> datetime | None:
     """Returns the time since which a cached response is recent enough, or None if no lookup is due."""
     if ctx.reconcile_requested:
         return ctx.now
+    if ctx.previous.phase == Phase.CREATING and not ctx.previous.id_of("resourceID"):
+        return ctx.now  # the reply with the ID was lost, and only a lookup may put it into the status
     to_delete = ctx.goal is Goal.DELETE and not ctx.previous.delete_accepted
     if to_delete and ctx.previous.next_attempt is not None:
         return ctx.now if ctx.retry_due else None  # a failed DELETE: no lookup during the backoff, then a new one

@@ -100,7 +100,7 @@ def _user_labels(kind: Kind, parent: Parent, references: References, previous: P
     changed: dict[str, str | None] = dict.fromkeys(sorted(used - has), USED)
     named = {reference.id.lower() for reference in references.objects}
     detached = all(previous.ids_of(field.id_field) <= named for field in kind.references)
-    if detached and all(reference.uid for reference in references.objects):
+    if detached and previous.attaching <= named and all(reference.uid for reference in references.objects):
         changed.update(dict.fromkeys(sorted(has - used)))
     return changed
 

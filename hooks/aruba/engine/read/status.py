@@ -59,7 +59,7 @@ class History(Enum):
 
 
 ACCEPTED, REJECTED = "taken", "refused"
-"""The result of the last change, recorded after its digest in `lastChange`."""
+"""The result of the last change, the last word of `lastChange`."""
 _TEXT_FIELDS = (
     "phase",
     "resourceID",
@@ -136,6 +136,11 @@ class PreviousStatus(NamedTuple):
     def ids_of(self, field: str) -> frozenset[str]:
         """Returns the recorded IDs of referenced resources, in lower case."""
         return ids_in(self.raw, field)
+
+    @property
+    def attaching(self) -> frozenset[str]:
+        """The IDs that the running update asked to attach. They are ours, even if the spec has dropped them since."""
+        return frozenset(self.id_of("lastChange").split()[1:-1])
 
 
 def read_status(parent: Parent) -> PreviousStatus:

@@ -92,7 +92,8 @@ def _just_started(ctx: Assessment) -> bool:
     """Whether an early lookup found the requested job running. The status already says that the cloud has it."""
     running = ResourceState.IN_PROGRESS if ctx.goal is Goal.KEEP else ResourceState.DELETING
     early = (ctx.now - (ctx.previous.phase_start or ctx.now)).total_seconds() < USUAL_FIRST_POLL
-    return early and ctx.first_poll < USUAL_FIRST_POLL and ctx.situation.resource is running and not ctx.edited
+    reported = bool(ctx.previous.id_of("resourceID")) and not ctx.edited
+    return early and reported and ctx.first_poll < USUAL_FIRST_POLL and ctx.situation.resource is running
 
 
 def _status(step: Step, ctx: Assessment, outcome: Outcome, progress: Progress, ended: datetime) -> Raw:

@@ -75,10 +75,12 @@ def outline(status: Raw) -> tuple[Any, ...]:
 
 
 def _last_change(step: Step, ctx: Assessment, outcome: Outcome) -> str | None:
-    """Returns the digest of the change that this pass sent, and what became of it."""
+    """Returns the digest of the change that this pass sent, the IDs to attach, and what became of it."""
     if step is not Step.UPDATE or not isinstance(outcome, (Done, Failure)):
         return None
-    return f"{ctx.diff.changes[0].digest} {REJECTED if isinstance(outcome, Failure) else ACCEPTED}"
+    change, failed = ctx.diff.changes[0], isinstance(outcome, Failure)
+    sent = change.add if isinstance(outcome, Done) or outcome.sent else frozenset()
+    return " ".join((change.digest, *sorted(ctx.previous.attaching | sent), REJECTED if failed else ACCEPTED))
 
 
 def _digests(step: Step, ctx: Assessment, progress: Progress, change: str | None) -> Raw:
@@ -197,6 +199,7 @@ def _references(ctx: Assessment, live: Live) -> Raw:
         recorded = ctx.previous.ids_of(field.id_field)
         if not ctx.previous.confirmed and ctx.attempt.at is not None and isinstance(actual, frozenset):
             recorded |= actual  # the POST attached them, whatever the spec says by now
+        recorded |= ctx.previous.attaching & as_set(actual)
         fields[field.id_field] = _id_value(field.many, desired, actual, recorded)
     if "volumeIDs" in ctx.kind.status.model_fields:
         boot, data = fields.get("bootVolumeID"), fields.get("dataVolumeIDs") or []
