@@ -18,7 +18,7 @@ SHORT = 0.2
 """Seconds if the object may have work as soon as the cloud finishes a job."""
 LONG = 0.6
 """Seconds if it is at rest, or a related object has not even sent its request."""
-PER_OBJECT = 0.002
+PER_OBJECT = 0.01
 """Seconds for each related object. The owner of thousands would otherwise take a whole core while they are deleted."""
 LONGEST = 5.0
 WORKERS = 16

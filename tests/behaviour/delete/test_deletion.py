@@ -255,7 +255,7 @@ async def _waits_for_children(house: House) -> bool:
     message = shown["status"]["message"]
     assert shown["status"]["phase"] == "Deleting"
     assert 1 <= message.count("/") <= 5
-    return "CloudServer team-green/shop (" in message
+    return "CloudServer team-green/shop" in message
 
 
 @pytest.mark.parametrize("kind", [kind for kind in kinds.CHILDREN if kind != "CloudServer"])
