@@ -85,7 +85,7 @@ async def serving(app: Any, port: int = 0) -> AsyncIterator[Server]:
 async def _established(kube: AsyncClient, names: Iterable[str]) -> None:
     async def established(name: str) -> bool:
         found = (await kube.get(f"{PATHS['CustomResourceDefinition']}/{name}")).json()
-        told = {c["type"]: c["status"] for c in found.get("status", {}).get("conditions", ())}
+        told = {c["type"]: c["status"] for c in found.get("status", {}).get("conditions") or ()}
         assert told.get("NonStructuralSchema") != "True", found
         return told.get("Established") == "True"
 

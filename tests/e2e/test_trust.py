@@ -51,6 +51,8 @@ async def _strangers(here: Site) -> None:
     call = f"curl -sS -o /dev/null -w '%{{http_code}}' -x {here.node.proxy} --cacert ca.crt -X POST"
     url = f"https://{SERVICE}:8443/v2/vpcs/sync"
     closed = await here.sh(f"{call} -d '{{}}' {url}", fails=True)
-    assert "Empty reply from server" in closed or "SSL" in closed, "it depends on which side is quicker"
+    assert any(words in closed for words in ("Empty reply", "SSL", "reset by peer", "Broken pipe")), (
+        "it depends on which side is quicker"
+    )
     shown = await here.sh(f"{call} --cert client.crt --key client.key -d '{{}}' {url}")
     assert shown == "400"

@@ -11,13 +11,14 @@ from hooks.aruba.engine.decide.assessment import assess
 from hooks.aruba.engine.decide.standing import asker
 from hooks.aruba.engine.decide.step import Step, apply_mode
 from hooks.aruba.engine.observe.deletion_guard import awaited_dependents, checked_recently, find_dependents
+from hooks.aruba.engine.observe.dependents import Dependents
 from hooks.aruba.engine.observe.detach_guard import keep_protected
 from hooks.aruba.engine.observe.diff import compare
 from hooks.aruba.engine.observe.resource import observe
 from hooks.aruba.engine.observe.resource_owner import find_owners
 from hooks.aruba.engine.observe.usual_times import UsualTimes
 from hooks.aruba.engine.read.cluster import read_cluster, read_deletion
-from hooks.aruba.engine.read.context import build_context
+from hooks.aruba.engine.read.context import Context, build_context
 from hooks.aruba.engine.read.policies import EngineSettings
 from hooks.aruba.engine.report.events import record_events
 from hooks.aruba.engine.report.progress import retry_cloud
@@ -85,15 +86,10 @@ async def _pass(
     if view is View.BEHIND:
         return BEHIND
 
-    cluster = await read_cluster(kind, catalog, call, settings, ports.kube, deadline)
-    if isinstance(cluster, KubeFailure):
-        return retry_kubernetes(call.parent, cluster, ports.clock.now(), "cannot read the Namespace: ")
-    ctx = build_context(kind, catalog, call, settings, ports.clock.now(), cluster)
-    awaited = awaited_dependents(ctx, call.related)
-    if meta.deleting and not ctx.previous.deletion_sent and not (awaited and checked_recently(ctx)):
-        cluster = await read_deletion(kind, call.parent, cluster, ports.kube, deadline)
-        ctx = build_context(kind, catalog, call, settings, ports.clock.now(), cluster)
-        awaited = awaited and awaited_dependents(ctx, call.related)
+    read = await _read(kind, catalog, call, ports, settings, deadline)
+    if isinstance(read, KubeFailure):
+        return retry_kubernetes(call.parent, read, ports.clock.now(), "cannot read the Namespace: ")
+    ctx, awaited = read
     first_poll = memory.times.first_poll(kind, meta.uid, ctx.previous)
     ctx = replace(ctx, shows_last_reply=view is View.CURRENT, first_poll=first_poll)
 
@@ -119,3 +115,19 @@ async def _pass(
         memory.replies.record(call.parent, reply.status)
         memory.times.learn(ctx, observation, done=step in (Step.DONE, Step.UPDATE))
     return reply
+
+
+async def _read(
+    kind: Kind, catalog: Catalog, call: SyncCall, ports: Ports, settings: EngineSettings, deadline: Deadline
+) -> tuple[Context, Dependents | None] | KubeFailure:
+    """Returns the context, and the dependents if a deletion only waits for them. Other deletions read policies live."""
+    cluster = await read_cluster(kind, catalog, call, settings, ports.kube, deadline)
+    if isinstance(cluster, KubeFailure):
+        return cluster
+    ctx = build_context(kind, catalog, call, settings, ports.clock.now(), cluster)
+    awaited = awaited_dependents(ctx, call.related)
+    if not call.parent.metadata.deleting or ctx.previous.deletion_sent or (awaited and checked_recently(ctx)):
+        return ctx, awaited
+    cluster = await read_deletion(kind, call.parent, cluster, ports.kube, deadline)
+    ctx = build_context(kind, catalog, call, settings, ports.clock.now(), cluster)
+    return ctx, awaited and awaited_dependents(ctx, call.related)

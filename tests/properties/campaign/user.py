@@ -86,7 +86,7 @@ class User:
                 await self._give_up(item)
 
     async def _decide(self, item: Object, resource: str) -> None:
-        """Removes a copy, or confirms the object's own resource. If it is gone, the operator must notice by itself."""
+        """Removes a copy, or confirms the object's own resource. If it is gone, the operator must notice that."""
         if resource in self._copies:
             self._note(f"the copy {resource} removed in the console")
             self._copies.remove(resource)
