@@ -319,3 +319,18 @@ async def test_case_57_a_resource_is_deleted_outside_of_kubernetes(kind: str) ->
 
 async def _ready_is(house: House, kind: str, status: str) -> bool:
     return condition(await house.get(kind, kinds.name(kind)) or {}, "Ready").get("status") == status
+
+
+async def test_a_new_resource_is_not_given_up_after_its_mark_was_lost() -> None:
+    """A listing has shown the resource, but later reads do not yet. Only the status still says how young it is."""
+    async with running_house() as house:
+        item = await kinds.prepared(house, "ElasticIP")
+        await asyncio.sleep(30)  # all reads show the project
+        await house.apply(item)
+        await house.until(house.all_active)
+        assert await house.replace(kinds.subject("ElasticIP")) == 200
+        await asyncio.sleep(2)
+        await house.quirks(listLag=20, readLag=20)
+        await house.delete("ElasticIP", kinds.name("ElasticIP"))
+        await house.until(lambda: kinds.absent(house, "ElasticIP"))
+        assert await house.resources("ElasticIP") == []

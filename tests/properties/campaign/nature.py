@@ -238,12 +238,12 @@ class Nature:
     async def _tags_removed(self) -> None:
         """Only of resources that an object has recorded: the tags are the only way to find the others.
 
-        Key pairs cannot change, so the operator could not put their tags back.
+        The API cannot change the tags of key pairs and servers, so the operator could not put them back.
         """
         records = (item["metadata"].get("annotations", {}).get(CREATED_ID, "") for item in await self._house.objects())
         known = {record.partition(" ")[0] for record in records}
         rows = [row for row in await self._house.resources() if row["id"] in known - self.copies]
-        rows = [row for row in rows if row["kind"] != "KeyPair"]
+        rows = [row for row in rows if row["kind"] not in ("KeyPair", "CloudServer")]
         if rows:
             row = self._chance.choice(rows)
             self._note(f"the tags of {row['kind']} {row['id']} removed in the console")

@@ -25,6 +25,7 @@ from hooks.aruba.engine.read.status import (
     Origin,
     PreviousStatus,
     history_of,
+    mark_of,
     origin_of,
     read_status,
     reconcile_requested,
@@ -48,7 +49,6 @@ from hooks.aruba.model.catalog import Catalog
 from hooks.aruba.model.fields import value_at
 from hooks.aruba.model.installation import Installation
 from hooks.aruba.model.kind import Kind
-from hooks.aruba.model.phases import Phase, Reason
 from hooks.contract.requests import Parent, Related, SyncCall
 from hooks.meta.objects import Raw
 from hooks.meta.outcomes import KubeFailure
@@ -203,7 +203,7 @@ def build_context(
     policies = read_policies(meta, namespace_annotations(_namespace(call, cluster)), settings.default_policies)
     origin = origin_of(previous, meta, attempt, kind.names.singular)
     history = history_of(previous, meta, now, requested)
-    mark = _mark(previous, origin, attempt.mark(now, settings.create_window))
+    mark = mark_of(previous, origin, attempt, now, settings.create_window)
     if policies.observing and history is History.NEW and mark is CreateMark.MISSING:
         # This mode writes no intent. Continuing as if it were recorded shows what would be created.
         history, mark = History.INTENT_RECORDED, CreateMark.INTENT
@@ -277,24 +277,6 @@ def _shown(kind: Kind, call: SyncCall, cluster: Cluster) -> Related:
     shown = tenancy.permitted_objects(kind, call.parent, call.related, cluster.namespaces)
     read = {group: {**shown.get(group, {}), **objects} for group, objects in cluster.references.items()}
     return {**shown, **read}
-
-
-def _mark(previous: PreviousStatus, origin: Origin, mark: CreateMark) -> CreateMark:
-    """Corrects a mark that contradicts the status.
-
-    The mark `none` beside a creation under way was restored from a copy of the object: the true mark is lost. An
-    adopted resource needs no mark, because the operator never sent a request for it.
-    """
-    creating = previous.condition(Phase.CREATING)
-    under_way = creating.get("status") == "True" and creating.get("reason") == Reason.SYNCHRONIZING
-    if mark is CreateMark.INTENT and under_way and not previous.resource_id:
-        return CreateMark.MISSING
-    adopted = origin is Origin.ADOPTED and previous.resource_id
-    if adopted and mark is CreateMark.MISSING:
-        return CreateMark.EXPIRED
-    # The cloud accepted our DELETE, so it knew the resource, and a lookup that does not find it is expected.
-    deleted = previous.delete_accepted and previous.next_attempt is None
-    return CreateMark.EXPIRED if deleted and mark is CreateMark.RECENT else mark
 
 
 def _may_exist(previous: PreviousStatus, mark: CreateMark) -> bool:

@@ -6,13 +6,14 @@ A status can be older than the last reply, restored from a backup or edited by a
 from __future__ import annotations
 
 from collections.abc import Mapping
-from datetime import datetime
+from datetime import datetime, timedelta
 from enum import Enum, auto
 from typing import Any, NamedTuple
 
 from hooks.aruba.engine.read.others import ids_in
 from hooks.aruba.model.annotations import (
     CreateAttempt,
+    CreateMark,
     created_id,
     go_finalizer,
     named_resource_id,
@@ -197,6 +198,30 @@ def origin_of(previous: PreviousStatus, meta: ObjectMeta, pending: CreateAttempt
     if named_resource_id(meta) and previous.origin != CREATED:
         return Origin.ADOPTED
     return Origin.UNPROVEN
+
+
+def mark_of(
+    previous: PreviousStatus, origin: Origin, attempt: CreateAttempt, now: datetime, window: timedelta
+) -> CreateMark:
+    """Classifies the create mark, and corrects it if it contradicts the status.
+
+    The mark `none` beside a creation under way was restored from a copy of the object: the true mark is lost. An
+    adopted resource needs no mark, because the operator never sent a request for it.
+    """
+    mark, creating = attempt.mark(now, window), previous.condition(Phase.CREATING)
+    under_way = creating.get("status") == "True" and creating.get("reason") == Reason.SYNCHRONIZING
+    if mark is CreateMark.INTENT and under_way and not previous.resource_id:
+        return CreateMark.MISSING
+    adopted = origin is Origin.ADOPTED and previous.resource_id
+    if adopted and mark is CreateMark.MISSING:
+        return CreateMark.EXPIRED
+    if previous.resource_id and not adopted and mark in (CreateMark.MISSING, CreateMark.INTENT):
+        ended = parse_time(creating.get("lastTransitionTime"))
+        if ended is not None and abs(now - ended) < window:  # so young that some reads may not show it
+            mark = CreateMark.RECENT
+    # The cloud accepted our DELETE, so it knew the resource, and a lookup that does not find it is expected.
+    deleted = previous.delete_accepted and previous.next_attempt is None
+    return CreateMark.EXPIRED if deleted and mark is CreateMark.RECENT else mark
 
 
 def history_of(previous: PreviousStatus, meta: ObjectMeta, now: datetime, retry_now: bool = False) -> History:
