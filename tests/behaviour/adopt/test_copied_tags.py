@@ -215,3 +215,15 @@ async def test_a_strangers_records_do_not_hold_the_deletion_of_an_adopted_resour
         await house.delete("VPC", kinds.name("VPC"))
         await house.until(lambda: absent(house, "VPC"), within=30)
         assert not await remains(house, resource)
+
+
+async def test_a_created_resource_does_not_become_an_adopted_one_before_the_first_lookup() -> None:
+    """Tags and annotations are both lost. As an adopted resource, it would silently stay when its object is deleted."""
+    async with running_house() as house:
+        await house.apply(await kinds.prepared(house, "VPC"))
+        await house.until(lambda: house.resources("VPC"), every=0.05)
+        (made,) = await house.resources("VPC")
+        await house.admin("POST", f"resources/{made['id']}", {"metadata": {"tags": []}})
+        assert await house.replace(kinds.subject("VPC")) == 200
+        await house.until(house.all_active)
+        assert (await shown(house, "VPC"))["status"]["origin"] == "Created"

@@ -123,7 +123,9 @@ def _resource(step: Step, ctx: Assessment, outcome: Outcome, progress: Progress,
     new = outcome.live if isinstance(outcome, Done) and not outcome.rival else None
     if new is not None and new.id and step in (Step.CREATE, Step.ADOPT):
         fields["resourceID"] = new.id
-        if ctx.situation.resource is ResourceState.ADOPTABLE:
+        if step is Step.CREATE:  # the response showed the owner tag, which may be gone at the first lookup
+            fields["origin"] = CREATED
+        elif ctx.situation.resource is ResourceState.ADOPTABLE:
             existed = TAKEN_OVER if ctx.origin is Origin.GO_OPERATOR else ADOPTED
             fields["origin"] = CREATED if proven_tag(ctx.parent.metadata, new.tags) else existed
     return fields
