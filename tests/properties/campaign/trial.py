@@ -156,8 +156,11 @@ async def _restored_elsewhere(house: House, result: Result, note: Callable[[str]
 async def _deleted_while_in_use(house: House, nature: Nature, user: User, result: Result) -> None:
     """Deletes the objects that the server uses during a period with faults. Their resources must stay."""
     used = {row["id"] for row in await house.resources() if row["kind"] in USED}
+    servers = {row["id"] for row in await house.resources("CloudServer")} - nature.copies
     await _together(nature.storm(30.0, 4), user.delete_used())
     asked = {call["path"].rpartition("/")[2] for call in await house.calls(method="DELETE")}
+    if servers - asked - {row["id"] for row in await house.resources()}:
+        return  # somebody removed the server in the console
     taken = (used & asked) | (used - {row["id"] for row in await house.resources()})
     result.problems += [f"taken from its server: {one}" for one in sorted(taken)]
 

@@ -7,7 +7,7 @@ import re
 from collections.abc import Callable
 from typing import Any
 
-from hooks.aruba.model.annotations import DELETE_POLICY, RESOURCE_ID
+from hooks.aruba.model.annotations import DELETE_POLICY, RECONCILE_AT, RESOURCE_ID
 from hooks.clock import Random
 from hooks.http import HTTPError
 from tests.properties.campaign.traffic import MOMENTS, Traffic
@@ -84,6 +84,13 @@ class User:
                 await self._decide(item, re.findall(r"\b[0-9a-f]{24}\b", status["message"])[0])
             elif "API key is not the one" in status.get("message", "") and not status.get("resourceID"):
                 await self._give_up(item)
+            elif "(HTTP 422). Correct the spec" in status.get("message", ""):
+                await self._ask_again(item)
+
+    async def _ask_again(self, item: Object) -> None:
+        """The cloud called a valid spec invalid and created nothing. The operator would wait for an hour."""
+        if name_of(item) not in {row["name"] for row in await self._house.resources(item["kind"])}:
+            await self._annotate(item, {RECONCILE_AT: item["status"].get("nextAttemptTime", "now")})
 
     async def _decide(self, item: Object, resource: str) -> None:
         """Removes a copy, or confirms the object's own resource. If it is gone, the operator must notice that."""

@@ -7,11 +7,13 @@ from __future__ import annotations
 
 from datetime import datetime, timedelta
 
-from hooks.aruba.engine.observe.observation import MaxAge
+from hooks.aruba.engine.observe.diff import compare
+from hooks.aruba.engine.observe.observation import MaxAge, state_of
 from hooks.aruba.engine.read.context import Context, Goal
 from hooks.aruba.model.annotations import CreateMark
 from hooks.aruba.model.phases import TIMED, Phase, Reason
 from hooks.aruba.model.states import StateClass, States, classify_state
+from hooks.aruba.model.wire import Reading
 from hooks.meta.times import parse_time
 from hooks.runtime import requeue
 
@@ -55,6 +57,16 @@ def _not_before_active(ctx: Context, since: datetime) -> datetime:
     return max(time for time in (since, became, *users) if time is not None)
 
 
+def may_predate_active(ctx: Context, reading: Reading) -> bool:
+    """Whether a reading contradicts the phase Active and may be older: the time of a condition has whole seconds."""
+    became = parse_time(ctx.previous.condition(Phase.ACTIVE).get("lastTransitionTime"))
+    if ctx.previous.phase != Phase.ACTIVE or became is None or reading.live is None or ctx.goal is not Goal.KEEP:
+        return False
+    if reading.started >= became + timedelta(seconds=1):
+        return False
+    return state_of(ctx, reading.live) is not StateClass.READY or compare(ctx, reading.live).drifted
+
+
 def _was_ready(ctx: Context) -> bool:
     """Whether the resource was ready at the last lookup, so that any recent listing will do."""
     state = ctx.previous.cloud_state
@@ -76,8 +88,8 @@ def fresh_since_by_tag(ctx: Context) -> datetime | None:
         return ctx.now
     if ctx.mark is CreateMark.RECENT:
         return _shared_time(ctx.attempt.at, requeue.poll_times(ctx.attempt.at, ctx.now)[0])
-    if ctx.mark is CreateMark.REFUSED:  # during the backoff one lookup is enough
-        return max(ctx.attempt.at, recent) if ctx.retry_due else ctx.attempt.at
+    if ctx.mark is CreateMark.REFUSED:  # during the backoff, as seldom as at rest
+        return max(ctx.attempt.at, recent if ctx.retry_due else ctx.now - ctx.settings.listing_age)
     # The phase may have begun long after the attempt, when a resource that existed was lost. Earlier listings may
     # still show it.
     return max(ctx.attempt.at + ctx.settings.create_window, ctx.previous.phase_start or ctx.now, recent)

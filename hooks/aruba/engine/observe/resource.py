@@ -9,7 +9,7 @@ from datetime import datetime, timedelta
 
 from hooks.aruba.engine.observe.adoption import find_named, judge_namesakes
 from hooks.aruba.engine.observe.adoption_scope import within_scope
-from hooks.aruba.engine.observe.freshness import TOGETHER, fresh_since_by_id, fresh_since_by_tag
+from hooks.aruba.engine.observe.freshness import TOGETHER, fresh_since_by_id, fresh_since_by_tag, may_predate_active
 from hooks.aruba.engine.observe.not_found import confirm_not_found, deletion_accepted
 from hooks.aruba.engine.observe.observation import MaxAge, Observation, ResourceState, state_of
 from hooks.aruba.engine.observe.preflight import check_neighbours
@@ -144,6 +144,8 @@ async def _shown(ctx: Context, path: str, since: datetime, cloud: CloudPort, dea
     """Finds the resource in any recent reading. One that it does not find may still exist."""
     resource_id = ctx.previous.resource_id
     shown = await cloud.get_resource(ctx.tenant, path, resource_id, since, deadline, proof=False)
+    if isinstance(shown, Reading) and may_predate_active(ctx, shown):
+        shown = await cloud.get_resource(ctx.tenant, path, resource_id, ctx.now, deadline, proof=False)
     if isinstance(shown, Reading) and _shows_past_user(ctx, shown.live):
         shown = await cloud.get_resource(ctx.tenant, path, resource_id, ctx.now - TOGETHER, deadline, proof=False)
     if isinstance(shown, Failure) or shown.live is None or ctx.goal is not Goal.DELETE:
@@ -202,7 +204,7 @@ async def _by_tag(ctx: Context, path: str, cloud: CloudPort, deadline: Deadline)
     since = fresh_since_by_tag(ctx)
     if since is None:
         return Observation(ResourceState.NOT_CHECKED)
-    # Nothing is sent before the backoff ends, so until then one listing is enough: it may show what a refused request
+    # Nothing is sent before the backoff ends, so until then any listing is enough: it may show what a refused request
     # created.
     only_looks = ctx.mark is CreateMark.REFUSED and ctx.goal is Goal.KEEP and not ctx.retry_due
     proof = ctx.mark in (CreateMark.INTENT, CreateMark.EXPIRED, CreateMark.REFUSED)

@@ -1,0 +1,21 @@
+"""Two replicas have read a resource within the same second, before and after it became ready."""
+
+from __future__ import annotations
+
+import asyncio
+
+from tests.support.manual_calls import manual_calls
+
+
+async def test_the_older_reading_does_not_end_the_phase_active() -> None:
+    async with manual_calls("VPC") as hand:
+        hand.house.start_hooks("other.test")
+        await hand.until_mark("none")
+        await asyncio.sleep(1 - hand.house.clock.monotonic() % 1)
+        await hand.keep((await hand.sync()).status)
+        await asyncio.sleep(0.31)
+        assert (await hand.sync("other.test")).status["phase"] == "Creating"
+        await asyncio.sleep(0.2)
+        await hand.keep((await hand.sync()).status)
+        assert (await hand.parent())["status"]["phase"] == "Active"
+        assert (await hand.sync("other.test")).status["phase"] == "Active"
