@@ -11,7 +11,7 @@ import secrets
 import time
 from datetime import UTC, datetime
 from random import Random
-from typing import Protocol
+from typing import Any, Protocol
 
 __all__ = ["Clock", "Random", "SystemClock", "seeded", "unpredictable"]
 
@@ -46,3 +46,24 @@ def seeded(seed: int) -> Random:
 def unpredictable() -> Random:
     """Returns a source for jitter and names in production."""
     return random.Random(secrets.randbits(64))
+
+
+async def ended(task: asyncio.Future[Any], seconds: float | None = None) -> bool:
+    """Waits for a task without ever cancelling it, like `asyncio.wait` at half the cost. Says whether it has ended."""
+    if task.done():
+        return True
+    waiter = task.get_loop().create_future()
+
+    def wake(_task: object = None) -> None:
+        if not waiter.done():
+            waiter.set_result(None)
+
+    timer = None if seconds is None else task.get_loop().call_later(seconds, wake)
+    task.add_done_callback(wake)
+    try:
+        await waiter
+    finally:
+        task.remove_done_callback(wake)
+        if timer is not None:
+            timer.cancel()
+    return task.done()

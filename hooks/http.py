@@ -24,6 +24,7 @@ from httpx2 import (
     TimeoutException,
     TransportError,
     WriteError,
+    create_ssl_context,
 )
 
 __all__ = [
@@ -50,4 +51,5 @@ __all__ = [
     "TimeoutException",
     "TransportError",
     "WriteError",
+    "create_ssl_context",
 ]

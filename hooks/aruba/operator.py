@@ -3,7 +3,9 @@
 from __future__ import annotations
 
 from argparse import Namespace
+from collections.abc import Callable
 from functools import partial
+from typing import TypeVar
 
 from hooks import stack
 from hooks.aruba.cloud.client import Cloud, Limits
@@ -25,6 +27,7 @@ from hooks.kube import Kube
 from hooks.settings import Watched
 from hooks.telemetry import Telemetry
 
+T = TypeVar("T")
 METRICS = "aruba"
 """Prefix of metric names."""
 
@@ -57,13 +60,27 @@ def assemble(
     limits = Limits(rate=current.rate_limit / current.replicas)
     credentials = sources(now, clock, monitoring.vault, vault)
     cloud_port = Cloud(
-        lambda: origin(now()), credentials, http, kube_port, chance, limits, monitoring.cloud, monitoring.listing_age
+        _derived(now, origin), credentials, http, kube_port, chance, limits, monitoring.cloud, monitoring.listing_age
     )
     pauses = partial(Pauses, clock.sleep, current.replicas)
-    table = controllers(catalog, Ports(cloud_port, kube_port, kube_port), lambda: policy(now()), pauses)
+    table = controllers(catalog, Ports(cloud_port, kube_port, kube_port), _derived(now, policy), pauses)
     return stack.assemble(
         [table], settings, kube=kube_port, clock=clock, telemetry=telemetry, front=front, peers=monitoring.peers
     )
+
+
+def _derived(now: Callable[[], Settings], derive: Callable[[Settings], T]) -> Callable[[], T]:
+    """Returns a function for a value that follows the settings. It derives the value again only when they change."""
+    source = now()
+    value = derive(source)
+
+    def current() -> T:
+        nonlocal source, value
+        if (settings := now()) is not source:
+            source, value = settings, derive(settings)
+        return value
+
+    return current
 
 
 def policy(settings: Settings) -> EngineSettings:

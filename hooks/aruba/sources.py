@@ -34,8 +34,8 @@ class Sources:
         self._direct = direct
         self._tenants = tenants
 
-    async def credential(self, tenant: str) -> Credential | Failure:
-        return await self._source().credential(tenant)
+    async def credential(self, tenant: str, seconds: float | None = None) -> Credential | Failure:
+        return await self._source().credential(tenant, seconds)
 
     def refused(self, tenant: str, credential: Credential) -> None:
         self._source().refused(tenant, credential)

@@ -16,9 +16,9 @@ from hooks.component.model.resources import NAMESPACES
 from hooks.http import AsyncClient
 from hooks.kube.kubeconfig import Access, read_foreign
 from hooks.kube.objects import Objects
-from hooks.kube.transport import Allowance
 from hooks.meta.deadline import Deadline
 from hooks.meta.outcomes import KubeFailure
+from hooks.transport.pool import Allowance
 
 MOST = 200
 """Kubeconfigs whose connections are kept."""

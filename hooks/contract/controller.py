@@ -2,14 +2,20 @@
 
 from __future__ import annotations
 
-from collections.abc import Awaitable, Callable
-from dataclasses import dataclass
+from collections.abc import Awaitable, Callable, Mapping
+from dataclasses import dataclass, field
 
 from pydantic import BaseModel
 
 from hooks.contract.replies import CustomizeReply, Reply
 from hooks.contract.requests import CustomizeCall, SyncCall
 from hooks.meta.deadline import Deadline
+from hooks.meta.objects import Raw
+
+Guests = Mapping[str, Callable[[Raw, Raw], bool]]
+"""Related kinds that anybody can add to with a label. Each has a function that gets the parent and such an object
+before any validation, and says whether the object proves that it belongs to the parent.
+"""
 
 
 @dataclass(frozen=True)
@@ -26,6 +32,8 @@ class Controller:
     """Whether a pass makes no further calls once its caller has closed the connection. Otherwise it runs to its end."""
     spec: type[BaseModel] | None = None
     """Refuses a sync call whose spec does not fit this model. Only for a model that accepts all that its CRD does."""
+    guests: Guests = field(default_factory=dict)
+    """Sync may get only some of the guests in other Namespaces, but all that have a proof."""
 
     @property
     def group(self) -> str:

@@ -42,7 +42,7 @@ class SyncCall(_Call):
 
     children: dict[str, dict[str, Raw]] = Field(default_factory=dict)
     related: Related = Field(default_factory=dict)
-    """Without what `shapes.trim` removes. A very large finalize call shows only Namespaces: absence proves nothing."""
+    """Without what `meta.slim` removes. A very large finalize call shows only Namespaces: absence proves nothing."""
     finalizing: bool = False
 
     def about(self, raw: Raw) -> SyncCall:

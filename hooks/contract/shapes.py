@@ -1,4 +1,4 @@
-"""What a pass may rely on in the objects of a call, and what it does not get to see.
+"""What a pass may rely on in the objects of a call.
 
 Only types are checked, and only those that the API server enforces: an object that it can store is never refused.
 """
@@ -51,17 +51,3 @@ _FOREIGN = SchemaValidator(_mapping(metadata=_METADATA))
 def check_types(raw: Any, own: bool) -> None:
     """Raises ValidationError for wrong types in an object. `own` says that it is of the operator's API group."""
     (_OWN if own else _FOREIGN).validate_python(raw, strict=True)
-
-
-def trim(raw: Any, group: str) -> Any:
-    """Removes what no pass reads from a related object, and returns it.
-
-    These are `managedFields`, and the labels and annotations outside of the operator's API group and its subdomains.
-    """
-    meta = raw.get("metadata") if isinstance(raw, dict) else None
-    if isinstance(meta, dict):
-        meta.pop("managedFields", None)
-        for field in ("labels", "annotations"):
-            if isinstance(found := meta.get(field), dict):
-                meta[field] = {key: value for key, value in found.items() if group in key}
-    return raw

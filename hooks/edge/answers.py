@@ -30,7 +30,7 @@ def replied(hook: str, reply: SyncReply | RetryLater) -> Response:
         return busy(reply.retry_after, reply.reason)
     if hook == "finalize" and not isinstance(reply, FinalizeReply):
         reply = FinalizeReply(**reply.model_dump(), finalized=False)
-    excluded = {"finalized"} if hook == "sync" else set()
+    excluded = {"finalized"} if hook == "sync" and isinstance(reply, FinalizeReply) else None
     return Response(reply.model_dump_json(exclude=excluded), media_type=JSON)
 
 

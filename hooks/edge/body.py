@@ -5,18 +5,20 @@ from __future__ import annotations
 import asyncio
 from collections.abc import AsyncIterator, Callable
 from contextlib import asynccontextmanager
-from typing import Any, NamedTuple, TypeVar
+from typing import Any, NamedTuple, TypedDict, TypeVar
 
+import msgspec
 from pydantic import ValidationError
 from pydantic_core import PydanticSerializationError, from_json
 from starlette.requests import ClientDisconnect, Request
 
 from hooks.contract.controller import Controller
 from hooks.contract.requests import CustomizeCall, Related, SyncCall
-from hooks.contract.shapes import check_types, trim
+from hooks.contract.shapes import check_types
 from hooks.edge.gate import Gate
 from hooks.edge.memory import GROWTH, Memory, Share, weight
 from hooks.edge.pieces import PIECE, Pieces, TooLarge
+from hooks.meta.slim import SlimObject, trim
 from hooks.meta.text import one_line
 
 Call = TypeVar("Call", SyncCall, CustomizeCall)
@@ -33,6 +35,23 @@ TOO_OLD = (
 )
 
 
+class _Controller(TypedDict, total=False):
+    spec: Any
+
+
+class _Used(TypedDict, total=False):
+    """The parts of a body that a pass may use."""
+
+    controller: _Controller
+    parent: SlimObject
+    children: Any
+    related: dict[str, dict[str, SlimObject]]
+    finalizing: Any
+
+
+_PARSER = msgspec.json.Decoder(_Used)
+
+
 class Refused(NamedTuple):
     """The response to a call that is not handled: HTTP status, what is wrong, and what to do."""
 
@@ -47,7 +66,8 @@ NO_MEMORY = Refused(429, "other calls use the memory that this replica has for b
 class Body:
     """The body of one call. It holds its share of the memory until `close`.
 
-    A finalize call has no limit of size, because its object could otherwise never be deleted.
+    A finalize call has no limit of size, because its object could otherwise never be deleted. Guests do not count
+    towards the limit, because their authors could otherwise stop the object.
     """
 
     def __init__(self, request: Request, controller: Controller, hook: str, gate: Gate) -> None:
@@ -58,6 +78,8 @@ class Body:
         self._hook = hook
         self._gate = gate
         self._share: Share | None = None
+        self._pieces: Pieces | None = None
+        self._guests = controller.guests if hook == "sync" else {}
 
     def close(self) -> None:
         if self._share is not None:
@@ -69,9 +91,11 @@ class Body:
         seconds = self._gate.limits.budget
         try:
             size = int(declared) if declared.isdecimal() else None
-            self._check_size(size or 0)
+            small = size is not None and size <= SMALL
+            if small or not self._guests:
+                self._check_size(size or 0)
             async with asyncio.timeout(seconds):
-                body = await (self._small() if size is not None and size <= SMALL else self._large(size))
+                body = await (self._small() if small else self._large(size))
         except ClientDisconnect:
             return Refused(400, "the caller closed the connection before the end of the body", "send the whole body")
         except TimeoutError:
@@ -84,11 +108,18 @@ class Body:
 
     async def _small(self) -> Any:
         text = bytearray()
-        async for part in self._request.stream():
-            text += part
+        while (message := await self._request.receive())["type"] == "http.request":
+            text += message.get("body", b"")
+            if not message.get("more_body"):
+                break
+        else:
+            raise ClientDisconnect
         if self._hook != "customize" and await self._wait(self._gate.small_calls, weight(bytes(text))) is None:
             return NO_MEMORY
-        return from_json(text, allow_inf_nan=False, cache_strings="keys")
+        try:
+            return _PARSER.decode(text)
+        except msgspec.DecodeError:  # the slower way says better what is wrong
+            return from_json(text, allow_inf_nan=False)
 
     async def _large(self, size: int | None) -> Any:
         """Reserves memory for the worst case before it reads, and gives back what the call does not need."""
@@ -100,8 +131,15 @@ class Body:
             await self._wait(self._gate.large_calls, room)
         if self._share is None:
             return NO_MEMORY
-        pieces = Pieces(self._parts(), self._controller.group, room, may_leave_out=self._hook == "finalize")
-        body = await pieces.read()
+        pieces = Pieces(self._parts(), self._controller.group, room, self._hook == "finalize", self._guests)
+        self._pieces = pieces
+        try:
+            body = await pieces.read()
+        except ValueError:
+            self._check_size(size or 0)
+            raise
+        finally:
+            self._pieces = None  # a cycle would keep the objects in memory
         self._share.shrink(pieces.weight)
         self.left_out = pieces.left_out
         return body
@@ -115,10 +153,11 @@ class Body:
     async def _parts(self) -> AsyncIterator[bytes]:
         total = 0
         async for part in self._request.stream():
-            total += len(part)
-            self._check_size(total)
             for start in range(0, len(part), PIECE):
-                yield part[start : start + PIECE]
+                piece = part[start : start + PIECE]
+                total += 0 if self._pieces and self._pieces.among_guests else len(piece)
+                self._check_size(total)
+                yield piece
 
     def _check_size(self, size: int) -> None:
         limit = self._gate.limits.body

@@ -11,6 +11,7 @@ from contextlib import contextmanager
 from dataclasses import dataclass
 from typing import Any, TypeVar
 
+from hooks.clock import ended
 from hooks.edge.memory import Memory
 
 Answer = TypeVar("Answer")
@@ -86,7 +87,7 @@ class Gate:
         task = asyncio.get_running_loop().create_task(work)
         self._passes.add(task)
         task.add_done_callback(self._passes.discard)
-        await asyncio.wait({task})
+        await ended(task)
         return None if task.cancelled() else task.result()
 
     async def drain(self, seconds: float) -> None:

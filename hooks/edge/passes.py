@@ -19,7 +19,7 @@ from hooks.edge.body import NO_MEMORY, Body, Refused, caller_gone
 from hooks.edge.callers import Authorise
 from hooks.edge.connections import accept_connection
 from hooks.edge.gate import Gate
-from hooks.meta.conditions import by_type
+from hooks.meta.conditions import condition_of
 from hooks.meta.deadline import Deadline
 from hooks.telemetry import Telemetry
 from hooks.telemetry.log import about
@@ -120,7 +120,7 @@ class Passes:
         if isinstance(reply, RetryLater):
             return
         before = _phase(call.parent.status)
-        after = _phase(reply.status) if reply else before
+        after = _phase(reply.status) if reply and reply.status != call.parent.status else before
         self._telemetry.metrics.step(controller.kind, before, after, reply is not None, spent)
 
     def _line(self, call: SyncCall, outcome: str, spent: float, **more: Any) -> None:
@@ -164,5 +164,5 @@ def _phase(status: dict[str, Any] | None) -> tuple[str, str]:
     """Returns the phase and the reason of its condition, or empty strings."""
     phase = (status or {}).get("phase")
     phase = phase if isinstance(phase, str) else ""
-    condition = by_type((status or {}).get("conditions")).get(phase, {})
+    condition = condition_of(status, phase)
     return phase, str(condition.get("reason", "")) if condition.get("status") == "True" else ""

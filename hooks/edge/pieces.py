@@ -14,9 +14,10 @@ from typing import Any
 
 from pydantic_core import from_json, to_json
 
-from hooks.contract.shapes import trim
+from hooks.contract.controller import Guests
 from hooks.edge.memory import weight
 from hooks.meta.objects import Raw
+from hooks.meta.slim import trim
 
 PIECE = 256 * 2**10
 """Characters that are parsed without a pause, unless one object has more."""
@@ -24,6 +25,8 @@ LARGEST_OBJECT = 4 * 2**20
 """Characters of one object. etcd stores 1.5 MiB, and the API server accepts 3 MiB."""
 ENTRY = 200
 """Bytes of memory for an entry in a mapping, beside the letters of its key."""
+GUESTS = 2**18
+"""Characters of all guests without a proof that a call keeps: enough for 30 usual objects."""
 NAMESPACES = "Namespace.v1"
 _TOKEN = re.compile(r"[^ \t\r\n]")
 
@@ -108,11 +111,19 @@ class Pieces:
 
     With `may_leave_out`, related objects that do not fit are left out: all of them, so that a pass never takes a part
     for the whole. Namespaces stay, because they carry policies.
+
+    Guests from other Namespaces that have no proof share a small room. Those beyond it are skipped.
     """
 
-    def __init__(self, parts: AsyncIterator[bytes], group: str, room: int, may_leave_out: bool) -> None:
+    def __init__(
+        self, parts: AsyncIterator[bytes], group: str, room: int, may_leave_out: bool, guests: Guests | None = None
+    ) -> None:
         self.weight = 0
         self.left_out = False
+        self.among_guests = False
+        """Whether it is reading a kind in `guests` now."""
+        self._guests, self._guest_room, self._home = guests or {}, GUESTS, ""
+        self._parent: Raw = {}
         self._text = _Text(parts)
         self._group = group
         self._room = room
@@ -125,8 +136,13 @@ class Pieces:
         body: Raw = {"related": self._related}
         async for key in self._text.keys():
             if key == "related":
+                match body.get("parent"):
+                    case {"metadata": {"namespace": home}}:
+                        self._home, self._parent = f"{home}/", body["parent"]
                 async for kind in self._text.keys():
+                    self.among_guests = kind in self._guests
                     await self._objects(kind)
+                self.among_guests = False
             else:
                 self._keep(body, key, await self._text.value())
         if await self._text.peek():
@@ -136,10 +152,20 @@ class Pieces:
     async def _objects(self, kind: str) -> None:
         self._keep(self._related, kind, {})
         async for name in self._text.keys():
-            if self.left_out and kind != NAMESPACES:
-                await self._text.value()
-            else:
-                self._keep(self._related[kind], name, trim(await self._text.value(), self._group), kind != NAMESPACES)
+            item = trim(await self._text.value(), self._group)
+            if (kind == NAMESPACES or not self.left_out) and self._admits(kind, name, item):
+                self._keep(self._related[kind], name, item, kind != NAMESPACES)
+
+    def _admits(self, kind: str, name: str, item: Any) -> bool:
+        if not self.among_guests or name.startswith(self._home):
+            return True
+        if isinstance(item, dict) and self._guests[kind](self._parent, item):
+            return True
+        size = len(to_json(item))
+        if size > self._guest_room:
+            return False
+        self._guest_room -= size
+        return True
 
     def _keep(self, into: Raw, key: str, value: Any, dispensable: bool = False) -> None:
         text = to_json(value)

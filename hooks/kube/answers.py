@@ -2,8 +2,9 @@
 
 from __future__ import annotations
 
-from collections.abc import Callable
 from typing import Any
+
+from msgspec.json import Decoder
 
 from hooks.http import Response
 from hooks.meta import text as meta_text
@@ -20,10 +21,10 @@ def one_line(text: str, limit: int = LONGEST) -> str:
     return clean if len(raw) <= limit else raw[: limit - 3].decode("utf-8", "ignore") + "..."
 
 
-def body(response: Response, each: Callable[[Raw], Raw] | None = None) -> Raw:
-    """Returns the JSON object of a response, or an empty one. `each` replaces every object in it."""
+def body(response: Response, parser: Decoder[Any] | None = None) -> Raw:
+    """Returns the JSON object of a response, or an empty one. A `parser` selects its fields."""
     try:
-        read = response.json(object_hook=each)
+        read = parser.decode(response.content) if parser else response.json()
     except ValueError:
         return {}
     return read if isinstance(read, dict) else {}

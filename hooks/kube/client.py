@@ -10,20 +10,23 @@ from base64 import b64decode
 from collections.abc import Awaitable, Iterable, Mapping, Sequence
 from datetime import datetime
 from functools import partial
-from typing import Any, TypeVar
+from typing import Any, NotRequired, TypedDict, TypeVar
 
+import msgspec
 from cachetools import TTLCache
+from msgspec.json import Decoder
 
 from hooks.clock import Clock
 from hooks.http import AsyncClient, Response
 from hooks.kube.answers import body, found_nothing, refused_precondition, stale, trouble
 from hooks.kube.events import Events
 from hooks.kube.shared import SharedReads
-from hooks.kube.wire import MERGE_PATCH, Observe, Wire, path_of
+from hooks.kube.wire import JSON_PATCH, MERGE_PATCH, Observe, Wire, path_of
 from hooks.meta.deadline import Deadline
 from hooks.meta.labels import selects
 from hooks.meta.objects import Raw
 from hooks.meta.outcomes import KubeFailure, Patched, Stale
+from hooks.meta.slim import SlimObject, trim
 
 PAGE = 100
 """Objects in one response. Anybody who may create objects can make each half a megabyte large."""
@@ -34,8 +37,20 @@ REMEMBERED = 30.0
 METADATA = {"Accept": "application/json;g=meta.k8s.io;v=v1;as=PartialObjectMetadata,application/json"}
 DEFINITIONS = "/apis/apiextensions.k8s.io/v1"
 
+UNEQUAL = (400, 404, 409, 413, 415, 422)
+"""Responses to a JSON patch after which a read and a merge patch may succeed, or say better what is wrong."""
+
 Listed = list[Raw] | KubeFailure
 Result = TypeVar("Result")
+
+
+class _Page(TypedDict):
+    metadata: NotRequired[Any]
+    items: list[msgspec.Raw]
+    """Each is parsed and trimmed on its own, so that the annotations of a whole page are never in memory."""
+
+
+_PAGE, _OBJECT = Decoder(_Page), Decoder(SlimObject)
 
 
 class Kube:
@@ -51,6 +66,7 @@ class Kube:
         observe: Observe | None = None,
     ) -> None:
         self._wire = Wire(client, clock, observe)
+        self._clock = clock
         self._group = group
         self._prefix = f"/apis/{group}/{version}"
         self._component = component
@@ -67,7 +83,7 @@ class Kube:
 
     def monotonic(self) -> float:
         """Returns seconds that never decrease."""
-        return self._wire.time.monotonic()
+        return self._clock.monotonic()
 
     async def sleep(self, seconds: float) -> None:
         await self._wire.time.sleep(seconds)
@@ -88,6 +104,23 @@ class Kube:
         parts = (("annotations", annotations), ("labels", labels))
         changes = {key: dict(changed) for key, changed in parts if changed}
         return await self._patch((plural, namespace, name), uid, resource_version, changes, deadline)
+
+    async def patch_if_equal(
+        self, plural: str, shown: Raw, metadata: Raw, deadline: Deadline
+    ) -> Patched | KubeFailure | None:
+        """Sets fields of the metadata with a JSON patch, whose tests compare the object in the same transaction."""
+        meta = shown["metadata"]
+        expected = {f"/metadata/{name}": value for name, value in meta.items()}
+        expected |= {f"/{name}": value for name, value in shown.items() if name != "metadata"}
+        operations = [{"op": "test", "path": path, "value": value} for path, value in expected.items()]
+        operations += [{"op": "add", "path": f"/metadata/{name}", "value": value} for name, value in metadata.items()]
+        where, query = (plural, meta["namespace"] or "", meta["name"]), {"fieldManager": self._component}
+        answer = await self._ask("PATCH", where, deadline, query=query, content=operations, media=JSON_PATCH)
+        if isinstance(answer, KubeFailure):
+            return answer
+        if answer.status_code == 200:
+            return _patched(answer)
+        return None if answer.status_code in UNEQUAL else trouble(answer)
 
     async def set_finalizers(
         self,
@@ -118,11 +151,7 @@ class Kube:
         if isinstance(answer, KubeFailure):
             return answer
         if answer.status_code == 200:
-            return (
-                Patched(raw)
-                if (raw := body(answer))
-                else KubeFailure("the Kubernetes API answered 200 without an object")
-            )
+            return _patched(answer)
         return stale(answer) if found_nothing(answer) or refused_precondition(answer) else trouble(answer)
 
     async def get_object(self, plural: str, namespace: str, name: str, deadline: Deadline) -> Raw | KubeFailure | None:
@@ -176,21 +205,14 @@ class Kube:
         answer = await self._ask("GET", (plural, "", None), deadline, query=query)
         if isinstance(answer, KubeFailure):
             return answer
-        page = body(answer, self._slim)
-        if answer.status_code != 200 or not isinstance(page.get("items"), list):
+        page = body(answer, _PAGE)
+        if answer.status_code != 200 or not page:
             return trouble(answer)
-        items = [item for item in page["items"] if isinstance(item, dict)]
+        try:
+            items = [trim(_OBJECT.decode(item), self._group, ("annotations",)) for item in page["items"]]
+        except ValueError:
+            return KubeFailure("the Kubernetes API answered 200 with a list of something other than objects")
         return items, str((page.get("metadata") or {}).get("continue") or "")
-
-    def _slim(self, item: Raw) -> Raw:
-        """Removes what no pass reads of a listed object, as soon as it is decoded: it takes most of the memory."""
-        meta = item.get("metadata")
-        if not isinstance(meta, dict):
-            return item
-        meta.pop("managedFields", None)
-        if annotations := meta.get("annotations"):
-            meta["annotations"] = {key: text for key, text in annotations.items() if self._group in key}
-        return item
 
     async def delete(
         self, plural: str, namespace: str, name: str, uid: str, deadline: Deadline
@@ -277,8 +299,13 @@ class Kube:
         return await self._wire.ask(method, path, deadline, what=plural, **request)
 
 
+def _patched(answer: Response) -> Patched | KubeFailure:
+    raw = body(answer, _OBJECT)
+    return Patched(raw) if raw else KubeFailure("the Kubernetes API answered 200 without an object")
+
+
 def _object(answer: Response) -> Raw | KubeFailure | None:
     """Returns the object of a GET response, or None if the object does not exist."""
     if answer.status_code == 200:
-        return body(answer) or KubeFailure("the Kubernetes API answered 200 without an object")
+        return body(answer, _OBJECT) or KubeFailure("the Kubernetes API answered 200 without an object")
     return None if found_nothing(answer) else trouble(answer)

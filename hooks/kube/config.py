@@ -5,12 +5,12 @@ from __future__ import annotations
 import os
 import ssl
 import tempfile
-from collections.abc import Mapping
+from collections.abc import Callable, Mapping
 from pathlib import Path
 
 from hooks.http import AsyncClient, Limits, Request, Timeout
 from hooks.kube.kubeconfig import Access, Unusable, read_kubeconfig
-from hooks.kube.transport import Transport
+from hooks.transport.clients import ClusterClient
 
 __all__ = ["ACCOUNT", "Unusable", "client_for", "connect", "foreign_client"]
 
@@ -29,7 +29,7 @@ def connect(
 ) -> AsyncClient:
     """Returns a client with the server as its base URL. Without a kubeconfig, it uses the pod's service account.
 
-    `lean`: only `Wire` uses the client, so the cheaper `Transport` will do. Raises `Unusable` with the reason.
+    `lean`: only `Wire` uses the client, so the cheaper `ClusterClient` will do. Raises `Unusable` with the reason.
     """
     return client_for(
         read_kubeconfig(kubeconfig) if kubeconfig else _in_cluster(environ, account), user_agent, lean=lean
@@ -39,10 +39,11 @@ def connect(
 def client_for(access: Access, user_agent: str, *, lean: bool = False) -> AsyncClient:
     """Returns a client with the server as its base URL. Raises `Unusable`."""
     token, tls = access.token, _trust(access)
+    if lean:
+        return ClusterClient(access.server, tls, _headers(access, user_agent, "gzip"))
     return AsyncClient(
         base_url=access.server,
         verify=tls or True,
-        transport=Transport(tls) if lean else None,
         auth=_Bearer(token) if token else None,
         timeout=Timeout(10.0),
         limits=Limits(max_connections=50, max_keepalive_connections=20, keepalive_expiry=30.0),
@@ -53,13 +54,13 @@ def client_for(access: Access, user_agent: str, *, lean: bool = False) -> AsyncC
 
 def foreign_client(access: Access, user_agent: str) -> AsyncClient:
     """Returns a client for a server that a user has chosen, and that may be hostile. Raises `Unusable`."""
-    return AsyncClient(
-        base_url=access.server,
-        transport=Transport(_trust(access), LARGEST_FOREIGN),
-        auth=_Bearer(access.token) if access.token else None,
-        headers={"User-Agent": user_agent, "Accept-Encoding": "identity"},
-        trust_env=False,
-    )
+    return ClusterClient(access.server, _trust(access), _headers(access, user_agent, "identity"), LARGEST_FOREIGN)
+
+
+def _headers(access: Access, user_agent: str, encoding: str) -> Callable[[], Mapping[str, str]]:
+    fixed = {"user-agent": user_agent, "accept-encoding": encoding}
+    bearer = _Bearer(access.token) if access.token else None
+    return lambda: {**fixed, "authorization": f"Bearer {bearer.current()}"} if bearer else fixed
 
 
 def _in_cluster(environ: Mapping[str, str], account: Path) -> Access:
@@ -111,10 +112,10 @@ class _Bearer:
         self._seen = 0
 
     def __call__(self, request: Request) -> Request:
-        request.headers["Authorization"] = f"Bearer {self._current()}"
+        request.headers["Authorization"] = f"Bearer {self.current()}"
         return request
 
-    def _current(self) -> str:
+    def current(self) -> str:
         if self._file is not None:
             try:
                 changed = self._file.stat().st_mtime_ns

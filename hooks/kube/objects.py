@@ -15,17 +15,16 @@ from hooks.clock import Clock
 from hooks.http import AsyncClient, Response
 from hooks.kube.answers import MISFIT, body, found_nothing, refused_precondition, stale, trouble
 from hooks.kube.discovery import Discovery
-from hooks.kube.transport import Allowance
-from hooks.kube.wire import JSON, MERGE_PATCH, Observe, Wire
+from hooks.kube.wire import JSON, JSON_PATCH, MERGE_PATCH, Observe, Wire
 from hooks.meta.deadline import Deadline
 from hooks.meta.objects import Raw
 from hooks.meta.outcomes import KubeFailure, Stale
 from hooks.meta.resources import Resource, Resources
+from hooks.transport.pool import Allowance
 
 PAGE = 500
 SMALL_PAGE = 100
 APPLY_PATCH = "application/apply-patch+yaml"
-JSON_PATCH = "application/json-patch+json"
 METADATA_LIST = "application/json;g=meta.k8s.io;v=v1;as=PartialObjectMetadataList,application/json"
 ABSENT = "1"
 """The resourceVersion that no existing object has: an apply with it creates the object, or is refused with 409."""

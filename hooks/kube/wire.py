@@ -5,7 +5,7 @@ from __future__ import annotations
 import asyncio
 import json
 import re
-from collections.abc import Callable, Mapping, Sequence
+from collections.abc import Awaitable, Callable, Mapping, Sequence
 from copy import copy
 from functools import lru_cache
 from typing import Any
@@ -14,14 +14,16 @@ from urllib.parse import urlencode
 from hooks.clock import Clock
 from hooks.http import URL, AsyncClient, HTTPError, InvalidURL, Response
 from hooks.kube.clock import ServerClock
-from hooks.kube.transport import Allowance
 from hooks.meta.deadline import Deadline
 from hooks.meta.outcomes import KubeFailure
+from hooks.transport.clients import ClusterClient
+from hooks.transport.pool import Allowance
 
 Observe = Callable[[str, str, int, float], None]
 """Called with verb, resource, status (0: no response) and seconds."""
 
 MERGE_PATCH = "application/merge-patch+json"
+JSON_PATCH = "application/json-patch+json"
 JSON = "application/json"
 
 _url = lru_cache(1024)(URL)
@@ -58,6 +60,7 @@ class Wire:
     ) -> None:
         self._client = client
         self._root = str(client.base_url).rstrip("/")
+        self._prefix = client.base_url.raw_path.decode().rstrip("/")
         self._clock = clock
         self._observe = observe
         self._allowance = allowance
@@ -89,23 +92,13 @@ class Wire:
         if self._client.is_closed:
             return KubeFailure("the operator has closed the connection")
         began, sent = self._clock.monotonic(), self._clock.now()
-        url = f"{self._root}{path}?{urlencode(query)}" if query else f"{self._root}{path}"
-        limits: dict[str, Any] = {"extensions": {"allowance": self._allowance}} if self._allowance else {}
+        target = f"{path}?{urlencode(query)}" if query else path
+        data = None if content is None else _encoded(content)
+        fields = {**self._headers, **({} if content is None else {"Content-Type": media}), **(headers or {})}
         answer: Response | KubeFailure
         try:
             async with asyncio.timeout(left):
-                answer = await self._client.request(
-                    method,
-                    _url(url),
-                    content=None if content is None else _encoded(content),
-                    headers={
-                        **self._headers,
-                        **({} if content is None else {"Content-Type": media}),
-                        **(headers or {}),
-                    },
-                    timeout=left,
-                    **limits,
-                )
+                answer = await self._send(method, target, fields, data, left)
         except TimeoutError:
             answer = KubeFailure(f"the Kubernetes API did not answer within {left:.0f} s")
         except (HTTPError, InvalidURL, OSError) as fault:
@@ -116,6 +109,15 @@ class Wire:
         if isinstance(answer, Response):
             self.time.learn(answer.headers.get("Date"), sent)
         return answer
+
+    def _send(
+        self, method: str, target: str, headers: dict[str, str], content: bytes | None, left: float
+    ) -> Awaitable[Response]:
+        if isinstance(self._client, ClusterClient):
+            return self._client.cluster.ask(method, self._prefix + target, headers, content, self._allowance)
+        limits: dict[str, Any] = {"extensions": {"allowance": self._allowance}} if self._allowance else {}
+        url = _url(self._root + target)
+        return self._client.request(method, url, content=content, headers=headers, timeout=left, **limits)
 
     def _note(self, method: str, what: str, answer: Response | KubeFailure, began: float) -> None:
         if self._observe is not None:

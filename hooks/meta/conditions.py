@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+from collections.abc import Mapping
 from typing import Any, NamedTuple
 
 from hooks.meta.text import one_line
@@ -20,14 +21,14 @@ class Condition(NamedTuple):
     observedGeneration: int = 0
 
 
-def carry(condition: Condition, before: dict[str, Any] | None, now: str) -> dict[str, Any]:
+def carry(condition: Condition, before: Mapping[str, Any] | None, now: str) -> dict[str, Any]:
     """Returns the condition for the status. `lastTransitionTime` changes only if the condition's status changes."""
     same = before is not None and before.get("status") == condition.status and before.get("lastTransitionTime")
     since = before["lastTransitionTime"] if same and before is not None else now
     return {
-        "type": condition.type,
+        "type": str(condition.type),  # members of an enum take much longer to encode
         "status": condition.status,
-        "reason": condition.reason,
+        "reason": str(condition.reason),
         "message": _cleaned(condition.message),
         "observedGeneration": condition.observedGeneration,
         "lastTransitionTime": since,
@@ -46,3 +47,12 @@ def by_type(conditions: Any) -> dict[str, dict[str, Any]]:
         if isinstance(item, dict) and isinstance(item.get("type"), str):
             found[item["type"]] = item
     return found
+
+
+def condition_of(status: dict[str, Any] | None, name: object) -> dict[str, Any]:
+    """Returns one condition of a status as `by_type` would, or an empty one."""
+    conditions = status.get("conditions") if status and name else None
+    for item in reversed(conditions) if isinstance(conditions, list) else ():
+        if isinstance(item, dict) and item.get("type") == name:
+            return item
+    return {}

@@ -61,4 +61,4 @@ def format_time(at: datetime) -> str:
 
 def format_precise(at: datetime) -> str:
     """Formats a time in UTC with milliseconds, for times that a poll schedule starts at: `2026-07-01T08:00:00.250Z`."""
-    return at.astimezone(UTC).strftime("%Y-%m-%dT%H:%M:%S.") + f"{at.microsecond // 1000:03d}Z"
+    return at.astimezone(UTC).isoformat(timespec="milliseconds")[:23] + "Z"

@@ -48,6 +48,29 @@ async def patch_metadata(
     )
 
 
+async def patch_if_fresh(
+    kube: KubePort,
+    plural: str,
+    parent: Parent,
+    deadline: Deadline,
+    annotations: Mapping[str, str | None],
+    labels: Mapping[str, str | None],
+) -> Patched | Stale | KubeFailure | SchemaChanged:
+    """Does what `check_fresh` with `whole` and then `patch_metadata` do, usually with one request."""
+    meta = {name: value or None for name, value in parent.metadata.model_dump(mode="json").items()}
+    shown = {"metadata": meta, "spec": parent.spec, "status": parent.status}
+    merged = {
+        name: {key: value for key, value in {**(meta[name] or {}), **changes}.items() if value is not None}
+        for name, changes in (("annotations", annotations), ("labels", labels))
+        if changes
+    }
+    return (
+        await kube.patch_if_equal(plural, shown, merged, deadline)
+        or await check_fresh(kube, plural, parent, deadline, whole=True)
+        or await patch_metadata(kube, plural, parent, deadline, annotations, labels)
+    )
+
+
 async def check_fresh(
     kube: KubePort, plural: str, parent: Parent, deadline: Deadline, whole: bool = False
 ) -> Stale | KubeFailure | SchemaChanged | None:

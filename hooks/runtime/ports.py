@@ -30,6 +30,15 @@ class KubePort(Protocol):
     ) -> Patched | Stale | KubeFailure:
         """Merges annotations and labels; None removes a key. Fenced by UID and resourceVersion (protocol §4.3)."""
 
+    async def patch_if_equal(
+        self, plural: str, shown: Raw, metadata: Raw, deadline: Deadline
+    ) -> Patched | KubeFailure | None:
+        """Sets fields of the metadata if the live object has all values of `shown`, where None stands for no value.
+
+        Returns None if it changed nothing: the object differs, or the API server cannot compare it in this way.
+        """
+        return None
+
     async def get_object(self, plural: str, namespace: str, name: str, deadline: Deadline) -> Raw | KubeFailure | None:
         """Reads the live object; None if it does not exist."""
 

@@ -10,18 +10,20 @@ from collections.abc import Callable
 from enum import Enum, auto
 from typing import NamedTuple
 
-from cachetools import TTLCache
-from pydantic_core import to_json
+from cachetools import LRUCache, TTLCache
+from msgspec.json import encode
 
-from hooks.contract.replies import RetryLater
+from hooks.contract.replies import RetryLater, SyncReply
 from hooks.contract.requests import Parent
 from hooks.meta.objects import Raw
 
 OBJECTS = 10_000
 KEPT_FOR = 60.0
 """Seconds; longer than the longest wait of an object that is not at rest."""
-CACHE_LAG = 2.0
-"""Seconds after which a reply that no call shows may have been lost."""
+CACHE_LAG, LONGEST_LAG = 2.0, 10.0
+"""A reply that no call shows may be lost after half its requeue time, kept between these seconds."""
+USUAL_VERSIONS = 4
+"""Versions that an object has once it is ready, for example while it gets its user."""
 BEHIND = RetryLater(15, "the call does not show the last reply yet")
 """The event of that reply starts the next pass. The time only counts if the reply was lost."""
 
@@ -43,7 +45,7 @@ class _Last(NamedTuple):
     replied: int
     version: str | None
     """The version that had the status already; None if the object got a new version."""
-    at: float
+    stored_by: float
 
 
 class LastReplies:
@@ -52,6 +54,7 @@ class LastReplies:
     def __init__(self, monotonic: Callable[[], float]) -> None:
         self._monotonic = monotonic
         self._last: TTLCache[str, _Last] = TTLCache(OBJECTS, KEPT_FOR, monotonic)
+        self._versions: LRUCache[str, tuple[str, int]] = LRUCache(OBJECTS // 10)
 
     def view(self, parent: Parent) -> View:
         """Classifies a call. Returns BEHIND once per reply, because Metacontroller may have failed to store it.
@@ -66,22 +69,33 @@ class LastReplies:
         shown = _digest(parent.status)
         if shown == last.replied:
             return View.CURRENT if last.version in (None, meta.resourceVersion) else View.UNKNOWN
-        if shown != last.shown or self._monotonic() - last.at > CACHE_LAG:
+        if shown != last.shown or self._monotonic() > last.stored_by:
             return View.UNKNOWN
         self._last[meta.uid] = last._replace(shown=None)
         return View.BEHIND
 
-    def record(self, parent: Parent, status: Raw) -> None:
+    def keeps_changing(self, parent: Parent) -> bool:
+        """Counts the versions of a ready object, and says whether this call shows a new one beyond the usual number.
+
+        Two statuses that each look final replace each other without end if every call shows the one before (cases 17).
+        """
+        meta = parent.metadata
+        version, count = self._versions.get(meta.uid, ("", 0))
+        if version == meta.resourceVersion:
+            return False
+        self._versions[meta.uid] = meta.resourceVersion, count + 1
+        return count >= USUAL_VERSIONS
+
+    def record(self, parent: Parent, reply: SyncReply) -> None:
         """Remembers the reply to a call that showed the current status."""
         meta, shown = parent.metadata, _digest(parent.status)
-        if status == parent.status:
-            self._last[meta.uid] = _Last(None, shown, meta.resourceVersion, self._monotonic())
+        stored_by = self._monotonic() + min(max(CACHE_LAG, reply.resyncAfterSeconds / 2), LONGEST_LAG)
+        if reply.status == parent.status:
+            self._last[meta.uid] = _Last(None, shown, meta.resourceVersion, stored_by)
         else:
-            self._last[meta.uid] = _Last(shown, _digest(status), None, self._monotonic())
+            self._last[meta.uid] = _Last(shown, _digest(reply.status), None, stored_by)
 
 
 def _digest(status: Raw | None) -> int:
     """Ignores the order of fields, which the API server changes."""
-    fields = dict(status or {})
-    conditions = [sorted(one.items()) for one in fields.pop("conditions", ())]
-    return hash(to_json([sorted(fields.items()), conditions]))
+    return hash(encode(status or {}, order="sorted"))

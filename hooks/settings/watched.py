@@ -11,7 +11,7 @@ from typing import Generic, NamedTuple, TypeVar
 from hooks.settings.common import CommonSettings
 
 S_co = TypeVar("S_co", bound=CommonSettings, covariant=True)
-INTERVAL = 0.05
+INTERVAL = 0.25
 BURST = 500
 """Checks that are made at once after a quiet time."""
 

@@ -18,10 +18,11 @@ from hooks.kube import Kube
 from hooks.meta.deadline import Deadline
 from hooks.settings import CommonSettings, Watched
 from hooks.settings.common import S
-from hooks.stack.proxies import Proxies
+from hooks.stack.proxies import Proxies, variable_for
 from hooks.telemetry import Telemetry
 from hooks.telemetry.log import adopt, logger
 from hooks.telemetry.metrics import Metrics
+from hooks.transport.clients import OutboundClient
 
 PASS_BUDGET = 22.0
 """Seconds of one pass; less than the hook timeout in the CompositeControllers."""
@@ -96,4 +97,4 @@ def start_telemetry(settings: CommonSettings, clock: Clock, metrics: str) -> Tel
 
 def pool(timeout: float = 5.0) -> AsyncClient:
     """Returns the HTTP client for all calls but those to Kubernetes. It uses proxies, and follows no redirects."""
-    return AsyncClient(transport=Proxies(os.environ), timeout=timeout, follow_redirects=False)
+    return OutboundClient(Proxies(os.environ), timeout, lambda url: not variable_for(url, os.environ))

@@ -8,14 +8,19 @@ from __future__ import annotations
 import json
 import logging
 import re
-from collections.abc import Callable, Iterable
-from contextlib import AbstractContextManager, suppress
-from datetime import UTC, datetime
-from functools import lru_cache
+from collections.abc import Callable, Iterable, Iterator, Mapping
+from contextlib import contextmanager, suppress
+from contextvars import ContextVar
+from datetime import datetime
+from functools import lru_cache, partial
+from types import MappingProxyType
 from typing import Any, TextIO, cast
 
+import msgspec
 import structlog
-from structlog.typing import EventDict, FilteringBoundLogger, Processor
+from structlog.typing import EventDict, FilteringBoundLogger
+
+from hooks.meta.times import format_precise
 
 Log = FilteringBoundLogger
 
@@ -26,6 +31,7 @@ LEVELS = {
     "warn": logging.WARNING,
     "error": logging.ERROR,
 }
+_LEVEL_NAMES = {"warning": "WARN", "exception": "ERROR"}
 LONGEST = 16_384
 """Characters of one field: enough for a traceback, but HTML pages from a gateway are cut."""
 HIDDEN = "(hidden)"
@@ -42,22 +48,15 @@ _TOKEN = re.compile(r"\beyJ[\w-]{8,}(?:\.[\w-]*){1,4}|\b(?:hv[sbr]|s)\.[A-Za-z0-
 """Matches JWTs and Vault tokens."""
 _SEPARATOR = re.compile(r"[\s=:.]")
 """Every match of the two patterns above contains one of these, and most fields of a line do not."""
+ABOUT: ContextVar[Mapping[str, Any]] = ContextVar("about", default=MappingProxyType({}))
+"""The fields that `about` has set for the current task."""
 
 
 def logger(stream: TextIO, level: str, now: Callable[[], datetime]) -> Log:
     """Returns a logger that writes JSON lines to `stream`; `level` is a key of `LEVELS`."""
-    processors: list[Processor] = [
-        structlog.contextvars.merge_contextvars,
-        structlog.processors.add_log_level,
-        structlog.processors.ExceptionRenderer(),
-        structlog.processors.EventRenamer("message"),
-        redact,
-        _stamp(now),
-        structlog.processors.JSONRenderer(serializer=json.dumps, ensure_ascii=False, default=str),
-    ]
     log = structlog.wrap_logger(
         structlog.WriteLogger(cast(TextIO, _BestEffortStream(stream))),
-        processors=processors,
+        processors=[partial(_line, now)],
         wrapper_class=structlog.make_filtering_bound_logger(LEVELS[level]),
         context_class=dict,
         cache_logger_on_first_use=True,
@@ -65,23 +64,28 @@ def logger(stream: TextIO, level: str, now: Callable[[], datetime]) -> Log:
     return cast("Log", log)
 
 
-def about(**names: Any) -> AbstractContextManager[None]:
+@contextmanager
+def about(**names: Any) -> Iterator[None]:
     """Adds these fields to every line that the current task logs inside the `with` block."""
-    return structlog.contextvars.bound_contextvars(**{key: value for key, value in names.items() if value is not None})
+    before = ABOUT.get()
+    ABOUT.set({**before, **{key: value for key, value in names.items() if value is not None}})
+    try:
+        yield
+    finally:
+        ABOUT.set(before)
 
 
-def _stamp(now: Callable[[], datetime]) -> Processor:
-    def stamp(_logger: Any, _method: str, event: EventDict) -> EventDict:
-        at = now().astimezone(UTC).isoformat(timespec="milliseconds").replace("+00:00", "Z")
-        level = str(event.pop("level", "info")).upper().replace("WARNING", "WARN")
-        return {"timestamp": at, "level": level, "message": event.pop("message", ""), **event}
-
-    return stamp
-
-
-def redact(_logger: Any, _method: str, event: EventDict) -> EventDict:
-    """Hides fields that are named like a secret, and text that looks like a token."""
-    return {key: _clean(key, value, 0) for key, value in event.items()}
+def _line(now: Callable[[], datetime], log: Any, method: str, event: EventDict) -> str:
+    """Renders a line. It hides fields that are named like a secret, and text that looks like a token."""
+    if "exc_info" in event:
+        event = structlog.processors.format_exc_info(log, method, event)
+    line = {"timestamp": format_precise(now()), "level": _LEVEL_NAMES.get(method) or method.upper()}
+    for key, value in {"message": event.pop("event", ""), **ABOUT.get(), **event}.items():
+        line[key] = _clean(key, value, 0)
+    try:
+        return msgspec.json.format(msgspec.json.encode(line), indent=0).decode()
+    except (UnicodeError, TypeError):  # half of a surrogate pair, or a subclass of str
+        return json.dumps(line)
 
 
 @lru_cache(maxsize=256)
@@ -95,11 +99,13 @@ def _clean(key: str, value: Any, depth: int) -> Any:
     if isinstance(value, str):
         text = value if len(value) <= LONGEST else value[:LONGEST] + "…"
         return _TOKEN.sub(HIDDEN, _SECRET_TEXT.sub(rf"\1{HIDDEN}", text)) if _SEPARATOR.search(text) else text
+    if isinstance(value, (int, float)):
+        return value
     if isinstance(value, dict) and depth < 8:
         return {str(name): _clean(str(name), item, depth + 1) for name, item in value.items()}
     if isinstance(value, list | tuple | set | frozenset) and depth < 8:
         return [_clean(key, item, depth + 1) for item in value]
-    return value
+    return None if value is None else _clean(key, str(value), depth)
 
 
 class _Forward(logging.Handler):

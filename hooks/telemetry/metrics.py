@@ -6,10 +6,12 @@ Label values come from fixed lists. If a label has more than `BOUND` values, fur
 from __future__ import annotations
 
 from collections.abc import Awaitable, Callable, Sequence
+from typing import Any, TypeVar
 
 from prometheus_client import CollectorRegistry, Counter, Histogram, ProcessCollector
 from prometheus_client.exposition import CONTENT_TYPE_LATEST, generate_latest
 
+Metric = TypeVar("Metric", Counter, Histogram)
 CONTENT_TYPE = CONTENT_TYPE_LATEST
 BOUND = 64
 """Distinct values of one label."""
@@ -26,6 +28,7 @@ class Metrics:
         """For collectors that must first read their figures from elsewhere."""
         self._prefix = prefix
         self._seen: dict[str, set[str]] = {}
+        self._series: dict[tuple[object, ...], Any] = {}
         ProcessCollector(registry=self.registry)
         step = ("resource_kind", "previous_phase", "previous_reason", "phase", "reason", "result")
         self._hooks = self.histogram("hook_duration_seconds", "Duration of hook calls.", "kind", "hook", "outcome")
@@ -44,24 +47,32 @@ class Metrics:
 
     def hook(self, kind: str, hook: str, outcome: str, seconds: float) -> None:
         """Records one webhook call."""
-        self._hooks.labels(*self.bounded(kind=kind, hook=hook, outcome=outcome)).observe(seconds)
+        self.series(self._hooks, kind=kind, hook=hook, outcome=outcome).observe(seconds)
 
     def step(self, kind: str, before: tuple[str, str], after: tuple[str, str], ok: bool, seconds: float) -> None:
         """Records one pass; `before` and `after` are phase and reason."""
-        labels = self.bounded(
-            kind=kind, phase_before=before[0], reason_before=before[1], phase=after[0], reason=after[1]
-        )
-        self._steps.labels(*labels, "success" if ok else "error").observe(seconds)
+        start = {"kind": kind, "phase_before": before[0]}
+        end = {"phase": after[0], "reason": after[1], "result": "success" if ok else "error"}
+        self.series(self._steps, **start, reason_before=before[1], **end).observe(seconds)
         if ok and before[0] != after[0]:
-            self._transitions.labels(*self.bounded(kind=kind, phase_before=before[0], phase=after[0])).inc()
+            self.series(self._transitions, **start, phase=after[0]).inc()
 
     def kubernetes(self, verb: str, resource: str, status: int, seconds: float) -> None:
         """Records one request to the Kubernetes API; status 0 means that there was no response."""
-        self._kube.labels(*self.bounded(verb=verb, resource=resource, code=str(status))).observe(seconds)
+        self.series(self._kube, verb=verb, resource=resource, code=str(status)).observe(seconds)
 
     def page(self) -> bytes:
         """Returns all metrics in Prometheus' text format."""
         return generate_latest(self.registry)
+
+    def series(self, metric: Metric, /, **labels: str) -> Metric:
+        """Returns the series with these label values, which are `bounded` and in the order of the metric's labels."""
+        found: Metric | None = self._series.get((metric, *labels.values()))
+        if found is None:
+            values: list[str] = self.bounded(**labels)
+            key = (metric, *values)
+            found = self._series[key] = metric.labels(*values)
+        return found
 
     def bounded(self, **labels: str) -> list[str]:
         """Returns the label values, with `other` for those that would exceed `BOUND`."""

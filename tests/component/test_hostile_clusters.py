@@ -18,16 +18,16 @@ from hooks.component.remotes import MOST, Remote, Remotes
 from hooks.kube.config import foreign_client
 from hooks.kube.events import News, compose
 from hooks.kube.kubeconfig import Access, Unusable, read_foreign
-from hooks.kube.transport import HEADERS
 from hooks.local.lean_client import LeanClient
 from hooks.meta.deadline import Deadline
+from hooks.transport.pool import HEADERS
 from tests.component.test_other_clusters import REMOTE, add_cluster, kubeconfig
 from tests.support.component_user import blueprint, component, config_map, secret
 from tests.support.loopback import Loopback
 from tests.support.rendering import showing
 from tests.support.running_components import RunningCluster, running_components
 from tests.support.time import LoopClock
-from tests.unit.kube.test_transport import OK, answering
+from tests.unit.test_transport import OK, answering
 
 LOOKUP = showing('lookupWithKubeConfig "v1" "ConfigMap" "default" "a" .far')
 REFUSED = {
@@ -68,7 +68,7 @@ async def test_an_endless_list_cannot_fill_the_memory() -> None:
         deadline = Deadline(clock.monotonic() + 60)
         assert "too large" in str(await remote.objects(500_000).list(NAMESPACES, deadline))
         assert isinstance(await remote.objects(500_000).list(NAMESPACES, deadline, most=1), list)
-        assert (len((await client.get("/")).headers.raw), len(client.cookies)) == (HEADERS, 0)
+        assert (len((await client.get("/")).headers), len(client.cookies)) == (0, 0)
 
 
 async def test_a_queued_event_is_small() -> None:

@@ -2,7 +2,6 @@
 
 from __future__ import annotations
 
-import asyncio
 from collections.abc import Awaitable, Callable, MutableMapping
 from contextvars import ContextVar
 from datetime import datetime
@@ -19,8 +18,8 @@ from hooks.aruba.cloud.problem import read_json
 from hooks.aruba.cloud.project_visibility import VisibilityCheck
 from hooks.aruba.cloud.session import Origin, Session
 from hooks.aruba.cloud.turns import Pass, Turns
-from hooks.aruba.cloud.wire import Answer, Observer, Wire, ignore
-from hooks.aruba.credentials.credential import Credential, Credentials, unavailable
+from hooks.aruba.cloud.wire import Observer, Wire, ignore
+from hooks.aruba.credentials.credential import Credential, Credentials
 from hooks.aruba.model.asker import Asker
 from hooks.aruba.model.failure import Cause, Failure
 from hooks.aruba.model.live import Live
@@ -28,6 +27,7 @@ from hooks.aruba.model.wire import Call, Listing, ProjectVisibility, Reading
 from hooks.clock import Clock, Random
 from hooks.http import AsyncClient
 from hooks.meta.deadline import Deadline
+from hooks.transport.pool import Answer
 
 SESSIONS = 1024
 AGENT = "aruba-cloud-operator"
@@ -191,12 +191,7 @@ class Cloud:
             return Failure(Cause.SEMANTIC, str(error), sent=False)
 
     async def _connection(self, tenant: str, deadline: Deadline) -> _Connection | Failure:
-        left = deadline.remaining(self._clock.monotonic())
-        try:
-            async with asyncio.timeout(left):  # a lookup in Vault has its own task, and continues
-                credential = await self._credentials.credential(tenant)
-        except TimeoutError:
-            return unavailable(f"the credentials could not be read within {left:.0f} s")
+        credential = await self._credentials.credential(tenant, deadline.remaining(self._clock.monotonic()))
         if isinstance(credential, Failure):
             return credential
         origin = self._origin()

@@ -57,15 +57,17 @@ class Items:
         cached, listed = self._cached(url, since), self._listings.cached(path, since)
         if cached is not None and (listed is None or listed.started <= cached.started):
             return cached  # the newer of the two: the older one may not show the operator's last change
-        if not self._prefers_listing(path, resource_id, since):
+        if listed is None and not self._prefers_listing(path, resource_id, since):
             return await self.get(path, resource_id, since, deadline)
-        read = await self._listings.get(path, since, deadline, proof=False)
+        read = listed or await self._listings.get(path, since, deadline, proof=False)
         if isinstance(read, Failure):
             return await self._get_unlisted(read, path, resource_id, since, deadline)
         live = _present(read.find(resource_id))
         if live is None:
             return ItemRead(None, read.started)
-        return ItemRead(live, read.started, tuple(r for r in read.by_name[live.name] if r.id != live.id))
+        return ItemRead(
+            live, read.started, tuple(r for r in read.by_name[live.name] if r is not live and r.id != live.id)
+        )
 
     async def _get_unlisted(
         self, failure: Failure, path: str, resource_id: str, since: timedelta, deadline: Deadline
@@ -83,7 +85,7 @@ class Items:
 
     def _prefers_listing(self, path: str, resource_id: str, since: timedelta) -> bool:
         """Prefers a listing once as many resources were requested as the listing has pages."""
-        if self._listings.cached(path, since) or self._listings.is_running(path, since):
+        if self._listings.is_running(path, since):
             return True
         last = self._listings.last(path)
         if last is None:

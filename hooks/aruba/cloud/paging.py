@@ -16,11 +16,11 @@ from hooks.aruba.cloud.monotonic import monotonic_now
 from hooks.aruba.cloud.paths import project
 from hooks.aruba.cloud.problem import read_json
 from hooks.aruba.cloud.session import Session
-from hooks.aruba.cloud.wire import Answer
 from hooks.aruba.model.failure import Cause, Failure
 from hooks.aruba.model.live import Live
 from hooks.clock import Clock
 from hooks.meta.deadline import Deadline
+from hooks.transport.pool import Answer
 
 PAGE = 100
 MOST_PAGES = 500

@@ -5,9 +5,9 @@ from __future__ import annotations
 from datetime import datetime
 
 from hooks.aruba.cloud.errors import classify
-from hooks.aruba.cloud.wire import Answer
 from hooks.aruba.model.failure import Cause, Failure
 from hooks.meta.text import one_line
+from hooks.transport.pool import Answer
 
 _TEMPORARY = (0, 502, 503, 504)
 """Statuses after which a GET is repeated; 0 means no response."""

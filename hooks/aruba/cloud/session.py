@@ -18,12 +18,13 @@ from hooks.aruba.cloud.pauses import Pauses
 from hooks.aruba.cloud.retry import is_temporary, not_connected, to_failure, unauthorized
 from hooks.aruba.cloud.token import TokenSource
 from hooks.aruba.cloud.turns import IN_LINE, Turns
-from hooks.aruba.cloud.wire import PATIENCE, SHORTEST, Answer, Message, Wire
+from hooks.aruba.cloud.wire import PATIENCE, SHORTEST, Message, Wire
 from hooks.aruba.credentials.credential import Credential
 from hooks.aruba.model.failure import Cause, Failure
 from hooks.aruba.model.wire import Call
 from hooks.clock import Clock, Random
 from hooks.meta.deadline import Deadline
+from hooks.transport.pool import Answer
 
 DEFAULT_PAUSE = 5.0
 """Pause in seconds after a 429 without `Retry-After`."""

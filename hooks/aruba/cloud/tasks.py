@@ -9,6 +9,8 @@ import asyncio
 from collections.abc import Coroutine
 from typing import Any, TypeVar
 
+from hooks.clock import ended
+
 T = TypeVar("T")
 
 
@@ -37,5 +39,4 @@ class Tasks:
 
 async def wait_for(task: asyncio.Task[T], seconds: float) -> T | None:
     """Returns the task's result, or None after `seconds`. The task continues, even if the caller is cancelled."""
-    done, _ = await asyncio.wait({task}, timeout=seconds)
-    return task.result() if done else None
+    return task.result() if await ended(task, seconds) else None

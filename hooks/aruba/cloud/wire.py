@@ -9,6 +9,7 @@ import asyncio
 from collections.abc import Callable, Mapping
 from contextlib import ExitStack
 from typing import NamedTuple
+from urllib.parse import urlencode
 from weakref import WeakValueDictionary
 
 from hooks.aruba.cloud.errors import busy, unanswered
@@ -17,6 +18,8 @@ from hooks.aruba.model.failure import Cause, Failure
 from hooks.clock import Clock
 from hooks.http import URL, AsyncClient, HTTPError, InvalidURL, Request, Response, StreamError, Timeout
 from hooks.meta.deadline import Deadline
+from hooks.transport.clients import OutboundClient
+from hooks.transport.pool import Answer, Bounds
 
 SHORTEST = 0.3
 """No request starts with less than this time left, in seconds."""
@@ -53,19 +56,6 @@ class Message(NamedTuple):
         return f"Message({self.method} {self.url})"
 
 
-class Answer(NamedTuple):
-    """A response; `whole` is False if the connection broke before the end of the body."""
-
-    status: int
-    headers: Mapping[str, str]
-    body: bytes
-    whole: bool = True
-
-    @property
-    def good(self) -> bool:
-        return 200 <= self.status < 300
-
-
 class Wire:
     """The shared HTTP client and its limits. Writes have a limit of their own, so that reads cannot delay a create."""
 
@@ -74,7 +64,7 @@ class Wire:
     ) -> None:
         self._http = http
         self._clock = clock
-        self._agent = agent
+        self._headers = {"accept-encoding": "gzip", "user-agent": agent}
         self._observe = observe
         self._reads = asyncio.Semaphore(in_flight)
         self._writes = asyncio.Semaphore(in_flight)
@@ -122,25 +112,25 @@ class Wire:
         answer: Answer | Failure
         try:
             async with asyncio.timeout(left + OVERTIME):
-                answer = await self._exchange(self._request(message, left))
+                answer = await self._deliver(message, left)
         except (HTTPError, InvalidURL, StreamError, TimeoutError) as error:
             answer = unanswered(error, URL(message.url).host)
         self._observe(message.method, message.label, answer.status, self._clock.monotonic() - began)
         return answer
 
-    def _request(self, message: Message, left: float) -> Request:
-        """Builds the request without the client's defaults, which include cookies set for other credentials."""
+    async def _deliver(self, message: Message, left: float) -> Answer:
+        """Sends the request without the client's defaults, which include cookies set for other credentials."""
         start = min(left - 0.1, self._start_time(message))
-        times = Timeout(left - 0.1, connect=min(CONNECT, start), pool=min(PATIENCE, start))
-        return Request(
-            message.method,
-            message.url,
-            params=message.params,
-            headers={"accept-encoding": "gzip, deflate", "user-agent": self._agent} | dict(message.headers),
-            content=message.content,
-            data=message.data,
-            extensions={"timeout": times.as_dict()},
-        )
+        url = f"{message.url}?{urlencode(message.params)}" if message.params else message.url
+        headers, content = {**self._headers, **message.headers}, message.content
+        if message.data is not None:
+            headers["content-type"], content = "application/x-www-form-urlencoded", urlencode(message.data).encode()
+        origin = "/".join(url.split("/", 3)[:3])
+        if isinstance(self._http, OutboundClient) and (pool := self._http.pool_for(origin)):
+            bounds = Bounds(connect=min(CONNECT, 2 * start, left - 0.1), respond=left - 0.1, largest=LARGEST)
+            return await pool.exchange(message.method, url.removeprefix(origin), headers, content, bounds)
+        times = {"timeout": Timeout(left - 0.1, connect=min(CONNECT, start), pool=min(PATIENCE, start)).as_dict()}
+        return await self._exchange(Request(message.method, url, headers=headers, content=content, extensions=times))
 
     def _start_time(self, message: Message) -> float:
         """Returns the time limit for each of the three steps before sending: pool, connection, TLS handshake."""

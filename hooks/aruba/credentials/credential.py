@@ -44,8 +44,8 @@ class Credential:
 class Credentials(Protocol):
     """A source of credentials. The client calls it before every request, so a source should cache."""
 
-    async def credential(self, tenant: str) -> Credential | Failure:
-        """Returns the tenant's current credential, or why there is none. Does not raise if the source fails."""
+    async def credential(self, tenant: str, seconds: float | None = None) -> Credential | Failure:
+        """Returns the tenant's credential within `seconds`, or why there is none. A failing source does not raise."""
 
     def refused(self, tenant: str, credential: Credential) -> None:
         """Reports that the token endpoint or the API rejected this credential; the source should read it again."""

@@ -16,7 +16,7 @@ class Direct:
         self._current = current
         self._made = lru_cache(1)(Credential)  # it keeps its digests
 
-    async def credential(self, tenant: str) -> Credential | Failure:
+    async def credential(self, tenant: str, seconds: float | None = None) -> Credential | Failure:
         client_id, client_secret = self._current()
         return self._made(client_id.strip(), client_secret.strip())
 

@@ -18,7 +18,7 @@ from hooks.aruba.credentials.threads import Runner
 from hooks.aruba.credentials.vault_reader import Lookup, Outcome
 from hooks.aruba.model.failure import Failure
 from hooks.aruba.model.tenant import fits
-from hooks.clock import Clock
+from hooks.clock import Clock, ended
 
 TENANTS = 4096
 FAILED_PAUSE = (5.0, 60.0)
@@ -74,7 +74,7 @@ class Tenants:
         self._observe = observe
         self._entries: MutableMapping[str, _Entry] = LRUCache(TENANTS)
 
-    async def credential(self, tenant: str) -> Credential | Failure:
+    async def credential(self, tenant: str, seconds: float | None = None) -> Credential | Failure:
         if not tenant:
             return unavailable("no tenant is set, neither in spec.tenant nor in the Project")
         if not fits(tenant):
@@ -84,8 +84,9 @@ class Tenants:
             entry = self._entries[tenant] = _Entry()
         if self._is_due(entry):
             self._start_lookup(tenant, entry)
-        if entry.lookup is not None and (entry.rejected or not self._is_usable(entry)):
-            await asyncio.wait({entry.lookup})
+        needed = entry.lookup if entry.rejected or not self._is_usable(entry) else None
+        if needed is not None and not await ended(needed, seconds):  # the lookup continues
+            return unavailable(f"the credentials could not be read within {seconds:.0f} s")
         if entry.credential is not None and self._is_usable(entry):
             return entry.credential
         return unavailable(f"no credentials for tenant {tenant}: {entry.error or 'the secret could not be read'}")

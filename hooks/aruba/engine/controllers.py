@@ -3,10 +3,12 @@
 from __future__ import annotations
 
 from collections.abc import Awaitable, Callable
+from functools import partial
 
 from hooks.aruba.engine.customize import related
 from hooks.aruba.engine.pause import Pauses
 from hooks.aruba.engine.read.policies import EngineSettings
+from hooks.aruba.engine.read.users import has_attached, watched_users
 from hooks.aruba.engine.reconcile import Memory, reconcile
 from hooks.aruba.model.catalog import Catalog
 from hooks.aruba.model.kind import Kind
@@ -45,14 +47,15 @@ def _controller(
 ) -> Controller:
     def hook(finalizing: bool) -> Callable[[SyncCall, Deadline], Awaitable[Reply]]:
         async def run(call: SyncCall, deadline: Deadline) -> Reply:
-            call = call.model_copy(update={"finalizing": finalizing})
+            if call.finalizing != finalizing:
+                call = call.model_copy(update={"finalizing": finalizing})
             try:
-                reply = await reconcile(kind, catalog, call, ports, settings(), deadline, memory)
+                return await pauses.reply(
+                    call, lambda: reconcile(kind, catalog, call, ports, settings(), deadline, memory)
+                )
             except Exception as fault:
                 _warn(call.parent, fault, ports)
                 raise
-            await pauses.before(reply, call)
-            return reply
 
         return run
 
@@ -60,5 +63,11 @@ def _controller(
         return CustomizeReply(relatedResources=related(kind, catalog, call.parent, settings().requires_grants))
 
     return Controller(
-        kind.names.plural, kind.names.kind, API_VERSION, sync=hook(False), finalize=hook(True), customize=customize
+        kind.names.plural,
+        kind.names.kind,
+        API_VERSION,
+        sync=hook(False),
+        finalize=hook(True),
+        customize=customize,
+        guests={f"{user}.{API_VERSION}": partial(has_attached, kind, user) for user in watched_users(kind, catalog)},
     )

@@ -48,7 +48,8 @@ def related(kind: Kind, catalog: Catalog, parent: Parent, requires_grants: bool 
 def _dependent_rules(kind: Kind, catalog: Catalog, uid: str) -> Iterator[RelatedRule]:
     for child in catalog.children(kind):
         yield _labelled(child, {f"{OWNER_LABEL}{kind.names.singular}": uid})
-    yield from _user_rules(catalog.users(kind), uid)
+    # Users further down in the family go before the children do, so their changes need no pass.
+    yield from _user_rules(catalog.outside_users(kind), uid)
 
 
 def _user_rules(users: Iterable[Kind], uid: str) -> Iterator[RelatedRule]:

@@ -2,15 +2,14 @@
 
 from __future__ import annotations
 
-from dataclasses import replace
 from typing import NamedTuple
 
 from hooks.aruba.engine.act.dispatch import act
-from hooks.aruba.engine.act.stale import at_rest
+from hooks.aruba.engine.act.stale import at_rest, same_policies
 from hooks.aruba.engine.decide.assessment import assess
 from hooks.aruba.engine.decide.standing import asker
 from hooks.aruba.engine.decide.step import Step, apply_mode
-from hooks.aruba.engine.observe.deletion_guard import awaited_dependents, checked_recently, find_dependents
+from hooks.aruba.engine.observe.deletion_guard import awaited_dependents, find_dependents, just_deleted
 from hooks.aruba.engine.observe.dependents import Dependents
 from hooks.aruba.engine.observe.detach_guard import keep_protected
 from hooks.aruba.engine.observe.diff import compare
@@ -27,6 +26,7 @@ from hooks.aruba.model.catalog import Catalog
 from hooks.aruba.model.failure import Cause
 from hooks.aruba.model.kind import Kind
 from hooks.aruba.model.long_form import omitted
+from hooks.aruba.model.phases import Phase
 from hooks.aruba.model.ports import Ports
 from hooks.contract.replies import Reply, RetryLater, SyncReply
 from hooks.contract.requests import SyncCall
@@ -90,8 +90,9 @@ async def _pass(
         what = "Namespace or Project" if omitted(kind, call.parent.spec) else "Namespace"
         return retry_kubernetes(call.parent, read, ports.clock.now(), f"cannot read the {what}: ")
     ctx, awaited = read
-    first_poll = memory.times.first_poll(kind, meta.uid, ctx.previous)
-    ctx = replace(ctx, shows_last_reply=view is View.CURRENT, first_poll=first_poll)
+    ctx.first_poll = memory.times.first_poll(kind, meta.uid, ctx.previous)
+    ctx.shows_last_reply = view is View.CURRENT
+    ctx.keeps_changing = ctx.previous.phase == Phase.ACTIVE and memory.replies.keeps_changing(call.parent)
 
     ports.cloud.begin_pass(asker(ctx))
     observation = await observe(ctx, ports.cloud, deadline.within(ports.clock.monotonic(), LOOKUP_TIME))
@@ -112,7 +113,7 @@ async def _pass(
     reply = report(step, assessment, outcome, ports.clock.now())
     record_events(step, assessment, outcome, reply, ports.kube)
     if isinstance(reply, SyncReply) and not at_rest(step, assessment):
-        memory.replies.record(call.parent, reply.status)
+        memory.replies.record(call.parent, reply)
         memory.times.learn(ctx, observation, done=step in (Step.DONE, Step.UPDATE))
     return reply
 
@@ -126,8 +127,11 @@ async def _read(
         return cluster
     ctx = build_context(kind, catalog, call, settings, ports.clock.now(), cluster)
     awaited = awaited_dependents(ctx, call.related)
-    if not call.parent.metadata.deleting or ctx.previous.deletion_sent or (awaited and checked_recently(ctx)):
+    if not call.parent.metadata.deleting or ctx.previous.deletion_sent or (awaited and just_deleted(ctx)):
         return ctx, awaited
     cluster = await read_deletion(kind, call.parent, cluster, ports.kube, deadline)
+    _, shown = ctx.namespaces_used[0]
+    if not (cluster.failure or cluster.crd_deleting) and same_policies(cluster.own_namespace, shown):
+        return ctx, awaited
     ctx = build_context(kind, catalog, call, settings, ports.clock.now(), cluster)
     return ctx, awaited and awaited_dependents(ctx, call.related)

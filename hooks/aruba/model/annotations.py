@@ -79,11 +79,11 @@ TAG = "k8s-"
 BASE32 = frozenset("abcdefghijklmnopqrstuvwxyz234567")
 
 
-@lru_cache(1024)
+@lru_cache(10_000)
 def owner_tag(uid: str) -> str:
     """Returns the tag of the resources that this object creates: `k8s-` and 16 characters derived from the UID."""
-    digest = base64.b32encode(hashlib.sha256(uid.encode()).digest()).decode().lower()
-    return TAG + digest[:16]
+    digest = base64.b32encode(hashlib.sha256(uid.encode()).digest()[:10])
+    return TAG + digest.decode().lower()
 
 
 def tag_of(meta: ObjectMeta) -> str:
@@ -98,6 +98,7 @@ def is_owner_tag(tag: str) -> bool:
     return rest != tag and len(rest) == 16 and set(rest) <= BASE32
 
 
+@lru_cache(1024)
 def user_label(uid: str) -> str:
     """Returns the label of objects that refer to the object with this UID: `uses-`, eight letters, and the UID.
 
@@ -228,7 +229,7 @@ def recorded_path(meta: ObjectMeta, collection: Collection) -> str:
     recorded = recorded_value(meta, RESOURCE_PATH) or ""
     ids = collection.ids(recorded)
     valid = len(ids) == len(collection.placeholders) and all(map(is_id, ids.values()))
-    return recorded if valid and collection.at(ids) == recorded else ""
+    return recorded if valid and collection.path.format_map(ids) == recorded else ""
 
 
 def is_copy(meta: ObjectMeta) -> bool:

@@ -47,6 +47,14 @@ class Catalog:
         """Returns the kinds that refer to this kind other than as their owner."""
         return self._users[kind.names.kind]
 
+    @cached_property
+    def _outside_users(self) -> dict[str, tuple[Kind, ...]]:
+        return {str(kind): tuple(k for k in self.users(kind) if k not in self.below(kind)) for kind in self}
+
+    def outside_users(self, kind: Kind) -> tuple[Kind, ...]:
+        """Returns the users that a deletion of this kind does not delete."""
+        return self._outside_users[kind.names.kind]
+
 
 def _owner(kind: Kind) -> str | None:
     return kind.owner.to.kind if kind.owner is not None and kind.owner.to is not None else None

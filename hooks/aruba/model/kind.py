@@ -217,10 +217,14 @@ class Kind:
         return frozenset(name for change in self.changes for name in change.fields)
 
     @cached_property
+    def status_marks(self) -> tuple[tuple[str, object], ...]:
+        """The marks of the status fields, each with the name of its field."""
+        return tuple((name, mark) for name, info in self.status.model_fields.items() for mark in info.metadata)
+
+    @cached_property
     def used_by(self) -> tuple[str, UsedBy] | None:
         """The status field that names the user, if a resource of this kind serves one user at a time."""
-        marks = [(name, mark) for name, info in self.status.model_fields.items() for mark in info.metadata]
-        return next(((name, mark) for name, mark in marks if isinstance(mark, UsedBy)), None)
+        return next(((name, mark) for name, mark in self.status_marks if isinstance(mark, UsedBy)), None)
 
     @cached_property
     def source(self) -> FieldSpec | None:
@@ -240,8 +244,12 @@ class Kind:
 
     def parent_field(self, placeholder: str) -> FieldSpec:
         """Returns the reference that provides the ID for a placeholder."""
-        single = (f for f in self.references if not f.many and f.supplies is None)
-        return next(f for f in single if f.to is not None and f.to.kind.lower() == placeholder)
+        return self._parent_fields[placeholder]
+
+    @cached_property
+    def _parent_fields(self) -> dict[str, FieldSpec]:
+        single = (f for f in reversed(self.references) if not f.many and f.supplies is None)
+        return {f.to.kind.lower(): f for f in single if f.to is not None}
 
     def __str__(self) -> str:
         return self.names.kind

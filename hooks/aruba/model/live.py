@@ -30,20 +30,20 @@ class Live(NamedTuple):
     @property
     def id(self) -> str:
         """`metadata.id`, or the `id` at the top level of older responses (api §8.6)."""
-        return str(dig(self.body, "metadata.id") or self.body.get("id") or "")
+        return str(self._part("metadata").get("id") or self.body.get("id") or "")
 
     @property
     def name(self) -> str:
-        return str(dig(self.body, "metadata.name") or "")
+        return str(self._part("metadata").get("name") or "")
 
     @property
     def tags(self) -> tuple[str, ...]:
-        tags = dig(self.body, "metadata.tags")
+        tags = self._part("metadata").get("tags")
         return tuple(str(tag) for tag in tags) if isinstance(tags, list) else ()
 
     @property
     def state(self) -> str:
-        return str(dig(self.body, "status.state") or "")
+        return str(self._part("status").get("state") or "")
 
     @property
     def failure_reason(self) -> str:
@@ -52,6 +52,10 @@ class Live(NamedTuple):
         reasons = dig(self.body, "status.disableStatusInfo.reasons")
         texts += reasons if isinstance(reasons, list) else []
         return ", ".join(str(text) for text in texts if text)
+
+    def _part(self, name: str) -> Mapping[str, Any]:
+        part = self.body.get(name)
+        return part if isinstance(part, (dict, Mapping)) else {}
 
     def get(self, path: str) -> Any:
         """Returns a property by its dotted path, or None if the API does not return it."""

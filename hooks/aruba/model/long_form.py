@@ -7,24 +7,36 @@ referenced object; the operator records it in the status (docs/how-to/manifests.
 from __future__ import annotations
 
 from collections.abc import Iterator, Mapping
-from typing import Any
+from typing import Any, NamedTuple
 
 from hooks.aruba.model.fields import FieldSpec, raw_at, set_at
 from hooks.aruba.model.kind import Kind
-from hooks.aruba.model.schema import Ref
 from hooks.meta.objects import Raw
+
+
+class Named(NamedTuple):
+    """The object that a reference names."""
+
+    namespace: str
+    name: str
+
+    def __str__(self) -> str:
+        return f"{self.namespace}/{self.name}"
 
 
 def long_form(kind: Kind, spec: Mapping[str, Any], namespace: str | None, status: Raw | None = None) -> Raw:
     """Returns a copy of the spec with complete references. Values of a wrong type stay as they are."""
     complete = dict(spec)
     for field in kind.references:
-        value = raw_at(spec, field.name)
-        if value is None and field.inherited is not None:
-            value = raw_at(status, field.name)
+        value = _written(field, spec, status)
         if value is not None:
             set_at(complete, field.name, _with_namespace(value, namespace or ""))
     return complete
+
+
+def _written(field: FieldSpec, spec: Mapping[str, Any], status: Raw | None) -> Any:
+    value = raw_at(spec, field.name)
+    return raw_at(status, field.name) if value is None and field.inherited is not None else value
 
 
 def _with_namespace(value: Any, namespace: str) -> Any:
@@ -35,14 +47,13 @@ def _with_namespace(value: Any, namespace: str) -> Any:
 
 def named_references(
     kind: Kind, spec: Mapping[str, Any], namespace: str | None, status: Raw | None = None
-) -> Iterator[tuple[FieldSpec, Ref]]:
+) -> Iterator[tuple[FieldSpec, Named]]:
     """Yields every reference that has a name. Without the status, it yields no inherited one."""
-    complete = long_form(kind, spec, namespace, status)
     for field in kind.references:
-        value = raw_at(complete, field.name)
+        value = _written(field, spec, status)
         for item in value if isinstance(value, list) else [value]:
             if isinstance(item, dict) and item.get("name"):
-                yield field, Ref(name=str(item["name"]), namespace=str(item["namespace"]))
+                yield field, Named(str(item.get("namespace") or namespace or ""), str(item["name"]))
 
 
 def omitted(kind: Kind, spec: Mapping[str, Any]) -> list[FieldSpec]:

@@ -30,8 +30,8 @@ async def test_a_quick_stack_needs_few_seconds_passes_and_reads() -> None:
         assert await apply_all(house, items, chance) <= 3.5
         assert await delete_all(house, chance) <= 3.25
         passes = sum(count for (_, hook), count in house.metacontroller.calls.items() if hook != "customize")
-        assert passes <= 24 * len(items)
-        assert len(items) < reads(house) <= 13 * len(items)
+        assert passes <= 20 * len(items)
+        assert len(items) < reads(house) <= 11 * len(items)
 
 
 async def test_waiting_objects_are_written_once_and_a_phase_starts_once() -> None:

@@ -8,6 +8,7 @@ from typing import Any
 import pytest
 
 from hooks.clock import seeded
+from hooks.runtime.replies import LONGEST_LAG
 from tests.behaviour.create.test_concurrent_calls import CHANGED
 from tests.support import kinds
 from tests.support.checks import condition
@@ -139,7 +140,7 @@ async def test_case_12_two_calls_with_an_outdated_parent_after_a_create(kind: st
         unmarked = {**before, "status": {}, "metadata": {**before["metadata"], "annotations": {}}}
         answers = [await hand.call("sync", parent) for parent in (stale, stale, unmarked)]
         assert all(answer.code == 429 or answer.status.get("resourceID") == made for answer in answers), answers
-        await asyncio.sleep(3)
+        await asyncio.sleep(LONGEST_LAG + 1)
         again = await hand.call("sync", stale)
         assert again.status["resourceID"] == made
         assert len(await kinds.posts(hand.house, kind)) == 1

@@ -17,6 +17,7 @@ import pytest
 
 from hooks.aruba.model.annotations import go_finalizer
 from hooks.http import Request, Response
+from hooks.kube.wire import JSON_PATCH
 from hooks.meta.deadline import Deadline
 from hooks.meta.objects import ObjectMeta
 from hooks.meta.outcomes import Stale
@@ -38,7 +39,10 @@ FINALIZER = "metacontroller.io/compositecontroller-{}.arubacloud.com"
 
 
 class Forger(Caller):
-    """Sends forged calls. `wrote` lists the writes to Kubernetes that they caused, except for Events."""
+    """Sends forged calls. `wrote` lists the writes to Kubernetes that they caused, except for Events.
+
+    A patch that Kubernetes refuses for its own tests is a read.
+    """
 
     def __init__(self, house: House, kind: str, name: str) -> None:
         super().__init__(house, kind, name)
@@ -48,9 +52,11 @@ class Forger(Caller):
 
     async def _noted(self, request: Request) -> Response:
         told = "/events" in request.url.path
-        if request.url.host == KUBE and request.method != "GET" and not told:
+        response = await self._pass_on(request)
+        unequal = request.headers.get("content-type") == JSON_PATCH and response.status_code in (404, 422)
+        if request.url.host == KUBE and request.method != "GET" and not told and not unequal:
             self.wrote.append(f"{request.method} {request.url.path}")
-        return await self._pass_on(request)
+        return response
 
     async def post(self, hook: str, parent: Object, related: Object | None = None) -> Answer:
         url = f"http://{FORGER}/v2/{PLURALS[self.kind]}/{hook}"
@@ -439,3 +445,13 @@ async def test_a_forged_project_of_the_vpc_is_not_inherited() -> None:
         for _ in range(3):
             await forger.post("sync", await forger.parent(), shown)
         assert await kinds.posts(house, "Subnet") == []
+
+
+async def test_a_forged_call_of_the_right_version_changes_no_metadata() -> None:
+    async with forging("ElasticIP") as forger:
+        parent = await forger.parent()
+        unlabelled = {**parent, "metadata": {**parent["metadata"], "labels": {}}}
+        new = {**parent, "metadata": {**parent["metadata"], "annotations": {}}, "status": None}
+        for forged in (unlabelled, new, saying(parent, used_by="CloudServer default/shop")):
+            assert (await forger.post("sync", forged)).code == 429
+        await forger.post("sync", saying(recorded(parent, "0123456789abcdef01234567"), created_id=""))

@@ -10,7 +10,7 @@ import pytest
 from hooks.aruba.model.annotations import user_label
 from hooks.meta.times import format_time
 from tests.support import kinds
-from tests.support.adoption import annotations_patch
+from tests.support.adoption import annotations_patch, orphaned_resources, with_resource_id
 from tests.support.house import House
 from tests.support.manifests import fixture_set, ref
 from tests.support.running_house import running_house
@@ -114,3 +114,48 @@ async def test_a_stranger_with_the_id_of_an_address_does_not_keep_it_attached() 
         await house.patch("CloudServer", "shop", {"spec": {"elasticIPReference": None}})
         await asyncio.sleep(30)
         await assert_unused(house)
+
+
+@pytest.mark.parametrize(("allowed", "reason"), [("another-project", "Available"), ("*", "AlreadyExists")])
+@pytest.mark.parametrize("record", ["adopting", "resource_path"])
+async def test_forged_records_stop_no_adoption_that_their_author_may_not_make(
+    record: str, allowed: str, reason: str
+) -> None:
+    async with running_house(environ={"ARUBA_ADOPTION_SCOPE": "namespace"}) as house:
+        [project] = (await orphaned_resources(house, kinds.subject("Project"))).values()
+        await house.apply(with_resource_id(moved(kinds.subject("Project"), EVIL), project, suspend="true"))
+        uid = (await until_ready(house, "Project", "Suspended", EVIL))["metadata"]["uid"]
+        await house.patch("Project", "shop", annotations_patch(**{record: f"{project} {uid}"}), EVIL)
+        await say(house, EVIL, allow_adoption_in=allowed)
+        await say(house, "default", allow_adoption_in=project)
+        await asyncio.sleep(2)
+        await house.apply(with_resource_id(kinds.subject("Project"), project))
+        await until_ready(house, "Project", reason)
+
+
+async def test_large_objects_with_the_label_of_an_address_do_not_stop_its_updates() -> None:
+    async with running_house(environ={"ARUBA_BODY_LIMIT": str(2**20)}) as house:
+        await kinds.active(house, "ElasticIP")
+        item = moved(kinds.subject("CloudServer"), EVIL)
+        item["metadata"] |= annotations_patch(suspend="true", ballast="x" * 200_000)["metadata"]
+        item["metadata"]["labels"] = await labels_for(house, "ElasticIP")
+        await house.apply(*({**item, "metadata": {**item["metadata"], "name": f"fat-{n}"}} for n in range(8)))
+        await asyncio.sleep(5)
+        await house.patch("ElasticIP", "shop", {"spec": {"tags": ["edited"]}})
+        await asyncio.sleep(10)
+        assert "edited" in (await house.resources("ElasticIP"))[0]["tags"]
+
+
+async def test_strangers_do_not_push_the_true_user_of_an_address_out_of_its_call() -> None:
+    async with running_house() as house:
+        await kinds.prepared(house, "CloudServer")
+        item, labels = moved(kinds.subject("CloudServer"), EVIL), await labels_for(house, "ElasticIP")
+        for number, size in enumerate((120_000, 120_000, 8000, 4000, 2000, *[0] * 20)):
+            named = {"name": f"fat-{number}", "labels": labels}
+            ballast = annotations_patch(suspend="true", ballast="x" * size)["metadata"]
+            await house.apply({**item, "metadata": item["metadata"] | ballast | named})
+        await house.apply(moved(kinds.subject("CloudServer"), "team"))
+        await until_ready(house, "CloudServer", "Available", "team")
+        await asyncio.sleep(5)
+        address = await house.get("ElasticIP", "shop")
+        assert address["metadata"]["annotations"].get("arubacloud.com/used-by") == "CloudServer team/shop"

@@ -94,6 +94,9 @@ PLANTED = {
         HARM,
         "delete lag Test1",
     ),
+    "a write trusts the hook call": Planted(
+        "engine.act.stale:before_write", lambda *_: None, "deleted although protected", "regret Test1"
+    ),
     "children are not deleted": Planted(
         "engine.observe.deletion_guard:find_dependents", lambda *_: Dependents(), "not all gone", "Test_kp_00"
     ),

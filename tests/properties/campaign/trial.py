@@ -77,6 +77,8 @@ async def _live(
         await _restored_elsewhere(house, result, note)
     if "CloudServer" in leaves and "deleted_in_use" in plan.extras:
         await _deleted_while_in_use(house, nature, user, result)
+    elif "regret" in plan.extras:
+        await _protected_just_in_time(house, nature, user, result)
     length = chance.choice((6.0, 15.0, 40.0))
     await _together(
         nature.storm(length, chance.randint(1, 3 + len(wanted) // 2)), user.delete_all(chance.uniform(0.0, 3.0))
@@ -163,6 +165,16 @@ async def _deleted_while_in_use(house: House, nature: Nature, user: User, result
         return  # somebody removed the server in the console
     taken = (used & asked) | (used - {row["id"] for row in await house.resources()})
     result.problems += [f"taken from its server: {one}" for one in sorted(taken)]
+
+
+async def _protected_just_in_time(house: House, nature: Nature, user: User, result: Result) -> None:
+    """Protects the Project while the first pass of its deletion is running. Only a live read shows that."""
+    before = len(await house.calls(method="DELETE"))
+    async with user.regretting():
+        await nature.storm(15.0, 2)
+        await nature.calm()
+        late = (await house.calls(method="DELETE"))[before:]
+    result.problems += [f"deleted although protected: {call['path']}" for call in late]
 
 
 def _judge_writes(result: Result, writes: list[Object], copies: set[str]) -> None:

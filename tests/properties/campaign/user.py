@@ -4,10 +4,11 @@ from __future__ import annotations
 
 import asyncio
 import re
-from collections.abc import Callable
+from collections.abc import AsyncIterator, Callable
+from contextlib import asynccontextmanager
 from typing import Any
 
-from hooks.aruba.model.annotations import DELETE_POLICY, RECONCILE_AT, RESOURCE_ID
+from hooks.aruba.model.annotations import DELETE_POLICY, PROTECTION, RECONCILE_AT, RESOURCE_ID
 from hooks.clock import Random
 from hooks.http import HTTPError
 from tests.properties.campaign.traffic import MOMENTS, Traffic
@@ -118,6 +119,17 @@ class User:
         for item in self.wanted:
             if item["kind"] in USED:
                 await self._delete(item)
+
+    @asynccontextmanager
+    async def regretting(self) -> AsyncIterator[None]:
+        """Deletes the Project, and protects it a moment later, until the end of the block."""
+        project = next(item for item in self.wanted if item["kind"] == "Project")
+        await self._delete(project)
+        await asyncio.sleep(0.005)
+        await self._annotate(project, {PROTECTION: "true"})
+        yield
+        if await self._house.get("Project", name_of(project)):
+            await self._annotate(project, {PROTECTION: "false"})
 
     async def delete_all(self, longest_pause: float) -> None:
         """Deletes the objects one by one in random order, or only the project, which deletes the others too."""

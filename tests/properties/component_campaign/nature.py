@@ -15,13 +15,13 @@ from contextlib import suppress
 from functools import partial
 from typing import Any
 
-import structlog
 from starlette.responses import JSONResponse
 
 from hooks.clock import Random
 from hooks.component.model.names import OWNER_ID
 from hooks.component.model.status import Key
 from hooks.local.loopback import App
+from hooks.telemetry.log import ABOUT
 from tests.properties.campaign.nature import Lagging
 from tests.properties.component_campaign.estate import FAR, Estate
 from tests.properties.component_campaign.observer import Observer
@@ -146,7 +146,7 @@ class Nature:
     def _check(self, observer: Observer, scope: Any) -> None:
         if _NO_DEPENDENT.search(scope["path"]):
             return
-        name, request = structlog.contextvars.get_contextvars()["name"], f"{scope['method']} {scope['path']}"
+        name, request = ABOUT.get()["name"], f"{scope['method']} {scope['path']}"
         self._estate.check_request(
             name, observer, dict(scope["headers"]).get(b"impersonate-user", b"").decode(), request
         )

@@ -5,14 +5,13 @@ from __future__ import annotations
 from collections import defaultdict
 from typing import Any
 
-import structlog
-
 from hooks.component.engine.ownership import owner_id
 from hooks.component.model.names import OWNER_ID
 from hooks.component.model.policies import DeletePolicy
 from hooks.component.model.resources import COMPONENT
 from hooks.component.model.status import Item, Key
 from hooks.local.kubernetes.registry.store import Change, Store
+from hooks.telemetry.log import ABOUT
 
 Object = dict[str, Any]
 INTERNAL = {"Event", "Lease", "Component", "Blueprint", "BlueprintVersion"}
@@ -81,7 +80,7 @@ class Observer:
 
     def _judge_deletion(self, key: Key, label: str) -> None:
         """Finds out which Component's pass deletes the object, if any. The log's context follows each request."""
-        actor = structlog.contextvars.get_contextvars()
+        actor = ABOUT.get()
         home = self.objects.get(Key("", "Namespace", "", key.namespace))
         emptied = home is not None and home["metadata"].get("deletionTimestamp")
         if actor.get("kind") != COMPONENT.kind or emptied:

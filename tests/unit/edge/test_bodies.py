@@ -183,3 +183,17 @@ async def test_odd_objects_that_kubernetes_can_store_are_accepted(padding):
 async def test_thousands_of_errors_are_only_counted():
     answer = await World().post("sync", call(children=dict.fromkeys(range(2000), 7)))
     assert "2000 values have a wrong type" in answer.json()["error"]
+
+
+async def test_guests_from_other_namespaces_cannot_fill_the_room_of_a_call():
+    guests = family(400, {"arubacloud.com/ballast": "x" * 10_000})[SUBNETS]
+    home = f"{vpc()['metadata']['namespace']}/own"
+    guests["a/s-399"]["status"] = {"attached": True}
+    proofs = {SUBNETS: lambda _, guest: guest.get("status") == {"attached": True}}
+
+    async def parts():
+        yield text(call(related={SUBNETS: guests | {home: guests["a/s-0"]}}))
+
+    seen = (await pieces.Pieces(parts(), "arubacloud.com", 2**20, False, proofs).read())["related"]
+    assert {"a/s-0", "a/s-399", home} < seen[SUBNETS].keys()
+    assert len(seen[SUBNETS]) < 30

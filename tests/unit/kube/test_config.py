@@ -61,12 +61,12 @@ def test_paths_are_relative_to_the_file_and_inline_data_has_priority(tmp_path):
 def test_a_token_file_is_read_again_after_a_change_and_kept_if_it_vanishes(tmp_path):
     file, bearer = tmp_path / "token", _Bearer(tmp_path / "token")
     file.write_text("one\n")
-    assert bearer._current() == "one"
+    assert bearer.current() == "one"
     file.write_text("two\n")
     os.utime(file, ns=(1, 1))
-    assert bearer._current() == "two"
+    assert bearer.current() == "two"
     file.unlink()
-    assert bearer._current() == "two"
+    assert bearer.current() == "two"
 
 
 @pytest.mark.parametrize(

@@ -15,6 +15,7 @@ from hooks.kube.client import PER_SELECTOR
 from hooks.local.kubernetes import KubernetesApi
 from hooks.meta.deadline import Deadline
 from hooks.meta.outcomes import KubeFailure, Patched, Stale
+from tests.support.conditional_patch import check_conditional_patch
 from tests.support.loopback import Loopback
 from tests.support.time import LoopClock
 
@@ -116,6 +117,7 @@ async def test_readers_share_a_request_but_never_one_that_was_already_sent():
     await asyncio.sleep(1)
     assert len(urls) == 1
     made = await _create(client, "net-a")
+    del made["metadata"]["managedFields"]
     assert await kube.get_shared("vpcs", "team-blue", "net-a", soon) == made
     assert await early == [None] * 5
 
@@ -143,3 +145,20 @@ async def test_a_namespace_is_read_again_unless_the_caller_names_the_known_versi
     await kube.get_namespace("team-blue", soon, "another")
     await kube.get_namespace("team-blue", soon)
     assert len(urls) == 2
+
+
+async def test_readers_gather_behind_a_running_request():
+    kube, client, soon = await _world()
+    urls = _requests(client, answer_after=2)
+
+    async def read(after):
+        await asyncio.sleep(after)
+        await kube.get_shared("vpcs", "team-blue", "net-a", soon)
+
+    await asyncio.gather(*map(read, (0, 0.1, 0.2, 0.3, 1)))
+    assert len(urls) == 3
+
+
+async def test_only_the_true_object_is_patched():
+    _, client, _ = await _world()
+    await check_conditional_patch(client, LoopClock())

@@ -11,8 +11,9 @@ from collections.abc import Mapping
 
 from hooks.aruba.engine.act.outcome import Done, Outcome, patch
 from hooks.aruba.engine.decide.assessment import Assessment
-from hooks.aruba.engine.observe.resource_owner import list_others, others_tag, owns, reported_owner
+from hooks.aruba.engine.observe.resource_owner import believed, list_others, others_tag, owns, reported_owner
 from hooks.aruba.engine.read.others import OtherObject
+from hooks.aruba.engine.read.tenancy import Namespace
 from hooks.aruba.model.annotations import (
     ADOPTING,
     RESOURCE_NAME,
@@ -72,7 +73,7 @@ async def _find_rival(ctx: Assessment, live: Live, ports: Ports, deadline: Deadl
         return Done(live, rival=owner)
     if outside and owner is not None:
         return outside
-    others = await list_others(ctx, ports.kube, deadline)
+    others = await _claimants(ctx, live, ports, deadline)
     if isinstance(others, KubeFailure):
         return others
     for other in others:
@@ -89,6 +90,23 @@ async def _find_rival(ctx: Assessment, live: Live, ports: Ports, deadline: Deadl
     own_age = (format_time(meta.creationTimestamp) if meta.creationTimestamp is not None else "", meta.uid)
     yields = _wants(rivals[0], live) and _age(rivals[0]) > own_age
     return Done(live, rival=str(rivals[0]), rival_yields=yields)
+
+
+async def _claimants(ctx: Assessment, live: Live, ports: Ports, deadline: Deadline) -> list[OtherObject] | KubeFailure:
+    """Lists the objects that have or want the resource. Annotations count only where the resource may be adopted."""
+    others = await list_others(ctx, ports.kube, deadline)
+    if isinstance(others, KubeFailure):
+        return others
+    found = [other for other in others if owns(other, live) or _wants(other, live) or _awaits(other, live)]
+    doubted = [other for other in found if ctx.settings.adoption == "namespace" and not believed(ctx, other, live)]
+    project = ctx.kind.collection.ids(ctx.path or "").get("project", live.id).lower()
+    for name in sorted({other.namespace for other in doubted}):
+        raw = await ports.kube.get_namespace(name, deadline)
+        if isinstance(raw, KubeFailure):
+            return raw
+        if project not in Namespace(raw).adoptable:
+            found = [other for other in found if other.namespace != name or believed(ctx, other, live)]
+    return found
 
 
 def _outside_rival(ctx: Assessment, live: Live) -> Done | None:

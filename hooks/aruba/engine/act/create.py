@@ -16,7 +16,6 @@ from hooks.aruba.model.annotations import (
     OWNER_TAG,
     RESOURCE_ID,
     RESOURCE_PATH,
-    CreateMark,
     Place,
     listing_delay,
     mark_attempt,
@@ -31,9 +30,10 @@ from hooks.aruba.model.ports import Ports
 from hooks.meta.deadline import Deadline
 from hooks.meta.objects import Raw
 from hooks.meta.outcomes import Patched, Stale
+from hooks.runtime.live import SchemaChanged, patch_if_fresh
 
 
-async def record_intent(ctx: Assessment, ports: Ports, deadline: Deadline) -> Outcome:
+async def record_intent(ctx: Assessment, ports: Ports, deadline: Deadline) -> Outcome | SchemaChanged:
     """Writes on the object that a resource is about to be created, and removes the records of one that is gone."""
     intent = mark_intent(ctx.parent.metadata, ctx.tenant, str(ctx.installation))
     if ctx.previous.resource_id:
@@ -41,8 +41,8 @@ async def record_intent(ctx: Assessment, ports: Ports, deadline: Deadline) -> Ou
         if ctx.origin in (Origin.ADOPTED, Origin.GO_OPERATOR):
             forgotten.append(RESOURCE_ID)
         intent = {**intent, **dict.fromkeys(forgotten)}
-    if ctx.previous.resource_id or ctx.mark is CreateMark.MISSING:
-        patched = await patch(ctx, ports, deadline, intent)
+    if ctx.needs_intent:
+        patched = await patch_if_fresh(ports.kube, ctx.kind.names.plural, ctx.parent, deadline, intent, {})
         if not isinstance(patched, Patched):
             return patched
     # The status gets the account before any request, because `kubectl replace` removes the annotation with it.

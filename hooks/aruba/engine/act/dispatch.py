@@ -8,7 +8,7 @@ from types import MappingProxyType
 from hooks.aruba.engine.act.adopt import adopt
 from hooks.aruba.engine.act.create import create, record_intent, restore_lost_mark
 from hooks.aruba.engine.act.delete import delete, delete_children, has_go_finalizer, release
-from hooks.aruba.engine.act.outcome import Done, Outcome, patch
+from hooks.aruba.engine.act.outcome import Done, Outcome
 from hooks.aruba.engine.act.stale import before_reply, before_write
 from hooks.aruba.engine.act.update import update
 from hooks.aruba.engine.decide.assessment import Assessment
@@ -17,7 +17,7 @@ from hooks.aruba.engine.read.context import Goal
 from hooks.aruba.model.failure import Cause, Failure
 from hooks.aruba.model.ports import Ports
 from hooks.meta.deadline import Deadline
-from hooks.runtime.live import SchemaChanged
+from hooks.runtime.live import SchemaChanged, patch_if_fresh
 
 TIME_TO_WRITE = 3.0
 """Seconds that must be left in the pass before a write to the cloud may start."""
@@ -55,8 +55,8 @@ async def _write(write: Act, ctx: Assessment, ports: Ports, deadline: Deadline) 
         return Failure(Cause.SEMANTIC, str(fault), sent=False)
 
 
-async def _claim(ctx: Assessment, ports: Ports, deadline: Deadline) -> Outcome:
-    return await patch(ctx, ports, deadline, ctx.claim.annotations, ctx.claim.labels)
+async def _claim(ctx: Assessment, ports: Ports, deadline: Deadline) -> Outcome | SchemaChanged:
+    return await patch_if_fresh(ports.kube, ctx.kind.names.plural, ctx.parent, deadline, *ctx.claim)
 
 
 _CLOUD_WRITES = MappingProxyType({Step.CREATE: create, Step.UPDATE: update, Step.DELETE: delete})

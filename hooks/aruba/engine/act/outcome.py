@@ -39,10 +39,7 @@ async def patch(
     ports: Ports,
     deadline: Deadline,
     annotations: Mapping[str, str | None],
-    labels: Mapping[str, str | None] | None = None,
     version: str | None = None,
 ) -> Patched | Stale | KubeFailure:
     """Patches the object's metadata, fenced by the version in the hook call or in a later response."""
-    return await patch_metadata(
-        ports.kube, ctx.kind.names.plural, ctx.parent, deadline, annotations, labels or {}, version
-    )
+    return await patch_metadata(ports.kube, ctx.kind.names.plural, ctx.parent, deadline, annotations, {}, version)

@@ -28,7 +28,8 @@ async def before_reply(step: Step, ctx: Assessment, kube: KubePort, deadline: De
     A reply to an old status could overwrite our own later reply, wake the next pass, and so on without end (mc §3.5,
     cases 17). That an edit needs no request must hold for the live spec, which may have a newer schema (cases 113).
     """
-    if (ctx.shows_last_reply and not (ctx.edited and step is Step.DONE)) or at_rest(step, ctx):
+    trusted = (ctx.shows_last_reply and not (ctx.edited and step is Step.DONE)) or at_rest(step, ctx)
+    if trusted and not ctx.keeps_changing:
         return None
     return await check_fresh(kube, ctx.kind.names.plural, ctx.parent, deadline, whole=step is Step.DONE)
 
@@ -48,6 +49,8 @@ async def before_write(step: Step, ctx: Assessment, kube: KubePort, deadline: De
     for doubt in await kube.together(checks):
         if doubt is not None:
             return doubt
+    if step is Step.CLAIM or (step is Step.RECORD_INTENT and ctx.needs_intent):
+        return None  # their patch compares the object: see `patch_if_fresh`
     return await check_fresh(kube, ctx.kind.names.plural, ctx.parent, deadline, whole=True)
 
 
@@ -70,7 +73,8 @@ async def _check_reference(reference: OtherObject, kube: KubePort, deadline: Dea
     raw = await kube.get_shared(reference.kind.names.plural, reference.namespace, reference.name, deadline)
     if isinstance(raw, KubeFailure):
         return raw
-    same = raw is not None and _used_values(reference._replace(raw=raw)) == _used_values(reference)
+    live = OtherObject(reference.kind, reference.namespace, reference.name, raw)
+    same = raw is not None and _used_values(live) == _used_values(reference)
     return None if same else Stale(f"{reference} has changed since")
 
 
@@ -85,7 +89,12 @@ async def _check_namespace(name: str, used: Mapping[str, object] | None, kube: K
     raw = await kube.get_namespace(name, deadline)
     if isinstance(raw, KubeFailure):
         return raw
-    return None if _policies(raw) == _policies(used) else Stale(f"the Namespace {name} has changed since")
+    return None if same_policies(raw, used) else Stale(f"the Namespace {name} has changed since")
+
+
+def same_policies(one: Mapping[str, object] | None, other: Mapping[str, object] | None) -> bool:
+    """Whether two readings of a Namespace lead to the same decisions."""
+    return _policies(one) == _policies(other)
 
 
 def _policies(namespace: Mapping[str, object] | None) -> dict[str, str]:

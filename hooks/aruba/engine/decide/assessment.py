@@ -11,11 +11,12 @@ from hooks.aruba.engine.observe.diff import Diff
 from hooks.aruba.engine.observe.observation import Observation
 from hooks.aruba.engine.read.context import Context
 from hooks.aruba.engine.read.validation import Violation
+from hooks.aruba.model.annotations import CreateMark
 from hooks.aruba.model.live import Live
 from hooks.aruba.model.paths import segment
 
 
-@dataclass(frozen=True)
+@dataclass
 class Assessment(Context):
     """The context, with what was observed and decided."""
 
@@ -48,6 +49,11 @@ class Assessment(Context):
         before = next((text for text in recorded if text.partition(" ")[0] == row.id), "")
         owner = self.owners.get(row.id.lower())
         return f"{row.id} ({owner})" if owner else before or row.id
+
+    @property
+    def needs_intent(self) -> bool:
+        """Whether the metadata must change to record the intent. Otherwise only the status lacks it."""
+        return bool(self.previous.resource_id) or self.mark is CreateMark.MISSING
 
     @property
     def resending(self) -> bool:

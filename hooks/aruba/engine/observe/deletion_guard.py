@@ -11,7 +11,7 @@ from hooks.aruba.engine.read.others import OtherObject, other_object
 from hooks.aruba.engine.read.policies import Policies, keeps_resource, namespace_annotations, read_policies
 from hooks.aruba.engine.read.status import History, origin_of, read_status
 from hooks.aruba.model.annotations import DELETE_POLICY, OWNER_LABEL, PROTECTION, USED_BY, create_attempt
-from hooks.aruba.model.phases import API_VERSION, Phase
+from hooks.aruba.model.phases import API_VERSION
 from hooks.contract.requests import Parent, Related
 from hooks.meta.deadline import Deadline
 from hooks.meta.outcomes import KubeFailure
@@ -54,10 +54,10 @@ def _started(ctx: Context) -> bool:
     return bool(ctx.previous.condition("Ready").get("reason") == "ChildrenExist")
 
 
-def checked_recently(ctx: Context) -> bool:
-    """Whether an earlier pass has just seen that the CRD stays. No event tells a waiting object about its deletion."""
+def just_deleted(ctx: Context) -> bool:
+    """Whether a deletion that only waits may leave it to a later pass to notice that the CRD is being deleted too."""
     began = ctx.parent.metadata.deletionTimestamp or ctx.now
-    return ctx.previous.phase == Phase.DELETING and (ctx.now - began).total_seconds() < MAX_WAIT
+    return (ctx.now - began).total_seconds() < MAX_WAIT
 
 
 def awaited_dependents(ctx: Context, related: Related) -> Dependents | None:

@@ -78,16 +78,21 @@ def shown_dependents(ctx: Context, related: Related) -> Dependents:
 
 async def list_dependents(ctx: Context, kube: KubePort, deadline: Deadline) -> Dependents:
     """Lists the dependents live, as a DELETE requires."""
+    kind, catalog, uid = ctx.kind, ctx.catalog, ctx.parent.metadata.uid
+    owned, using = f"{OWNER_LABEL}{kind.names.singular}={uid}", f"{user_label(uid)}=true"
     children: list[OtherObject] = []
     users: list[OtherObject] = []
-    kind, catalog, uid = ctx.kind, ctx.catalog, ctx.parent.metadata.uid
-    lists = [(child, f"{OWNER_LABEL}{kind.names.singular}={uid}", children) for child in catalog.children(kind)]
-    lists += [(user, f"{user_label(uid)}=true", users) for user in catalog.users(kind)]
-    answers = await kube.together(kube.list_objects(other.names.plural, by, deadline) for other, by, _ in lists)
-    for (other, _, into), found in zip(lists, answers, strict=True):
-        if isinstance(found, KubeFailure):
-            return Dependents(failure=found)
-        into += [other_object(other, raw) for raw in found]
+    first = [(child, owned, children) for child in catalog.children(kind)]
+    first += [(user, using, users) for user in catalog.outside_users(kind)]
+    below = [(user, using, users) for user in catalog.users(kind) if user not in catalog.outside_users(kind)]
+    for lists in (first, below):
+        answers = await kube.together(kube.list_objects(other.names.plural, by, deadline) for other, by, _ in lists)
+        for (other, _, into), found in zip(lists, answers, strict=True):
+            if isinstance(found, KubeFailure):
+                return Dependents(failure=found)
+            into += [other_object(other, raw) for raw in found]
+        if any(ctx.relatives.is_child(child) and ctx.relatives.holds(child) for child in children):
+            break  # users further down in the family matter only when the children are gone
     return _confirmed(ctx, children, users)
 
 
@@ -95,6 +100,5 @@ def _confirmed(ctx: Context, children: list[OtherObject], users: list[OtherObjec
     """Keeps the objects that really depend on this one, because anybody can set a label."""
     owned = sorted(filter(ctx.relatives.is_child, children), key=str)
     using = sorted(filter(ctx.relatives.is_user, users), key=str)
-    below = {one.names.kind for one in ctx.catalog.below(ctx.kind)}
-    outside = tuple(user for user in using if user.kind.names.kind not in below)
+    outside = tuple(user for user in using if user.kind in ctx.catalog.outside_users(ctx.kind))
     return Dependents(tuple(owned), tuple(using), outside)

@@ -23,6 +23,7 @@ from hooks.aruba.model.live import Live, last_segment
 from hooks.meta.outcomes import KubeFailure
 
 Values = Mapping[str, Any]
+_CANONICAL = json.JSONEncoder(sort_keys=True, default=lambda value: sorted(map(str, value)))
 
 
 class DiffKind(Enum):
@@ -99,24 +100,27 @@ def compare(ctx: Context, live: Live | None) -> Diff:
         return Diff()
     desired, actual = desired_values(kind, references), actual_values(kind, live)
     differing = [f for f in kind.fields if f.compared and differs(kind, f, desired[f.name], actual[f.name])]
+    known = all(reference.id for reference in references.objects)
+    asked = digest(desired) if known else ""
+    moved, wrong_parents = tuple(_moved_references(ctx)), tuple(_wrong_parents(ctx, live))
+    if not differing:
+        return Diff(immutable=moved, wrong_parents=wrong_parents, digest=asked)
     unwritten = ctx.defaulted_fields
     defaulted = tuple(f.name for f in differing if f.name in unwritten)
     differing = [f for f in differing if f.name not in defaulted and not _made_from(ctx, f)]
     changes = tuple(
         pending for change in kind.changes for pending in _pending(ctx, change, differing, (desired, actual))
     )
-    known = all(reference.id for reference in references.objects)
-    asked = digest(desired) if known else ""
     drifted = _has_drifted(ctx, changes, asked)
     reported = drifted and not ctx.corrects_drift
     return Diff(
         changes=() if reported else changes,
         drift=changes if reported else (),
         drifted=drifted,
-        immutable=(*_moved_references(ctx), *_immutable(kind, differing, desired, actual)),
+        immutable=(*moved, *_immutable(kind, differing, desired, actual)),
         defaulted=defaulted,
         unmanaged=tuple(_unmanaged(ctx, differing, desired, actual)),
-        wrong_parents=tuple(_wrong_parents(ctx, live)),
+        wrong_parents=wrong_parents,
         waits=tuple(_waits(ctx, differing, actual)),
         digest=asked,
     )
@@ -250,7 +254,7 @@ def differs(kind: Kind, field: FieldSpec, desired: Any, actual: Any) -> bool:
 
 def digest(values: Any) -> str:
     """Returns a short digest of values, the same in every process and replica."""
-    text = json.dumps(values, sort_keys=True, default=lambda value: sorted(map(str, value)))
+    text = _CANONICAL.encode(values)
     return hashlib.sha256(text.encode()).hexdigest()[:12]
 
 

@@ -157,14 +157,14 @@ async def claimed_by_other(
     others = await list_others(ctx, kube, deadline)
     if isinstance(others, KubeFailure):
         return others
-    other = next((other for other in others if owns(other, live) and _believed(ctx, other, live)), None)
+    other = next((other for other in others if owns(other, live) and believed(ctx, other, live)), None)
     if other is None:
         return None
     text = f"{other} has the same resource {live.id}. Set {DELETE_POLICY}: orphan on the wrong object and delete it"
     return Failure(Cause.CONFLICT, text, title="Two objects", sent=False)
 
 
-def _believed(ctx: Context, other: OtherObject, live: Live) -> bool:
+def believed(ctx: Context, other: OtherObject, live: Live) -> bool:
     """Whether the claim may stop a request. Annotations in another Namespace count only while its status is lost."""
     proven = other.id.lower() == live.id.lower() or owner_tag(other.uid) in live.tags
     return proven or not other.phase or other.namespace == ctx.parent.metadata.namespace

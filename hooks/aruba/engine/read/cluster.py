@@ -64,22 +64,34 @@ async def read_cluster(
             return cluster
         cluster = ""
     known = Cluster(namespaces, installation=Installation(settings.cluster_name, cluster))
+    fields, deleting = omitted(kind, call.parent.spec), call.finalizing and call.parent.metadata.deleting
+    needed = set(_needed(kind, catalog, call.parent, settings)) if deleting else set()
+    if not (needed if deleting else fields):
+        return known
     parent = in_long_form(kind, catalog, call.parent, permitted_objects(kind, call.parent, call.related, namespaces))
-    if call.finalizing and parent.metadata.deleting:
-        return known._replace(references=await _lost_references(kind, catalog, parent, settings, kube, deadline))
-    inherited: Related = {}
-    fields = omitted(kind, call.parent.spec)
-    for field, ref in named_references(kind, parent.spec, parent.metadata.namespace) if fields else ():
-        if field in fields and field.to is not None:
-            raw = await kube.get_shared(catalog[field.to.kind].names.plural, ref.namespace, ref.name, deadline)
-            if isinstance(raw, KubeFailure):
-                return raw
-            inherited[f"{field.to.kind}.{GROUP}/{VERSION}"] = {str(ref): raw} if raw else {}
+    if deleting:
+        return known._replace(references=await _lost_references(kind, catalog, parent, needed, kube, deadline))
+    inherited = await _inherited(kind, catalog, parent, fields, kube, deadline)
+    if isinstance(inherited, KubeFailure):
+        return inherited
     if inherited and settings.requires_grants:  # they may be in yet another Namespace
         namespaces = await read_namespaces(kind, call.model_copy(update={"parent": parent}), settings, kube, deadline)
     if isinstance(namespaces, KubeFailure):
         return namespaces
     return known._replace(namespaces=namespaces, inherited=inherited)
+
+
+async def _inherited(
+    kind: Kind, catalog: Catalog, parent: Parent, fields: list[FieldSpec], kube: KubePort, deadline: Deadline
+) -> Related | KubeFailure:
+    found: Related = {}
+    for field, ref in named_references(kind, parent.spec, parent.metadata.namespace):
+        if field in fields and field.to is not None:
+            raw = await kube.get_shared(catalog[field.to.kind].names.plural, ref.namespace, ref.name, deadline)
+            if isinstance(raw, KubeFailure):
+                return raw
+            found[f"{field.to.kind}.{GROUP}/{VERSION}"] = {str(ref): raw} if raw else {}
+    return found
 
 
 async def read_deletion(kind: Kind, parent: Parent, known: Cluster, kube: KubePort, deadline: Deadline) -> Cluster:
@@ -104,12 +116,11 @@ async def read_deletion(kind: Kind, parent: Parent, known: Cluster, kube: KubePo
 
 
 async def _lost_references(
-    kind: Kind, catalog: Catalog, parent: Parent, settings: EngineSettings, kube: KubePort, deadline: Deadline
+    kind: Kind, catalog: Catalog, parent: Parent, fields: set[str], kube: KubePort, deadline: Deadline
 ) -> Related:
     """Reads the referenced objects that tell where the resource is, or under which tenant, if no record does."""
     found: Related = {}
-    fields = set(_needed(kind, catalog, parent, settings))
-    for field, ref in named_references(kind, parent.spec, parent.metadata.namespace) if fields else ():
+    for field, ref in named_references(kind, parent.spec, parent.metadata.namespace):
         if field.name in fields and field.to is not None:
             plural = catalog[field.to.kind].names.plural
             raw = await kube.get_object(plural, ref.namespace, ref.name, deadline)

@@ -69,9 +69,9 @@ class Goal(Enum):
     """It stays in the cloud. The object is released at once."""
 
 
-@dataclass(frozen=True)
+@dataclass
 class Context:
-    """The object, its references and its past."""
+    """The object, its references and its past. Only `reconcile` sets fields later; `frozen` would double its cost."""
 
     kind: Kind
     catalog: Catalog
@@ -115,6 +115,8 @@ class Context:
     _: KW_ONLY
     shows_last_reply: bool = False
     """Whether the status is known to be the current one, without a live read."""
+    keeps_changing: bool = False
+    """Whether an Active object has had so many versions that only a live read can tell if this is the last one."""
     first_poll: float = USUAL_FIRST_POLL
     """Seconds after the last progress before which no lookup is due."""
 
@@ -279,6 +281,8 @@ def _namespace(call: SyncCall, cluster: Cluster) -> Raw | None:
 
 def _shown(kind: Kind, parent: Parent, related: Related, cluster: Cluster) -> Related:
     """Returns the other objects that this one may refer to."""
+    if not (cluster.inherited or cluster.namespaces or cluster.references):
+        return related
     inherited = {group: dict(objects) for group, objects in cluster.inherited.items()}
     shown = tenancy.permitted_objects(kind, parent, related | inherited, cluster.namespaces)
     read = {group: {**shown.get(group, {}), **objects} for group, objects in cluster.references.items()}

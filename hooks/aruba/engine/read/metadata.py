@@ -7,8 +7,9 @@ annotation, so that an admission policy can refuse its deletion.
 
 from __future__ import annotations
 
-import json
 from typing import NamedTuple
+
+from msgspec.json import encode
 
 from hooks.aruba.engine.read.others import OtherObject
 from hooks.aruba.engine.read.references import References
@@ -98,6 +99,8 @@ def _user_labels(kind: Kind, parent: Parent, references: References, previous: P
     used = {user_label(r.uid) for r in references.objects if r.field != owner and r.uid}
     has = {label for label, value in parent.metadata.labels.items() if label.startswith(USER_LABEL) and value == USED}
     changed: dict[str, str | None] = dict.fromkeys(sorted(used - has), USED)
+    if has <= used:
+        return changed
     named = {reference.id.lower() for reference in references.objects}
     detached = all(previous.ids_of(field.id_field) <= named for field in kind.references)
     if detached and previous.attaching <= named and all(reference.uid for reference in references.objects):
@@ -116,4 +119,4 @@ def _owner_reference(owner: OtherObject) -> str:
         "controller": True,
         "blockOwnerDeletion": True,
     }
-    return json.dumps([entry], separators=(",", ":"))
+    return encode([entry]).decode()

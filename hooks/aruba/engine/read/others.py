@@ -3,7 +3,6 @@
 from __future__ import annotations
 
 from datetime import datetime
-from typing import NamedTuple
 
 from hooks.aruba.model.fields import FieldSpec, raw_at
 from hooks.aruba.model.kind import Kind
@@ -14,51 +13,37 @@ from hooks.meta.objects import Raw
 from hooks.meta.times import parse_time
 
 
-class OtherObject(NamedTuple):
+class OtherObject:
     """One object of the cluster beside the one that the pass is about."""
 
-    kind: Kind
-    namespace: str
-    name: str
-    raw: Raw | None
-    """The object as Kubernetes returned it; None if it does not exist."""
-    field: str = ""
-    """The field of this object's spec that refers to it."""
-    managed_by: str = ""
-    """Another installation that manages it; empty if this one does."""
+    def __init__(self, kind: Kind, namespace: str, name: str, raw: Raw | None, field: str = "") -> None:
+        self.kind, self.namespace, self.name = kind, namespace, name
+        self.raw = raw
+        """The object as Kubernetes returned it; None if it does not exist."""
+        self.field = field
+        """The field of this object's spec that refers to it."""
+        self.managed_by = ""
+        """Another installation that manages it; empty if this one does."""
+        self.metadata, self.status = self._part("metadata"), self._part("status")
+        self.uid = str(self.metadata.get("uid") or "")
+        self.id = str(self.status.get("resourceID") or "")
+        """The ID of its cloud resource, empty if the status has none."""
+        self.phase = str(self.status.get("phase") or "")
+        self._spec: Raw | None = None
 
     def __str__(self) -> str:
         return f"{self.kind} {self.namespace}/{self.name}"
 
     @property
-    def metadata(self) -> Raw:
-        return self._part("metadata")
-
-    @property
     def spec(self) -> Raw:
         """The spec with complete references."""
-        return long_form(self.kind, self._part("spec"), self.namespace, self.status)
-
-    @property
-    def status(self) -> Raw:
-        return self._part("status")
+        if self._spec is None:
+            self._spec = long_form(self.kind, self._part("spec"), self.namespace, self.status)
+        return self._spec
 
     def _part(self, name: str) -> Raw:
         part = (self.raw or {}).get(name)
         return part if isinstance(part, dict) else {}
-
-    @property
-    def uid(self) -> str:
-        return str(self.metadata.get("uid") or "")
-
-    @property
-    def id(self) -> str:
-        """The ID of its cloud resource, empty if the status has none."""
-        return str(self.status.get("resourceID") or "")
-
-    @property
-    def phase(self) -> str:
-        return str(self.status.get("phase") or "")
 
     @property
     def active_since(self) -> datetime | None:

@@ -95,8 +95,10 @@ class Policies(NamedTuple):
 
 def read_policies(meta: ObjectMeta, namespace: Mapping[str, str], defaults: Mapping[str, str]) -> Policies:
     """Combines the annotations of the object and of its Namespace with the defaults of the settings."""
-    found = {key: _nearest(key, meta.annotations, namespace, defaults) for key in ALLOWED_VALUES}
-    if is_copy(meta):  # the annotation was copied too, so it does not show what a person wants here
+    found = dict.fromkeys(ALLOWED_VALUES, "")
+    for key in found.keys() & {*meta.annotations, *namespace, *defaults}:
+        found[key] = _nearest(key, meta.annotations, namespace, defaults)
+    if ADOPTION_POLICY in meta.annotations and is_copy(meta):  # copied too, so nobody has asked for it here
         found[ADOPTION_POLICY] = _nearest(ADOPTION_POLICY, namespace, defaults)
     timeout = meta.annotations.get(TIMEOUT) or namespace.get(TIMEOUT) or ""
     return Policies(

@@ -14,9 +14,9 @@ from hooks.aruba.model.catalog import Catalog
 from hooks.aruba.model.fields import FieldSpec, set_at, value_at
 from hooks.aruba.model.installation import Installation
 from hooks.aruba.model.kind import Kind
-from hooks.aruba.model.long_form import long_form, named_references, omitted
+from hooks.aruba.model.long_form import Named, long_form, named_references, omitted
 from hooks.aruba.model.phases import GROUP, VERSION, Phase
-from hooks.aruba.model.schema import CommonSpec, Ref
+from hooks.aruba.model.schema import CommonSpec
 from hooks.contract.requests import Parent, Related
 from hooks.meta.objects import Raw
 
@@ -75,7 +75,7 @@ class References(NamedTuple):
         return f"Waiting: {'; '.join(waits)}. {step}"
 
     def of(self, field: str) -> tuple[OtherObject, ...]:
-        return tuple(reference for reference in self.objects if reference.field == field)
+        return tuple([reference for reference in self.objects if reference.field == field])
 
     def ids(self, field: FieldSpec) -> frozenset[str] | str | None:
         """Returns the desired IDs of a field: a set for a list of references, else one ID or None."""
@@ -104,7 +104,7 @@ def in_long_form(kind: Kind, catalog: Catalog, parent: Parent, shown: Related) -
             if field.inherited is not None and source.name == field.inherited.source and source.to is not None:
                 other = _find(catalog[source.to.kind], source, ref, shown, Installation())
                 spec[field.name] = other.spec.get(field.name) or spec.get(field.name)
-    return parent.model_copy(update={"spec": spec})
+    return parent if spec == parent.spec else parent.model_copy(update={"spec": spec})
 
 
 def resolve_references(
@@ -154,11 +154,12 @@ def _read_spec(kind: Kind, raw: Raw) -> tuple[CommonSpec | None, str]:
         return None, "; ".join(faults)
 
 
-def _find(kind: Kind, field: FieldSpec, ref: Ref, shown: Related, installation: Installation) -> OtherObject:
+def _find(kind: Kind, field: FieldSpec, ref: Named, shown: Related, installation: Installation) -> OtherObject:
     raw = shown.get(f"{kind}.{GROUP}/{VERSION}", {}).get(f"{ref.namespace}/{ref.name}")
     found = OtherObject(kind, ref.namespace, ref.name, raw, field.name)
     recorded = str(found.status.get("installation") or "")
-    return found._replace(managed_by=installation.other_manager(found.annotation(INSTALLATION), found.uid, recorded))
+    found.managed_by = installation.other_manager(found.annotation(INSTALLATION), found.uid, recorded)
+    return found
 
 
 def other_namespaces(kind: Kind, parent: Parent) -> list[str]:

@@ -57,6 +57,10 @@ class Namespace(NamedTuple):
     def grants(self) -> frozenset[str]:
         return NameList(_names(self.raw, REFERENCE_GRANTS))
 
+    @property
+    def adoptable(self) -> NameList:
+        return NameList(name.lower() for name in _names(self.raw, ADOPTION_GRANTS))
+
 
 class TenancyCheck(NamedTuple):
     """Rules that the object breaks."""
@@ -105,8 +109,7 @@ def adoptable_projects(meta: ObjectMeta, settings: EngineSettings, namespaces: M
     """Returns the IDs of the projects in which this object may adopt, in lower case."""
     if settings.adoption != "namespace":
         return NameList(["*"] if settings.adoption == "any" else [])
-    home = namespaces.get(meta.namespace or "", Namespace(None))
-    return NameList(name.lower() for name in _names(home.raw, ADOPTION_GRANTS))
+    return namespaces.get(meta.namespace or "", Namespace(None)).adoptable
 
 
 def named_tenant(parent: Parent, references: References) -> str:
@@ -122,6 +125,8 @@ def _project(references: References) -> OtherObject | None:
 
 def permitted_objects(kind: Kind, parent: Parent, shown: Related, namespaces: Mapping[str, Namespace]) -> Related:
     """Removes the objects that this one may not refer to from those of the hook call."""
+    if not namespaces:
+        return shown
     hidden = {(f"{k}.{GROUP}/{VERSION}", f"{space}/{name}") for k, space, name in _denied(kind, parent, namespaces)}
     if not hidden:
         return shown
@@ -183,7 +188,7 @@ def _not_allowed(tenant: str, meta: ObjectMeta, home: Namespace) -> Violation:
 def _denied(kind: Kind, parent: Parent, namespaces: Mapping[str, Namespace]) -> Iterator[tuple[str, str, str]]:
     """Yields kind, namespace and name of each reference into a Namespace that does not permit it."""
     own = parent.metadata.namespace or ""
-    for field, ref in named_references(kind, parent.spec, parent.metadata.namespace):
+    for field, ref in named_references(kind, parent.spec, own) if namespaces else ():
         namespace = namespaces.get(ref.namespace)
         if field.to is not None and ref.namespace != own and namespace is not None and own not in namespace.grants:
             yield field.to.kind, ref.namespace, ref.name

@@ -3,11 +3,12 @@
 from __future__ import annotations
 
 from hooks.aruba.engine.read.others import OtherObject, other_object
-from hooks.aruba.engine.read.relatives import Relatives
+from hooks.aruba.engine.read.relatives import Relatives, is_attached
 from hooks.aruba.model.catalog import Catalog
 from hooks.aruba.model.kind import Kind
 from hooks.aruba.model.phases import GROUP, VERSION
 from hooks.contract.requests import Related
+from hooks.meta.objects import Raw
 
 
 def watched_users(kind: Kind, catalog: Catalog) -> tuple[Kind, ...]:
@@ -17,6 +18,11 @@ def watched_users(kind: Kind, catalog: Catalog) -> tuple[Kind, ...]:
     the hook call. Copies, such as snapshots, do not occupy their source.
     """
     return tuple(user for user in catalog.users(kind) if user.source is None) if kind.used_by is not None else ()
+
+
+def has_attached(kind: Kind, user_kind: Kind, used: Raw, user: Raw) -> bool:
+    """Whether the user's status shows the resource as attached. Unlike a label, its author cannot write that."""
+    return is_attached(kind, OtherObject(user_kind, "", "", user), OtherObject(kind, "", "", used).id)
 
 
 def shown_users(relatives: Relatives, catalog: Catalog, related: Related) -> tuple[OtherObject, ...]:

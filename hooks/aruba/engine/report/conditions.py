@@ -37,7 +37,7 @@ def conditions(ctx: Assessment, progress: Progress, ended: datetime, seen: bool)
         found["Suspended"] = _suspended(progress.message if progress.ready_reason == "Suspended" else "", generation)
     others = [dict(item) for name, item in previous.conditions.items() if name not in found]
     now = format_time(ended)
-    return [*(carry(found[name], _before(previous, name), now) for name in ORDER if name in found), *others]
+    return [carry(found[name], previous.conditions.get(name), now) for name in ORDER if name in found] + others
 
 
 def _earlier_phase(progress: Progress, previous: PreviousStatus, name: str, seen: bool) -> Condition:
@@ -85,9 +85,4 @@ def resumed_status(ctx: Assessment, status: Raw, ended: datetime) -> Raw:
 
 def _carried(ctx: Assessment, message: str, ended: datetime) -> dict[str, Any]:
     condition = _suspended(message, ctx.parent.metadata.generation)
-    return carry(condition, _before(ctx.previous, "Suspended"), format_time(ended))
-
-
-def _before(previous: PreviousStatus, name: str) -> dict[str, Any] | None:
-    found = previous.conditions.get(name)
-    return dict(found) if found is not None else None
+    return carry(condition, ctx.previous.conditions.get("Suspended"), format_time(ended))

@@ -38,7 +38,7 @@ def events(step: Step, ctx: Assessment, outcome: Outcome, reply: Reply) -> list[
     """Returns the Events of a pass; none if it replied 429."""
     if not isinstance(reply, SyncReply):
         return []
-    return [*_done(step, ctx, outcome), *_found(ctx, reply.status)]
+    return [*_done(step, ctx, outcome), *(() if reply.status == ctx.previous.raw else _found(ctx, reply.status))]
 
 
 def _done(step: Step, ctx: Assessment, outcome: Outcome) -> Iterator[Event]:

@@ -38,6 +38,7 @@ from hooks.meta.times import format_duration
 from hooks.runtime.requeue import MAX_WAIT, USUAL_FIRST_POLL, retry_kubernetes
 
 MESSAGE_LENGTH = 4096
+CLAIMED = RetryLater(30, "the ownership metadata was updated; the next pass continues")
 HELD = (DependentState.PROTECTED, DependentState.IN_USE)
 """Why a deletion can wait for ever: a policy forbids it, or another object uses the resource."""
 
@@ -109,7 +110,7 @@ def _report_wanted(step: Step, ctx: Assessment, outcome: Outcome) -> Progress | 
     if isinstance(outcome, Failure):
         return request_failed(ctx, outcome)
     if step is Step.CLAIM and ctx.previous.phase == Phase.ACTIVE:
-        return RetryLater(30, "the ownership metadata was updated; the next pass continues")
+        return CLAIMED
     if step in (Step.CLAIM, Step.WAIT):
         return _report_waiting(ctx)
     if step is Step.BLOCKED:
@@ -163,6 +164,8 @@ def _with_invalid_policies(ctx: Assessment, progress: Progress) -> Progress:
 
 def _single_line(progress: Progress) -> Progress:
     """Cleans messages: texts of the cloud and of users may have many lines or escape sequences (cases 85)."""
+    if not (progress.message or progress.error):
+        return progress
     message, error = (one_line(text, MESSAGE_LENGTH) for text in (progress.message, progress.error))
     return progress._replace(message=message, error=error)
 

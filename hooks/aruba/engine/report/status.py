@@ -179,18 +179,17 @@ def _inherited(ctx: Assessment) -> Raw:
 def _shown(ctx: Assessment, live: Live) -> Raw:
     """Returns the status fields that the kind reads from the resource, such as an address."""
     fields: Raw = {}
-    for name, info in ctx.kind.status.model_fields.items():
-        for mark in info.metadata:
-            if isinstance(mark, Seen):
-                fields[name] = _plain(mark.read(live))
-            elif isinstance(mark, At):
-                fields[name] = _plain(live.get(mark.path))
-            elif isinstance(mark, Of):
-                fields[name] = _plain(_from_reference(ctx, live, mark))
-            elif isinstance(mark, UsedBy):
-                attached = [user for user in ctx.users if is_attached(ctx.kind, user, live.id)]
-                users = some_of([f"{user.namespace}/{user.name}" for user in attached])
-                fields[name] = _plain(users or mark.read(live))
+    for name, mark in ctx.kind.status_marks:
+        if isinstance(mark, Seen):
+            fields[name] = _plain(mark.read(live))
+        elif isinstance(mark, At):
+            fields[name] = _plain(live.get(mark.path))
+        elif isinstance(mark, Of):
+            fields[name] = _plain(_from_reference(ctx, live, mark))
+        elif isinstance(mark, UsedBy):
+            attached = [user for user in ctx.users if is_attached(ctx.kind, user, live.id)]
+            users = some_of([f"{user.namespace}/{user.name}" for user in attached])
+            fields[name] = _plain(users or mark.read(live))
     return fields
 
 
@@ -221,7 +220,7 @@ def _references(ctx: Assessment, live: Live) -> Raw:
             recorded |= actual  # the POST attached them, whatever the spec says by now
         recorded |= ctx.previous.attaching & as_set(actual)
         fields[field.id_field] = _id_value(field.many, desired, actual, recorded)
-    if "volumeIDs" in ctx.kind.status.model_fields:
+    if "bootVolumeID" in fields:
         boot, data = fields.get("bootVolumeID"), fields.get("dataVolumeIDs") or []
         fields["volumeIDs"] = [*([boot] if boot else []), *data]
     return fields

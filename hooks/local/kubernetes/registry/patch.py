@@ -53,7 +53,7 @@ def _operate(document: Any, operation: Object) -> Any:
         case "remove":
             return _remove(document, path)
         case "test":
-            if _read(document, path) != operation.get("value"):
+            if _tested(document, path) != operation.get("value"):
                 raise ValueError("test failed")
             return document
         case "copy":
@@ -68,6 +68,12 @@ def _steps(pointer: str) -> list[str]:
     if pointer and not pointer.startswith("/"):
         raise ValueError("a path starts with /")
     return [step.replace("~1", "/").replace("~0", "~") for step in pointer.split("/")[1:]]
+
+
+def _tested(document: Any, path: list[str]) -> Any:
+    """Like the real API server, takes a missing last member for null."""
+    above = _read(document, path[:-1])
+    return above.get(path[-1]) if path and isinstance(above, dict) else _read(document, path)
 
 
 def _read(document: Any, path: list[str]) -> Any:

@@ -3,13 +3,18 @@
 from __future__ import annotations
 
 import asyncio
+from unittest.mock import AsyncMock
 
 import pytest
 
-from hooks.aruba.engine.pause import WORKERS, Pauses
+from hooks.aruba.engine.pause import IN_A_CROWD, LONG, LOOKING, SHORT, WORKERS, Pauses
 from hooks.contract.replies import RetryLater, SyncReply
 from hooks.contract.requests import SyncCall
 from hooks.runtime.replies import BEHIND
+
+
+def always(reply: SyncReply | RetryLater) -> AsyncMock:
+    return AsyncMock(return_value=reply)
 
 
 @pytest.mark.parametrize(
@@ -23,7 +28,7 @@ async def test_only_a_few_unchanged_replies_wait_for_changing_objects(related: s
     call = SyncCall.model_validate({"parent": parent, "related": others})
     reply, pauses = SyncReply(status={"phase": replied}, resyncAfterSeconds=30), Pauses(asyncio.sleep, replicas=2)
     for _ in range(2):
-        calls = [asyncio.ensure_future(pauses.before(reply, call)) for _ in range(30)]
+        calls = [asyncio.ensure_future(pauses.reply(call, always(reply))) for _ in range(30)]
         assert len((await asyncio.wait(calls, timeout=0.01))[1]) == delayed
         await asyncio.gather(*calls)
 
@@ -32,7 +37,7 @@ async def test_only_a_few_unchanged_replies_wait_for_changing_objects(related: s
 async def test_a_call_that_shows_an_old_status_also_waits(reply: RetryLater, delayed: bool) -> None:
     parent = {"apiVersion": "a/v1", "kind": "VPC", "metadata": {"name": "net", "uid": "u-1"}}
     call = SyncCall.model_validate({"parent": parent, "related": {"Project.a/v1": {"default/shop": {"metadata": {}}}}})
-    waiting = asyncio.ensure_future(Pauses(asyncio.sleep, replicas=1).before(reply, call))
+    waiting = asyncio.ensure_future(Pauses(asyncio.sleep, replicas=1).reply(call, always(reply)))
     assert bool((await asyncio.wait([waiting], timeout=0.01))[1]) is delayed
     await waiting
 
@@ -42,4 +47,32 @@ async def test_the_reply_for_a_suspended_object_does_not_wait() -> None:
     parent = {"apiVersion": "a/v1", "kind": "VPC", "metadata": {"name": "net", "uid": "u-1"}, "status": status}
     call = SyncCall.model_validate({"parent": parent, "related": {"Project.a/v1": {"default/shop": {"metadata": {}}}}})
     async with asyncio.timeout(0.01):
-        await Pauses(asyncio.sleep, replicas=1).before(SyncReply(status=status, resyncAfterSeconds=30), call)
+        await Pauses(asyncio.sleep, replicas=1).reply(call, always(SyncReply(status=status, resyncAfterSeconds=30)))
+
+
+@pytest.mark.parametrize(
+    ("reason", "due", "more"), [("Synchronizing", 0.25, 2), ("Synchronizing", 2, 0), ("Failed", 0.25, 0)]
+)
+async def test_a_few_calls_wait_for_lookups_that_are_about_to_be_due(reason: str, due: float, more: int) -> None:
+    status = {"phase": "Creating", "conditions": [{"type": "Creating", "reason": reason}]}
+    parent = {"apiVersion": "a/v1", "kind": "VPC", "metadata": {"name": "net", "uid": "u-1"}, "status": status}
+    call, pauses = SyncCall.model_validate({"parent": parent}), Pauses(asyncio.sleep, replicas=1)
+    reconcile = always(SyncReply(status=status, resyncAfterSeconds=due))
+    await asyncio.gather(*(pauses.reply(call, reconcile) for _ in range(30)))
+    assert reconcile.await_count == 30 + LOOKING * more
+
+
+@pytest.mark.parametrize(("reason", "in_a_crowd"), [("Synchronizing", SHORT), ("ShallSynchronize", LONG)])
+async def test_in_a_crowd_only_the_last_step_of_a_reference_is_urgent(reason: str, in_a_crowd: float) -> None:
+    status, pauses = {"phase": "Pending"}, []
+    parent = {"apiVersion": "a/v1", "kind": "VPC", "metadata": {"name": "net", "uid": "u-1"}, "status": status}
+    owner = {"metadata": {}, "status": {"phase": "Creating", "conditions": [{"type": "Creating", "reason": reason}]}}
+    call = SyncCall.model_validate({"parent": parent, "related": {"Project.a/v1": {"default/shop": owner}}})
+
+    async def sleep(seconds: float) -> None:
+        pauses.append(seconds)
+        await asyncio.sleep(seconds)
+
+    waiting, reconcile = Pauses(sleep, replicas=1), always(SyncReply(status=status, resyncAfterSeconds=30))
+    await asyncio.gather(*(waiting.reply(call, reconcile) for _ in range(WORKERS)))
+    assert (pauses[0], pauses[-1]) == (SHORT, in_a_crowd * IN_A_CROWD)

@@ -1,0 +1,50 @@
+"""What passes get to see of other objects. The rest is most of the text, and takes most of the time and memory."""
+
+from __future__ import annotations
+
+from typing import Any, TypedDict
+
+
+class SlimMetadata(TypedDict, total=False):
+    """All metadata but `managedFields`, so that the parser skips those."""
+
+    name: Any
+    namespace: Any
+    generateName: Any
+    uid: Any
+    resourceVersion: Any
+    generation: Any
+    creationTimestamp: Any
+    deletionTimestamp: Any
+    deletionGracePeriodSeconds: Any
+    labels: Any
+    annotations: Any
+    finalizers: Any
+    ownerReferences: Any
+
+
+class SlimObject(TypedDict, total=False):
+    """The fields of custom resources, workloads, Namespaces, ConfigMaps and Secrets."""
+
+    apiVersion: Any
+    kind: Any
+    metadata: SlimMetadata
+    spec: Any
+    status: Any
+    type: Any
+    data: Any
+    binaryData: Any
+
+
+def trim(raw: Any, group: str, fields: tuple[str, ...] = ("labels", "annotations")) -> Any:
+    """Removes what no pass reads from another object, and returns it.
+
+    These are `managedFields`, and the labels and annotations outside of the operator's API group and its subdomains.
+    """
+    meta = raw.get("metadata") if isinstance(raw, dict) else None
+    if isinstance(meta, dict):
+        meta.pop("managedFields", None)
+        for field in fields:
+            if isinstance(found := meta.get(field), dict):
+                meta[field] = {key: value for key, value in found.items() if group in key}
+    return raw

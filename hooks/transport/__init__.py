@@ -1,0 +1,1 @@
+"""Cheap HTTP for the requests that passes make all the time."""

@@ -1,0 +1,59 @@
+"""What the operator expects of a patch that compares its object, from the small API server and from the real one."""
+
+from __future__ import annotations
+
+from hooks.aruba.model.phases import API_VERSION, GROUP, VERSION
+from hooks.clock import Clock
+from hooks.contract.requests import Parent
+from hooks.http import AsyncClient
+from hooks.kube import Kube
+from hooks.meta.deadline import Deadline
+from hooks.meta.outcomes import Patched, Stale
+from hooks.runtime.live import patch_if_fresh
+from tests.support.manifests import vpc
+
+FORGED_METADATA = (
+    {"uid": "00000000-0000-4000-8000-000000000000"},
+    {"resourceVersion": ""},
+    {"resourceVersion": "1"},
+    {"generation": 7},
+    {"annotations": {}},
+    {"annotations": {"example.com/stays": "yes"}},
+    {"labels": {"example.com/invented": "true"}},
+    {"finalizers": ["example.com/invented"]},
+    {"deletionTimestamp": "2026-07-01T08:00:00Z"},
+)
+
+
+async def check_conditional_patch(client: AsyncClient, clock: Clock) -> None:
+    """Only the true object is patched, and that takes one request."""
+    verbs: list[str] = []
+    kube = Kube(client, clock, GROUP, VERSION, "test", lambda verb, *_: verbs.append(verb))
+    item, path = vpc(), f"/apis/{API_VERSION}/namespaces/default/vpcs"
+    item["metadata"] = {"name": "compared", "annotations": {"example.com/stays": "yes", "example.com/goes": "yes"}}
+    raw = (await client.post(path, json=item)).raise_for_status().json()
+
+    async def patch(shown: dict, **annotations: str | None) -> object:
+        named = {f"example.com/{key}": value for key, value in annotations.items()}
+        deadline = Deadline(clock.monotonic() + 60)
+        return await patch_if_fresh(kube, "vpcs", Parent.model_validate(shown), deadline, named, {"linked": "true"})
+
+    try:
+        forgeries = [{**raw, "metadata": raw["metadata"] | part} for part in FORGED_METADATA]
+        forgeries += [{**raw, "spec": raw["spec"] | {"tenant": "t-200"}}]
+        for forged in forgeries:
+            assert isinstance(await patch(forged, new="x"), Stale), forged
+        for forged in ({**raw, "spec": {}}, {**raw, "status": {"phase": "Active"}}):
+            assert not isinstance(await patch(forged, new="x"), Patched), forged
+        assert (await client.get(f"{path}/compared")).json() == raw
+
+        verbs.clear()
+        patched = await patch(raw, goes=None, new="<città>")
+        assert isinstance(patched, Patched)
+        assert verbs == ["PATCH"]
+        assert patched.raw["metadata"]["annotations"] == {"example.com/stays": "yes", "example.com/new": "<città>"}
+        assert patched.raw["metadata"]["labels"] == {"linked": "true"}
+        # The real API server compares texts with their escapes, so this one needs the read.
+        assert isinstance(await patch(patched.raw, new=None), Patched)
+    finally:
+        await client.delete(f"{path}/compared")

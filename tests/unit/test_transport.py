@@ -1,0 +1,208 @@
+"""The transport for the API server and the cloud, against a server that sends given bytes."""
+
+from __future__ import annotations
+
+import asyncio
+import gzip
+import socket
+import ssl
+from collections.abc import AsyncIterator
+from contextlib import asynccontextmanager, closing, suppress
+from math import inf
+from pathlib import Path
+
+import pytest
+import trustme
+import uvloop
+
+from hooks.aruba.cloud.wire import Message, Wire
+from hooks.aruba.model.failure import Failure
+from hooks.clock import SystemClock
+from hooks.http import URL, AsyncClient, ConnectError, ConnectTimeout, PoolTimeout, ReadError, ReadTimeout, WriteError
+from hooks.meta.deadline import Deadline
+from hooks.stack import pool
+from hooks.transport.clients import ClusterClient
+from hooks.transport.pool import HEADERS, Answer, Bounds, Pool
+
+pytestmark = pytest.mark.real_time
+
+OK = b"HTTP/1.1 200 OK\r\n"
+PLAIN = OK + b"Content-Length: 2\r\n\r\n{}"
+ZIPPED = gzip.compress(b"{}")
+BOMB = OK + b"Content-Encoding: gzip\r\n\r\n" + gzip.compress(b" " * 10_000) + b"<close>"
+CLOSE = b"<close>"
+
+
+@asynccontextmanager
+async def answering(
+    *responses: bytes, largest: float = inf, tls: ssl.SSLContext | None = None, encoding: str = "gzip"
+) -> AsyncIterator[tuple[AsyncClient, asyncio.Queue[int]]]:
+    """Yields a client, and the client's port of each request that arrives."""
+    left, ports = list(responses), asyncio.Queue[int]()
+
+    async def serve(reader: asyncio.StreamReader, writer: asyncio.StreamWriter) -> None:
+        with closing(writer), suppress(asyncio.IncompleteReadError, OSError):
+            ends = b""
+            while not ends:
+                await reader.readuntil(b"\r\n\r\n")
+                ports.put_nowait(writer.get_extra_info("peername")[1])
+                response, ends, _ = left.pop(0).partition(CLOSE)
+                writer.write(response)
+
+    async with await asyncio.start_server(serve, "127.0.0.1", ssl=tls) as server:
+        url = f"http://127.0.0.1:{server.sockets[0].getsockname()[1]}"
+        async with ClusterClient(url, None, lambda: {"accept-encoding": encoding}, largest) as client:
+            yield client, ports
+
+
+COMPLETE = {
+    "length": (PLAIN, True),
+    "chunks": (OK + b"Transfer-Encoding: chunked\r\n\r\n1\r\n{\r\n1\r\n}\r\n0\r\n\r\n", True),
+    "gzip": (OK + b"Content-Encoding: gzip\r\nContent-Length: %d\r\n\r\n%s" % (len(ZIPPED), ZIPPED), True),
+    "no compression": (PLAIN.replace(OK, OK + b"Content-Encoding: UTF-8\r\n"), True),
+    "interim": (b"HTTP/1.1 100 Continue\r\n\r\n" + PLAIN, True),
+    "last": (OK + b"Connection: close\r\nContent-Length: 2\r\n\r\n{}", False),
+    "until closed": (OK + b"\r\n{}" + CLOSE, False),
+    "one too many": (PLAIN + b"HTTP/1.1 408 Timeout\r\n", False),
+}
+
+
+@pytest.mark.parametrize(("response", "kept"), COMPLETE.values(), ids=COMPLETE)
+async def test_a_response_is_read_and_its_connection_kept_if_possible(response: bytes, kept: bool) -> None:
+    async with answering(response, PLAIN) as (client, ports):
+        assert [(await client.get("/")).json() for _ in range(2)] == [{}, {}]
+        assert (await ports.get() == await ports.get()) is kept
+
+
+@pytest.mark.parametrize("response", [CLOSE, PLAIN[:-1] + CLOSE, b"SSH-2.0\r\n"], ids=["none", "cut", "invalid"])
+async def test_a_broken_response_is_an_error_of_one_request(response: bytes) -> None:
+    async with answering(response, PLAIN) as (client, _):
+        with pytest.raises(ReadError):
+            await client.get("/")
+        assert (await client.get("/")).json() == {}
+
+
+async def test_the_connection_of_a_cancelled_request_is_not_used_again() -> None:
+    async with answering(b"", PLAIN) as (client, ports):
+        waiting = asyncio.ensure_future(client.get("/"))
+        first = await ports.get()
+        waiting.cancel()
+        await asyncio.wait({waiting})
+        assert (await client.get("/")).json() == {}
+        assert await ports.get() != first
+
+
+async def test_a_header_cannot_add_another_and_a_closed_port_is_an_error() -> None:
+    async with ClusterClient("http://127.0.0.1:1", None, dict) as client:
+        with pytest.raises(WriteError):
+            await client.get("/", headers={"Impersonate-User": "a\r\nImpersonate-Group: system:masters"})
+        with pytest.raises(ConnectError):
+            await client.get("/")
+
+
+@pytest.mark.parametrize("response", [BOMB, OK + b"\r\n" + b" " * 1000 + CLOSE], ids=["gzip", "long"])
+async def test_a_response_that_could_fill_the_memory_is_refused(response: bytes) -> None:
+    async with answering(response, PLAIN, largest=500) as (client, _):
+        with pytest.raises(ReadError):
+            await client.get("/")
+        assert (await client.get("/")).json() == {}
+
+
+async def test_a_body_is_not_inflated_unless_the_request_offered_that() -> None:
+    async with answering(COMPLETE["gzip"][0], encoding="identity") as (client, _):
+        with pytest.raises(ReadError):
+            await client.get("/")
+
+
+async def test_a_write_avoids_a_connection_whose_end_the_event_loop_has_not_seen() -> None:
+    loop = asyncio.get_running_loop()
+
+    async def respond(listener: socket.socket) -> socket.socket:
+        peer, _ = await loop.sock_accept(listener)
+        await loop.sock_recv(peer, 1000)
+        await loop.sock_sendall(peer, PLAIN)
+        return peer
+
+    with socket.create_server(("127.0.0.1", 0)) as listener:
+        listener.setblocking(False)
+        with closing(Pool(URL(f"http://127.0.0.1:{listener.getsockname()[1]}"), None, 60, 1)) as connections:
+            for method in ("GET", "POST"):
+                responding = asyncio.ensure_future(respond(listener))
+                assert (await connections.exchange(method, "/", {}, None, Bounds())).status == 200
+                (await responding).close()
+
+
+@pytest.mark.parametrize("url", ["http://a..localhost", "http://127.0.0.1:65537"])
+async def test_an_impossible_address_is_a_failure_and_nothing_is_sent(url: str) -> None:
+    assert not (await create_at(url)).sent
+
+
+async def create_at(url: object) -> Answer | Failure:
+    """Sends a request to the cloud as `serve` does."""
+    async with pool() as http:
+        message, clock = Message("POST", f"{url}/projects", "projects", {}), SystemClock()
+        return await Wire(http, clock, "test").exchange(message, Deadline(clock.monotonic() + 60))
+
+
+async def test_a_create_counts_as_not_sent_only_without_a_connection() -> None:
+    assert not (await create_at("http://127.0.0.1:1")).sent
+    async with answering(CLOSE, PLAIN[:-1] + CLOSE) as (client, ports):
+        assert (await create_at(client.base_url)).sent
+        assert ports.qsize() == 1
+        cut = await create_at(client.base_url)
+        assert (cut.status, cut.body, cut.whole) == (200, b"", False)
+
+
+@pytest.mark.parametrize(("name", "trusted"), [("localhost", True), ("other.test", True), ("localhost", False)])
+def test_the_cloud_needs_a_trusted_certificate_for_its_name(
+    name: str, trusted: bool, tmp_path: Path, monkeypatch: pytest.MonkeyPatch
+) -> None:
+    authority, tls = trustme.CA(), ssl.create_default_context(ssl.Purpose.CLIENT_AUTH)
+    authority.issue_cert(name).configure_cert(tls)
+    authority.cert_pem.write_to_path(tmp_path / "ca.pem")
+    for variable in ("SSL_CERT_FILE", "SSL_CERT_DIR"):
+        monkeypatch.delenv(variable, raising=False)
+    if trusted:
+        monkeypatch.setenv("SSL_CERT_FILE", str(tmp_path / "ca.pem"))
+
+    async def create() -> Answer | Failure:
+        async with answering(PLAIN, tls=tls) as (client, _):
+            return await create_at(f"https://localhost:{client.base_url.port}")
+
+    answer = uvloop.run(create())  # the event loop of `serve`
+    if trusted and name == "localhost":
+        assert answer.body == b"{}"
+    else:
+        assert ("CERTIFICATE_VERIFY_FAILED" in answer.text, answer.sent) == (True, False)
+
+
+async def test_requests_to_the_cloud_still_use_a_proxy(monkeypatch: pytest.MonkeyPatch) -> None:
+    async with answering(PLAIN) as (proxy, _):
+        monkeypatch.setenv("http_proxy", str(proxy.base_url))
+        assert (await create_at("http://cloud.invalid")).body == b"{}"
+
+
+@pytest.mark.parametrize(
+    ("tls", "connections", "bounds", "error"),
+    [
+        (True, 1, Bounds(connect=0.01), ConnectTimeout),
+        (False, 1, Bounds(respond=0.01), ReadTimeout),
+        (False, 0, Bounds(connect=60), PoolTimeout),
+    ],
+)
+async def test_a_request_never_waits_beyond_its_bounds(
+    tls: bool, connections: int, bounds: Bounds, error: type[Exception]
+) -> None:
+    with socket.create_server(("127.0.0.1", 0)) as silent:
+        url, context = URL(f"http://127.0.0.1:{silent.getsockname()[1]}"), ssl.create_default_context() if tls else None
+        with pytest.raises(error):
+            await Pool(url, context, 1, connections).exchange("POST", "/", {}, None, bounds)
+
+
+async def test_a_connection_that_was_idle_too_long_is_replaced_and_headers_are_limited() -> None:
+    many = PLAIN.replace(b"\r\n\r\n", b"".join(b"\r\nh%d: x" % n for n in range(2 * HEADERS)) + b"\r\n\r\n")
+    async with answering(many, many) as (client, ports):
+        with closing(Pool(client.base_url, None, idle=0, connections=1)) as connections:
+            for _ in range(2):
+                assert len((await connections.exchange("GET", "/", {}, None, Bounds())).headers) == HEADERS
+        assert await ports.get() != await ports.get()
