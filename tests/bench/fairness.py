@@ -3,18 +3,26 @@
 from __future__ import annotations
 
 import asyncio
+import time
+from statistics import median
 
 from hooks.aruba.settings import Settings
 from tests.bench.figures import Figure
-from tests.support.crowding import Crowding
+from tests.bench.objects import PATHS, for_each
+from tests.bench.rig import Rig, running_rig
+from tests.support.crowding import CROWD, Crowding, address
 from tests.support.house import running_house
+from tests.support.manifests import project
 
 FAILING = 1500
 ARRIVALS = (0.0, 3.0, 7.5, 15.0, 30.0, 45.3, 60.5, 64.0)
 """Seconds after the crowd at which an address arrives. After a minute, the first creates are repeated."""
+LATER = 8
+"""Addresses that arrive in real time, ten seconds apart, once each object of the crowd has had its first passes."""
 
 
 async def fairness() -> list[Figure]:
+    """In virtual time, where passes cost nothing. So it shows how the rate limit is shared."""
     async with running_house(environ={"ARUBA_LOG_LEVEL": "error"}) as house:
         crowd = Crowding(house)
         usual = await crowd.prepare()
@@ -32,3 +40,44 @@ async def fairness() -> list[Figure]:
         Figure("fairness_ratio", max(times) / usual, "of-usual-time", 2),
         Figure("fairness_rate_used", rate / Settings().rate_limit, "of-rate-limit"),
     ]
+
+
+async def crowd(size: int, real: bool = False) -> list[Figure]:
+    """In real time, where the crowd also takes CPU and fills Metacontroller's queue."""
+    async with (
+        running_rig(real) as rig,
+        rig.hooks() as hooks,
+        rig.plane.metacontroller(hooks.port),
+        rig.objects.watching(),
+    ):
+        projects = [project("broken"), project("sound")]
+        await for_each(projects, rig.objects.create)
+        await rig.objects.until_active(projects)
+        rig.cloud.broken = (await rig.objects.get(projects[0]))["status"]["resourceID"]
+        usual = median([await _time_to_active(rig, f"usual-{number}", after=1) for number in range(3)])
+
+        kube, path = rig.plane.kube, PATHS["ElasticIP"].replace("/default/", f"/{CROWD}/")
+        namespace = {"apiVersion": "v1", "kind": "Namespace", "metadata": {"name": CROWD}}
+        (await kube.post("/api/v1/namespaces", json=namespace)).raise_for_status()
+
+        async def create(number: int) -> None:
+            (await kube.post(path, json=address(f"crowd-{number}", CROWD, "broken"), timeout=None)).raise_for_status()
+
+        await for_each(range(size), create)
+        behind = await _time_to_active(rig, "behind", after=0)
+        later = [await _time_to_active(rig, f"later-{number}", after=10) for number in range(LATER)]
+    return [
+        Figure("objects", size, "objects"),
+        Figure("usual_to_active", usual, "seconds"),
+        Figure("behind_to_active", behind, "seconds"),
+        Figure("later_to_active", max(later), "seconds"),
+        Figure("later_ratio", max(later) / usual, "of-usual-time", 2),
+    ]
+
+
+async def _time_to_active(rig: Rig, name: str, after: float) -> float:
+    await asyncio.sleep(after)
+    item, began = address(name, "default", "sound"), time.monotonic()
+    await rig.objects.create(item)
+    await rig.objects.until_active([item])
+    return time.monotonic() - began

@@ -7,6 +7,7 @@ from collections.abc import Callable
 from pathlib import Path
 
 from tests.bench.charts import AMBER, BLUE, GREEN, VIOLET, Bars, chart
+from tests.bench.earlier import COMPARED, SIDES
 from tests.bench.figures import Figure, rounded
 from tests.bench.record import Record
 
@@ -22,6 +23,10 @@ SIZES = (1_000, 10_000, 100_000)
 LABELS = {
     "to_active": "Seconds until all are Active",
     "to_gone": "Seconds until all are gone",
+    "usual_to_active": "Seconds until an address is Active, without the crowd",
+    "behind_to_active": "Seconds for an address that arrives just behind the crowd",
+    "later_to_active": "Seconds for the slowest of eight later addresses",
+    "later_ratio": "The same, as a multiple of the usual time",
     "first_wave": "Seconds for the first wave",
     "first_wave_cloud_calls": "Cloud calls of the first wave",
     "cloud_429": "Responses 429 from the cloud",
@@ -45,6 +50,7 @@ LABELS = {
     "metacontroller_requests": "Kubernetes requests of Metacontroller",
     "metacontroller_cpu": "CPU seconds of Metacontroller",
     "metacontroller_memory": "Peak memory of Metacontroller, MB",
+    "plane_cpu": "CPU seconds of the API server, etcd and the controller manager",
 }
 
 
@@ -54,6 +60,7 @@ def files(record: Record) -> dict[str, str]:
         "go": f"The Go operator needed {GO_CPU} CPU seconds in all for {GO_OBJECTS} objects.",
         "others": _table([["Figure", "Value", "Unit"], *([f"`{f.name}`", _cell(f), f.unit] for f in record.limited())]),
         "sizing": _sizing(record),
+        "earlier": _earlier(record),
     }
 
     def filled(found: re.Match[str]) -> str:
@@ -80,6 +87,18 @@ def _scenario(record: Record, name: str) -> str:
         return f"No run is recorded. `make bench ONLY={name} WRITE=1` records one."
     rows = [[label, *(_cell(run.get(key)) for run in runs.values())] for key, label in LABELS.items()]
     return _table([["Objects", *runs], *(row for row in rows if any(row[1:]))])
+
+
+def _earlier(record: Record) -> str:
+    runs = record.runs("earlier")
+    if not runs:
+        return "No run is recorded. `make bench ONLY=earlier WRITE=1` records one."
+    rows = [
+        [f"{words}: {LABELS[name]}", *(_cell(runs[0][f"{scenario}_{name}_{side}"]) for side in SIDES)]
+        for scenario, (words, names) in COMPARED.items()
+        for name in names
+    ]
+    return _table([["Figure", "Earlier version", "This version", "Ratio"], *rows])
 
 
 def _cell(figure: Figure | None) -> str:

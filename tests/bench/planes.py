@@ -15,13 +15,14 @@ from hooks.aruba.names import ACCOUNT, NAMESPACE, operator_names
 from hooks.clock import SystemClock, seeded
 from hooks.http import AsyncClient
 from hooks.local.kubernetes import KubernetesApi, kubeconfig
+from hooks.local.lean_client import LeanClient
 from hooks.local.metacontroller import Metacontroller
 from hooks.manifests import composite_controllers
 from hooks.manifests.controllers import SecretKey, Trust
 from hooks.stack.local import served
 from tests.bench.caller import HOST, TOKEN, Caller
 from tests.bench.figures import Figure
-from tests.bench.process import Process, running
+from tests.bench.process import Process, cpu_seconds, running
 from tests.e2e.controlplane.cluster import Cluster, apply, free_ports
 from tests.e2e.house import install
 from tests.e2e.installed import BINARY, MC_ACCOUNT, MC_NAMESPACE, PATHS, install_controllers
@@ -47,7 +48,7 @@ class SmallPlane:
         api, config = KubernetesApi(SystemClock(), seeded(1)), folder / "kubeconfig"
         config.write_text(kubeconfig(await served(opened, api.app)))
         opened.push_async_callback(api.aclose)
-        direct = AsyncClient(base_url="http://kubernetes", transport=Loopback({"kubernetes": api.app}), timeout=None)
+        direct = LeanClient(base_url="http://kubernetes", transport=Loopback({"kubernetes": api.app}), timeout=None)
         kube = await opened.enter_async_context(direct)
         for item in crds(discover()):
             await apply(kube, PATHS[item["kind"]], item)
@@ -61,7 +62,7 @@ class SmallPlane:
         async def report() -> list[Figure]:
             return [Figure("failed_calls", caller.failed, "calls", 0)]
 
-        async with AsyncClient(transport=caller) as hooks, asyncio.TaskGroup() as group:
+        async with LeanClient(transport=caller) as hooks, asyncio.TaskGroup() as group:
             engine = Metacontroller(controllers, kube=self.kube, hooks=hooks, clock=SystemClock(), workers=WORKERS)
             task = group.create_task(engine.run())
             await engine.started()
@@ -95,8 +96,15 @@ class RealPlane:
         async with running(command, self._cluster.folder / "metacontroller.log", metrics) as process:
             await process.ready("Waiting for CompositeController caches to sync", len(names.plurals))
             await asyncio.sleep(1)  # it does not log when its caches are filled
-            began = process.cpu()
-            yield lambda: _report(process, began)
+            began, plane_began = process.cpu(), self._cpu()
+
+            async def report() -> list[Figure]:
+                return [*await _report(process, began), Figure("plane_cpu", self._cpu() - plane_began, "seconds")]
+
+            yield report
+
+    def _cpu(self) -> float:
+        return sum(map(cpu_seconds, self._cluster.pids))
 
 
 async def _share_token(kube: AsyncClient) -> None:

@@ -31,15 +31,19 @@ def peak_memory(pid: int) -> float:
     return int(status.partition("VmHWM:")[2].split()[0]) * 1024 / 1e6
 
 
+def cpu_seconds(pid: int) -> float:
+    """Returns the CPU seconds of all threads since the start."""
+    fields = Path(f"/proc/{pid}/stat").read_text().rpartition(")")[2].split()
+    return (int(fields[11]) + int(fields[12])) / os.sysconf("SC_CLK_TCK")
+
+
 class Process(NamedTuple):
     child: subprocess.Popen[bytes]
     log: Path
     metrics_port: int
 
     def cpu(self) -> float:
-        """Returns the CPU seconds of all threads since the start."""
-        fields = Path(f"/proc/{self.child.pid}/stat").read_text().rpartition(")")[2].split()
-        return (int(fields[11]) + int(fields[12])) / os.sysconf("SC_CLK_TCK")
+        return cpu_seconds(self.child.pid)
 
     def peak_memory(self) -> float:
         return peak_memory(self.child.pid)
@@ -63,8 +67,8 @@ class Process(NamedTuple):
 
 
 @asynccontextmanager
-async def running(command: list[str], log: Path, metrics_port: int) -> AsyncIterator[Process]:
-    child = _start(command, log)
+async def running(command: list[str], log: Path, metrics_port: int, cwd: Path | None = None) -> AsyncIterator[Process]:
+    child = _start(command, log, cwd)
     try:
         yield Process(child, log, metrics_port)
     finally:
@@ -72,11 +76,12 @@ async def running(command: list[str], log: Path, metrics_port: int) -> AsyncIter
         await asyncio.to_thread(child.wait)
 
 
-def _start(command: list[str], log: Path) -> subprocess.Popen[bytes]:
+def _start(command: list[str], log: Path, cwd: Path | None) -> subprocess.Popen[bytes]:
     with log.open("wb") as file:
         return subprocess.Popen(
             command,
             stdout=file,
             stderr=file,
+            cwd=cwd,
             preexec_fn=die_with_us,  # noqa: PLW1509 - it makes one system call and takes no lock
         )

@@ -7,6 +7,7 @@ import gc
 import json
 import time
 from math import ceil
+from pathlib import Path
 from typing import NamedTuple
 from uuid import UUID
 
@@ -35,8 +36,8 @@ class Call(NamedTuple):
     status: Object
 
 
-async def restart(size: int) -> list[Figure]:
-    async with running_rig() as rig:
+async def restart(size: int, source: Path | None = None) -> list[Figure]:
+    async with running_rig(source=source) as rig:
         calls = await _calls(rig, size)
         gc.collect()
         rig.cloud.limit = TokenBucket(1 / Settings().rate_limit, BURST)

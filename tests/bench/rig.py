@@ -34,11 +34,15 @@ class Cloud:
     def __init__(self) -> None:
         self.simulator = Simulator(SystemClock(), timings=FAST)
         self.limit: TokenBucket | None = None
+        self.broken: str | None = None
+        """The ID of a project in which each create fails with 503."""
         self.calls = self.throttled = 0
 
     async def __call__(self, scope: Scope, receive: Receive, send: Send) -> None:
         self.calls += 1
-        if self.limit is None or self.limit.allow(time.monotonic()):
+        if self.broken and scope["method"] == "POST" and self.broken in scope["path"]:
+            await Response(status_code=503)(scope, receive, send)
+        elif self.limit is None or self.limit.allow(time.monotonic()):
             await self.simulator.app(scope, receive, send)
         else:
             self.throttled += 1
@@ -98,6 +102,8 @@ class Rig(NamedTuple):
     cloud: Cloud
     plane: SmallPlane | RealPlane
     objects: Objects
+    source: Path | None
+    """The folder with another version of the package `hooks` for the webhooks."""
 
     @asynccontextmanager
     async def hooks(self) -> AsyncIterator[Hooks]:
@@ -106,7 +112,7 @@ class Rig(NamedTuple):
         command = [sys.executable, "-m", "hooks", "serve", f"--port={port}", f"--metrics-port={metrics}"]
         command += [f"--{name}-dir={self.folder / name}" for name in ("config", "secret")]
         command += [f"--kubeconfig={self.plane.kubeconfig}"]
-        async with running(command, self.folder / "hooks.log", metrics) as process:
+        async with running(command, self.folder / "hooks.log", metrics, self.source) as process:
             await process.ready("serving")
             yield Hooks(process, port, self.cloud)
 
@@ -118,13 +124,13 @@ class Rig(NamedTuple):
 
 
 @asynccontextmanager
-async def running_rig(real: bool = False) -> AsyncIterator[Rig]:
+async def running_rig(real: bool = False, source: Path | None = None) -> AsyncIterator[Rig]:
     """Starts an empty cloud and an empty control plane."""
     async with AsyncExitStack() as opened:
         folder, cloud = Path(opened.enter_context(TemporaryDirectory(prefix="bench-"))), Cloud()
         _mount(folder, await served(opened, cloud))
         plane = await (RealPlane if real else SmallPlane).start(opened, folder)
-        yield Rig(folder, cloud, plane, Objects(plane.kube))
+        yield Rig(folder, cloud, plane, Objects(plane.kube), source)
 
 
 def _mount(folder: Path, cloud: str) -> None:

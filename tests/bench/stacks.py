@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 import time
+from pathlib import Path
 
 from tests.bench.figures import Figure, limited
 from tests.bench.objects import for_each
@@ -12,10 +13,10 @@ from tests.support.manifests import fixture_set
 LIMITS = {1: {"to_active": 5, "to_gone": 4}, 20: {"to_active": 20, "to_gone": 20, "hooks_cpu": 10}}
 
 
-async def stacks(count: int, real: bool = False) -> list[Figure]:
+async def stacks(count: int, real: bool = False, source: Path | None = None) -> list[Figure]:
     items = [item for number in range(count) for item in fixture_set("Test10", f"shop-{number}")]
     async with (
-        running_rig(real) as rig,
+        running_rig(real, source) as rig,
         rig.hooks() as hooks,
         rig.plane.metacontroller(hooks.port) as report,
         rig.objects.watching(),

@@ -94,6 +94,10 @@ class Cluster:
                 part.kill()
                 part.wait()
 
+    @property
+    def pids(self) -> list[int]:
+        return [part.pid for part in self._parts]
+
     def client(self, kubeconfig: Path | None = None) -> AsyncClient:
         """Returns a client for this kubeconfig, by default the administrator's."""
         return connect(kubeconfig or self.admin, "e2e")
