@@ -18,7 +18,7 @@ from starlette.responses import JSONResponse
 from hooks.simulator import REALISTIC
 from tests.support.house import CLOUD, HOOKS, House, running_house
 from tests.support.manifests import fixture_set, project, vpc
-from tests.support.manual_calls import manual_calls
+from tests.support.manual_calls import HAND, Caller, manual_calls
 from tests.support.tenants import last
 
 LATENCY = 0.004
@@ -139,3 +139,22 @@ async def test_case_17_two_ready_statuses_do_not_replace_each_other_without_end(
             await caller.keep(answer.status)
         assert answer.code == 429
         assert (await caller.sync()).status == shown["status"]
+
+
+async def test_case_17_two_statuses_of_a_released_object_do_not_replace_each_other_without_end() -> None:
+    """Another finalizer keeps the object, so Metacontroller still calls `finalize` and stores its status."""
+    async with running_house() as house:
+        held = project()
+        held["metadata"]["finalizers"] = ["example.com/hold"]
+        await house.apply(held)
+        await house.until(house.all_active)
+        await house.delete("Project", held["metadata"]["name"])
+        await asyncio.sleep(30)
+        house.net.cut(HOOKS)
+        house.start_hooks(HAND)
+        caller = Caller(house, "Project", held["metadata"]["name"])
+        shown = await caller.parent()
+        assert shown["metadata"]["finalizers"] == ["example.com/hold"]
+        await caller.keep(shown["status"] | {"phaseStartTime": "2026-07-01T07:00:00Z"})
+        assert (await caller.call("finalize", shown)).code == 429
+        assert (await caller.call("finalize", await caller.parent())).body["finalized"]

@@ -139,6 +139,12 @@ def has_go_finalizer(ctx: Assessment) -> bool:
     return go_finalizer(ctx.kind.names.singular) in ctx.parent.metadata.finalizers
 
 
+def already_released(ctx: Assessment) -> bool:
+    """Whether only the finalizers of others keep the object. Metacontroller still calls, and stores the status."""
+    finalizers = ctx.parent.metadata.finalizers
+    return bool(finalizers) and not any(name.startswith("metacontroller.io/") for name in finalizers)
+
+
 async def release(ctx: Assessment, ports: Ports, deadline: Deadline) -> Outcome:
     """Removes the Go operator's finalizer. Metacontroller removes its own."""
     meta, theirs = ctx.parent.metadata, go_finalizer(ctx.kind.names.singular)

@@ -7,7 +7,7 @@ from types import MappingProxyType
 
 from hooks.aruba.engine.act.adopt import adopt
 from hooks.aruba.engine.act.create import create, record_intent, restore_lost_mark
-from hooks.aruba.engine.act.delete import delete, delete_children, has_go_finalizer, release
+from hooks.aruba.engine.act.delete import already_released, delete, delete_children, has_go_finalizer, release
 from hooks.aruba.engine.act.outcome import Done, Outcome
 from hooks.aruba.engine.act.stale import before_reply, before_write
 from hooks.aruba.engine.act.update import update
@@ -28,7 +28,8 @@ Act = Callable[[Assessment, Ports, Deadline], Awaitable[Outcome]]
 async def act(step: Step, ctx: Assessment, ports: Ports, deadline: Deadline) -> Outcome | SchemaChanged:
     """Carries out the step, unless Kubernetes has another version of the object than the hook call (cases 19)."""
     if step is Step.RELEASE and not has_go_finalizer(ctx):
-        return Done()
+        doubt = await before_reply(step, ctx, ports.kube, deadline) if already_released(ctx) else None
+        return doubt or Done()
     if step not in _CLOUD_WRITES and not _writes_to_kubernetes(step, ctx):
         return await before_reply(step, ctx, ports.kube, deadline) or Done()
     if step in _CLOUD_WRITES and (no_turn := await ports.cloud.take_turn(ctx.tenant, deadline)):
