@@ -1,7 +1,7 @@
 """Builds a control plane, Helm and the oracles from pinned sources into a cache outside the repository.
 
 `make e2e` runs this first, so that its progress is visible. The name of each cache folder depends on the pins, our own
-Go files and the Go version, so a change leads to another folder.
+Go files and the Go version, so a change leads to another folder. The programs in the folder PREBUILT are not built.
 """
 
 from __future__ import annotations
@@ -59,7 +59,7 @@ class CannotBuild(Exception):
 
 def binary(name: str) -> Path:
     """Returns the path of a binary. Raises CannotBuild if it is missing."""
-    found = PARTS[name].cache / name
+    found = _path(name)
     if not found.is_file():
         raise CannotBuild(f"{found} missing: run make e2e")
     return found
@@ -67,7 +67,7 @@ def binary(name: str) -> Path:
 
 def build() -> None:
     """Builds the missing binaries and prints its progress. Raises CannotBuild."""
-    missing = {name: part for name, part in PARTS.items() if not (part.cache / name).is_file()}
+    missing = {name: part for name, part in PARTS.items() if not _path(name).is_file()}
     if not missing:
         return
     print(f"Building {', '.join(missing)} into {cache_home()}")
@@ -77,6 +77,15 @@ def build() -> None:
         print(f"  {name} ...", end=" ", flush=True)
         _make(name, part)
         print(f"{time.monotonic() - began:.0f} s", flush=True)
+
+
+def _path(name: str) -> Path:
+    if not (folder := os.environ.get("PREBUILT")):
+        return PARTS[name].cache / name
+    if not Path(folder).is_dir():
+        raise CannotBuild(f"PREBUILT is {folder}, which is no folder: name one with kube-apiserver, or unset it")
+    given = Path(folder, name).absolute()
+    return given if given.is_file() else PARTS[name].cache / name
 
 
 def _make(name: str, part: Part) -> None:
