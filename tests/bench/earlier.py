@@ -5,6 +5,7 @@ from __future__ import annotations
 import asyncio
 import subprocess
 import sys
+from functools import partial
 from pathlib import Path
 from tempfile import TemporaryDirectory
 
@@ -21,12 +22,14 @@ COMPARED = {
 SIDES = ("earlier", "now", "ratio")
 
 
-async def earlier() -> list[Figure]:
+async def earlier(real: bool = False) -> list[Figure]:
+    """`rest` calls the webhooks itself, so it does not run on the real control plane."""
     figures = []
+    scenarios = {"life": partial(stacks, 20, real)} | ({} if real else {"rest": partial(restart, 10_000)})
     with TemporaryDirectory(prefix="bench-") as folder:
         await asyncio.to_thread(_unpack, folder)
-        for scenario, measure, size in (("life", stacks, 20), ("rest", restart, 10_000)):
-            old, new = [{one.name: one for one in await measure(size, source=at)} for at in (Path(folder), None)]
+        for scenario, measure in scenarios.items():
+            old, new = [{one.name: one for one in await measure(source=at)} for at in (Path(folder), None)]
             for name in COMPARED[scenario][1]:
                 before, now, unit = old[name].value, new[name].value, new[name].unit
                 sides = zip(SIDES, (before, now, now / before), (unit, unit, "of-earlier"), strict=True)

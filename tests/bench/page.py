@@ -90,14 +90,16 @@ def _scenario(record: Record, name: str) -> str:
 
 
 def _earlier(record: Record) -> str:
-    runs = record.runs("earlier")
-    if not runs:
-        return "No run is recorded. `make bench ONLY=earlier WRITE=1` records one."
     rows = [
-        [f"{words}: {LABELS[name]}", *(_cell(runs[0][f"{scenario}_{name}_{side}"]) for side in SIDES)]
+        [f"{words}{plane}: {LABELS[name]}", *(_cell(run[f"{scenario}_{name}_{side}"]) for side in SIDES)]
+        for series, plane in (("real_earlier", ", real"), ("earlier", ""))
+        for run in record.runs(series)
         for scenario, (words, names) in COMPARED.items()
         for name in names
+        if f"{scenario}_{name}_ratio" in run
     ]
+    if not rows:
+        return "No run is recorded. `make bench ONLY=earlier WRITE=1` records one."
     return _table([["Figure", "Earlier version", "This version", "Ratio"], *rows])
 
 

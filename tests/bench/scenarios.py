@@ -37,7 +37,7 @@ SCENARIOS = {
     "rest": Scenario(restart, (100, 1_000, 10_000)),
     "delete_all": Scenario(delete_all, (2_000,), either_plane=True, default=False),
     "delete_project": Scenario(delete_project, (5_000,), either_plane=True, default=False),
-    "earlier": Scenario(earlier, default=False),
+    "earlier": Scenario(earlier, either_plane=True, default=False),
     "fairness": Scenario(fairness, virtual_time=True),
     "crowd": Scenario(crowd, (FAILING,), either_plane=True, default=False),
     "hostile": Scenario(hostile),
