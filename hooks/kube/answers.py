@@ -9,9 +9,11 @@ from msgspec.json import Decoder
 from hooks.http import Response
 from hooks.meta import text as meta_text
 from hooks.meta.objects import Raw
-from hooks.meta.outcomes import KubeFailure, Stale
+from hooks.meta.outcomes import KubeFailure, Patched, Stale
+from hooks.meta.slim import SlimObject
 
 LONGEST = 1024
+SLIM = Decoder(SlimObject)
 
 
 def one_line(text: str, limit: int = LONGEST) -> str:
@@ -95,3 +97,16 @@ def _message(response: Response) -> str:
 def _retry_after(response: Response) -> float | None:
     seconds = response.headers.get("Retry-After", "")
     return float(seconds) if seconds.isascii() and seconds.isdecimal() else None
+
+
+def patched(answer: Response) -> Patched | KubeFailure:
+    """Returns the object of a successful PATCH."""
+    raw = body(answer, SLIM)
+    return Patched(raw) if raw else KubeFailure("the Kubernetes API answered 200 without an object")
+
+
+def object_in(answer: Response) -> Raw | KubeFailure | None:
+    """Returns the object of a GET response, or None if the object does not exist."""
+    if answer.status_code == 200:
+        return body(answer, SLIM) or KubeFailure("the Kubernetes API answered 200 without an object")
+    return None if found_nothing(answer) else trouble(answer)

@@ -18,7 +18,7 @@ from msgspec.json import Decoder
 
 from hooks.clock import Clock
 from hooks.http import AsyncClient, Response
-from hooks.kube.answers import body, found_nothing, refused_precondition, stale, trouble
+from hooks.kube.answers import SLIM, body, found_nothing, object_in, patched, refused_precondition, stale, trouble
 from hooks.kube.events import Events
 from hooks.kube.shared import SharedReads
 from hooks.kube.wire import JSON_PATCH, MERGE_PATCH, Observe, Wire, path_of
@@ -26,7 +26,7 @@ from hooks.meta.deadline import Deadline
 from hooks.meta.labels import selects
 from hooks.meta.objects import Raw
 from hooks.meta.outcomes import KubeFailure, Patched, Stale
-from hooks.meta.slim import SlimObject, trim
+from hooks.meta.slim import trim
 
 PAGE = 100
 """Objects in one response. Anybody who may create objects can make each half a megabyte large."""
@@ -50,7 +50,7 @@ class _Page(TypedDict):
     """Each is parsed and trimmed on its own, so that the annotations of a whole page are never in memory."""
 
 
-_PAGE, _OBJECT = Decoder(_Page), Decoder(SlimObject)
+_PAGE = Decoder(_Page)
 
 
 class Kube:
@@ -119,7 +119,7 @@ class Kube:
         if isinstance(answer, KubeFailure):
             return answer
         if answer.status_code == 200:
-            return _patched(answer)
+            return patched(answer)
         return None if answer.status_code in UNEQUAL else trouble(answer)
 
     async def set_finalizers(
@@ -151,13 +151,13 @@ class Kube:
         if isinstance(answer, KubeFailure):
             return answer
         if answer.status_code == 200:
-            return _patched(answer)
+            return patched(answer)
         return stale(answer) if found_nothing(answer) or refused_precondition(answer) else trouble(answer)
 
     async def get_object(self, plural: str, namespace: str, name: str, deadline: Deadline) -> Raw | KubeFailure | None:
         """Returns the live object, or None if it does not exist."""
         answer = await self._ask("GET", (plural, namespace, name), deadline)
-        return answer if isinstance(answer, KubeFailure) else _object(answer)
+        return answer if isinstance(answer, KubeFailure) else object_in(answer)
 
     async def get_shared(self, plural: str, namespace: str, name: str, deadline: Deadline) -> Raw | KubeFailure | None:
         """Returns the live object, with one request for all passes that ask at about the same time."""
@@ -209,7 +209,7 @@ class Kube:
         if answer.status_code != 200 or not page:
             return trouble(answer)
         try:
-            items = [trim(_OBJECT.decode(item), self._group, ("annotations",)) for item in page["items"]]
+            items = [trim(SLIM.decode(item), self._group, ("annotations",)) for item in page["items"]]
         except ValueError:
             return KubeFailure("the Kubernetes API answered 200 with a list of something other than objects")
         return items, str((page.get("metadata") or {}).get("continue") or "")
@@ -276,7 +276,7 @@ class Kube:
 
         async def read(_questions: Sequence[str], until: Deadline) -> Raw | KubeFailure | None:
             answer = await self._wire.ask("GET", path, until, what=where[0], headers=headers)
-            return answer if isinstance(answer, KubeFailure) else _object(answer)
+            return answer if isinstance(answer, KubeFailure) else object_in(answer)
 
         return await self._gets.join(path, read, deadline)
 
@@ -297,15 +297,3 @@ class Kube:
         except ValueError as fault:
             return KubeFailure(str(fault))
         return await self._wire.ask(method, path, deadline, what=plural, **request)
-
-
-def _patched(answer: Response) -> Patched | KubeFailure:
-    raw = body(answer, _OBJECT)
-    return Patched(raw) if raw else KubeFailure("the Kubernetes API answered 200 without an object")
-
-
-def _object(answer: Response) -> Raw | KubeFailure | None:
-    """Returns the object of a GET response, or None if the object does not exist."""
-    if answer.status_code == 200:
-        return body(answer, _OBJECT) or KubeFailure("the Kubernetes API answered 200 without an object")
-    return None if found_nothing(answer) else trouble(answer)

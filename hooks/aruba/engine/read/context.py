@@ -8,6 +8,7 @@ from enum import Enum, auto
 
 from hooks.aruba.engine.read import tenancy
 from hooks.aruba.engine.read.cluster import NOT_READ, Cluster
+from hooks.aruba.engine.read.location import collection_path, resource_tenant
 from hooks.aruba.engine.read.metadata import Claim, ownership_claim
 from hooks.aruba.engine.read.others import OtherObject
 from hooks.aruba.engine.read.policies import (
@@ -29,7 +30,6 @@ from hooks.aruba.engine.read.status import (
     origin_of,
     read_status,
     reconcile_requested,
-    recorded_parents,
 )
 from hooks.aruba.engine.read.users import shown_users
 from hooks.aruba.engine.read.validation import SAME_VALUES, Violation, check_create, validate
@@ -37,13 +37,10 @@ from hooks.aruba.model.annotations import (
     INSTALLATION,
     NOTHING_PENDING,
     ON_EXTERNAL_DELETE,
-    RESOURCE_TENANT,
     CreateAttempt,
     CreateMark,
     create_attempt,
     named_resource_id,
-    recorded_path,
-    recorded_value,
     tag_of,
 )
 from hooks.aruba.model.catalog import Catalog
@@ -215,7 +212,7 @@ def build_context(
         history, mark = History.INTENT_RECORDED, CreateMark.INTENT
     shown = _shown(kind, parent, call.related, cluster)
     references = resolve_references(kind, catalog, parent, shown, cluster.installation)
-    tenant = _tenant(parent, previous, mark, tenancy.named_tenant(parent, references))
+    tenant = resource_tenant(parent, previous, mark, tenancy.named_tenant(parent, references))
     itself = OtherObject(kind, meta.namespace or "", meta.name, {"status": parent.status})
     relatives = Relatives(itself, tenant, settings, tenancy.Namespace(_namespace(call, cluster)).grants)
     users = shown_users(relatives, catalog, call.related)
@@ -247,7 +244,7 @@ def build_context(
             meta.annotations.get(INSTALLATION, ""), meta.uid, previous.installation
         ),
         tenant=tenant,
-        path=_path(kind, parent, previous, mark, references),
+        path=collection_path(kind, parent, previous, mark, references),
         violations=(*broken.for_calls, *broken.for_changes, *validate(kind, parent, references, shared)),
         tenant_violations=broken.for_calls,
         create_violations=() if exists else check_create(kind, parent, references),
@@ -287,28 +284,3 @@ def _shown(kind: Kind, parent: Parent, related: Related, cluster: Cluster) -> Re
     shown = tenancy.permitted_objects(kind, parent, related | inherited, cluster.namespaces)
     read = {group: {**shown.get(group, {}), **objects} for group, objects in cluster.references.items()}
     return {**shown, **read}
-
-
-def _may_exist(previous: PreviousStatus, mark: CreateMark) -> bool:
-    """Whether the records of an earlier creation apply, and not what the spec says by now."""
-    return bool(previous.resource_id) or mark in (CreateMark.RECENT, CreateMark.EXPIRED, CreateMark.REFUSED)
-
-
-def _tenant(parent: Parent, previous: PreviousStatus, mark: CreateMark, named: str) -> str:
-    """Returns the tenant under which the resource was created, else the one that the object names (protocol §11)."""
-    recorded = recorded_value(parent.metadata, RESOURCE_TENANT)
-    return recorded if recorded and _may_exist(previous, mark) else named
-
-
-def _path(kind: Kind, parent: Parent, previous: PreviousStatus, mark: CreateMark, references: References) -> str | None:
-    """Returns the collection in which the resource was created, else the one that the references lead to."""
-    recorded = recorded_path(parent.metadata, kind.collection)
-    if recorded and _may_exist(previous, mark):
-        return recorded
-    before, desired = recorded_parents(kind, previous), references.parent_ids(kind)
-    lost = mark is CreateMark.MISSING and previous.intent_recorded
-    ids = (before or desired) if previous.resource_id or lost else (desired or before)
-    try:
-        return None if ids is None else kind.collection.at(ids)
-    except ValueError:
-        return None  # somebody edited an ID in the status
