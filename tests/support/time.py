@@ -12,12 +12,7 @@ EPOCH = datetime(2026, 7, 1, 8, 0, 0, tzinfo=UTC)
 
 def virtual_loop() -> asyncio.AbstractEventLoop:
     """Returns an event loop in virtual time. By default, looptime would idle for 42 cycles before each step."""
-    loop = looptime.new_event_loop(noop_cycles=0)
-    selector = loop._selector  # type: ignore[attr-defined]
-    wait = selector.select
-    # Nearly all rounds have work, and no test in virtual time needs a socket before that work is done.
-    selector.select = lambda timeout: [] if timeout == 0 else wait(timeout)
-    return loop
+    return looptime.new_event_loop(noop_cycles=0)
 
 
 class LoopClock:
