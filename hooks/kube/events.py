@@ -22,7 +22,7 @@ from hooks.meta.times import format_time
 
 CORE = "/api/v1"
 QUEUE_LENGTH = 1000
-"""Events in the queue; if it is full, the oldest is dropped."""
+"""Events in the queue of one Namespace; if it is full, the oldest is dropped. The Namespaces take turns."""
 REPEAT_AFTER = 600.0
 """Seconds until the same text about the same object is sent again."""
 TIMEOUT = 5.0
@@ -52,7 +52,7 @@ class Events:
         event = compose({**raw, "kind": kind}, News(warning, reason, message), self._component, self._wire.time.now())
         if event["metadata"]["name"] not in self._recent:
             self._recent[event["metadata"]["name"]] = None
-            self._outbox.put(event)
+            self._outbox.put(event, sender=event["metadata"]["namespace"])
 
     async def drain(self, deadline: Deadline) -> None:
         """Sends the queued Events until the deadline."""

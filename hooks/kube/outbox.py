@@ -28,7 +28,7 @@ class Outbox(Generic[T]):
     def busy(self) -> bool:
         return bool(self._queues)
 
-    def put(self, message: T, sender: str = "") -> bool:
+    def put(self, message: T, sender: str) -> bool:
         """Queues a message. Returns False if there was no room, so that the sender's oldest one was dropped."""
         if sender not in self._queues:
             self._queues[sender] = deque(), asyncio.get_running_loop().create_task(self._work(sender))

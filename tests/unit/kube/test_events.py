@@ -93,6 +93,18 @@ async def test_a_full_queue_drops_the_oldest_events():
     assert "message 499" not in kept
 
 
+async def test_a_flood_in_one_namespace_neither_drops_nor_delays_the_events_of_another():
+    world = World()
+    for n in range(1500):
+        world.kube.record_event(vpc(namespace="noisy"), "VPC", True, "Failed", f"message {n}")
+        if n in (0, 1400):
+            world.kube.record_event(vpc(), "VPC", False, "Created", f"message {n}")
+    await world.kube.drain(world.soon(60))
+    first = [raw["message"] for raw in list(world.api.objects.values())[:10] if raw["kind"] == "Event"]
+    assert [event["message"] for event in _kept(world)] == ["message 0", "message 1400"]
+    assert "message 1400" in first
+
+
 async def test_events_are_dropped_while_the_server_is_unreachable():
     world = World()
     world.net.cut("kube")
