@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+import asyncio
 import sys
 import time
 from collections.abc import AsyncIterator
@@ -76,13 +77,22 @@ class Hooks(NamedTuple):
         reads = metrics.total(KUBERNETES, verb="GET")
         return Work(cpu, time.process_time(), self.cloud.calls, passes, busy, reads, metrics.total(KUBERNETES) - reads)
 
+    async def _finished_work(self) -> Work:
+        """Waits for the queued Events. A busy API server gets them long after their passes."""
+        work = await self.work()
+        while True:
+            await asyncio.sleep(1)
+            if (later := await self.work()).writes == work.writes:
+                return work
+            work = later
+
     @asynccontextmanager
     async def measured(self, objects: int) -> AsyncIterator[list[Figure]]:
         """Yields a list, and adds the cost of the block to it afterwards."""
         figures, before = [], await self.work()
         async with probing_customize(self.port) as seconds:
             yield figures
-        work = (await self.work()).since(before)
+        work = (await self._finished_work()).since(before)
         figures += [
             Figure("objects", objects, "objects"),
             Figure("hooks_cpu", work.cpu, "seconds"),
