@@ -71,7 +71,7 @@ def build() -> None:
     if not missing:
         return
     print(f"Building {', '.join(missing)} into {cache_home()}")
-    print("Once, until the pins change: all together take five to ten minutes on two cores")
+    print("Once, until the pins change: all together take ten minutes or more on two cores")
     for name, part in missing.items():
         began = time.monotonic()
         print(f"  {name} ...", end=" ", flush=True)
@@ -82,8 +82,8 @@ def build() -> None:
 def _path(name: str) -> Path:
     if not (folder := os.environ.get("PREBUILT")):
         return PARTS[name].cache / name
-    if not Path(folder).is_dir():
-        raise CannotBuild(f"PREBUILT is {folder}, which is no folder: name one with kube-apiserver, or unset it")
+    if not any(Path(folder, part).is_file() for part in PARTS):
+        raise CannotBuild(f"PREBUILT is {folder}, which has none of {', '.join(PARTS)}: correct or unset it")
     given = Path(folder, name).absolute()
     return given if given.is_file() else PARTS[name].cache / name
 
