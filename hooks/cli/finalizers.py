@@ -14,6 +14,7 @@ from hooks.cli.cluster import CONTROLLERS, DEFINITIONS, Cluster, add_kubeconfig,
 from hooks.component.engine.ownership import is_ours, owner_id
 from hooks.component.model.names import API_VERSION, GROUP, NAME
 from hooks.component.names import PLURALS
+from hooks.contract.controller import our_finalizer
 from hooks.kube.wire import path_of
 from hooks.meta.objects import Raw
 from hooks.meta.outcomes import KubeFailure, Patched
@@ -66,7 +67,7 @@ def run(args: Namespace) -> int:
 
 
 async def examine(cluster: Cluster, *, remove: bool, hand_back: bool = False) -> int:
-    ours = {(f"/apis/{API_VERSION}", one): f"metacontroller.io/compositecontroller-{one}.{GROUP}" for one in PLURALS}
+    ours = {(f"/apis/{API_VERSION}", one): our_finalizer(one, GROUP) for one in PLURALS}
     held = await _held(cluster, ours)
     if isinstance(held, str):
         problem = held

@@ -5,11 +5,12 @@ from __future__ import annotations
 from collections.abc import Iterator
 from typing import Any, NamedTuple
 
-from hooks.aruba.model.annotations import OWNER_LABEL, USER_LABEL, WRITTEN
+from hooks.aruba.model.annotations import OWNER_LABEL, USER_LABEL, WRITTEN, go_finalizer
 from hooks.aruba.model.kind import Kind
 from hooks.aruba.model.phases import GROUP
 from hooks.cli.checks.operators import Operator
 from hooks.cli.cluster import Cluster, meta
+from hooks.contract.controller import our_finalizer
 from hooks.meta.objects import Raw
 from hooks.meta.outcomes import KubeFailure, Patched, Stale
 
@@ -55,10 +56,7 @@ class Report(NamedTuple):
 def parts(kind: Kind, item: Raw) -> Parts:
     """Reads the metadata of an object."""
     data = meta(item)
-    own = {
-        f"metacontroller.io/compositecontroller-{kind.names.plural}.{GROUP}",
-        f"{kind.names.singular}.{GROUP}/finalizer",
-    }
+    own = {our_finalizer(kind.names.plural, GROUP), go_finalizer(kind.names.singular)}
     finalizers = [str(name) for name in data.get("finalizers") or ()]
     return Parts(
         finalizers=tuple(name for name in finalizers if name in own),

@@ -19,6 +19,7 @@ from hooks.component.model.resources import COMPONENT
 from hooks.component.ports import Ports
 from hooks.component.reconcile import resolve_inputs
 from hooks.component.wanted import Inputs, Wanted, find_wanted
+from hooks.contract.controller import our_finalizer
 from hooks.contract.replies import FinalizeReply, Reply, RetryLater
 from hooks.contract.requests import SyncCall
 from hooks.meta.deadline import Deadline
@@ -63,7 +64,7 @@ class Changeover:
         meta, status = live["metadata"], live.get("status") or {}
         # SAP's operator deletes nothing while there is another finalizer. Without its own, ours guards the objects.
         if call.finalizing and (NAME in meta.get("finalizers", ()) or not status.get("inventory")):
-            ours = f"metacontroller.io/compositecontroller-{self._resource.plural}.{GROUP}"
+            ours = our_finalizer(self._resource.plural, GROUP)
             if failure := await self._remove(ours, live, deadline):
                 return failure
         version = meta["uid"], meta.get("generation"), status.get("processingDigest"), status.get("state")

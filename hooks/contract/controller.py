@@ -18,6 +18,11 @@ before any validation, and says whether the object proves that it belongs to the
 """
 
 
+def our_finalizer(plural: str, group: str) -> str:
+    """Returns the finalizer that Metacontroller sets for our controller of a kind. Others have the same prefix."""
+    return f"metacontroller.io/compositecontroller-{plural}.{group}"
+
+
 @dataclass(frozen=True)
 class Controller:
     """`plural` is the URL segment. A request must be about an object of `kind` and `api_version`."""

@@ -2,6 +2,8 @@
 
 from __future__ import annotations
 
+import pytest
+
 from hooks.component.model.names import OWNER_ID
 from tests.support.component_scenarios_ownership import cs_71_foreign_instance, cs_74_finalizer_of_a_definition
 from tests.support.component_user import Object, User, blueprint, component, config_map, definition, instance
@@ -119,14 +121,15 @@ async def test_cs_75_suspended() -> None:
         assert await _existing(user, "one", "two") == []
 
 
-async def test_cs_76_foreign_finalizer() -> None:
+@pytest.mark.parametrize("theirs", ["example.com/somebody", "metacontroller.io/decoratorcontroller-backup"])
+async def test_cs_76_foreign_finalizer(theirs: str) -> None:
     async with running_user() as user:
         await user.apply(blueprint("app", config_map("one")), component("app"))
         await user.until_state("Ready", "app")
         finalizers = (await user.live("Component", "app"))["metadata"]["finalizers"]
-        await user.patch("Component", "app", {"metadata": {"finalizers": [*finalizers, "example.com/somebody"]}})
+        await user.patch("Component", "app", {"metadata": {"finalizers": [*finalizers, theirs]}})
         await user.delete("Component", "app")
-        await user.until_state("Deleting/DeletionBlocked", "app", "example.com/somebody")
+        await user.until_state("Deleting/DeletionBlocked", "app", theirs)
         assert "deletionTimestamp" not in (await user.live("ConfigMap", "one"))["metadata"]
         await user.patch("Component", "app", {"metadata": {"finalizers": finalizers}})
         await user.until_gone("Component", "app")

@@ -10,14 +10,15 @@ from pydantic import ValidationError
 from hooks.component.engine.inheritance import taken_over
 from hooks.component.engine.order import selected_types
 from hooks.component.model.names import NAME
+from hooks.component.model.resources import COMPONENT
 from hooks.component.model.spec import ComponentSpec
 from hooks.component.model.status import ComponentStatus, ManagedType, SourceStatus
+from hooks.contract.controller import our_finalizer
 from hooks.meta.objects import Raw
 from hooks.meta.text import some_of
 from hooks.meta.times import parse_duration
 
 REQUEUE = timedelta(minutes=10)
-METACONTROLLER = "metacontroller.io/"
 SHORTEST = timedelta(seconds=1)
 """Shorter intervals would let one Component keep the operator busy."""
 
@@ -55,7 +56,7 @@ class Component(NamedTuple):
     def finalizers(self) -> tuple[str, ...]:
         """Finalizers of others. Metacontroller's own one calls this operator, and that of SAP's goes with it."""
         found = self.raw["metadata"].get("finalizers") or ()
-        return tuple(name for name in found if name != NAME and not name.startswith(METACONTROLLER))
+        return tuple(name for name in found if name not in (NAME, our_finalizer(COMPONENT.plural, COMPONENT.group)))
 
     @property
     def requeue_interval(self) -> timedelta:

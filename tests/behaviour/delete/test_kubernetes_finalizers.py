@@ -124,3 +124,19 @@ async def test_a_child_without_a_finalizer_is_not_deleted_yet(kind: str) -> None
         await house.delete("Project", "shop")
         await house.until(house.all_gone, within=200)
         await no_leftovers(house)
+
+
+async def test_the_finalizer_of_another_metacontroller_controller_is_not_ours() -> None:
+    """That controller may let the child go at once, and its resource would stay."""
+    theirs, name = "metacontroller.io/decoratorcontroller-backup", kinds.name("VPC")
+    async with running_house(delivery=Lagging("VPC", 3)) as house:
+        await kinds.active(house, "VPC")
+        await asyncio.sleep(10)
+        await house.patch("VPC", name, {"metadata": {"finalizers": [theirs]}})
+        await house.delete("Project", "shop")
+        await asyncio.sleep(2)
+        assert "deletionTimestamp" not in (await house.get("VPC", name))["metadata"]
+        await asyncio.sleep(60)
+        await house.patch("VPC", name, {"metadata": {"finalizers": None}})
+        await house.until(house.all_gone, within=200)
+        await no_leftovers(house)

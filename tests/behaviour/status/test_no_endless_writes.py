@@ -141,11 +141,12 @@ async def test_case_17_two_ready_statuses_do_not_replace_each_other_without_end(
         assert (await caller.sync()).status == shown["status"]
 
 
-async def test_case_17_two_statuses_of_a_released_object_do_not_replace_each_other_without_end() -> None:
+@pytest.mark.parametrize("theirs", ["example.com/hold", "metacontroller.io/decoratorcontroller-backup"])
+async def test_case_17_two_statuses_of_a_released_object_do_not_replace_each_other_without_end(theirs: str) -> None:
     """Another finalizer keeps the object, so Metacontroller still calls `finalize` and stores its status."""
     async with running_house() as house:
         held = project()
-        held["metadata"]["finalizers"] = ["example.com/hold"]
+        held["metadata"]["finalizers"] = [theirs]
         await house.apply(held)
         await house.until(house.all_active)
         await house.delete("Project", held["metadata"]["name"])
@@ -154,7 +155,7 @@ async def test_case_17_two_statuses_of_a_released_object_do_not_replace_each_oth
         house.start_hooks(HAND)
         caller = Caller(house, "Project", held["metadata"]["name"])
         shown = await caller.parent()
-        assert shown["metadata"]["finalizers"] == ["example.com/hold"]
+        assert shown["metadata"]["finalizers"] == [theirs]
         await caller.keep(shown["status"] | {"phaseStartTime": "2026-07-01T07:00:00Z"})
         assert (await caller.call("finalize", shown)).code == 429
         assert (await caller.call("finalize", await caller.parent())).body["finalized"]

@@ -17,8 +17,10 @@ from hooks.aruba.engine.read.others import OtherObject
 from hooks.aruba.model.annotations import DELETE_POLICY, CreateMark, go_finalizer
 from hooks.aruba.model.failure import Cause, Failure
 from hooks.aruba.model.live import Live
+from hooks.aruba.model.phases import GROUP
 from hooks.aruba.model.ports import Ports
 from hooks.aruba.model.states import StateClass, States, classify_state
+from hooks.contract.controller import our_finalizer
 from hooks.meta.deadline import Deadline
 from hooks.meta.outcomes import KubeFailure, Patched, Stale
 from hooks.meta.text import some_of
@@ -142,7 +144,7 @@ def has_go_finalizer(ctx: Assessment) -> bool:
 def already_released(ctx: Assessment) -> bool:
     """Whether only the finalizers of others keep the object. Metacontroller still calls, and stores the status."""
     finalizers = ctx.parent.metadata.finalizers
-    return bool(finalizers) and not any(name.startswith("metacontroller.io/") for name in finalizers)
+    return bool(finalizers) and our_finalizer(ctx.kind.names.plural, GROUP) not in finalizers
 
 
 async def release(ctx: Assessment, ports: Ports, deadline: Deadline) -> Outcome:

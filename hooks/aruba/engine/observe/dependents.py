@@ -10,6 +10,8 @@ from hooks.aruba.engine.read.others import OtherObject, other_object
 from hooks.aruba.engine.read.users import objects_of
 from hooks.aruba.model.annotations import OWNER_LABEL, user_label
 from hooks.aruba.model.catalog import refers
+from hooks.aruba.model.phases import GROUP
+from hooks.contract.controller import our_finalizer
 from hooks.contract.requests import Related
 from hooks.meta.deadline import Deadline
 from hooks.meta.outcomes import KubeFailure
@@ -66,7 +68,7 @@ def _has_finalizer(child: OtherObject) -> bool:
     `kubectl replace` removes the finalizer until the next pass.
     """
     finalizers = child.metadata.get("finalizers") or ()
-    return not child.id or any(str(name).startswith("metacontroller.io/") for name in finalizers)
+    return not child.id or our_finalizer(child.kind.names.plural, GROUP) in finalizers
 
 
 def shown_dependents(ctx: Context, related: Related) -> Dependents:
