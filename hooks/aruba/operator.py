@@ -13,6 +13,7 @@ from hooks.aruba.cloud.session import Origin
 from hooks.aruba.engine.controllers import controllers
 from hooks.aruba.engine.pause import Pauses
 from hooks.aruba.engine.read.policies import EngineSettings
+from hooks.aruba.engine.read.summary import summary
 from hooks.aruba.kinds import discover
 from hooks.aruba.model.phases import GROUP, VERSION
 from hooks.aruba.model.ports import Ports
@@ -56,7 +57,7 @@ def assemble(
     current = now()
     catalog = discover()
     monitoring = Monitoring(catalog, telemetry, clock, now)
-    kube_port = Kube(kube, clock, GROUP, VERSION, NAME, observe=monitoring.kubernetes)
+    kube_port = Kube(kube, clock, GROUP, VERSION, NAME, monitoring.kubernetes, partial(summary, catalog))
     limits = Limits(rate=current.rate_limit / current.replicas)
     credentials = sources(now, clock, monitoring.vault, vault)
     cloud_port = Cloud(

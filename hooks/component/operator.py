@@ -10,6 +10,7 @@ from hooks.clock import Clock, Random
 from hooks.component.access import Clusters
 from hooks.component.controllers import controllers
 from hooks.component.dependencies import Dependencies
+from hooks.component.engine.graph import summary
 from hooks.component.model.names import GROUP, NAME, VERSION
 from hooks.component.monitoring import RemoteMonitor, RenderMonitor, sandbox_warning
 from hooks.component.ports import Ports
@@ -68,7 +69,7 @@ def assemble(  # noqa: PLR0913 - tests replace each part
         counters.request(verb)
         peer.answered(status)
 
-    port = Kube(kube, clock, GROUP, VERSION, NAME, observe=observe)
+    port = Kube(kube, clock, GROUP, VERSION, NAME, observe, summary)
     objects = Objects(kube, clock, NAME, observe)
     current = stack.reader(settings)
     sources = Sources(

@@ -37,6 +37,8 @@ class Controller:
     """Whether a pass makes no further calls once its caller has closed the connection. Otherwise it runs to its end."""
     spec: type[BaseModel] | None = None
     """Refuses a sync call whose spec does not fit this model. Only for a model that accepts all that its CRD does."""
+    delay: Callable[[SyncCall, Reply], Awaitable[object] | None] = lambda _call, _reply: None
+    """Returns what to await before the reply is sent. That must not keep the call, whose memory is free by then."""
     guests: Guests = field(default_factory=dict)
     """Sync may get only some of the guests in other Namespaces, but all that have a proof."""
 

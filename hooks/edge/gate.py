@@ -54,10 +54,11 @@ class Gate:
         self._turn = asyncio.Lock()
         self._objects: set[str] = set()
         self._passes: set[asyncio.Task[Any]] = set()
+        self._aside = 0
 
     @property
     def full(self) -> bool:
-        return len(self._passes) >= self.limits.in_flight
+        return len(self._passes) - self._aside >= self.limits.in_flight
 
     async def turn(self) -> None:
         """Lets one pass start in a round of the event loop.
@@ -78,6 +79,15 @@ class Gate:
             yield True
         finally:
             self._objects.discard(uid)
+
+    @contextmanager
+    def aside(self) -> Iterator[None]:
+        """Frees the place of a pass that only waits to send its response."""
+        self._aside += 1
+        try:
+            yield
+        finally:
+            self._aside -= 1
 
     async def run(self, work: Coroutine[Any, Any, Answer]) -> Answer | None:
         """Runs the work in its own task, which continues if the caller of this method is cancelled.

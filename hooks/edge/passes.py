@@ -30,6 +30,7 @@ class _Result(NamedTuple):
 
     outcome: str
     response: Response
+    delay: Awaitable[object] | None = None
 
 
 class Passes:
@@ -77,8 +78,16 @@ class Passes:
             return _Result(
                 "limited", answers.busy(1, "this replica already runs as many passes as the setting in-flight allows")
             )
-        result = await self._gate.run(self._pass(controller, hook, request))
+        result = await self._gate.run(self._delayed(controller, hook, request))
         return result or _Result("cut off", answers.refusal(503, "the pass was cancelled", "call again"))
+
+    async def _delayed(self, controller: Controller, hook: str, request: Request) -> _Result:
+        """Waits after the pass, without its memory and its place. Otherwise waiting objects could block all others."""
+        result = await self._pass(controller, hook, request)
+        if result.delay is not None:
+            with self._gate.aside():
+                await result.delay
+        return result
 
     async def _pass(self, controller: Controller, hook: str, request: Request) -> _Result:
         deadline = Deadline(self._clock.monotonic() + self._gate.limits.budget)
@@ -108,12 +117,12 @@ class Passes:
             response = answers.replied(hook, reply)
             outcome = "busy" if isinstance(reply, RetryLater) else "ok"
         except Exception as fault:  # noqa: BLE001 - the caller gets 500, which leaves the status unchanged
-            outcome, response = self._failed(fault)
+            outcome, response, _ = self._failed(fault)
         finally:
             spent = self._clock.monotonic() - began
             self._line(call, outcome, spent, reason=reply.reason if isinstance(reply, RetryLater) else None)
         self._step(controller, call, None if outcome == "error" else reply, spent)
-        return _Result(outcome, response)
+        return _Result(outcome, response, None if reply is None else controller.delay(call, reply))
 
     def _step(self, controller: Controller, call: SyncCall, reply: Reply | None, spent: float) -> None:
         """Records a step, except for a 429, which writes no status."""

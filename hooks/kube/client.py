@@ -7,54 +7,40 @@ from __future__ import annotations
 
 import asyncio
 from base64 import b64decode
-from collections.abc import Awaitable, Iterable, Mapping, Sequence
+from collections.abc import Awaitable, Callable, Iterable, Mapping, Sequence
 from datetime import datetime
 from functools import partial
-from typing import Any, NotRequired, TypedDict, TypeVar
+from typing import Any, TypeVar
 
-import msgspec
 from cachetools import TTLCache
-from msgspec.json import Decoder
 
 from hooks.clock import Clock
 from hooks.http import AsyncClient, Response
-from hooks.kube.answers import SLIM, body, found_nothing, object_in, patched, refused_precondition, stale, trouble
+from hooks.kube.answers import found_nothing, object_in, patched, refused_precondition, stale, trouble
 from hooks.kube.events import Events
+from hooks.kube.lists import Listed, Lists
 from hooks.kube.shared import SharedReads
 from hooks.kube.wire import JSON_PATCH, MERGE_PATCH, Observe, Wire, path_of
 from hooks.meta.deadline import Deadline
-from hooks.meta.labels import selects
 from hooks.meta.objects import Raw
 from hooks.meta.outcomes import KubeFailure, Patched, Stale
-from hooks.meta.slim import trim
 
-PAGE = 100
-"""Objects in one response. Anybody who may create objects can make each half a megabyte large."""
-PER_SELECTOR = 20
-"""How many more objects in a list cost as much as one more request."""
 REMEMBERED = 30.0
-"""Seconds for which the client remembers a Namespace, and that a kind has many objects."""
+"""Seconds for which the client remembers a Namespace."""
 METADATA = {"Accept": "application/json;g=meta.k8s.io;v=v1;as=PartialObjectMetadata,application/json"}
 DEFINITIONS = "/apis/apiextensions.k8s.io/v1"
 
 UNEQUAL = (400, 404, 409, 413, 415, 422)
 """Responses to a JSON patch after which a read and a merge patch may succeed, or say better what is wrong."""
 
-Listed = list[Raw] | KubeFailure
 Result = TypeVar("Result")
 
 
-class _Page(TypedDict):
-    metadata: NotRequired[Any]
-    items: list[msgspec.Raw]
-    """Each is parsed and trimmed on its own, so that the annotations of a whole page are never in memory."""
-
-
-_PAGE = Decoder(_Page)
-
-
 class Kube:
-    """Reads and writes objects of one API group. `component` is the source of Events and the field manager."""
+    """Reads and writes objects of one API group. `component` is the source of Events and the field manager.
+
+    `summary` gets a plural and a listed object, and returns the parts of it that the operator reads.
+    """
 
     def __init__(
         self,
@@ -64,6 +50,7 @@ class Kube:
         version: str,
         component: str,
         observe: Observe | None = None,
+        summary: Callable[[str, Raw], Raw] = lambda _plural, raw: raw,
     ) -> None:
         self._wire = Wire(client, clock, observe)
         self._clock = clock
@@ -73,9 +60,9 @@ class Kube:
         self._events = Events(self._wire, component)
         self._cluster_id: str | None = None
         self._gets: SharedReads[Raw | KubeFailure | None] = SharedReads(clock)
-        self._lists: SharedReads[dict[str, Listed]] = SharedReads(clock)
+        self._summary = summary
+        self._lists: dict[str, Lists] = {}
         self._namespaces: TTLCache[str, Raw] = TTLCache(1000, REMEMBERED, clock.monotonic)
-        self._more_than: TTLCache[str, int] = TTLCache(100, REMEMBERED, clock.monotonic)
 
     def now(self) -> datetime:
         """Returns the API server's time."""
@@ -169,50 +156,10 @@ class Kube:
 
     async def list_objects(self, plural: str, selector: str, deadline: Deadline) -> Listed:
         """Returns all objects of a kind in all namespaces that match the label selector, if there is one."""
-        found = await self._lists.join((plural, not selector), partial(self._list_for, plural), deadline, selector)
-        return found if isinstance(found, KubeFailure) else found[selector]
-
-    async def _list_for(self, plural: str, selectors: Sequence[str], deadline: Deadline) -> dict[str, Listed]:
-        """Answers several selectors from one list of the whole kind, unless the kind has too many objects."""
-        limit = min(PER_SELECTOR * len(selectors), PAGE)
-        if len(selectors) > 1 and limit > self._more_than.get(plural, 0):
-            page = await self._page(plural, {"limit": str(limit)}, deadline)
-            if isinstance(page, KubeFailure):
-                return dict.fromkeys(selectors, page)
-            items, more = page
-            if not more:
-                return {selector: [item for item in items if selects(selector, item)] for selector in selectors}
-            self._more_than[plural] = limit
-        found = await self.together(self._list(plural, selector, deadline) for selector in selectors)
-        return dict(zip(selectors, found, strict=True))
-
-    async def _list(self, plural: str, selector: str, deadline: Deadline) -> Listed:
-        found: list[Raw] = []
-        query = {"limit": str(PAGE), **({"labelSelector": selector} if selector else {})}
-        while True:
-            page = await self._page(plural, query, deadline)
-            if isinstance(page, KubeFailure):
-                return page
-            items, query["continue"] = page
-            found += items
-            if not query["continue"]:
-                return found
-
-    async def _page(
-        self, plural: str, query: Mapping[str, str], deadline: Deadline
-    ) -> tuple[list[Raw], str] | KubeFailure:
-        """Returns the objects of one page, and the token for the next one."""
-        answer = await self._ask("GET", (plural, "", None), deadline, query=query)
-        if isinstance(answer, KubeFailure):
-            return answer
-        page = body(answer, _PAGE)
-        if answer.status_code != 200 or not page:
-            return trouble(answer)
-        try:
-            items = [trim(SLIM.decode(item), self._group, ("annotations",)) for item in page["items"]]
-        except ValueError:
-            return KubeFailure("the Kubernetes API answered 200 with a list of something other than objects")
-        return items, str((page.get("metadata") or {}).get("continue") or "")
+        if plural not in self._lists:
+            path = path_of(self._prefix, plural, "")
+            self._lists[plural] = Lists(self._wire, self._clock, path, plural, partial(self._summary, plural))
+        return await self._lists[plural].read(selector, deadline)
 
     async def delete(
         self, plural: str, namespace: str, name: str, uid: str, deadline: Deadline
@@ -271,8 +218,8 @@ class Kube:
     ) -> Raw | KubeFailure | None:
         try:
             path = path_of(prefix, *where)
-        except ValueError as fault:
-            return KubeFailure(str(fault))
+        except ValueError:
+            return None  # no object can have this name
 
         async def read(_questions: Sequence[str], until: Deadline) -> Raw | KubeFailure | None:
             answer = await self._wire.ask("GET", path, until, what=where[0], headers=headers)

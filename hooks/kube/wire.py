@@ -28,7 +28,7 @@ JSON = "application/json"
 
 _url = lru_cache(1024)(URL)
 """Parsing a URL costs a quarter of a request, and most are used several times in a row."""
-_NAME = re.compile(r"[a-z0-9]([-a-z0-9.]*[a-z0-9])?")
+_NAME = re.compile(r"[a-z0-9]([-a-z0-9.]{0,251}[a-z0-9])?")
 _ESCAPE = re.compile(r"\\\\|(\\ud[89ab]..\\ud[c-f]..)")
 
 
@@ -71,6 +71,12 @@ class Wire:
         """Returns a wire over the same connections, whose requests have the rights of this user."""
         other = copy(self)
         other._headers = self._headers | {"Impersonate-User": user}  # noqa: SLF001 - the same class
+        return other
+
+    def within(self, allowance: Allowance | None) -> Wire:
+        """Returns a wire over the same connections, whose responses must fit into this allowance."""
+        other = copy(self)
+        other._allowance = allowance  # noqa: SLF001 - the same class
         return other
 
     async def ask(

@@ -36,7 +36,7 @@ class SlimObject(TypedDict, total=False):
     binaryData: Any
 
 
-def trim(raw: Any, group: str, fields: tuple[str, ...] = ("labels", "annotations")) -> Any:
+def trim(raw: Any, group: str) -> Any:
     """Removes what no pass reads from another object, and returns it.
 
     These are `managedFields`, and the labels and annotations outside of the operator's API group and its subdomains.
@@ -44,7 +44,7 @@ def trim(raw: Any, group: str, fields: tuple[str, ...] = ("labels", "annotations
     meta = raw.get("metadata") if isinstance(raw, dict) else None
     if isinstance(meta, dict):
         meta.pop("managedFields", None)
-        for field in fields:
+        for field in ("labels", "annotations"):
             if isinstance(found := meta.get(field), dict):
                 meta[field] = {key: value for key, value in found.items() if group in key}
     return raw

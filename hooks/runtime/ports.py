@@ -51,7 +51,7 @@ class KubePort(Protocol):
         return [await call for call in calls]
 
     async def list_objects(self, plural: str, selector: str, deadline: Deadline) -> list[Raw] | KubeFailure:
-        """Lists the live objects of a kind in all namespaces that match a label selector."""
+        """Lists the live objects of a kind in all namespaces that match a label selector; maybe as summaries."""
 
     async def delete(
         self, plural: str, namespace: str, name: str, uid: str, deadline: Deadline

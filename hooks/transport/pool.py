@@ -44,14 +44,18 @@ class Answer(NamedTuple):
 
 
 class Allowance:
-    """The memory that the responses to some requests may take together."""
+    """The memory that the responses to some requests may take together.
 
-    def __init__(self, size: int) -> None:
+    `per_value`: once parsed, even an empty JSON value takes about 64 bytes. With 0, only the text counts.
+    """
+
+    def __init__(self, size: int, per_value: int = 64) -> None:
         self.left = size
+        self._per_value = per_value
 
     def take(self, data: bytes) -> bool:
-        """Says whether these bytes still fit. Once parsed, even an empty JSON value takes about 64 bytes."""
-        self.left -= len(data) + 64 * sum(map(data.count, b"{[,\n"))
+        """Says whether these bytes still fit."""
+        self.left -= len(data) + (self._per_value and self._per_value * sum(map(data.count, b"{[,\n")))
         return self.left >= 0
 
 
@@ -151,9 +155,10 @@ async def _dial(host: str, port: int) -> socket.socket:
 def _unpacked(received: Answer, bounds: Bounds) -> Answer:
     """Decompresses a body, but never beyond the limits."""
     inflate = zlib.decompressobj(zlib.MAX_WBITS | 32)  # gzip or deflate
+    room = sys.maxsize if bounds.allowance is None else max(0, bounds.allowance.left) + 1
     with suppress(zlib.error):
-        body = inflate.decompress(received.body, int(min(bounds.largest, sys.maxsize)))
-        if inflate.eof and (bounds.allowance is None or bounds.allowance.take(body)):
+        body = inflate.decompress(received.body, int(min(bounds.largest, room)))
+        if (bounds.allowance is None or bounds.allowance.take(body)) and inflate.eof:
             return received._replace(body=body)
     return received._replace(body=b"", whole=False)
 

@@ -69,5 +69,6 @@ def _controller(
         sync=hook(False),
         finalize=hook(True),
         customize=customize,
+        delay=pauses.delay,
         guests={f"{user}.{API_VERSION}": partial(has_attached, kind, user) for user in watched_users(kind, catalog)},
     )

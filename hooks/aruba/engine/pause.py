@@ -42,14 +42,18 @@ class Pauses:
         self._waiting, self._most = 0, max(1, WORKERS // replicas)
 
     async def reply(self, call: SyncCall, reconcile: Callable[[], Awaitable[Reply]]) -> Reply:
-        """Returns the reply of `reconcile`, and waits before it if that saves calls."""
+        """Returns the reply of `reconcile`. If a lookup is about to be due, it waits and reconciles again."""
         reply, left = await reconcile(), FOR_LOOKUPS
-        if condition_of(call.parent.status, "Suspended").get("status") == "True":
-            return reply  # `undelete` writes the status of such an object, and a late reply would replace it
+        if _suspended(call):
+            return reply
         while (seconds := _until_lookup(call, reply)) <= left and await self._wait(seconds, LOOKING):
             reply, left = await reconcile(), left - seconds
-        await self._wait(_for_related(call, reply, crowded=self._waiting >= self._most / 3), self._most)
         return reply
+
+    def delay(self, call: SyncCall, reply: Reply) -> Awaitable[object] | None:
+        """See `Controller.delay`."""
+        seconds = 0.0 if _suspended(call) else _for_related(call, reply, crowded=self._waiting >= self._most / 3)
+        return self._wait(seconds, self._most) if seconds else None
 
     async def _wait(self, seconds: float, most: int) -> bool:
         """Waits, unless `most` calls wait already: other objects need workers too. Returns whether it did."""
@@ -61,6 +65,11 @@ class Pauses:
         finally:
             self._waiting -= 1
         return True
+
+
+def _suspended(call: SyncCall) -> bool:
+    """`undelete` writes the status of such an object, and a late reply would replace it."""
+    return condition_of(call.parent.status, "Suspended").get("status") == "True"
 
 
 def _until_lookup(call: SyncCall, reply: Reply) -> float:

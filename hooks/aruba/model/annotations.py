@@ -73,6 +73,11 @@ WRITTEN = (
     USED_BY,
 )
 """The annotations that only the operator writes. `release` removes them."""
+KNOWN = (
+    *WRITTEN,
+    *(RESOURCE_NAME, RESOURCE_ID, RECONCILE_AT, UNDELETE),
+    *(ADOPTION_POLICY, DELETE_POLICY, ON_EXTERNAL_DELETE, DRIFT_POLICY, MODE, SUSPEND, PROTECTION, TIMEOUT),
+)
 USER_LABEL = "arubacloud.com/uses-"
 OWNER_LABEL = "arubacloud.com/owner-"
 TAG = "k8s-"

@@ -13,6 +13,9 @@ from hooks.aruba.model.fields import FieldSpec, raw_at, set_at
 from hooks.aruba.model.kind import Kind
 from hooks.meta.objects import Raw
 
+LONGEST_LIST = 100
+"""Entries of a list in a spec. The CRDs accept any number, as the Go operator's do, but passes share one event loop."""
+
 
 class Named(NamedTuple):
     """The object that a reference names."""
@@ -36,6 +39,8 @@ def long_form(kind: Kind, spec: Mapping[str, Any], namespace: str | None, status
 
 def _written(field: FieldSpec, spec: Mapping[str, Any], status: Raw | None) -> Any:
     value = raw_at(spec, field.name)
+    if isinstance(value, list):  # one entry too many makes the spec invalid, so the rest does not matter
+        return value[: LONGEST_LIST + 1]
     return raw_at(status, field.name) if value is None and field.inherited is not None else value
 
 

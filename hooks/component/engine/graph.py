@@ -89,6 +89,15 @@ def _reached(start: Name, edges: Edges) -> dict[Name, Name]:
     return before
 
 
+def summary(_plural: str, component: Raw) -> Raw:
+    """Returns what `Graph` reads of a listed Component. Its values and its inventory can take megabytes."""
+    meta, spec = component["metadata"], component.get("spec") or {}
+    return {
+        "metadata": {name: meta.get(name) for name in ("namespace", "name", "deletionTimestamp")},
+        "spec": {"dependencies": spec.get("dependencies")},
+    }
+
+
 class Graph:
     """The dependencies of all Components."""
 

@@ -15,7 +15,7 @@ from typing import Any
 
 import pytest
 
-from hooks.kube import client as kube_client
+from hooks.kube import lists
 from tests.support import house as world_house
 from tests.support import kubernetes_faults as trouble
 from tests.support.apply_and_delete import all_settled, apply_all, ended, order
@@ -199,7 +199,7 @@ async def test_an_incomplete_list_of_children_blocks_a_deletion(how: str, monkey
 
     Afterwards the protection blocks the deletion, and its message names the child.
     """
-    monkeypatch.setattr(kube_client, "PAGE", 2)
+    monkeypatch.setattr(lists, "PAGE", 2)
     async with running_house() as house:
         front = FaultyKubernetes(house)
         names = [f"ip-{n}" for n in range(5)]

@@ -159,3 +159,21 @@ async def test_strangers_do_not_push_the_true_user_of_an_address_out_of_its_call
         await asyncio.sleep(5)
         address = await house.get("ElasticIP", "shop")
         assert address["metadata"]["annotations"].get("arubacloud.com/used-by") == "CloudServer team/shop"
+
+
+@pytest.mark.parametrize(("allowed", "stops"), [("another-project", False), ("*", True)])
+async def test_records_without_a_status_count_only_if_their_author_may_adopt(allowed: str, stops: bool) -> None:
+    """The stranger's object is too large for a call, so it never gets a status."""
+    async with running_house(environ={"ARUBA_ADOPTION_SCOPE": "namespace", "ARUBA_BODY_LIMIT": str(2**16)}) as house:
+        [project] = (await orphaned_resources(house, kinds.subject("Project"))).values()
+        await say(house, "default", allow_adoption_in=project)
+        await house.apply(with_resource_id(kinds.subject("Project"), project, delete_policy="delete"))
+        await house.until(house.all_active)
+        await house.apply(with_resource_id(moved(kinds.subject("Project"), EVIL), project, ballast="x" * 2**16))
+        await say(house, EVIL, allow_adoption_in=allowed)
+        uid = (await house.get("Project", "shop", EVIL))["metadata"]["uid"]
+        await house.patch("Project", "shop", annotations_patch(resource_path=f"/projects {uid}"), EVIL)
+        await house.delete("Project", "shop")
+        await asyncio.sleep(20)
+        assert "phase" not in await house.status("Project", "shop", EVIL)
+        assert bool(await house.resources()) is stops

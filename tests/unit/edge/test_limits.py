@@ -46,6 +46,16 @@ async def test_the_limit_applies_to_calls_that_arrive_together():
     assert sorted(answer.status_code for answer in await asyncio.gather(*calls)) == [200] * 3 + [429] * 7
 
 
+async def test_a_delayed_reply_has_neither_a_place_nor_memory():
+    world = World(Limits(in_flight=1, memory=6), delay=lambda _call, _reply: asyncio.sleep(3))
+    delayed = []
+    for number in range(3):
+        delayed.append(asyncio.ensure_future(world.post("sync", call(vpc(f"u-{number}")))))
+        await _started(world, number + 1)
+    assert [answer.status_code for answer in await asyncio.gather(*delayed)] == [200] * 3
+    assert world.clock.monotonic() == pytest.approx(3.2, abs=0.1)
+
+
 async def test_a_pass_continues_after_its_caller_timed_out():
     world = World()
     done = []

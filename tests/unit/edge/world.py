@@ -60,11 +60,13 @@ class Engine:
 
 
 class World:
-    def __init__(self, limits=None, health=None, authorise=None):
+    def __init__(self, limits=None, health=None, authorise=None, **options):
         self.engine, self.clock, self.lines = Engine(), LoopClock(), io.StringIO()
         self.gate = Gate(limits or Limits())
         self.telemetry = Telemetry(logger(self.lines, "info", self.clock.now), Metrics("aruba"))
-        controller = Controller("vpcs", "VPC", API, self.engine.sync, self.engine.finalize, self.engine.customize)
+        controller = Controller(
+            "vpcs", "VPC", API, self.engine.sync, self.engine.finalize, self.engine.customize, **options
+        )
         more = {"authorise": authorise} if authorise else {}
         self.app = build(
             {"vpcs": controller},

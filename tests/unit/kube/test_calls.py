@@ -63,7 +63,10 @@ async def test_a_namespace_is_read_from_the_core_group():
     world.api.put("/api/v1/namespaces/team-blue", raw)
     assert await world.kube.get_namespace("team-blue", world.soon()) == raw
     assert await world.kube.get_namespace("team-red", world.soon()) is None
-    assert isinstance(await world.kube.get_namespace("../secrets", world.soon()), KubeFailure)
+    asked = len(world.api.requests)
+    for impossible in ("../secrets", "a" * 254):
+        assert await world.kube.get_namespace(impossible, world.soon()) is None
+    assert len(world.api.requests) == asked
     assert [request[1] for request in world.api.requests] == [
         "/api/v1/namespaces/team-blue",
         "/api/v1/namespaces/team-red",

@@ -11,7 +11,7 @@ import yaml
 from hooks.clock import seeded
 from hooks.http import AsyncClient
 from hooks.kube import Kube
-from hooks.kube.client import PER_SELECTOR
+from hooks.kube.lists import PER_SELECTOR
 from hooks.local.kubernetes import KubernetesApi
 from hooks.meta.deadline import Deadline
 from hooks.meta.outcomes import KubeFailure, Patched, Stale

@@ -13,7 +13,6 @@ from hooks.aruba.engine.act.outcome import Done, Outcome, patch
 from hooks.aruba.engine.decide.assessment import Assessment
 from hooks.aruba.engine.observe.resource_owner import believed, list_others, others_tag, owns, reported_owner
 from hooks.aruba.engine.read.others import OtherObject
-from hooks.aruba.engine.read.tenancy import Namespace
 from hooks.aruba.model.annotations import (
     ADOPTING,
     RESOURCE_NAME,
@@ -98,15 +97,7 @@ async def _claimants(ctx: Assessment, live: Live, ports: Ports, deadline: Deadli
     if isinstance(others, KubeFailure):
         return others
     found = [other for other in others if owns(other, live) or _wants(other, live) or _awaits(other, live)]
-    doubted = [other for other in found if ctx.settings.adoption == "namespace" and not believed(ctx, other, live)]
-    project = ctx.kind.collection.ids(ctx.path or "").get("project", live.id).lower()
-    for name in sorted({other.namespace for other in doubted}):
-        raw = await ports.kube.get_namespace(name, deadline)
-        if isinstance(raw, KubeFailure):
-            return raw
-        if project not in Namespace(raw).adoptable:
-            found = [other for other in found if other.namespace != name or believed(ctx, other, live)]
-    return found
+    return await believed(ctx, found, live, ports.kube, deadline)
 
 
 def _outside_rival(ctx: Assessment, live: Live) -> Done | None:

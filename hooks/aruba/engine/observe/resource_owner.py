@@ -15,6 +15,7 @@ from hooks.aruba.engine.observe.observation import Observation, ResourceState
 from hooks.aruba.engine.read.context import Context, Goal
 from hooks.aruba.engine.read.others import OtherObject, other_object
 from hooks.aruba.engine.read.status import Origin
+from hooks.aruba.engine.read.tenancy import Namespace
 from hooks.aruba.model.annotations import (
     DELETE_POLICY,
     OWNER_TAG,
@@ -157,17 +158,42 @@ async def claimed_by_other(
     others = await list_others(ctx, kube, deadline)
     if isinstance(others, KubeFailure):
         return others
-    other = next((other for other in others if owns(other, live) and believed(ctx, other, live)), None)
-    if other is None:
+    # Annotations in another Namespace count only while the object's status is lost.
+    owners = [other for other in others if owns(other, live) and (_proves(ctx, other, live) or not other.phase)]
+    found = await believed(ctx, owners, live, kube, deadline)
+    if isinstance(found, KubeFailure):
+        return found
+    if not found:
         return None
-    text = f"{other} has the same resource {live.id}. Set {DELETE_POLICY}: orphan on the wrong object and delete it"
+    text = f"{found[0]} has the same resource {live.id}. Set {DELETE_POLICY}: orphan on the wrong object and delete it"
     return Failure(Cause.CONFLICT, text, title="Two objects", sent=False)
 
 
-def believed(ctx: Context, other: OtherObject, live: Live) -> bool:
-    """Whether the claim may stop a request. Annotations in another Namespace count only while its status is lost."""
-    proven = other.id.lower() == live.id.lower() or owner_tag(other.uid) in live.tags
-    return proven or not other.phase or other.namespace == ctx.parent.metadata.namespace
+async def believed(
+    ctx: Context, claimants: list[OtherObject], live: Live, kube: KubePort, deadline: Deadline
+) -> list[OtherObject] | KubeFailure:
+    """Returns the objects whose claim counts: it is proven, or their Namespace may adopt the resource.
+
+    A missing status is no proof, because an author can keep the operator from writing one.
+    """
+    if ctx.settings.adoption == "any":
+        return claimants
+    project = ctx.kind.collection.ids(ctx.path or "").get("project", live.id).lower()
+    doubted = {other.namespace for other in claimants if not _proves(ctx, other, live)}
+    allowed = set()
+    for name in sorted(doubted) if ctx.settings.adoption == "namespace" else ():
+        raw = await kube.get_namespace(name, deadline)
+        if isinstance(raw, KubeFailure):
+            return raw
+        if project in Namespace(raw).adoptable:
+            allowed.add(name)
+    return [other for other in claimants if other.namespace in allowed or _proves(ctx, other, live)]
+
+
+def _proves(ctx: Context, other: OtherObject, live: Live) -> bool:
+    """Whether its status or the resource shows the claim. Objects within one Namespace trust each other."""
+    shown = other.id.lower() == live.id.lower() or owner_tag(other.uid) in live.tags
+    return shown or other.namespace == ctx.parent.metadata.namespace
 
 
 async def list_others(ctx: Context, kube: KubePort, deadline: Deadline) -> list[OtherObject] | KubeFailure:

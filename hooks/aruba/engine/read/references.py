@@ -14,7 +14,7 @@ from hooks.aruba.model.catalog import Catalog
 from hooks.aruba.model.fields import FieldSpec, set_at, value_at
 from hooks.aruba.model.installation import Installation
 from hooks.aruba.model.kind import Kind
-from hooks.aruba.model.long_form import Named, long_form, named_references, omitted
+from hooks.aruba.model.long_form import LONGEST_LIST, Named, long_form, named_references, omitted
 from hooks.aruba.model.phases import GROUP, VERSION, Phase
 from hooks.aruba.model.schema import CommonSpec
 from hooks.contract.requests import Parent, Related
@@ -144,6 +144,9 @@ def _problems(references: list[OtherObject]) -> tuple[str, ...]:
 
 
 def _read_spec(kind: Kind, raw: Raw) -> tuple[CommonSpec | None, str]:
+    for name, value in raw.items():
+        if isinstance(value, list) and len(value) > LONGEST_LIST:
+            return None, f"spec.{name}: must have at most {LONGEST_LIST} entries"
     try:
         return kind.spec.model_validate(raw), ""
     except ValidationError as error:

@@ -34,6 +34,8 @@ ADOPTION_GRANTS = "arubacloud.com/allow-adoption-in"
 SAME_TENANT = "same-tenant"
 NOT_ALLOWED = "TenantNotAllowed"
 NOT_PERMITTED = "ReferenceNotPermitted"
+MOST_NAMESPACES = 10
+"""Namespaces that one pass reads. One that does not exist costs a request in every pass."""
 
 
 class NameList(frozenset[str]):
@@ -48,6 +50,10 @@ class Namespace(NamedTuple):
 
     raw: Raw | None
     fault: str = ""
+
+    @property
+    def remark(self) -> str:
+        return f" ({self.fault})" if self.fault else ""
 
     @property
     def tenants(self) -> frozenset[str]:
@@ -75,21 +81,27 @@ async def read_namespaces(
     kind: Kind, call: SyncCall, settings: EngineSettings, kube: KubePort, deadline: Deadline
 ) -> Mapping[str, Namespace] | KubeFailure:
     """Reads the Namespaces whose annotations the settings ask for. Returns a KubeFailure only if a retry may help."""
-    found: dict[str, Namespace] = {}
-    if call.parent.metadata.annotations.get(DELETE_POLICY) == "orphan" and call.finalizing:
-        return found  # the way out of every failure must depend on as little as possible
-    for name in _relevant_namespaces(kind, call.parent, settings):
-        # A deletion needs a new read. Other writes get theirs in `act.stale`.
-        anew = call.finalizing or reconcile_requested(call.parent)
-        shown = {} if anew else call.related.get("Namespace.v1", {}).get(name, {})
-        raw = await kube.get_namespace(name, deadline, str(shown.get("metadata", {}).get("resourceVersion", "")))
-        if not isinstance(raw, KubeFailure):
-            found[name] = Namespace(raw)
-        elif raw.permanent:
-            found[name] = Namespace(None, f"it cannot be read: {raw.text}")
-        else:
-            return raw
+    names = _relevant_namespaces(kind, call.parent, settings)
+    orphaned = call.finalizing and call.parent.metadata.annotations.get(DELETE_POLICY) == "orphan"
+    if orphaned or not names:  # the way out of every failure must depend on as little as possible
+        return {}
+    found = dict.fromkeys(names, Namespace(None, f"one object can use at most {MOST_NAMESPACES} Namespaces"))
+    reads = await kube.together(_read_namespace(name, call, kube, deadline) for name in names[:MOST_NAMESPACES])
+    for name, read in zip(names, reads, strict=False):
+        if isinstance(read, KubeFailure):
+            return read
+        found[name] = read
     return found
+
+
+async def _read_namespace(name: str, call: SyncCall, kube: KubePort, deadline: Deadline) -> Namespace | KubeFailure:
+    # A deletion needs a new read. Other writes get theirs in `act.stale`.
+    anew = call.finalizing or reconcile_requested(call.parent)
+    shown = {} if anew else call.related.get("Namespace.v1", {}).get(name, {})
+    raw = await kube.get_namespace(name, deadline, str(shown.get("metadata", {}).get("resourceVersion", "")))
+    if not isinstance(raw, KubeFailure):
+        return Namespace(raw)
+    return Namespace(None, f"it cannot be read: {raw.text}") if raw.permanent else raw
 
 
 def _relevant_namespaces(kind: Kind, parent: Parent, settings: EngineSettings) -> list[str]:
@@ -177,9 +189,8 @@ def _required(kind: Kind, tenant: str, settings: EngineSettings) -> Iterator[Vio
 
 def _not_allowed(tenant: str, meta: ObjectMeta, home: Namespace) -> Violation:
     what = f"the tenant {tenant!r} is not allowed" if tenant else "an object without a tenant is not allowed"
-    fault = f" ({home.fault})" if home.fault else ""
     text = (
-        f"{what} in Namespace {meta.namespace}{fault}: a cluster administrator must add it to the annotation "
+        f"{what} in Namespace {meta.namespace}{home.remark}: a cluster administrator must add it to the annotation "
         f"{ALLOWED_TENANTS} of the Namespace"
     )
     return Violation("TenantMustBeAllowed", text, NOT_ALLOWED)
@@ -201,7 +212,7 @@ def _not_granted(kind: Kind, parent: Parent, namespaces: Mapping[str, Namespace]
         Violation(
             "ReferenceMustBeGranted",
             f"the reference to {what} {namespace}/{name} is not permitted: Namespace {namespace} must list {own} in "
-            f"the annotation {REFERENCE_GRANTS}",
+            f"the annotation {REFERENCE_GRANTS}{namespaces[namespace].remark}",
             NOT_PERMITTED,
         )
         for what, namespace, name in dict.fromkeys(_denied(kind, parent, namespaces))

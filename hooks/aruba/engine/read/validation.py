@@ -163,7 +163,8 @@ def _tags(tags: Collection[str]) -> Iterator[tuple[str, Violation]]:
 def _duplicates(kind: Kind, references: References) -> Iterator[tuple[str, Violation]]:
     for field in kind.references:
         named = value_at(references.spec, field.name) if references.spec is not None and field.many else ()
-        again = [str(ref) for at, ref in enumerate(named or ()) if ref in named[:at]]
+        texts = list(map(str, named or ()))
+        again = [text for at, text in enumerate(texts) if text in texts[:at]]
         if again:
             yield field.name, Violation("NoDuplicates", f"spec.{field.name} names {again[0]} more than once")
 

@@ -17,6 +17,11 @@ def always(reply: SyncReply | RetryLater) -> AsyncMock:
     return AsyncMock(return_value=reply)
 
 
+async def delayed_reply(pauses: Pauses, call: SyncCall, reply: SyncReply | RetryLater) -> None:
+    if (delay := pauses.delay(call, await pauses.reply(call, always(reply)))) is not None:
+        await delay
+
+
 @pytest.mark.parametrize(
     ("related", "replied", "delayed"),
     [("Creating", "Pending", WORKERS // 2), ("Creating", "Failed", 0), ("Failed", "Pending", 0)],
@@ -28,7 +33,7 @@ async def test_only_a_few_unchanged_replies_wait_for_changing_objects(related: s
     call = SyncCall.model_validate({"parent": parent, "related": others})
     reply, pauses = SyncReply(status={"phase": replied}, resyncAfterSeconds=30), Pauses(asyncio.sleep, replicas=2)
     for _ in range(2):
-        calls = [asyncio.ensure_future(pauses.reply(call, always(reply))) for _ in range(30)]
+        calls = [asyncio.ensure_future(delayed_reply(pauses, call, reply)) for _ in range(30)]
         assert len((await asyncio.wait(calls, timeout=0.01))[1]) == delayed
         await asyncio.gather(*calls)
 
@@ -37,7 +42,7 @@ async def test_only_a_few_unchanged_replies_wait_for_changing_objects(related: s
 async def test_a_call_that_shows_an_old_status_also_waits(reply: RetryLater, delayed: bool) -> None:
     parent = {"apiVersion": "a/v1", "kind": "VPC", "metadata": {"name": "net", "uid": "u-1"}}
     call = SyncCall.model_validate({"parent": parent, "related": {"Project.a/v1": {"default/shop": {"metadata": {}}}}})
-    waiting = asyncio.ensure_future(Pauses(asyncio.sleep, replicas=1).reply(call, always(reply)))
+    waiting = asyncio.ensure_future(delayed_reply(Pauses(asyncio.sleep, replicas=1), call, reply))
     assert bool((await asyncio.wait([waiting], timeout=0.01))[1]) is delayed
     await waiting
 
@@ -47,7 +52,7 @@ async def test_the_reply_for_a_suspended_object_does_not_wait() -> None:
     parent = {"apiVersion": "a/v1", "kind": "VPC", "metadata": {"name": "net", "uid": "u-1"}, "status": status}
     call = SyncCall.model_validate({"parent": parent, "related": {"Project.a/v1": {"default/shop": {"metadata": {}}}}})
     async with asyncio.timeout(0.01):
-        await Pauses(asyncio.sleep, replicas=1).reply(call, always(SyncReply(status=status, resyncAfterSeconds=30)))
+        await delayed_reply(Pauses(asyncio.sleep, replicas=1), call, SyncReply(status=status, resyncAfterSeconds=30))
 
 
 @pytest.mark.parametrize(
@@ -73,6 +78,6 @@ async def test_in_a_crowd_only_the_last_step_of_a_reference_is_urgent(reason: st
         pauses.append(seconds)
         await asyncio.sleep(seconds)
 
-    waiting, reconcile = Pauses(sleep, replicas=1), always(SyncReply(status=status, resyncAfterSeconds=30))
-    await asyncio.gather(*(waiting.reply(call, reconcile) for _ in range(WORKERS)))
+    waiting, reply = Pauses(sleep, replicas=1), SyncReply(status=status, resyncAfterSeconds=30)
+    await asyncio.gather(*(delayed_reply(waiting, call, reply) for _ in range(WORKERS)))
     assert (pauses[0], pauses[-1]) == (SHORT, in_a_crowd * IN_A_CROWD)

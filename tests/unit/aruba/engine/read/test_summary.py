@@ -1,0 +1,31 @@
+"""A listed object keeps what passes read, and nothing that its author can make large."""
+
+import json
+
+from hooks.aruba.engine.read.summary import summary
+from hooks.aruba.kinds import discover
+from hooks.aruba.model import annotations
+from hooks.aruba.model.annotations import KNOWN, PROTECTION, go_finalizer
+from tests.support import kinds
+
+
+def test_a_large_object_becomes_a_small_one():
+    item, many = kinds.subject("CloudServer", userData="x" * 10**6), [f"arubacloud.com/{n}" for n in range(10**4)]
+    item["metadata"] |= {
+        "labels": dict.fromkeys(many, ""),
+        "annotations": dict.fromkeys(many, "") | dict.fromkeys(KNOWN, "x" * 10**4) | {PROTECTION: "true"},
+        "finalizers": [*many, go_finalizer("cloudserver")],
+        "ownerReferences": [{"name": name} for name in many],
+    }
+    item["spec"] |= {"dataVolumeReferences": [{"name": name} for name in many], "vpcReference": {"name": "x" * 10**5}}
+    item["status"] = {"projectReference": {"name": "x" * 10**5}}
+    kept = summary(discover(), "cloudservers", item)
+    assert len(json.dumps(kept)) < 20 * 2**10
+    assert kept["metadata"]["annotations"][PROTECTION] == "true"
+    assert kept["metadata"]["finalizers"] == [go_finalizer("cloudserver")]
+    assert kept["spec"]["subnetReferences"] == item["spec"]["subnetReferences"]
+
+
+def test_no_annotation_of_the_operator_is_lost():
+    texts = (value for value in vars(annotations).values() if isinstance(value, str))
+    assert set(KNOWN) == {text for text in texts if text.startswith("arubacloud.com/") and not text.endswith("-")}

@@ -1,0 +1,44 @@
+"""Lists of large objects, over the transport that the webhooks use in a cluster."""
+
+from __future__ import annotations
+
+import gzip
+import json
+from contextlib import AsyncExitStack
+
+import pytest
+from starlette.requests import Request
+from starlette.responses import Response
+
+from hooks.clock import SystemClock
+from hooks.kube import Kube
+from hooks.kube.lists import PAGE, PAGE_BYTES, SMALL_PAGE
+from hooks.meta.deadline import Deadline
+from hooks.stack.local import served
+from hooks.transport.clients import ClusterClient
+
+pytestmark = pytest.mark.real_time
+
+
+@pytest.mark.parametrize("encoding", ["gzip", "identity"])
+async def test_large_objects_are_read_in_small_pages_and_only_their_summaries_stay(encoding):
+    ballast = "x" * (PAGE_BYTES // SMALL_PAGE)
+    items = [{"metadata": {"name": str(n)}, "spec": ballast if 100 <= n < 120 else ""} for n in range(250)]
+    limits = []
+
+    async def api(scope, receive, send):
+        query = Request(scope).query_params
+        limits.append(int(query["limit"]))
+        start = int(query.get("continue", 0))
+        end = start + limits[-1]
+        text = json.dumps({"items": items[start:end], "metadata": {"continue": end if end < len(items) else ""}})
+        content = gzip.compress(text.encode(), 1) if encoding == "gzip" else text
+        await Response(content, headers={"Content-Encoding": encoding})(scope, receive, send)
+
+    async with AsyncExitStack() as opened:
+        client = ClusterClient(await served(opened, api), None, lambda: {"accept-encoding": encoding})
+        await opened.enter_async_context(client)
+        kube = Kube(client, SystemClock(), "example.com", "v1", "test", summary=lambda _, raw: raw["metadata"])
+        found = await kube.list_objects("toys", "", Deadline(kube.monotonic() + 60))
+    assert found == [item["metadata"] for item in items]
+    assert limits == [PAGE, PAGE, SMALL_PAGE, SMALL_PAGE, SMALL_PAGE, PAGE, PAGE]
