@@ -159,7 +159,7 @@ class Cloud:
         async def write(connection: _Connection) -> Answer | Failure:
             return await connection.session.write(call._replace(path=paths.checked(call.path)), deadline, leave_by)
 
-        answer = await self._run(tenant, deadline, write)
+        answer = await self._run(tenant, deadline, write, once=leave_by is not None)
         if isinstance(answer, Failure):
             return answer
         body = read_json(answer.body)
@@ -170,9 +170,16 @@ class Cloud:
         await self._wire.tasks.drain(seconds)
 
     async def _run(
-        self, tenant: str, deadline: Deadline, use: Callable[[_Connection], Awaitable[Result | Failure]]
+        self,
+        tenant: str,
+        deadline: Deadline,
+        use: Callable[[_Connection], Awaitable[Result | Failure]],
+        once: bool = False,
     ) -> Result | Failure:
-        """Runs `use` with the tenant's credential, and once more if that is rejected and has been replaced."""
+        """Runs `use` with the tenant's credential, and once more if that is rejected and has been replaced.
+
+        `once`: a create may have had an effect in spite of the 401, so it is not repeated.
+        """
         connection = await self._connection(tenant, deadline)
         if isinstance(connection, Failure):
             return connection
@@ -183,6 +190,8 @@ class Cloud:
             if not isinstance(result, Failure) or result.cause is not Cause.CREDENTIALS:
                 return result
             self._credentials.refused(tenant, connection.credential)
+            if once:
+                return result
             other = await self._connection(tenant, deadline)
             if isinstance(other, Failure):
                 return other

@@ -25,7 +25,7 @@ def to_failure(answer: Answer | Failure, now: datetime) -> Failure:
 
 
 def unauthorized(answer: Answer | Failure) -> bool:
-    """Whether the API rejected the token. It has not processed the request then."""
+    """Whether the API rejected the token."""
     return isinstance(answer, Answer) and answer.status == 401
 
 

@@ -206,6 +206,7 @@ class Session:
         """Sends the request, and once more with a new token if the API rejects the first one (cases 77).
 
         A create, which has a `leave_by`, is never sent twice: a later pass first checks that it had no effect.
+        So its own response is returned, also if there is no new token.
         """
         checked(request.call.path)
         token = self._pauses.holds(request.call.path) or await self._tokens.get(request.deadline)
@@ -214,9 +215,9 @@ class Session:
         answer, tokens = await self._attempt(request, token), [token]
         if unauthorized(answer):
             other = await self._tokens.replace(token, request.deadline)
-            if isinstance(other, Failure):
-                return other
             if other is not None and request.leave_by is None:
+                if isinstance(other, Failure):
+                    return other
                 answer = await self._attempt(request, other)
                 tokens.append(other)
                 if unauthorized(answer):

@@ -26,6 +26,27 @@ async def test_a_create_is_not_repeated_after_a_401():
     assert await world.send(seconds=20.0, leave_within=5.0) == Live({})
 
 
+@pytest.mark.parametrize("meanwhile", ["no token", "no connection", "another key", "no key"])
+@pytest.mark.parametrize("body", [{}, b"<html>"], ids=["API", "gateway"])
+async def test_no_later_failure_hides_that_a_create_got_a_401(meanwhile, body):
+    """The engine would take the request for one that never left, and send the next one without waiting."""
+
+    def refuse(_asked):
+        if meanwhile == "no token":
+            world.keycloak.override = Reply(503)
+        elif meanwhile == "no connection":
+            world.net.cut("login")
+        else:
+            world.keycloak.clients["id-2"] = "secret-2"
+            world.pair = ("id-2", "secret-2") if meanwhile == "another key" else ("", "")
+        return Reply(401, body)
+
+    world = World(refuse)
+    failure = await world.send(leave_within=5.0)
+    assert (world.api.count(), failure.status) == (1, 401)
+    assert failure.sent or failure.unexplained
+
+
 async def test_the_response_may_arrive_after_leave_by():
     world = World(lambda asked: Reply(201, {}, delay=6.0))
     assert await world.send(leave_within=1.0) == Live({})
