@@ -110,19 +110,20 @@ class Passes:
         began = self._clock.monotonic()
         work = controller.finalize if hook == "finalize" else controller.sync
         reply: Reply | None = None
-        outcome = "cut off"
+        outcome, delay = "cut off", None
         try:
             async with asyncio.timeout(self._gate.limits.patience):
                 reply = await work(call, deadline)
             response = answers.replied(hook, reply)
             outcome = "busy" if isinstance(reply, RetryLater) else "ok"
+            delay = controller.delay(call, reply)
         except Exception as fault:  # noqa: BLE001 - the caller gets 500, which leaves the status unchanged
             outcome, response, _ = self._failed(fault)
         finally:
             spent = self._clock.monotonic() - began
             self._line(call, outcome, spent, reason=reply.reason if isinstance(reply, RetryLater) else None)
         self._step(controller, call, None if outcome == "error" else reply, spent)
-        return _Result(outcome, response, None if reply is None else controller.delay(call, reply))
+        return _Result(outcome, response, delay)
 
     def _step(self, controller: Controller, call: SyncCall, reply: Reply | None, spent: float) -> None:
         """Records a step, except for a 429, which writes no status."""
