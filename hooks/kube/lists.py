@@ -7,7 +7,6 @@ from __future__ import annotations
 
 import asyncio
 from collections.abc import Callable, Mapping, Sequence
-from contextlib import nullcontext
 from functools import partial
 from typing import Any, NamedTuple, NotRequired, TypedDict
 
@@ -16,6 +15,7 @@ from cachetools import TTLCache
 from msgspec.json import Decoder
 
 from hooks.clock import Clock
+from hooks.http import Response
 from hooks.kube.answers import SLIM, body, trouble
 from hooks.kube.shared import SharedReads
 from hooks.kube.wire import Wire
@@ -104,9 +104,7 @@ class Lists:
     ) -> _Page | KubeFailure:
         """Reads at most `limit` objects, or a small page if these are too large."""
         room = None if limit == SMALL_PAGE else Allowance(PAGE_BYTES, per_value=0)
-        async with nullcontext() if room else self._small_page:
-            paged = {"limit": str(limit), **query}
-            answer = await self._wire.within(room).ask("GET", self._path, deadline, what=self._plural, query=paged)
+        answer = await self._ask({"limit": str(limit), **query}, room, deadline)
         if room and room.left < 0:
             return await self._page(query, SMALL_PAGE, selectors, deadline)
         if isinstance(answer, KubeFailure):
@@ -120,6 +118,18 @@ class Lists:
             return KubeFailure("the Kubernetes API answered 200 with a list of something other than objects")
         more = str((page.get("metadata") or {}).get("continue") or "")
         return _Page(selected, more, large=len(answer.content) * PAGE > PAGE_BYTES * len(page["items"]))
+
+    async def _ask(
+        self, query: Mapping[str, str], room: Allowance | None, deadline: Deadline
+    ) -> Response | KubeFailure:
+        ask = partial(self._wire.within(room).ask, "GET", self._path, deadline, what=self._plural, query=query)
+        if room:
+            return await ask()
+        try:
+            async with asyncio.timeout(deadline.remaining(self._wire.time.monotonic())), self._small_page:
+                return await ask()
+        except TimeoutError:
+            return KubeFailure(f"the Kubernetes API did not list the large objects among the {self._plural} in time")
 
     def _select(self, texts: list[msgspec.Raw], selectors: Sequence[str]) -> dict[str, list[Raw]]:
         selected: dict[str, list[Raw]] = {selector: [] for selector in selectors}

@@ -200,6 +200,21 @@ async def test_a_list_that_fails_on_a_later_page_is_a_failure():
     assert answer == KubeFailure("the Kubernetes API answered 410: the list is too old")
 
 
+async def test_the_wait_for_a_small_page_ends_at_the_deadline():
+    world = World()
+
+    async def silence():
+        await asyncio.sleep(3600)
+
+    large = {"items": [vpc(annotations={"a": "x" * 10**5})], "metadata": {"continue": "t"}}
+    world.api.answers = [JSONResponse(large), silence, JSONResponse(large)]
+    slow = asyncio.ensure_future(world.kube.list_objects("vpcs", "", world.soon(20)))
+    await asyncio.sleep(1)
+    assert isinstance(await world.kube.list_objects("vpcs", "a=b", world.soon(0.2)), KubeFailure)
+    assert (len(world.api.requests), slow.done()) == (3, False)
+    await slow
+
+
 async def test_delete_sends_the_uid_as_a_precondition():
     world = World()
     world.api.put(PATH, vpc())
