@@ -23,6 +23,7 @@ from hooks.aruba.credentials.credential import Credential, Credentials
 from hooks.aruba.model.asker import Asker
 from hooks.aruba.model.failure import Cause, Failure
 from hooks.aruba.model.live import Live
+from hooks.aruba.model.paths import InvalidPath
 from hooks.aruba.model.wire import Call, Listing, ProjectVisibility, Reading
 from hooks.clock import Clock, Random
 from hooks.http import AsyncClient
@@ -196,7 +197,7 @@ class Cloud:
             if isinstance(other, Failure):
                 return other
             return result if other.credential == connection.credential else await use(other)
-        except ValueError as error:  # from `paths`: the request was not sent, and a retry cannot help
+        except InvalidPath as error:  # a retry cannot help
             return Failure(Cause.SEMANTIC, str(error), sent=False)
 
     async def _connection(self, tenant: str, deadline: Deadline) -> _Connection | Failure:

@@ -54,7 +54,7 @@ def classify(status: int, headers: Mapping[str, str], body: bytes, now: datetime
         trace=problem.trace,
         retry_after=_retry_after(lower, now),
         sent=sent,
-        unexplained=not (sent or problem.errors or status == 429),
+        unexplained=not (sent or any(error.field for error in problem.errors) or status == 429),
     )
 
 

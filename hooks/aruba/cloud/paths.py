@@ -4,7 +4,7 @@ from __future__ import annotations
 
 import re
 
-from hooks.aruba.model.paths import segment
+from hooks.aruba.model.paths import InvalidPath, segment
 
 PROJECTS = "/projects"
 
@@ -12,10 +12,10 @@ _WORD = re.compile(r"[A-Za-z]{1,40}")
 
 
 def checked(path: str) -> str:
-    """Returns the path unchanged. Raises ValueError if one of its segments is not allowed."""
+    """Returns the path unchanged. Raises InvalidPath if one of its segments is not allowed."""
     root, *segments = path.split("/")
     if root or not segments:
-        raise ValueError(f"{path!r} is not a path of the Aruba API")
+        raise InvalidPath(f"{path!r} is not a path of the Aruba API")
     for part in segments:
         segment(part)
     return path

@@ -19,6 +19,8 @@ def to_failure(answer: Answer | Failure, now: datetime) -> Failure:
     if answer.good:
         return Failure(Cause.TECHNICAL, f"the response (HTTP {answer.status}) was cut off")
     failure = classify(answer.status, answer.headers, answer.body, now)
+    if not answer.whole and answer.status != 429:  # without its body, a gateway's page looks like the API's refusal
+        failure = failure._replace(sent=True, unexplained=False)
     if answer.status == 401:
         return failure._replace(text=one_line(f"the access token is not accepted: {failure.text}"))
     return failure if answer.whole or failure.cause is not Cause.GONE else failure._replace(cause=Cause.TECHNICAL)

@@ -13,4 +13,8 @@ _READ = 16 * LIMIT
 
 
 def readable(page: str) -> str:
-    return unescape(_TAG.sub(" ", _HIDDEN.sub(" ", page[:_READ])))
+    text = _TAG.sub(" ", _HIDDEN.sub(" ", page[:_READ]))
+    try:
+        return unescape(text)
+    except ValueError:  # a character reference with thousands of digits
+        return text

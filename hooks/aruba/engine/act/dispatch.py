@@ -15,6 +15,7 @@ from hooks.aruba.engine.decide.assessment import Assessment
 from hooks.aruba.engine.decide.step import Step
 from hooks.aruba.engine.read.context import Goal
 from hooks.aruba.model.failure import Cause, Failure
+from hooks.aruba.model.paths import InvalidPath
 from hooks.aruba.model.ports import Ports
 from hooks.meta.deadline import Deadline
 from hooks.runtime.live import SchemaChanged, patch_if_fresh
@@ -52,7 +53,7 @@ async def _write(write: Act, ctx: Assessment, ports: Ports, deadline: Deadline) 
         return Failure(Cause.BUSY, "no time left in this pass for a request", sent=False, retry_after=1)
     try:
         return await write(ctx, ports, deadline)
-    except ValueError as fault:  # an ID that cannot be part of a URL: nothing was sent
+    except InvalidPath as fault:
         return Failure(Cause.SEMANTIC, str(fault), sent=False)
 
 

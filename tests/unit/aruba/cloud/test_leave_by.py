@@ -1,9 +1,11 @@
 """A write is sent before `leave_by` or not at all, because its fence is valid only until then (protocol §5)."""
 
 import asyncio
+from unittest.mock import Mock
 
 import pytest
 
+from hooks.aruba.cloud import session
 from hooks.aruba.model.failure import Cause
 from hooks.aruba.model.live import Live
 from hooks.http import AsyncBaseTransport, AsyncClient, ConnectTimeout
@@ -45,6 +47,32 @@ async def test_no_later_failure_hides_that_a_create_got_a_401(meanwhile, body):
     failure = await world.send(leave_within=5.0)
     assert (world.api.count(), failure.status) == (1, 401)
     assert failure.sent or failure.unexplained
+
+
+@pytest.mark.parametrize(("entry", "waits"), [({"message": "exists"}, True), ("exists", True), ({"field": "a"}, False)])
+async def test_only_a_faulty_field_explains_a_refusal(entry, waits):
+    world = World(lambda asked: Reply(409, {"title": "Conflict", "errors": [entry]}))
+    assert (await world.send(leave_within=5.0)).unexplained is waits
+
+
+async def test_a_refusal_that_is_cut_off_may_be_that_of_a_gateway():
+    world = World(lambda asked: Reply(403, b"Request blocked", cut="body"))
+    sending = asyncio.create_task(world.send(leave_within=5.0))
+    await asyncio.sleep(1)
+    world.net.cut("cloud")
+    assert (await sending).sent
+
+
+async def test_a_page_with_an_impossible_character_reference_leaves_the_result_unknown():
+    world = World(lambda asked: Reply(504, b"<p>&#" + b"1" * 5000))
+    failure = await world.send(leave_within=5.0)
+    assert (failure.status, failure.sent) == (504, True)
+
+
+async def test_a_fault_after_the_request_is_not_taken_for_an_invalid_path(monkeypatch):
+    monkeypatch.setattr(session, "to_failure", Mock(side_effect=ValueError("a bug")))
+    with pytest.raises(ValueError, match="a bug"):
+        await World(lambda asked: Reply(504)).send(leave_within=5.0)
 
 
 async def test_the_response_may_arrive_after_leave_by():
