@@ -12,7 +12,7 @@ from hooks.aruba.model.annotations import RESOURCE_ID
 from tests.properties.ways_platform import home, name_of, settled
 from tests.properties.ways_ports import step
 from tests.properties.ways_user import annotates, seen
-from tests.properties.ways_world import FINALIZER, NAMESPACE, STRANGER, TAG, Object, World, fresh
+from tests.properties.ways_world import NAMESPACE, STRANGER, TAG, Object, World, finalizer, fresh
 
 
 @cache
@@ -77,7 +77,8 @@ def rival(world: World) -> bool:
         return False
     if world.status.get("resourceID") == foreign(world)[0]["id"]:
         return False
-    metadata = {"name": "rival-a", "namespace": NAMESPACE, "uid": "uid-rival-a", "finalizers": [FINALIZER]}
+    metadata = {"name": "rival-a", "namespace": NAMESPACE, "uid": "uid-rival-a"}
+    metadata["finalizers"] = [finalizer(world.kind)]
     status = {"phase": "Active", "resourceID": foreign(world)[0]["id"], "origin": "Adopted"}
     world.others["rival-a"] = {"kind": world.kind, "metadata": metadata, "spec": {}, "status": status}
     return True

@@ -16,7 +16,7 @@ from hooks.meta.deadline import Deadline
 from hooks.meta.outcomes import KubeFailure, Patched, Stale
 from hooks.runtime.ports import KubePort
 from tests.properties.ways_cloud import Clock, CloudSide, Weather
-from tests.properties.ways_world import CATALOG, FINALIZER, Object, World, stamp
+from tests.properties.ways_world import CATALOG, Object, World, finalizer, stamp
 
 FINE = Weather()
 
@@ -151,7 +151,7 @@ def step(world: World, weather: Weather = FINE) -> set[str]:
     if subject is None:
         return used
     if not subject["metadata"]["finalizers"] and not world.deleting:
-        subject["metadata"]["finalizers"] = [FINALIZER]
+        subject["metadata"]["finalizers"] = [finalizer(world.kind)]
         world.touched()
     call = SyncCall(parent=Parent.model_validate(subject), related=_related(world), finalizing=world.deleting)
     ports = Ports(CloudSide(world, weather, used), KubeSide(world, weather, used), Clock(world))

@@ -9,7 +9,7 @@ from typing import Any
 
 from hooks.aruba.model.annotations import CREATE_PENDING as MARK
 from hooks.aruba.model.annotations import RESOURCE_ID, user_label
-from tests.properties.ways_world import FINALIZER, NAMESPACE, SPECS, UID, World, ref, stamp
+from tests.properties.ways_world import NAMESPACE, SPECS, UID, World, finalizer, ref, stamp
 
 POLICIES = (
     "on-external-delete",
@@ -171,7 +171,7 @@ def joins(world: World) -> bool:
         "namespace": NAMESPACE,
         "uid": "uid-kin-a",
         "resourceVersion": "1",
-        "finalizers": [FINALIZER],
+        "finalizers": [finalizer(kind)],
     }
     status = {"phase": "Active", "resourceID": "of-kin-a"}
     world.others["kin-a"] = {"kind": kind, "metadata": {**metadata, "labels": labels}, "spec": spec, "status": status}

@@ -14,6 +14,8 @@ from typing import Any
 from hooks.aruba.kinds import discover
 from hooks.aruba.model.annotations import owner_tag
 from hooks.aruba.model.live import Live
+from hooks.aruba.model.phases import GROUP
+from hooks.contract.controller import our_finalizer
 from hooks.meta.times import format_time
 from tests.support.time import EPOCH
 
@@ -23,7 +25,6 @@ NAMESPACE = "team"
 UID = "0b6f6d0e-2f0a-4a58-9f27-3e3f1b1f0001"
 TAG = owner_tag(UID)
 STRANGER = owner_tag("somebody-else")
-FINALIZER = "metacontroller.io/compositecontroller-ways"
 REST = {"BlockStorage": "NotUsed", "ElasticIP": "NotUsed"}
 CHANGING = ("InCreation", "Updating", "Deleting")
 
@@ -170,7 +171,7 @@ def relative(world: World, name: str) -> Object:
     return {
         "apiVersion": "arubacloud.com/v1alpha1",
         "kind": kind,
-        "metadata": {"name": name, "namespace": NAMESPACE, "uid": f"uid-{name}", "finalizers": [FINALIZER]},
+        "metadata": {"name": name, "namespace": NAMESPACE, "uid": f"uid-{name}", "finalizers": [finalizer(kind)]},
         "spec": deepcopy(spec),
         "status": status,
     }
@@ -212,3 +213,7 @@ def live_of(row: Object) -> Live:
 
 def stamp(seconds: float) -> str:
     return format_time(EPOCH + timedelta(seconds=seconds))
+
+
+def finalizer(kind: str) -> str:
+    return our_finalizer(CATALOG[kind].names.plural, GROUP)
