@@ -29,7 +29,7 @@ PAGE = 100
 PAGE_BYTES = 3 * 2**20
 """A larger response is dropped, and its objects are read in small pages."""
 SMALL_PAGE = 10
-"""Objects in a response of any size. Only one such request runs at a time."""
+"""Objects in a response of any size. Only one such request of a kind runs at a time."""
 PER_SELECTOR = 20
 """How many more objects in a list cost as much as one more request."""
 REMEMBERED = 30.0

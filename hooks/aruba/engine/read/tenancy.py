@@ -85,7 +85,8 @@ async def read_namespaces(
     orphaned = call.finalizing and call.parent.metadata.annotations.get(DELETE_POLICY) == "orphan"
     if orphaned or not names:  # the way out of every failure must depend on as little as possible
         return {}
-    found = dict.fromkeys(names, Namespace(None, f"one object can use at most {MOST_NAMESPACES} Namespaces"))
+    unread = Namespace(None, f"but one object can use at most {MOST_NAMESPACES} Namespaces: refer to fewer first")
+    found = dict.fromkeys(names, unread)
     reads = await kube.together(_read_namespace(name, call, kube, deadline) for name in names[:MOST_NAMESPACES])
     for name, read in zip(names, reads, strict=False):
         if isinstance(read, KubeFailure):
