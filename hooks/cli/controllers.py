@@ -11,8 +11,8 @@ from argparse import ArgumentParser, ArgumentTypeError, Namespace
 from pathlib import Path
 from urllib.parse import quote, urlsplit
 
-from hooks.cli.operators import add_operator, part
 from hooks.cli.serve import whole_number
+from hooks.cli.shared.operators import add_operator, part
 from hooks.manifests import composite_controllers, metacontroller_secrets
 from hooks.manifests.controllers import RESYNC_PERIOD, SecretKey, Trust
 from hooks.manifests.text import manifest

@@ -10,8 +10,17 @@ from collections.abc import Mapping
 from functools import partial
 from typing import NamedTuple
 
-from hooks.cli.cluster import CONTROLLERS, DEFINITIONS, Cluster, add_kubeconfig, at, meta, path_name, with_cluster
-from hooks.component.engine.ownership import is_ours, owner_id
+from hooks.cli.shared.cluster import (
+    CONTROLLERS,
+    DEFINITIONS,
+    Cluster,
+    add_kubeconfig,
+    at,
+    meta,
+    path_name,
+    with_cluster,
+)
+from hooks.component.engine.observe.ownership import is_ours, owner_id
 from hooks.component.model.names import API_VERSION, GROUP, NAME
 from hooks.component.names import PLURALS
 from hooks.contract.controller import our_finalizer

@@ -12,7 +12,7 @@ from pathlib import Path
 from typing import NamedTuple
 
 from hooks.aruba.manifests.files import OVERLAYS
-from hooks.cli.operators import OPERATORS, part
+from hooks.cli.shared.operators import OPERATORS, part
 from hooks.manifests.text import is_generated
 
 MANIFESTS = tuple(part(operator, "manifests") for operator in OPERATORS)

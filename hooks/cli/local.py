@@ -15,7 +15,7 @@ from typing import Any
 
 import uvloop
 
-from hooks.cli.operators import BOTH, OPERATORS, TOGETHER, add_operator, missing, part
+from hooks.cli.shared.operators import BOTH, OPERATORS, TOGETHER, add_operator, missing, part
 from hooks.clock import SystemClock
 from hooks.edge import stop_signal
 from hooks.kube import Unusable, connect

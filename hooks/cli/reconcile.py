@@ -4,9 +4,9 @@ from __future__ import annotations
 
 from argparse import Namespace
 
-from hooks.cli.daily import asking
-from hooks.cli.daily.arguments import run_with
-from hooks.cli.daily.objects import Objects, reconciled
+from hooks.cli.shared import asking
+from hooks.cli.shared.arguments import run_with
+from hooks.cli.shared.objects import Objects, reconciled
 
 EXAMPLES = """
 %(prog)s cloudserver/web1

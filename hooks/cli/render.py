@@ -13,10 +13,10 @@ from secrets import token_bytes
 
 import yaml
 
-from hooks.cli.operators import missing
+from hooks.cli.shared.operators import missing
 from hooks.clock import SystemClock
-from hooks.component.engine.faults import Faults
-from hooks.component.offline import Circumstances, Preview, prepare, read_manifests
+from hooks.component.engine.read.faults import Faults
+from hooks.component.planning.offline import Circumstances, Preview, prepare, read_manifests
 from hooks.component.render.fault import BadInput
 from hooks.component.render.pool import Pool
 from hooks.component.render.process import WorkerProcess

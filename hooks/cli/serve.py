@@ -12,7 +12,7 @@ from pathlib import Path
 
 import uvloop
 
-from hooks.cli.operators import add_operator, missing, part
+from hooks.cli.shared.operators import add_operator, missing, part
 from hooks.clock import SystemClock
 from hooks.edge import CannotListen
 from hooks.settings import Watched

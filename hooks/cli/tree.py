@@ -5,10 +5,10 @@ from __future__ import annotations
 from argparse import ArgumentParser, Namespace
 from collections.abc import Iterator
 
-from hooks.cli.daily.arguments import NAMES, add_scope, place, run_with, select
-from hooks.cli.daily.objects import Objects
-from hooks.cli.daily.text import width
-from hooks.cli.family import Family, Member
+from hooks.cli.shared.arguments import NAMES, add_scope, place, run_with, select
+from hooks.cli.shared.hierarchy import Family, Member
+from hooks.cli.shared.objects import Objects
+from hooks.cli.shared.text import width
 from hooks.meta.text import one_line
 
 EXAMPLES = """

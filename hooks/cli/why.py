@@ -10,11 +10,11 @@ from difflib import get_close_matches
 from hooks.aruba.engine.report.wording import named_objects
 from hooks.aruba.model.annotations import SUSPEND, UNDELETE
 from hooks.aruba.model.phases import Phase
-from hooks.cli.cluster import at
-from hooks.cli.daily.arguments import NAMES, add_scope, run_with, select
-from hooks.cli.daily.objects import CommandError, Objects
-from hooks.cli.daily.text import paragraph, state
-from hooks.cli.family import Family, Key, Member
+from hooks.cli.shared.arguments import NAMES, add_scope, run_with, select
+from hooks.cli.shared.cluster import at
+from hooks.cli.shared.hierarchy import Family, Key, Member
+from hooks.cli.shared.objects import CommandError, Objects
+from hooks.cli.shared.text import paragraph, state
 from hooks.meta.text import one_line
 
 EXAMPLES = """

@@ -7,26 +7,26 @@ from functools import partial
 
 from hooks import stack
 from hooks.clock import Clock, Random
-from hooks.component.access import Clusters
+from hooks.component.clusters.remotes import Connect, Remotes
+from hooks.component.clusters.target import Clusters
 from hooks.component.controllers import controllers
-from hooks.component.dependencies import Dependencies
-from hooks.component.engine.graph import summary
+from hooks.component.controllers.dependencies import Dependencies
+from hooks.component.controllers.ports import Ports
+from hooks.component.engine.decide.dependencies import summary
 from hooks.component.model.names import GROUP, NAME, VERSION
-from hooks.component.monitoring import RemoteMonitor, RenderMonitor, sandbox_warning
-from hooks.component.ports import Ports
-from hooks.component.remotes import Connect, Remotes
+from hooks.component.monitoring.counters import Counters
+from hooks.component.monitoring.dependent_events import DependentEvents
+from hooks.component.monitoring.events import ComponentEvents
+from hooks.component.monitoring.health import RemoteMonitor, RenderMonitor, sandbox_warning
+from hooks.component.monitoring.notifications import Notifications
+from hooks.component.monitoring.recorder import Teller
+from hooks.component.monitoring.states import States
 from hooks.component.render.pool import Pool
 from hooks.component.render.process import WorkerProcess
 from hooks.component.render.renderer import Renderer
 from hooks.component.render.sandbox import landlock_version
 from hooks.component.settings import Settings
 from hooks.component.sources.resolve import Sources
-from hooks.component.telling.components import ComponentEvents
-from hooks.component.telling.counters import Counters
-from hooks.component.telling.dependents import DependentEvents
-from hooks.component.telling.notifications import Notifications
-from hooks.component.telling.states import States
-from hooks.component.telling.teller import Teller
 from hooks.edge import OPEN, Front, Peer
 from hooks.http import AsyncClient
 from hooks.kube import Kube

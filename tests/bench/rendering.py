@@ -8,7 +8,7 @@ from statistics import median
 
 from hooks.cli.demo.component import CHART
 from hooks.cli.render import Folder
-from hooks.component.offline import Files
+from hooks.component.planning.offline import Files
 from hooks.component.render.pool import Pool
 from hooks.component.render.process import WorkerProcess
 from hooks.component.render.renderer import Renderer

@@ -8,10 +8,10 @@ from contextlib import asynccontextmanager
 
 import pytest
 
-from hooks.cli.cluster import Cluster
 from hooks.cli.finalizers import examine
-from hooks.component.engine.component import read_component
-from hooks.component.engine.sap_digest import sap_digest
+from hooks.cli.shared.cluster import Cluster
+from hooks.component.engine.read.component import read_component
+from hooks.component.engine.read.sap_digest import sap_digest
 from hooks.component.model.gojson import checksum
 from hooks.component.model.names import NAME
 from hooks.component.model.resources import BLUEPRINT_VERSION

@@ -7,7 +7,7 @@ from typing import Any
 
 import pytest
 
-from hooks.component import dependencies
+from hooks.component.controllers import dependencies
 from tests.support.component_app import deployment
 from tests.support.component_scenarios_watching import a_chain_and_a_cycle, depending
 from tests.support.component_user import blueprint, component, config_map

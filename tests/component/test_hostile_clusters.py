@@ -13,8 +13,8 @@ from cryptography.hazmat.primitives import serialization as keys
 from starlette.responses import JSONResponse
 
 from hooks.clock import SystemClock
+from hooks.component.clusters.remotes import MOST, Remote, Remotes
 from hooks.component.model.resources import NAMESPACES
-from hooks.component.remotes import MOST, Remote, Remotes
 from hooks.kube.config import foreign_client
 from hooks.kube.events import News, compose
 from hooks.kube.kubeconfig import Access, Unusable, read_foreign

@@ -8,7 +8,7 @@ from pathlib import Path
 
 import pytest
 
-from hooks.component.render.functions import of_templates
+from hooks.component.render.helm.functions import of_templates
 from hooks.component.render.job import Reads
 from hooks.local.kubernetes import kubeconfig
 from tests.support.component_app import deployment

@@ -7,7 +7,7 @@ import asyncio
 import pytest
 import yaml
 
-from hooks.component.engine.readiness import assess
+from hooks.component.engine.observe.readiness import assess
 from hooks.component.model.names import NAME
 from tests.support.component_app import GROUP, manifest
 from tests.support.component_scenarios_rendering import until_text

@@ -7,7 +7,7 @@ import re
 
 import yaml
 
-from hooks.component.telling.states import KEPT
+from hooks.component.monitoring.states import KEPT
 from tests.support.alerts import check_names, queries
 from tests.support.component_app import deployment
 from tests.support.component_telling import scrape, values

@@ -9,8 +9,8 @@ from typing import Any
 import pytest
 
 from hooks.clock import seeded
+from hooks.component.clusters.remotes import MOST, UNUSED, Remotes
 from hooks.component.model.names import CLUSTER
-from hooks.component.remotes import MOST, UNUSED, Remotes
 from hooks.local.kubernetes import KubernetesApi
 from hooks.local.lean_client import LeanClient
 from tests.support.component_user import User, blueprint, component, config_map, secret

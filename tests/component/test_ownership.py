@@ -4,7 +4,7 @@ from __future__ import annotations
 
 import yaml
 
-from hooks.component.engine.ownership import owner_id
+from hooks.component.engine.observe.ownership import owner_id
 from hooks.component.model.names import OWNER_ID
 from tests.support.component_scenarios_ownership import (
     cs_61_secret_as_text,

@@ -12,7 +12,7 @@ from typing import Any
 
 import pytest
 
-from hooks.component.engine.kstatus import compute
+from hooks.component.engine.observe.kstatus import compute
 from hooks.component.model.status import Readiness
 from tests.e2e.controlplane.build import CannotBuild, binary
 from tests.support.live import READY, live

@@ -14,10 +14,10 @@ from typing import Any
 import pytest
 
 from hooks.component.model.names import PREFIX
-from hooks.component.render.charts import render_chart
 from hooks.component.render.documents import read_objects
-from hooks.component.render.engine import Engine
 from hooks.component.render.files import not_ignored
+from hooks.component.render.helm.charts import render_chart
+from hooks.component.render.helm.engine import Engine
 from hooks.component.render.job import Reads
 from hooks.component.render.sandbox import kubectl
 from tests.e2e.controlplane.build import binary

@@ -9,7 +9,7 @@ import trustme
 import yaml
 
 from hooks.__main__ import main
-from hooks.cli.checks.controllers import url_of
+from hooks.cli.doctor.controllers import url_of
 
 BASE = "https://hooks.test:8443"
 

@@ -17,10 +17,10 @@ from datetime import timedelta
 from functools import cache
 from typing import NamedTuple
 
-from hooks.component.engine import plan as engine
-from hooks.component.engine.outcome import GONE, after_removal
-from hooks.component.engine.ownership import owner_id
-from hooks.component.engine.steps import Action, View
+from hooks.component.engine.decide import waves as engine
+from hooks.component.engine.decide.steps import Action, View
+from hooks.component.engine.observe.ownership import owner_id
+from hooks.component.engine.report.outcome import GONE, after_removal
 from hooks.component.model.status import Item
 from tests.support.time import EPOCH
 from tests.unit.component.engine.manifests import config_map, read, stored, written

@@ -8,10 +8,10 @@ from datetime import timedelta
 from hypothesis import given, settings
 from hypothesis import strategies as st
 
-from hooks.component.engine.dependent import Dependent
-from hooks.component.engine.ownership import is_ours, owner_id
-from hooks.component.engine.plan import SETTLED, plan
-from hooks.component.engine.steps import Action, Plan, Step, View
+from hooks.component.engine.decide.steps import Action, Plan, Step, View
+from hooks.component.engine.decide.waves import SETTLED, plan
+from hooks.component.engine.observe.ownership import is_ours, owner_id
+from hooks.component.engine.read.dependent import Dependent
 from hooks.component.model.names import NAME
 from hooks.component.model.policies import AdoptionPolicy
 from hooks.component.model.status import Item, Key, Phase

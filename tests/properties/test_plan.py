@@ -21,10 +21,10 @@ from hooks.aruba.operator import policy
 from hooks.aruba.planning import Outcome, Planned, Resources, play
 from hooks.aruba.planning.play import ShadowClock
 from hooks.aruba.settings import Settings
-from hooks.cli.cluster import Cluster
-from hooks.cli.importing.retrying import RetryingCloud
 from hooks.cli.plan import shadow
-from hooks.cli.planning.aruba import report
+from hooks.cli.plan.aruba import report
+from hooks.cli.shared.cloud import RetryingCloud
+from hooks.cli.shared.cluster import Cluster
 from hooks.clock import Random, seeded
 from hooks.http import AsyncClient
 from hooks.meta.times import format_time

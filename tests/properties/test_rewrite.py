@@ -5,9 +5,9 @@ from __future__ import annotations
 from hypothesis import given
 from hypothesis import strategies as st
 
-from hooks.component.render.dialect import Dialect
+from hooks.component.render.helm.dialect import Dialect
+from hooks.component.render.helm.rewrite import DELIMITERS, Form, rewrite
 from hooks.component.render.job import Reads
-from hooks.component.render.rewrite import DELIMITERS, Form, rewrite
 from tests.support.rendering import chart, engine, job_of
 
 FORMS = {"ours": Form("list", ' | join " "'), "word": Form("list", " | len | toString")}

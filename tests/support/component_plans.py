@@ -8,9 +8,9 @@ from typing import Any, NamedTuple
 
 import yaml
 
-from hooks.cli.plan_components import report
-from hooks.cli.planning.output import as_json, as_text, exit_code
-from hooks.component.engine.manifest import read_manifest
+from hooks.cli.plan.components import report
+from hooks.cli.plan.output import as_json, as_text, exit_code
+from hooks.component.engine.read.manifest import read_manifest
 from hooks.component.model.names import OWNER_ID
 from hooks.component.model.status import Key
 from hooks.component.planning.changes import Change

@@ -8,8 +8,8 @@ from importlib import import_module
 from typing import Any
 
 from hooks.aruba.kinds import discover
-from hooks.cli.cluster import Cluster
-from hooks.cli.daily.objects import Objects
+from hooks.cli.shared.cluster import Cluster
+from hooks.cli.shared.objects import Objects
 from hooks.http import Response
 from hooks.meta.outcomes import KubeFailure
 from tests.support.house import House

@@ -5,9 +5,9 @@ from __future__ import annotations
 from pathlib import Path
 from typing import Any
 
-from hooks.component.engine.manifest import Manifest, read_manifest
+from hooks.component.engine.read.manifest import Manifest, read_manifest
 from hooks.component.model.resources import COMPONENT
-from hooks.component.offline import Circumstances, Files, Offline, prepare
+from hooks.component.planning.offline import Circumstances, Files, Offline, prepare
 from tests.support.time import EPOCH
 
 KUBE_VERSION = "v1.35.2"

@@ -8,15 +8,15 @@ from collections.abc import Mapping
 from functools import cache
 from typing import Any
 
-from hooks.component.answers import api_resources
+from hooks.component.controllers.desired import build_job
+from hooks.component.controllers.lookups import api_resources
 from hooks.component.render import pipeline
-from hooks.component.render.engine import Engine
 from hooks.component.render.files import selected
-from hooks.component.render.gateway import Gateway
+from hooks.component.render.helm.engine import Engine
+from hooks.component.render.helm.gateway import Gateway
 from hooks.component.render.job import Job
 from hooks.component.render.process import Rendered, read_reply
 from hooks.component.sources.secrets import SECRET, Secrets
-from hooks.component.wanted import build_job
 from hooks.meta.resources import Resource
 from tests.support.time import EPOCH
 

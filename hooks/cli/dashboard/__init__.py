@@ -9,9 +9,9 @@ from argparse import ArgumentParser, Namespace
 from collections.abc import Awaitable, Callable
 from functools import partial
 
-from hooks.cli.cluster import add_kubeconfig, connection
 from hooks.cli.dashboard.board import Board
 from hooks.cli.dashboard.page import meanwhile, serving
+from hooks.cli.shared.cluster import add_kubeconfig, connection
 from hooks.clock import Clock, SystemClock
 from hooks.edge import CannotListen, stop_signal
 from hooks.http import AsyncClient, InvalidURL

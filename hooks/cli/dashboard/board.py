@@ -8,9 +8,9 @@ from typing import NamedTuple
 
 from hooks.aruba.kinds import discover
 from hooks.aruba.model.phases import API_VERSION, GROUP
-from hooks.cli.cluster import OURS, at, meta
 from hooks.cli.dashboard.mirror import Mirror
-from hooks.cli.family import Family, Member
+from hooks.cli.shared.cluster import OURS, at, meta
+from hooks.cli.shared.hierarchy import Family, Member
 from hooks.clock import Clock
 from hooks.component.model.resources import COMPONENT
 from hooks.http import AsyncClient

@@ -15,7 +15,7 @@ from pathlib import Path
 
 from hooks.cli.demo import tenants
 from hooks.cli.demo.world import DemoFailed
-from hooks.cli.operators import BOTH, add_operator, missing
+from hooks.cli.shared.operators import BOTH, add_operator, missing
 from hooks.clock import SystemClock, unpredictable
 
 EXAMPLES = """

@@ -7,7 +7,7 @@ from pathlib import Path
 from hooks.cli.demo import aruba, component
 from hooks.cli.demo.view import Row, View
 from hooks.cli.demo.world import DemoFailed, Kubectl, figures, local_stack
-from hooks.cli.operators import BOTH
+from hooks.cli.shared.operators import BOTH
 from hooks.clock import Clock
 from hooks.meta.objects import Raw
 

@@ -1,1 +1,5 @@
-"""One pass over one Component: which objects it needs, which exist, and what to do next."""
+"""What happens to the objects of one Component, in the same five steps as in the Aruba engine.
+
+The steps are `read`, `observe`, `decide`, `act` and `report`, and each imports only earlier ones.
+`hooks.component.controllers.component` calls them, after `sources` has fetched the files and `render` has made objects.
+"""

@@ -11,9 +11,9 @@ from uuid import NAMESPACE_URL, uuid5
 
 from pydantic import ValidationError
 
-from hooks.component.engine.component import Component, read_component
-from hooks.component.engine.graph import Name, needs
-from hooks.component.engine.manifest import Manifest
+from hooks.component.engine.decide.dependencies import Name, needs
+from hooks.component.engine.read.component import Component, read_component
+from hooks.component.engine.read.manifest import Manifest
 from hooks.component.model.blueprint import BlueprintSpec
 from hooks.component.model.resources import BLUEPRINT, COMPONENT, NAMESPACES
 from hooks.component.model.spec import ComponentSpec

@@ -7,23 +7,26 @@ from dataclasses import dataclass, field, replace
 from datetime import timedelta
 
 from hooks.clock import Clock
-from hooks.component.dependencies import Dependencies, Found
-from hooks.component.engine.component import Component, read_component
-from hooks.component.engine.graph import Name, needs, source_of
-from hooks.component.engine.location import LOCAL
-from hooks.component.engine.manifest import Manifest
-from hooks.component.engine.outcome import AT_ONCE, MOVED, Outcome, failed
-from hooks.component.engine.ownership import is_foreign, owner_id
-from hooks.component.engine.report import report
+from hooks.component.clusters.remotes import Connect, Remotes
+from hooks.component.controllers.component import apply_component
+from hooks.component.controllers.dependencies import Dependencies, Found
+from hooks.component.controllers.ports import Ports
+from hooks.component.engine.decide.dependencies import Name, needs, source_of
+from hooks.component.engine.observe.ownership import is_foreign, owner_id
+from hooks.component.engine.read.component import Component, read_component
+from hooks.component.engine.read.location import LOCAL
+from hooks.component.engine.read.manifest import Manifest
+from hooks.component.engine.report.outcome import AT_ONCE, MOVED, Outcome, failed
+from hooks.component.engine.report.status import report
 from hooks.component.model.names import NAME
 from hooks.component.model.resources import COMPONENT, NAMESPACES
 from hooks.component.model.status import Item, Key, Reason, State
 from hooks.component.names import KEY_SECRET
-from hooks.component.offline import Files
 from hooks.component.planning import given
 from hooks.component.planning.changes import Change, Verb, Wave, changes
 from hooks.component.planning.dry import dry
 from hooks.component.planning.hiding import Hider
+from hooks.component.planning.offline import Files
 from hooks.component.planning.ports import (
     Impossible,
     LearningRenderer,
@@ -35,9 +38,6 @@ from hooks.component.planning.ports import (
     Silent,
 )
 from hooks.component.planning.shadow import Shadow
-from hooks.component.ports import Ports
-from hooks.component.reconcile import apply_component
-from hooks.component.remotes import Connect, Remotes
 from hooks.component.render.pool import Pool
 from hooks.component.settings import Settings
 from hooks.http import AsyncClient

@@ -7,18 +7,20 @@ from dataclasses import dataclass, field
 from datetime import datetime, timedelta
 
 from hooks.clock import Clock
-from hooks.component.access import Away, Clusters, Target
-from hooks.component.engine.component import Component
-from hooks.component.engine.kstatus import Assessment
-from hooks.component.engine.location import LOCAL
-from hooks.component.engine.readiness import HintFault, assess
+from hooks.component.clusters.target import Away, Clusters, Target
+from hooks.component.engine.observe.kstatus import Assessment
+from hooks.component.engine.observe.readiness import assess
+from hooks.component.engine.read.component import Component
+from hooks.component.engine.read.hints import HintFault
+from hooks.component.engine.read.location import LOCAL
 from hooks.component.model.names import GROUP, NAME, VERSION
 from hooks.component.model.resources import BLUEPRINT_VERSION, COMPONENT
 from hooks.component.model.spec import ComponentSpec
 from hooks.component.model.status import Artifact, Key, Readiness, SourceStatus
+from hooks.component.monitoring.recorder import Teller
 from hooks.component.names import KEY_SECRET
-from hooks.component.offline import Files
 from hooks.component.planning.hiding import Hider, is_secret
+from hooks.component.planning.offline import Files
 from hooks.component.planning.shadow import Memory, Shadow
 from hooks.component.render.job import Answer, Job, Question
 from hooks.component.render.pool import Pool
@@ -28,7 +30,6 @@ from hooks.component.sources.cache import RUNNING
 from hooks.component.sources.resolve import Sources
 from hooks.component.sources.secrets import Reader
 from hooks.component.sources.source import Missing, Refused, Resolved, Unreachable, loaded
-from hooks.component.telling.teller import Teller
 from hooks.http import AsyncClient
 from hooks.kube import Kube
 from hooks.kube.objects import Objects, Written

@@ -1,4 +1,4 @@
-"""Predicts which fields go when the operator takes over those of kubectl (`hooks.component.engine.fields`).
+"""Predicts which fields go when the operator takes over those of kubectl (`engine.decide.managed_fields`).
 
 The operator needs two writes for this, and the second dry run would not see the first.
 """

@@ -9,10 +9,10 @@ from dataclasses import dataclass, field
 from typing import NamedTuple
 from uuid import UUID
 
-from hooks.component.engine.order import CRD
+from hooks.component.model.kinds import CRD
 from hooks.component.model.status import Key
-from hooks.component.offline_cluster import VERBS, selects
 from hooks.component.planning.hiding import Hider
+from hooks.component.planning.offline_cluster import VERBS, selects
 from hooks.component.planning.reclaiming import without_reclaimed
 from hooks.kube.objects import ABSENT, Objects, Written
 from hooks.meta.deadline import Deadline

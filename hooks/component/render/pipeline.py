@@ -9,10 +9,10 @@ from collections.abc import Mapping
 from typing import Any
 
 from hooks.component.render import kustomize, sops
-from hooks.component.render.charts import CHART, render_chart
-from hooks.component.render.engine import Engine
 from hooks.component.render.fault import BadInput
 from hooks.component.render.frames import REPLY_BYTES
+from hooks.component.render.helm.charts import CHART, render_chart
+from hooks.component.render.helm.engine import Engine
 from hooks.component.render.job import Job, Reads
 from hooks.component.render.substitution import substitute
 from hooks.component.render.templates import Templates

@@ -7,14 +7,14 @@ import posixpath
 from collections.abc import Callable, Mapping
 from typing import Any, NamedTuple
 
-from hooks.component.render.dialect import Dialect
 from hooks.component.render.documents import read_map
-from hooks.component.render.engine import Engine
 from hooks.component.render.fault import BadInput
 from hooks.component.render.files import as_bytes, as_text, below, contains, not_ignored, resolved
+from hooks.component.render.helm.dialect import Dialect
+from hooks.component.render.helm.engine import Engine
+from hooks.component.render.helm.rewrite import DELIMITERS
 from hooks.component.render.job import Job, Reads
 from hooks.component.render.kustomize import with_kustomization
-from hooks.component.render.rewrite import DELIMITERS
 from hooks.component.render.values import merged
 
 CONFIG = ".component-config.yaml"

@@ -8,7 +8,7 @@ from pathlib import Path
 
 from hooks.component.render import sandbox
 from hooks.component.render.frames import LENGTH, framed
-from hooks.component.render.gateway import Gateway
+from hooks.component.render.helm.gateway import Gateway
 from hooks.component.render.job import TRACE_FILE
 
 
@@ -19,7 +19,7 @@ def main() -> None:
     sandbox.confine(Path.cwd(), gateway.port)
     gateway.start()
     # Helm's library starts threads when it is loaded, and they must be inside the sandbox.
-    from hooks.component.render.engine import Engine  # noqa: PLC0415
+    from hooks.component.render.helm.engine import Engine  # noqa: PLC0415
     from hooks.component.render.pipeline import answer  # noqa: PLC0415
 
     engine = Engine(gateway)

@@ -1,6 +1,6 @@
 """Reads the files of a Blueprint and keeps each version that a Component uses as a BlueprintVersion.
 
-The Blueprint's controller (`hooks.component.blueprints`) deletes the versions that no Component uses.
+The Blueprint's controller (`hooks.component.controllers.blueprint`) deletes the versions that no Component uses.
 """
 
 from __future__ import annotations

@@ -13,8 +13,8 @@ from hooks.aruba.importing import Found, Import, Place, select, survey
 from hooks.aruba.importing.survey import Survey
 from hooks.aruba.kinds import discover
 from hooks.aruba.settings import Settings
-from hooks.cli.importing.retrying import RetryingCloud
-from hooks.cli.importing.text import stream
+from hooks.cli.import_.text import stream
+from hooks.cli.shared.cloud import RetryingCloud
 from hooks.http import AsyncClient
 from tests.support.apply_and_delete import all_settled
 from tests.support.foreign_project import make_foreign_project

@@ -11,7 +11,7 @@ from itertools import count
 import pytest
 
 from hooks.aruba.engine.read.tenancy import ADOPTION_GRANTS
-from hooks.cli.daily.objects import CommandError
+from hooks.cli.shared.objects import CommandError
 from hooks.http import Response
 from tests.support import kinds
 from tests.support.daily import annotate, command

@@ -13,8 +13,8 @@ from typing import Any, NamedTuple
 
 from hooks.cli.render import Folder
 from hooks.component.model.names import PREFIX
-from hooks.component.offline import Files
-from hooks.component.offline_cluster import OfflineCluster
+from hooks.component.planning.offline import Files
+from hooks.component.planning.offline_cluster import OfflineCluster
 from hooks.component.render.documents import read_objects
 from hooks.component.render.pool import Pool
 from hooks.component.render.process import Rendered, WorkerProcess

@@ -5,7 +5,7 @@ from __future__ import annotations
 from collections import defaultdict
 from typing import Any
 
-from hooks.component.engine.ownership import owner_id
+from hooks.component.engine.observe.ownership import owner_id
 from hooks.component.model.names import OWNER_ID
 from hooks.component.model.policies import DeletePolicy
 from hooks.component.model.resources import COMPONENT

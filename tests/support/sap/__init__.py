@@ -11,7 +11,7 @@ import re
 from collections.abc import Callable
 from pathlib import Path
 
-from hooks.component.engine.ownership import owner_id
+from hooks.component.engine.observe.ownership import owner_id
 from hooks.component.model.names import NAME, OWNER_ID
 from hooks.kube.wire import MERGE_PATCH
 from hooks.meta.times import format_time

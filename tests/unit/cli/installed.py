@@ -10,9 +10,9 @@ from typing import Any
 from hooks.aruba.kinds import discover
 from hooks.aruba.manifests import crds
 from hooks.aruba.names import operator_names
-from hooks.cli.checks.finding import Finding
-from hooks.cli.cluster import Cluster
 from hooks.cli.doctor import examine
+from hooks.cli.doctor.finding import Finding
+from hooks.cli.shared.cluster import Cluster
 from hooks.http import AsyncBaseTransport, AsyncClient, ConnectError, Request, Response
 from hooks.manifests import composite_controllers
 from tests.support.time import LoopClock

@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from pytest_httpx2 import HTTPXMock
 
-from hooks.cli.cluster import OURS, Cluster, at, path_name
+from hooks.cli.shared.cluster import OURS, Cluster, at, path_name
 from hooks.http import AsyncClient
 from hooks.meta.outcomes import KubeFailure
 from tests.support.manifests import vpc

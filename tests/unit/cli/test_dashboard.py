@@ -11,13 +11,13 @@ from starlette.responses import JSONResponse
 from hooks.__main__ import main
 from hooks.aruba.kinds import discover
 from hooks.aruba.manifests import crds
-from hooks.cli.cluster import OURS
 from hooks.cli.dashboard import RENEW, renew
 from hooks.cli.dashboard.board import NEWEST, NO_KINDS, Board, Row
 from hooks.cli.dashboard.calls import Calls
 from hooks.cli.dashboard.mirror import RETRY_REFUSED, WATCH
 from hooks.cli.dashboard.page import app, meanwhile
 from hooks.cli.dashboard.terminal import show
+from hooks.cli.shared.cluster import OURS
 from hooks.clock import seeded
 from hooks.http import AsyncClient
 from hooks.local.kubernetes import KubernetesApi, kubeconfig

@@ -10,9 +10,9 @@ import pytest
 from hooks.__main__ import main
 from hooks.aruba.kinds import discover
 from hooks.aruba.names import operator_names
-from hooks.cli.checks.finding import Finding, Level
-from hooks.cli.checks.rights import Right, needed, rights
-from hooks.cli.cluster import Cluster
+from hooks.cli.doctor.finding import Finding, Level
+from hooks.cli.doctor.rights import Right, needed, rights
+from hooks.cli.shared.cluster import Cluster
 from hooks.http import AsyncClient
 from hooks.manifests import hooks_rbac
 from tests.support.time import LoopClock

@@ -6,11 +6,11 @@ from datetime import timedelta
 
 import pytest
 
-from hooks.cli.checks.component import examine
-from hooks.cli.checks.component_objects import components
-from hooks.cli.checks.component_settings import installed_settings
-from hooks.cli.cluster import Cluster
 from hooks.cli.doctor import installed
+from hooks.cli.doctor.component import examine
+from hooks.cli.doctor.component_objects import components
+from hooks.cli.doctor.component_settings import installed_settings
+from hooks.cli.shared.cluster import Cluster
 from hooks.component.manifests import crds
 from hooks.component.model.names import API_VERSION, NAME
 from hooks.component.names import ACCOUNT, KEY_SECRET, NAMESPACE, operator_names

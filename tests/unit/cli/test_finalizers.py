@@ -6,9 +6,9 @@ import json
 
 import pytest
 
-from hooks.cli.cluster import Cluster
 from hooks.cli.finalizers import examine
-from hooks.component.engine.ownership import owner_id
+from hooks.cli.shared.cluster import Cluster
+from hooks.component.engine.observe.ownership import owner_id
 from hooks.component.model.names import API_VERSION, NAME, OWNER_ID
 from hooks.http import AsyncBaseTransport, AsyncClient, Request, Response
 from tests.support.time import LoopClock

@@ -8,10 +8,10 @@ import pytest
 
 from hooks.__main__ import main
 from hooks.aruba.kinds import discover
-from hooks.cli.cluster import Cluster
-from hooks.cli.drawing import MISSING, UNREAD, Edge, Picture, dot_text, mermaid_text, style, untangle, write
-from hooks.cli.family import Key
 from hooks.cli.graph import gather
+from hooks.cli.graph.drawing import MISSING, UNREAD, Edge, Picture, dot_text, mermaid_text, style, untangle, write
+from hooks.cli.shared.cluster import Cluster
+from hooks.cli.shared.hierarchy import Key
 from hooks.http import AsyncClient
 from tests.support import kinds
 from tests.support.manifests import TARGETS, project, references, vpc

@@ -7,7 +7,7 @@ from pathlib import Path
 
 import pytest
 
-from hooks.cli.kubeconfigs import find_files, read_context
+from hooks.cli.shared.kubeconfigs import find_files, read_context
 from hooks.kube.kubeconfig import Unusable, read_foreign, read_kubeconfig
 
 

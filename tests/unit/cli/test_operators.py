@@ -9,7 +9,7 @@ import pytest
 import yaml
 
 from hooks.__main__ import main
-from hooks.cli.operators import OPERATORS, part
+from hooks.cli.shared.operators import OPERATORS, part
 
 PARTS = {
     "settings": {"Settings"},
@@ -20,7 +20,7 @@ PARTS = {
 IMPORT = """
 import sys
 from hooks.cli import controllers, demo, local, serve
-from hooks.cli.operators import part
+from hooks.cli.shared.operators import part
 for name in sys.argv[2:]:
     part(sys.argv[1], name)
 print(*{module.split(".")[1] for module in sys.modules if module.startswith("hooks.")})

@@ -4,9 +4,9 @@ from __future__ import annotations
 
 import pytest
 
-from hooks.cli.checks.finding import Finding, Level
-from hooks.cli.checks.pace import Load, flags_of, pace
-from hooks.cli.checks.workloads import Workload
+from hooks.cli.doctor.finding import Finding, Level
+from hooks.cli.doctor.pace import Load, flags_of, pace
+from hooks.cli.shared.workloads import Workload
 from tests.unit.cli import installed
 from tests.unit.cli.installed import Installed
 

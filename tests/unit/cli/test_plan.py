@@ -10,7 +10,7 @@ import pytest
 from hooks.__main__ import main
 from hooks.aruba.kinds import discover
 from hooks.aruba.planning import Objects
-from hooks.cli.planning.manifests import CannotPlan, read, read_texts
+from hooks.cli.plan.manifests import CannotPlan, read, read_texts
 
 CATALOG = discover()
 PROJECT = "apiVersion: arubacloud.com/v1alpha1\nkind: Project\nmetadata: {name: shop}\nspec: {tenant: t}\n"

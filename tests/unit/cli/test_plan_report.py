@@ -12,12 +12,12 @@ from hooks.aruba.kinds import discover
 from hooks.aruba.planning import Objects
 from hooks.aruba.planning.values import created_values
 from hooks.aruba.settings import Settings
-from hooks.cli.cluster import Cluster
-from hooks.cli.importing.retrying import RetryingCloud
 from hooks.cli.plan import plan_aruba
-from hooks.cli.planning.admission import admit
-from hooks.cli.planning.manifests import CannotPlan
-from hooks.cli.planning.output import Report, as_json, as_markdown, as_text, exit_code
+from hooks.cli.plan.admission import admit
+from hooks.cli.plan.manifests import CannotPlan
+from hooks.cli.plan.output import Report, as_json, as_markdown, as_text, exit_code
+from hooks.cli.shared.cloud import RetryingCloud
+from hooks.cli.shared.cluster import Cluster
 from hooks.http import AsyncClient
 from tests.support.house import running_house
 from tests.support.time import LoopClock

@@ -13,9 +13,9 @@ import pytest
 from hooks.__main__ import main
 from hooks.aruba.kinds import discover
 from hooks.aruba.model.annotations import USED_BY, WRITTEN
-from hooks.cli.checks.operators import Operator, active_operators
-from hooks.cli.cluster import OURS, Cluster
-from hooks.cli.releasing import Release, Report, parts, release_object
+from hooks.cli.release.one_object import Release, Report, parts, release_object
+from hooks.cli.release.operators import Operator, active_operators
+from hooks.cli.shared.cluster import OURS, Cluster
 from hooks.http import AsyncBaseTransport, AsyncClient, Request, Response
 from tests.support import kinds
 from tests.support.house import KUBE, House

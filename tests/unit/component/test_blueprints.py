@@ -6,7 +6,7 @@ import asyncio
 import io
 from contextlib import asynccontextmanager
 
-from hooks.component.blueprints import Blueprints
+from hooks.component.controllers.blueprint import Blueprints
 from hooks.component.model.names import API_VERSION, GROUP, NAME, VERSION
 from hooks.component.model.resources import BLUEPRINT, COMPONENT
 from hooks.edge import Gate, Limits, build

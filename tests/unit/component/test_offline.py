@@ -7,7 +7,7 @@ from typing import Any
 
 import pytest
 
-from hooks.component.offline import Circumstances, prepare, read_manifests
+from hooks.component.planning.offline import Circumstances, prepare, read_manifests
 from hooks.component.render.fault import BadInput
 from hooks.component.render.pool import Pool
 from hooks.component.render.renderer import Renderer

@@ -199,7 +199,7 @@ def test_new_manifests_refer_to_the_objects_of_the_cluster_and_overwrite_none(si
         item = {"metadata": meta, "spec": {"tenant": "ARU-7"}, "status": {"resourceID": resource}}
         cluster.paths[f"{KINDS}/{plural}"] = {"items": [item]}
     monkeypatch.setattr(
-        "hooks.cli.importing.existing.connection",
+        "hooks.cli.import_.existing.connection",
         lambda args: (AsyncClient(transport=cluster, base_url="http://kube.test"), "default"),
     )
     row = ended(capsys, "--list", "--context", "c")[1].splitlines()[1].split()

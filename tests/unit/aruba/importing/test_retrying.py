@@ -9,7 +9,7 @@ import pytest
 from hooks.aruba.model.failure import Cause, Failure
 from hooks.aruba.model.wire import Listing
 from hooks.aruba.settings import Settings
-from hooks.cli.importing.retrying import RetryingCloud
+from hooks.cli.shared.cloud import RetryingCloud
 from hooks.http import AsyncClient, ConnectError
 from tests.support.time import LoopClock
 from tests.unit.aruba.cloud.script import VPCS, row

@@ -4,10 +4,10 @@ from __future__ import annotations
 
 from typing import Any
 
-from hooks.component.engine.dependent import Dependent
-from hooks.component.engine.faults import Faults
-from hooks.component.engine.ownership import OwnerId
-from hooks.component.engine.validation import Defaults, read_defaults, read_dependents
+from hooks.component.engine.observe.ownership import OwnerId
+from hooks.component.engine.read.dependent import Dependent
+from hooks.component.engine.read.faults import Faults
+from hooks.component.engine.read.validation import Defaults, read_defaults, read_dependents
 from hooks.component.model.names import DIGEST, OWNER_ID, PREFIX
 from hooks.component.model.spec import ComponentSpec
 from hooks.component.model.status import Item

@@ -6,11 +6,11 @@ import asyncio
 from datetime import timedelta
 from typing import Any
 
-from hooks.component.engine.advance import advance, find_foreign
-from hooks.component.engine.component import Component, read_component
-from hooks.component.engine.ownership import OwnerId, owner_id
-from hooks.component.engine.plan import SETTLED
-from hooks.component.engine.steps import Plan
+from hooks.component.engine.act.rollout import advance, find_foreign
+from hooks.component.engine.decide.steps import Plan
+from hooks.component.engine.decide.waves import SETTLED
+from hooks.component.engine.observe.ownership import OwnerId, owner_id
+from hooks.component.engine.read.component import Component, read_component
 from hooks.component.model.names import API_VERSION, GROUP, NAME, VERSION
 from hooks.component.model.status import Item
 from hooks.http import AsyncClient

@@ -4,7 +4,8 @@ from __future__ import annotations
 
 import pytest
 
-from hooks.component.engine.order import apply_key, delete_key, manages, selected_types
+from hooks.component.engine.decide.order import apply_key, delete_key
+from hooks.component.model.kinds import manages, selected_types
 from hooks.component.model.spec import TypeSelector
 from hooks.component.model.status import ManagedType
 from hooks.meta.resources import Resource, Resources

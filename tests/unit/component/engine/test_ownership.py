@@ -6,7 +6,7 @@ import re
 
 import pytest
 
-from hooks.component.engine.ownership import is_ours, judge, owner_id
+from hooks.component.engine.observe.ownership import is_ours, judge, owner_id
 from hooks.component.model.names import ADOPTION_POLICY, OWNER_ID
 from hooks.component.model.policies import AdoptionPolicy
 

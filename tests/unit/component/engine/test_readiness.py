@@ -5,8 +5,9 @@ from typing import Any
 
 import pytest
 
-from hooks.component.engine.kstatus import Assessment
-from hooks.component.engine.readiness import HintFault, assess, check_hints
+from hooks.component.engine.observe.kstatus import Assessment
+from hooks.component.engine.observe.readiness import assess
+from hooks.component.engine.read.hints import HintFault, check_hints
 from hooks.component.model.names import STATUS_HINT
 from hooks.component.model.status import Readiness
 from tests.support.live import READY, live

@@ -11,7 +11,7 @@ from contextlib import aclosing
 
 import pytest
 
-from hooks.component.monitoring import sandbox_warning
+from hooks.component.monitoring.health import sandbox_warning
 from hooks.component.render.pool import Pool
 from hooks.component.render.process import COMMAND, WorkerProcess
 from hooks.component.render.sandbox import WITH_PORTS, landlock_version

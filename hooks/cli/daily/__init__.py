@@ -1,1 +1,0 @@
-"""The parts of the commands `tree`, `why`, `reconcile`, `suspend`, `resume` and `undelete`."""

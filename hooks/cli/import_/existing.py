@@ -1,0 +1,29 @@
+"""Reads the objects that the cluster has already, so that an import refers to them instead of repeating them."""
+
+from __future__ import annotations
+
+import os
+from argparse import Namespace
+
+from hooks.aruba.model.catalog import Catalog
+from hooks.aruba.model.phases import API_VERSION
+from hooks.cli.shared.cluster import Cluster, connection
+from hooks.cli.shared.kubeconfigs import find_files
+from hooks.clock import SystemClock
+from hooks.kube import Unusable
+from hooks.meta.objects import Raw
+from hooks.meta.outcomes import KubeFailure
+
+
+async def existing(catalog: Catalog, args: Namespace) -> tuple[list[Raw], str]:
+    """Returns the objects, none without a kubeconfig, and the default namespace. Raises `Unusable`."""
+    if args.no_cluster or not (args.context or find_files(args.kubeconfig, os.environ)):
+        return [], "default"
+    client, namespace = connection(args)
+    found: list[Raw] = []
+    async with client:
+        for kind, items in (await Cluster(client, SystemClock()).objects(catalog)).items():
+            if isinstance(items, KubeFailure):
+                raise Unusable(items.text)
+            found += [{"apiVersion": API_VERSION, "kind": kind, **item} for item in items or ()]
+    return found, namespace

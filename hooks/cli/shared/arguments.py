@@ -1,0 +1,91 @@
+"""Names objects and namespaces on the command line, as kubectl does."""
+
+from __future__ import annotations
+
+import sys
+from argparse import ArgumentParser, Namespace
+from collections.abc import Awaitable, Callable, Iterable, Sequence
+from difflib import get_close_matches
+
+from hooks.aruba.kinds import discover
+from hooks.aruba.model.catalog import Catalog
+from hooks.aruba.model.phases import GROUP
+from hooks.cli.shared.cluster import OURS, Cluster, add_kubeconfig, with_cluster
+from hooks.cli.shared.hierarchy import Member
+from hooks.cli.shared.objects import CommandError, Objects
+from hooks.kube.config import Unusable
+from hooks.kube.wire import path_of
+from hooks.meta.text import one_line, some_of
+from hooks.meta.times import parse_duration
+
+NAMES = "NAME, KIND/NAME or KIND NAME"
+
+
+def add_scope(parser: ArgumentParser) -> None:
+    """Adds the options that choose the cluster and the namespace."""
+    add_kubeconfig(parser)
+    parser.add_argument("-n", "--namespace", default="", help="namespace (default: that of the context)")
+    parser.add_argument("-A", "--all-namespaces", action="store_true", help="look in all namespaces")
+
+
+def add_timeout(parser: ArgumentParser) -> None:
+    def duration(text: str) -> float:
+        return parse_duration(text).total_seconds()
+
+    parser.add_argument("--timeout", type=duration, default="2m", help="longest wait for the operator (default: 2m)")
+
+
+def run_with(command: str, args: Namespace, work: Callable[[Objects, str, Namespace], Awaitable[int]]) -> int:
+    """Runs `work` with the chosen namespace, which is empty for all."""
+
+    async def connected(cluster: Cluster) -> int:
+        namespace = "" if args.all_namespaces else args.namespace or cluster.namespace
+        try:
+            path_of(OURS, "projects", namespace)
+        except ValueError:
+            raise Unusable(f"--namespace {namespace!r} is not a valid namespace name") from None
+        return await work(Objects(cluster, discover(), getattr(args, "timeout", 0.0)), namespace, args)
+
+    try:
+        return with_cluster(command, args, connected)
+    except CommandError as fault:
+        print(f"{command}: {one_line(str(fault), 4096)}", file=sys.stderr)
+        return 1
+    except KeyboardInterrupt:
+        print(f"{command}: interrupted. Run the command again to finish it", file=sys.stderr)
+        return 130
+
+
+def place(namespace: str) -> str:
+    return f"in namespace {namespace}" if namespace else "in any namespace"
+
+
+def select(
+    catalog: Catalog, among: Iterable[Member], words: Sequence[str], namespace: str, *, unique: bool = False
+) -> list[Member]:
+    """Returns the objects that the words name. `unique`: refuses a name that several objects have."""
+    known = [one for one in among if namespace in ("", one.key.namespace)]
+    if len(words) > 1 and _kind(catalog, words[0]):
+        words = [f"{words[0]}/{name}" for name in words[1:]]
+    chosen: list[Member] = []
+    for word in words:
+        prefix, _, name = word.rpartition("/")
+        kind = _kind(catalog, prefix)
+        if prefix and not kind:
+            raise CommandError(f"{prefix!r} is not a kind of this operator: write {NAMES}, and -n for the namespace")
+        candidates = [one for one in known if kind in ("", one.key.kind)]
+        found = [one for one in candidates if one.key.name == name]
+        if not found:
+            close = get_close_matches(name, [one.key.name for one in candidates], 1)
+            hint = f"Did you mean {close[0]}?" if close else "To see all objects, run: kubectl aruba tree -A"
+            raise CommandError(f"there is no {kind or 'object'} {name!r} {place(namespace)}. {hint}")
+        if unique and len(found) > 1:
+            choices = some_of([one.key.arguments for one in found])
+            raise CommandError(f"{len(found)} objects are named {name!r}. Choose one: {choices}")
+        chosen += [one for one in found if one not in chosen]
+    return chosen
+
+
+def _kind(catalog: Catalog, word: str) -> str:
+    wanted = word.lower().removesuffix(f".{GROUP}")
+    return next((kind.names.kind for kind in catalog if wanted in map(str.lower, kind.names)), "")

@@ -1,0 +1,166 @@
+"""Access to the Kubernetes API for `doctor`, `release`, `graph` and `plan`.
+
+Unlike the hooks, these commands read objects of any kind and find the kubeconfig as kubectl does. Methods of `Cluster`
+return None for a 404 and `KubeFailure` for other errors.
+"""
+
+from __future__ import annotations
+
+import asyncio
+import os
+import sys
+from argparse import ArgumentParser, Namespace
+from collections.abc import Awaitable, Callable, Iterable, Mapping
+from datetime import datetime
+from pathlib import Path
+from typing import Any
+
+from hooks.aruba.model.kind import Kind
+from hooks.aruba.model.phases import API_VERSION
+from hooks.aruba.names import NAME
+from hooks.cli.shared.kubeconfigs import find_files, read_context
+from hooks.clock import Clock, SystemClock
+from hooks.http import AsyncClient, InvalidURL, Response
+from hooks.kube.answers import body, refused_precondition, stale, trouble
+from hooks.kube.config import ACCOUNT, Unusable, client_for, connect
+from hooks.kube.wire import JSON, MERGE_PATCH, Wire, path_of
+from hooks.meta.deadline import Deadline
+from hooks.meta.objects import Raw
+from hooks.meta.outcomes import KubeFailure, Patched, Stale
+
+OURS = f"/apis/{API_VERSION}"
+CONTROLLERS = "/apis/metacontroller.k8s.io/v1alpha1"
+DEFINITIONS = "/apis/apiextensions.k8s.io/v1"
+REQUEST_TIMEOUT = 15.0
+"""Seconds."""
+PAGE = "500"
+
+
+class Cluster:
+    """Sends requests to any path. `namespace` is that of the kubeconfig's context."""
+
+    def __init__(self, client: AsyncClient, clock: Clock, namespace: str = "default") -> None:
+        self.namespace = namespace
+        self._wire = Wire(client, clock, None)
+        self.clock = clock
+        self.server = str(client.base_url).rstrip("/")
+
+    def now(self) -> datetime:
+        """Returns the API server's time."""
+        return self._wire.time.now()
+
+    async def ask(self, method: str, path: str, **request: Any) -> Response | KubeFailure:
+        """Sends a request and returns the response with any status."""
+        deadline = Deadline(self.clock.monotonic() + REQUEST_TIMEOUT)
+        return await self._wire.ask(method, path, deadline, what="", **request)
+
+    async def get(self, path: str) -> Raw | KubeFailure | None:
+        """Returns the JSON at a path, or None for a 404: the object does not exist, or its kind is not served."""
+        answer = await self.ask("GET", path)
+        if isinstance(answer, KubeFailure):
+            return answer
+        if answer.status_code == 404:
+            return None
+        return body(answer) if answer.status_code == 200 else trouble(answer)
+
+    async def items(self, path: str, selector: str = "") -> list[Raw] | KubeFailure | None:
+        """Returns all objects of a collection, or None if the API server does not serve it."""
+        found: list[Raw] = []
+        query = {"limit": PAGE} | ({"labelSelector": selector} if selector else {})
+        while True:
+            answer = await self.ask("GET", path, query=query)
+            if isinstance(answer, KubeFailure):
+                return answer
+            if answer.status_code != 200:
+                return None if answer.status_code == 404 else trouble(answer)
+            page = body(answer)
+            found += [item for item in page.get("items") or () if isinstance(item, dict)]
+            token = (page.get("metadata") or {}).get("continue")
+            if not token:
+                return found
+            query["continue"] = str(token)
+
+    async def post(self, path: str, content: Mapping[str, Any]) -> Raw | KubeFailure | None:
+        """Sends a review and returns the response, or None if the API server does not serve such reviews."""
+        answer = await self.ask("POST", path, content=content, media=JSON)
+        if isinstance(answer, KubeFailure):
+            return answer
+        if answer.status_code == 404:
+            return None
+        return body(answer) if answer.is_success else trouble(answer)
+
+    async def patch(self, path: str, change: Mapping[str, Any], manager: str) -> Patched | Stale | KubeFailure:
+        """Sends a merge patch. `change` carries uid and resourceVersion, so that it applies to no other version."""
+        query = {"fieldManager": manager}
+        answer = await self.ask("PATCH", path, query=query, content=change, media=MERGE_PATCH)
+        if isinstance(answer, KubeFailure):
+            return answer
+        if answer.status_code == 200:
+            return Patched(body(answer))
+        return stale(answer) if answer.status_code == 404 or refused_precondition(answer) else trouble(answer)
+
+    async def objects(self, kinds: Iterable[Kind], namespace: str = "") -> dict[str, list[Raw] | KubeFailure | None]:
+        """Lists the objects of each kind in one namespace or in all. The keys are the names of the kinds."""
+        listed = list(kinds)
+        paths = [path_of(OURS, kind.names.plural, namespace) for kind in listed]
+        found = await asyncio.gather(*(self.items(path) for path in paths))
+        return {kind.names.kind: items for kind, items in zip(listed, found, strict=True)}
+
+
+def meta(item: Raw) -> Raw:
+    """Returns an object's metadata, or an empty dict."""
+    found = item.get("metadata")
+    return found if isinstance(found, dict) else {}
+
+
+def path_name(item: Raw) -> str:
+    """Returns `namespace/name`, or only the name of a cluster-wide object."""
+    return "/".join(str(meta(item)[part]) for part in ("namespace", "name") if meta(item).get(part))
+
+
+def at(item: Any, *steps: str | int) -> Any:
+    """Returns the value at a path of keys and indexes in untyped JSON, or None if a step is missing."""
+    for step in steps:
+        if isinstance(step, int):
+            item = item[step] if isinstance(item, list) and len(item) > step else None
+        else:
+            item = item.get(step) if isinstance(item, dict) else None
+    return item
+
+
+def add_kubeconfig(parser: ArgumentParser) -> None:
+    """Adds --kubeconfig and --context."""
+    default = "$KUBECONFIG, then ~/.kube/config, then the pod's service account"
+    parser.add_argument("--kubeconfig", type=Path, help=f"kubeconfig file (default: {default})")
+    parser.add_argument("--context", default="", help="context of the kubeconfig (default: its current context)")
+
+
+def connection(args: Namespace, user_agent: str = NAME, *, lean: bool = False) -> tuple[AsyncClient, str]:
+    """Returns a client and the default namespace for the arguments of `add_kubeconfig`. Raises `Unusable`."""
+    if files := find_files(args.kubeconfig, os.environ):
+        access, namespace = read_context(files, args.context, os.environ)
+        return client_for(access, user_agent, lean=lean), namespace
+    if args.context:
+        raise Unusable(f"--context {args.context} needs a kubeconfig, but there is none: pass --kubeconfig FILE")
+    own = ACCOUNT / "namespace"
+    return connect(None, user_agent, lean=lean), own.read_text("utf-8").strip() if own.is_file() else "default"
+
+
+def with_cluster(command: str, args: Namespace, work: Callable[[Cluster], Awaitable[int]]) -> int:
+    """Runs `work` and returns its exit code; 2, with one line on stderr, if the kubeconfig is not usable."""
+
+    async def connected() -> int:
+        client, namespace = connection(args)
+        async with client:
+            return await work(Cluster(client, SystemClock(), namespace))
+
+    try:
+        code = asyncio.run(connected())
+        sys.stdout.flush()
+    except (Unusable, InvalidURL) as fault:
+        print(f"{command}: {fault}", file=sys.stderr)
+        return 2
+    except BrokenPipeError:  # the reader of a pipe, such as head, closed it
+        os.dup2(os.open(os.devnull, os.O_WRONLY), sys.stdout.fileno())
+        return 1
+    return code

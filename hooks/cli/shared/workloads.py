@@ -1,0 +1,98 @@
+"""Reads all Deployments and StatefulSets of the cluster."""
+
+from __future__ import annotations
+
+from typing import NamedTuple
+
+from hooks.cli.shared.cluster import Cluster, at, path_name
+from hooks.meta.objects import Raw
+from hooks.meta.outcomes import KubeFailure
+
+GO_LABEL, GO_IMAGE = ("control-plane", "controller-manager"), "arubacloud-resource-operator"
+"""Pod label and image of the Go operator's Deployment (go §3.5)."""
+GO_CHART = "<its chart> --version <as installed> --reuse-values --set controller.replicas=0"
+
+
+class Workload(NamedTuple):
+    """A Deployment or StatefulSet."""
+
+    kind: str
+    raw: Raw
+
+    @property
+    def path(self) -> str:
+        return path_name(self.raw)
+
+    @property
+    def namespace(self) -> str:
+        return str(at(self.raw, "metadata", "namespace") or "")
+
+    @property
+    def name(self) -> str:
+        return str(at(self.raw, "metadata", "name") or "")
+
+    @property
+    def labels(self) -> Raw:
+        """Labels of its pods."""
+        found = at(self.raw, "spec", "template", "metadata", "labels")
+        return found if isinstance(found, dict) else {}
+
+    @property
+    def containers(self) -> list[Raw]:
+        found = at(self.raw, "spec", "template", "spec", "containers")
+        return [item for item in found if isinstance(item, dict)] if isinstance(found, list) else []
+
+    @property
+    def images(self) -> list[str]:
+        return [str(container.get("image", "")) for container in self.containers]
+
+    @property
+    def account(self) -> str:
+        """Service account of its pods."""
+        return str(at(self.raw, "spec", "template", "spec", "serviceAccountName") or "default")
+
+    @property
+    def wanted(self) -> int:
+        """Desired replicas."""
+        replicas = at(self.raw, "spec", "replicas")
+        return replicas if isinstance(replicas, int) else 1
+
+    @property
+    def ready(self) -> int:
+        replicas = at(self.raw, "status", "readyReplicas")
+        return replicas if isinstance(replicas, int) else 0
+
+    @property
+    def scale_command(self) -> str:
+        """The scale command without the number of replicas."""
+        return f"kubectl -n {self.namespace} scale {self.kind.lower()} {self.name} --replicas="
+
+    @property
+    def stop_command(self) -> str:
+        """Stops the Go operator permanently: the next upgrade of its Helm release would revert `kubectl scale`."""
+        release = at(self.raw, "metadata", "annotations", "meta.helm.sh/release-name")
+        if not isinstance(release, str):
+            return f"{self.scale_command}0"
+        command = f"helm -n {self.namespace} upgrade {release} {GO_CHART}"
+        return f"{command} (anything else lasts only until the next upgrade of this release)"
+
+    def __str__(self) -> str:
+        return f"{self.kind} {self.path}"
+
+
+async def workloads(cluster: Cluster) -> list[Workload] | KubeFailure | None:
+    """Returns all of them, or None if the API server does not serve these kinds, as in local mode."""
+    found: list[Workload] = []
+    for kind in ("Deployment", "StatefulSet"):
+        items = await cluster.items(f"/apis/apps/v1/{kind.lower()}s")
+        if not isinstance(items, list):
+            return items
+        found += [Workload(kind, item) for item in items]
+    return found
+
+
+def go_operators(found: list[Workload]) -> list[Workload]:
+    """Returns the Deployments of the Go operator, including those scaled to 0."""
+    label, value = GO_LABEL
+    labelled = [w for w in found if value in (w.labels.get(label), at(w.raw, "metadata", "labels", label))]
+    return [w for w in labelled if any(GO_IMAGE in image for image in w.images)]

@@ -1,0 +1,115 @@
+"""Finds out which objects a Component asks for: its source, rendered and validated."""
+
+from __future__ import annotations
+
+import asyncio
+from collections.abc import Mapping
+from datetime import datetime
+from typing import NamedTuple
+
+from hooks.component.clusters.target import Target
+from hooks.component.controllers.lookups import Answers
+from hooks.component.controllers.ports import Ports
+from hooks.component.engine.read.component import Component
+from hooks.component.engine.read.dependent import Dependent
+from hooks.component.engine.read.faults import Faults
+from hooks.component.engine.read.sap_status import inherit
+from hooks.component.engine.read.validation import check_against, read_defaults, read_dependents
+from hooks.component.engine.report.outcome import Attempt
+from hooks.component.engine.report.status import attempted
+from hooks.component.model.spec import ComponentSpec, PostBuild
+from hooks.component.model.status import Key
+from hooks.component.render.fault import BadInput
+from hooks.component.render.files import entry_folder, selected
+from hooks.component.render.job import Job
+from hooks.component.sources.secrets import Secrets
+from hooks.component.sources.source import Source
+from hooks.meta.deadline import Deadline
+from hooks.meta.objects import Raw
+from hooks.meta.outcomes import KubeFailure
+from hooks.meta.times import parse_time
+
+Wanted = dict[Key, Dependent]
+
+
+class Inputs(NamedTuple):
+    """What a Component refers to."""
+
+    source: Source
+    secrets: Secrets
+    digest: str
+    """Of the Component and of all that."""
+
+
+async def find_wanted(
+    component: Component, inputs: Inputs, target: Target, ports: Ports, deadline: Deadline
+) -> Wanted | Faults | KubeFailure:
+    """Returns the dependents by key."""
+    spec = component.spec
+    assert spec is not None, "the caller has checked the spec"
+    objects = await _render(component, inputs, target, ports, deadline)
+    if not isinstance(objects, list):
+        return objects
+    defaults = read_defaults(spec, component.namespace, inputs.digest, component.annotations)
+    if isinstance(defaults, Faults):
+        return defaults
+    faults = Faults(())
+    for fresh in (False, True):  # a kind that is unknown may have been installed a moment ago
+        resources = await target.objects.resources(deadline, fresh)
+        if isinstance(resources, KubeFailure):
+            return resources
+        dependents = read_dependents(objects, defaults, resources)
+        if not isinstance(dependents, Faults):
+            faulty = check_against(component.status.inventory, dependents, component.namespace)
+            return faulty or inherit(dependents, component.status.inventory, inputs.digest)
+        faults = dependents
+    return faults
+
+
+async def _render(
+    component: Component, inputs: Inputs, target: Target, ports: Ports, deadline: Deadline
+) -> list[Raw] | Faults | KubeFailure:
+    source, secrets, digest = inputs
+    now = ports.clock.now()
+    # Templates see the status with the version that they are rendered for, also in the first pass.
+    status = component.raw["status"] | attempted(component.raw["status"], Attempt(digest, source.status), now)
+    raw = {**component.raw, "status": status}
+    try:
+        job = build_job(raw, source.files, secrets, now)
+        async with asyncio.timeout(deadline.remaining(ports.clock.monotonic())):
+            result = await ports.renderer.render(
+                component.uid, job, Answers(raw, source.files, target, ports, deadline).ask
+            )
+    except BadInput as fault:
+        return Faults((str(fault),))
+    except TimeoutError:
+        return KubeFailure("the render workers are busy with other Components")
+    if isinstance(result, KubeFailure):
+        return result
+    return Faults((f"cannot render the manifests: {result.fault}",)) if result.fault else result.objects
+
+
+def build_job(component: Raw, files: Mapping[str, str | bytes], secrets: Secrets, now: datetime) -> Job:
+    """Returns the job for a Component with a valid spec. Raises BadInput if `spec.path` is wrong."""
+    meta, status, spec = component["metadata"], component["status"], ComponentSpec.model_validate(component["spec"])
+    folder, post_build = entry_folder(files, spec.path or ""), spec.postBuild or PostBuild()
+    created = parse_time(meta.get("creationTimestamp")) or now
+    changes = post_build.model_dump(mode="json", include={"patches", "images"}, exclude_none=True)
+    return Job(
+        folder=folder,
+        files=selected(files, folder),
+        name=spec.name or meta["name"],
+        namespace=spec.namespace or meta["namespace"],
+        revision=status.get("revision") or 1,
+        digest=status["processingDigest"],
+        created=created.timestamp(),
+        revised=(parse_time(status.get("revisedAt")) or created).timestamp(),
+        now=now.timestamp(),
+        values_from=secrets.values,
+        values=spec.values,
+        keys=secrets.keys if spec.decryption else None,
+        variables=secrets.variables | (post_build.substitute or {}),
+        changes={name: entries for name, entries in changes.items() if entries},
+        answers={},
+        service=status.get("releaseService") or "",
+    )

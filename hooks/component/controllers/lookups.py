@@ -1,0 +1,133 @@
+"""Answers the questions of templates: about the source, the Component, and clusters."""
+
+from __future__ import annotations
+
+import hmac
+from base64 import b64decode, b64encode
+from collections.abc import Iterable, Mapping
+from contextlib import nullcontext
+from secrets import token_bytes
+from typing import Any, NamedTuple
+
+from hooks.component.clusters.remotes import distrusted, no_turn
+from hooks.component.clusters.target import Target
+from hooks.component.controllers.ports import Ports
+from hooks.component.engine.read.location import LOCAL
+from hooks.component.model.resources import NAMESPACES
+from hooks.component.names import KEY_SECRET
+from hooks.component.render.fault import BadInput
+from hooks.component.render.files import selected
+from hooks.component.render.job import HOME, Answer, Question
+from hooks.component.sources.secrets import SECRET
+from hooks.kube.config import Unusable
+from hooks.kube.objects import Objects
+from hooks.meta.deadline import Deadline
+from hooks.meta.objects import Raw
+from hooks.meta.outcomes import KubeFailure, Stale
+from hooks.meta.resources import Resource
+
+LISTED = 2000
+"""Largest number of objects in a list for a template."""
+
+
+class Answers(NamedTuple):
+    component: Raw
+    files: Mapping[str, str | bytes]
+    target: Target
+    ports: Ports
+    deadline: Deadline
+
+    async def ask(self, question: Question) -> Answer | KubeFailure:
+        """Returns the answer. A refusal is one too, so that the error names the template that asked."""
+        try:
+            value = await self._find(question)
+        except (BadInput, Unusable) as fault:
+            return None, str(fault)
+        if isinstance(value, KubeFailure):
+            return (None, value.text) if value.permanent else value
+        return value, ""
+
+    async def _find(self, question: Question) -> Any:
+        objects = self.target.objects
+        match question:
+            case ("files", path):
+                return selected(self.files, path)
+            case ("component",):
+                return self.component
+            case ("seed",):
+                return await self._seed()
+            case ("version",):
+                return await objects.version(self.deadline)
+            case ("resources",):
+                served = await objects.resources(self.deadline, fresh=True)  # so that all replicas render the same
+                return served if isinstance(served, KubeFailure) else api_resources(served.all_versions())
+        return await self._in_cluster(*question)
+
+    async def _in_cluster(self, *question: str) -> Any:
+        *what, kubeconfig = question
+        if kubeconfig in ("", HOME):
+            return await self._look_up(self.target.local if kubeconfig else self.target.objects, *what)
+        clusters, namespace = self.ports.clusters, self.component["metadata"]["namespace"]
+        remote = await clusters.remote(kubeconfig, namespace)
+        has_turn = self.target.location.server != LOCAL
+        async with nullcontext(True) if has_turn else clusters.remotes.turn(remote.server, namespace) as free:
+            if not free:
+                return no_turn(remote.server)
+            away = await remote.cluster_id()
+            found = away if isinstance(away, KubeFailure) else await distrusted(self._look_up(remote.objects(), *what))
+        # The status must show that the other cluster is away: its user can do something about that.
+        return found._replace(permanent=True) if isinstance(found, KubeFailure) else found
+
+    async def _look_up(
+        self, objects: Objects, subject: str, api_version: str, kind: str, namespace: str, which: str
+    ) -> Raw | list[Raw] | KubeFailure | None:
+        """Reads an `object` by name, or a `list` by label selector."""
+        resource = await self._resource(objects, api_version, kind)
+        if isinstance(resource, KubeFailure):
+            return resource
+        namespace = namespace if resource.namespaced else ""
+        if subject == "object":
+            nowhere = resource.namespaced and not namespace
+            return None if nowhere else await objects.get(resource, namespace, which, self.deadline)
+        found = await objects.list(resource, self.deadline, selector=which, namespace=namespace, most=LISTED + 1)
+        if isinstance(found, list) and len(found) > LISTED:
+            raise BadInput(f"there are more than {LISTED} objects of the kind {kind}: name a Namespace or a selector")
+        return found
+
+    async def _resource(self, objects: Objects, api_version: str, kind: str) -> Resource | KubeFailure:
+        group, _, version = api_version.rpartition("/")
+        for fresh in (False, True):
+            served = await objects.resources(self.deadline, fresh)
+            if found := served if isinstance(served, KubeFailure) else served.find(group, kind, version):
+                return found
+        raise BadInput(f"the cluster does not serve the kind {kind} in {api_version}")
+
+    async def _seed(self) -> bytes | KubeFailure:
+        """Returns the Component's secret for random functions. The first replica that needs the key creates it."""
+        objects, namespace = self.ports.objects, self.ports.namespace
+        found: Raw | Stale | KubeFailure | None = await objects.get(SECRET, namespace, KEY_SECRET, self.deadline)
+        if found is None:
+            # Hooks outside the cluster have no Namespace yet. If this fails, the next request says why.
+            await objects.create(NAMESPACES, _manifest(NAMESPACES, name=namespace), self.deadline)
+            content = {"immutable": True, "data": {"key": b64encode(token_bytes(32)).decode()}}
+            secret = _manifest(SECRET, name=KEY_SECRET, namespace=namespace) | content
+            found = await objects.create(SECRET, secret, self.deadline)
+        if not isinstance(found, dict):
+            return KubeFailure(found.text) if isinstance(found, Stale) else found
+        key = b64decode((found.get("data") or {}).get("key", ""))
+        if len(key) < 32:
+            raise BadInput(f"the Secret {namespace}/{KEY_SECRET} needs 32 random bytes in its key `key`: restore it")
+        return hmac.digest(key, self.component["metadata"]["uid"].encode(), "sha256")
+
+
+def api_resources(served: Iterable[Resource]) -> list[Raw]:
+    """Returns the kinds by API version, with the field names of Go's APIResourceList."""
+    groups: dict[str, list[Raw]] = {}
+    for one in sorted(served, key=lambda one: (one.api_version, one.plural)):
+        entry = {"Name": one.plural, "Kind": one.kind, "Namespaced": one.namespaced, "Verbs": sorted(one.verbs)}
+        groups.setdefault(one.api_version, []).append(entry)
+    return [{"GroupVersion": version, "APIResources": kinds} for version, kinds in groups.items()]
+
+
+def _manifest(resource: Resource, **metadata: str) -> Raw:
+    return {"apiVersion": resource.api_version, "kind": resource.kind, "metadata": metadata}

@@ -1,0 +1,38 @@
+"""What a pass uses: the Kubernetes API and the renderer of manifests."""
+
+from __future__ import annotations
+
+from collections.abc import Callable
+from typing import NamedTuple
+
+from hooks.component.clusters.target import Clusters
+from hooks.component.controllers.dependencies import Dependencies
+from hooks.component.engine.observe.readiness import Assess, assess
+from hooks.component.model.options import Options
+from hooks.component.monitoring.recorder import Teller
+from hooks.component.render.renderer import Renderer
+from hooks.component.sources.resolve import Sources
+from hooks.kube import Kube
+from hooks.kube.objects import Objects
+
+
+class Ports(NamedTuple):
+    objects: Objects
+    """Has the operator's own rights. For dependents and templates, `clusters` gives those of the Component."""
+    kube: Kube
+    """Records the Events of Blueprints, and knows the ID of the cluster."""
+    renderer: Renderer
+    sources: Sources
+    namespace: str
+    """The Namespace of the hooks."""
+    clusters: Clusters
+    dependencies: Dependencies
+    options: Callable[[], Options]
+    teller: Teller
+    readiness: Assess = assess
+    """The command `plan` takes all objects for ready."""
+
+    @property
+    def clock(self) -> Kube:
+        """The API server's time, so that replicas agree."""
+        return self.kube

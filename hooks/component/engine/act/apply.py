@@ -1,0 +1,221 @@
+"""Carries out the steps of a plan, each with the version of the object that the plan has seen."""
+
+from __future__ import annotations
+
+from collections.abc import Sequence
+from dataclasses import dataclass, field
+from itertools import groupby
+from typing import NamedTuple, Protocol
+
+from hooks.component.engine.decide.managed_fields import reclaimed
+from hooks.component.engine.decide.steps import Action, Step
+from hooks.component.engine.observe.live import find_instance
+from hooks.component.engine.observe.ownership import OwnerId
+from hooks.component.engine.observe.requests import side_by_side
+from hooks.component.engine.read.dependent import Dependent
+from hooks.component.model.names import DIGEST, NAME, OWNER_ID, UPDATE_POLICY
+from hooks.component.model.policies import UpdatePolicy
+from hooks.component.model.resources import NAMESPACES
+from hooks.component.model.status import Item, Key
+from hooks.kube.objects import ABSENT, Objects, Written
+from hooks.meta.deadline import Deadline
+from hooks.meta.objects import Raw
+from hooks.meta.outcomes import KubeFailure, Stale
+from hooks.meta.resources import Resource, Resources
+from hooks.runtime.ports import Clock
+
+
+@dataclass
+class Applied:
+    """What came of the steps."""
+
+    items: dict[Key, Item] = field(default_factory=dict)
+    """The records of the objects that were written."""
+    live: dict[Key, Raw | None] = field(default_factory=dict)
+    """The objects as the API server answered; None for those that do not exist any more."""
+    waits: list[str] = field(default_factory=list)
+    """What must happen before a step can be made."""
+    faults: list[str] = field(default_factory=list)
+    """What the API server refused."""
+
+
+class Blocked(NamedTuple):
+    """The step was not made; `text` says what must happen first."""
+
+    text: str
+
+
+class Changed(NamedTuple):
+    """The step was not made, because the object is not the one that the plan has seen. The next plan judges it."""
+
+    live: Raw | None
+
+
+Result = Raw | None | Blocked | Changed | KubeFailure
+OUT_OF_TIME = Blocked("the pass had no time left for all objects; the next one continues at once")
+FIXED = ("immutable", "updates to", "may not change", "may not be changed", "cannot change")
+"""In the API server's refusal to change a field of an existing object."""
+RESERVE = 3.0
+"""Seconds of a pass in which nothing is written any more, so that the status is stored in time."""
+
+
+class Witness(Protocol):
+    """Learns what a pass does to dependents."""
+
+    def read(self, count: int) -> None: ...
+
+    def wrote(self, step: Step, result: Raw | KubeFailure | None) -> None: ...
+
+
+class Writer:
+    """Writes the dependents of one Component during one pass."""
+
+    def __init__(
+        self,
+        objects: Objects,
+        resources: Resources,
+        owner: OwnerId,
+        create_namespaces: bool,
+        clock: Clock,
+        deadline: Deadline,
+    ) -> None:
+        self._objects = objects
+        self._clock = clock
+        self._resources = resources
+        self._owner = owner
+        self._create_namespaces = create_namespaces
+        self._deadline = deadline
+
+    async def apply(self, steps: Sequence[Step], witness: Witness | None = None) -> Applied:
+        """Makes the steps, those with the same priority at the same time. Stops if one cannot be made."""
+        applied = Applied()
+        for _, group in groupby(steps, key=lambda step: step.priority):
+            some = list(group)
+            results = await side_by_side(map(self._make, some))
+            for step, result in zip(some, results, strict=True):
+                _note(applied, step, result)
+                if witness and not isinstance(result, Blocked | Changed):
+                    witness.wrote(step, result)
+            if applied.faults or applied.waits:
+                break
+        return applied
+
+    async def _make(self, step: Step) -> Result:
+        if self._deadline.remaining(self._clock.monotonic()) < RESERVE:
+            return OUT_OF_TIME
+        key = step.item.key
+        resource = self._resources.find(key.group, key.kind, step.item.version) or await self._served(step.item)
+        if not isinstance(resource, Resource):
+            return resource
+        result = await self._write(step, resource)
+        if not isinstance(result, Stale):
+            return result
+        found = await self._objects.get(resource, key.namespace, key.name, self._deadline)
+        return found if isinstance(found, KubeFailure) else Changed(found)
+
+    async def _served(self, item: Item) -> Resource | Blocked | KubeFailure:
+        """Asks the API server again for a kind that it did not serve a moment ago."""
+        resources = await self._objects.resources(self._deadline, fresh=True)
+        if isinstance(resources, KubeFailure):
+            return resources
+        self._resources = resources
+        found = resources.find(item.group, item.kind, item.version)
+        return found or Blocked(f"{item.key}: the API server does not serve {item.kind} in {item.api_version} yet")
+
+    async def _write(self, step: Step, resource: Resource) -> Result | Stale:
+        if step.action is Action.CREATE:
+            assert step.dependent is not None
+            return await self._create(step.dependent, resource)
+        assert step.live is not None
+        if step.action is Action.UPDATE:
+            assert step.dependent is not None
+            return await self._update(step.dependent, step.live, resource)
+        return await self._remove(step, step.live, resource)
+
+    async def _create(self, dependent: Dependent, resource: Resource) -> Written:
+        result, namespace = await self._create_once(dependent, resource), dependent.key.namespace
+        if not isinstance(result, KubeFailure) or not namespace:
+            return result
+        if await self._objects.get(NAMESPACES, "", namespace, self._deadline) is not None:
+            return result
+        if not self._create_namespaces:
+            text = f"Namespace {namespace} does not exist: create it, or set spec.missingNamespacesPolicy to Create"
+            return KubeFailure(text)
+        body = {"apiVersion": "v1", "kind": "Namespace", "metadata": {"name": namespace}}  # without owner, so it stays
+        made = await self._objects.create(NAMESPACES, body, self._deadline)
+        return made if isinstance(made, KubeFailure) else await self._create_once(dependent, resource)
+
+    async def _create_once(self, dependent: Dependent, resource: Resource) -> Written:
+        body = self._marked(dependent)
+        if dependent.update in (UpdatePolicy.REPLACE, UpdatePolicy.RECREATE):
+            return await self._objects.create(resource, body, self._deadline)
+        return await self._objects.apply(resource, _versioned(body, ABSENT), self._deadline)
+
+    async def _update(self, dependent: Dependent, live: Raw, resource: Resource) -> Written:
+        body, version = self._marked(dependent), live["metadata"]["resourceVersion"]
+        if dependent.update is UpdatePolicy.REPLACE:
+            finalizers = {*(live["metadata"].get("finalizers") or ()), *(body["metadata"].get("finalizers") or ())}
+            body = {**body, "metadata": {**body["metadata"], "finalizers": sorted(finalizers)}}
+            return await self._objects.replace(resource, _versioned(body, version), self._deadline)
+        entries = reclaimed(live["metadata"].get("managedFields") or (), dependent.update)
+        if entries is not None:
+            change = [
+                {"op": "replace", "path": "/metadata/managedFields", "value": entries},
+                {"op": "replace", "path": "/metadata/resourceVersion", "value": version},
+            ]
+            changed = await self._objects.patch(resource, live, change, self._deadline)
+            if not isinstance(changed, dict):
+                return changed
+            version = changed["metadata"]["resourceVersion"]
+        return await self._objects.apply(resource, _versioned(body, version), self._deadline)
+
+    async def _remove(self, step: Step, live: Raw, resource: Resource) -> Result | Stale:
+        """Deletes the object or removes the operator's finalizer. With a definition, all objects of its kinds go.
+
+        So it stays while there are any.
+        """
+        key, kept = step.item.key, not live["metadata"].get("deletionTimestamp") and step.action is Action.RELEASE
+        if step.item.managedTypes and not kept:
+            left = await find_instance(step.item.managedTypes, self._resources, self._objects, self._deadline)
+            if isinstance(left, KubeFailure):
+                return left
+            if left is not None:
+                return Blocked(f"{key} is kept while {left} exists, which would be deleted with it: delete that object")
+        if step.action is Action.DELETE:
+            return await self._objects.delete(resource, live, self._deadline)
+        meta = live["metadata"]
+        others = [name for name in meta["finalizers"] if name != NAME]
+        change = {"metadata": {"finalizers": others or None, "resourceVersion": meta["resourceVersion"]}}
+        return await self._objects.patch(resource, live, change, self._deadline)
+
+    def _marked(self, dependent: Dependent) -> Raw:
+        """Returns the manifest with the marks of its owner. A definition gets a finalizer too."""
+        meta = dependent.body["metadata"]
+        marks = {OWNER_ID: self._owner.text, DIGEST: dependent.digest}
+        marked = {
+            **meta,
+            "labels": {**(meta.get("labels") or {}), OWNER_ID: self._owner.label},
+            "annotations": {**(meta.get("annotations") or {}), **marks},
+        }
+        if dependent.managed_types:
+            marked["finalizers"] = [*(meta.get("finalizers") or ()), NAME]
+        return {**dependent.body, "metadata": marked}
+
+
+def _versioned(body: Raw, version: str) -> Raw:
+    return {**body, "metadata": {**body["metadata"], "resourceVersion": version}}
+
+
+def _note(applied: Applied, step: Step, result: Result) -> None:
+    key = step.item.key
+    if isinstance(result, Blocked):
+        applied.waits.append(result.text)
+    elif isinstance(result, KubeFailure):
+        fixed = step.action is Action.UPDATE and any(words in result.text for words in FIXED)
+        advice = f". To delete and create the object instead, set its annotation {UPDATE_POLICY} to recreate"
+        applied.faults.append(f"cannot {step.action.value} {key}: {result.text.rstrip('.')}{advice if fixed else ''}")
+    elif isinstance(result, Changed):
+        applied.live[key] = result.live
+    else:
+        applied.live[key] = result
+        applied.items[key] = step.item

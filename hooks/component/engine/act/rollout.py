@@ -1,0 +1,133 @@
+"""Brings the dependents of a Component as far as possible in one pass."""
+
+from __future__ import annotations
+
+from collections import Counter
+from collections.abc import Mapping, Sequence
+
+from hooks.component.engine.act.apply import Applied, Witness, Writer
+from hooks.component.engine.decide.steps import Plan, View
+from hooks.component.engine.decide.waves import plan
+from hooks.component.engine.observe.live import find_instance, observe
+from hooks.component.engine.observe.ownership import OwnerId, is_ours, owner_id
+from hooks.component.engine.observe.readiness import Assess, assess
+from hooks.component.engine.read.component import Component
+from hooks.component.engine.read.dependent import Dependent
+from hooks.component.model.names import GROUP, OWNER_ID
+from hooks.component.model.policies import MissingNamespacesPolicy
+from hooks.component.model.status import Item, Key
+from hooks.kube import Kube
+from hooks.kube.objects import Objects
+from hooks.meta.deadline import Deadline
+from hooks.meta.objects import Raw
+from hooks.meta.outcomes import KubeFailure
+from hooks.meta.resources import Resources
+
+WRITES = 5
+"""How often one pass writes the same object."""
+UNDONE = "is changed after each write: exclude it from the webhook or controller that does this"
+
+
+async def advance(
+    component: Component,
+    dependents: Mapping[Key, Dependent],
+    objects: Objects,
+    kube: Kube,
+    deadline: Deadline,
+    witness: Witness | None = None,
+    readiness: Assess = assess,
+) -> Plan | KubeFailure:
+    """Plans and writes in turn, until all is done or something must be waited for. Returns the last plan.
+
+    So waves whose objects are ready at once need no further hook call. `dependents` is empty in a deletion.
+    """
+    cluster = await _cluster(component, objects, kube, deadline)
+    if isinstance(cluster, KubeFailure):
+        return cluster
+    owner, resources = cluster
+    now = kube.now()  # before the objects are read: one that is missing may exist when they have been read
+    found = await observe(component.status.inventory, dependents, owner, resources, objects, deadline)
+    if isinstance(found, KubeFailure):
+        return found
+    if witness:
+        witness.read(len(found))
+    live: dict[Key, Raw] = found
+    inventory: Sequence[Item] = component.status.inventory
+    create_namespaces = component.spec is not None and (
+        component.spec.missingNamespacesPolicy is not MissingNamespacesPolicy.DO_NOT_CREATE
+    )
+    writer = Writer(objects, resources, owner, create_namespaces, kube, deadline)
+    written: Counter[Key] = Counter()
+    while True:
+        view = View(dependents, live, owner, component.deleting, component.additional_types, now, readiness)
+        planned = plan(inventory, view)
+        if not planned.steps:
+            return planned
+        applied = await writer.apply(planned.steps, witness)
+        inventory = [applied.items.get(item.key, item) for item in planned.inventory]
+        live = _updated(live, applied)
+        written.update(step.item.key for step in planned.steps)
+        faults = (*applied.faults, *(f"{key} {UNDONE}" for key, count in written.items() if count > WRITES))
+        if faults or applied.waits:
+            return Plan(tuple(inventory), waits=(*planned.waits, *applied.waits), faults=faults)
+
+
+async def find_foreign(
+    component: Component, objects: Objects, kube: Kube, deadline: Deadline
+) -> str | KubeFailure | None:
+    """Finds an object of somebody else whose kind would go with the Component."""
+    cluster = await _cluster(component, objects, kube, deadline)
+    if isinstance(cluster, KubeFailure):
+        return cluster
+    owner, resources = cluster
+    inventory = component.status.inventory
+    definitions = [item for item in inventory if item.managedTypes and not item.deletePolicy.keeps(deleting=True)]
+    live = await observe(definitions, {}, owner, resources, objects, deadline)
+    if isinstance(live, KubeFailure):
+        return live
+    deleted = [item for item in definitions if item.key in live and is_ours(live[item.key], owner)]
+    for item in deleted:
+        unknown = any(one.group in resources.unavailable for one in item.managedTypes)
+        if unknown and not live[item.key]["metadata"].get("deletionTimestamp"):
+            return f"the server behind {item.key} does not say which objects it has: repair it, or delete {item.key}"
+    types = [one for item in deleted for one in item.managedTypes]
+    others = Resources(one for one in resources if one.group != GROUP)  # a wildcard does not mean the Component itself
+    for some, served, text in (
+        (types, resources, "its kind would go with this Component: delete that object"),
+        (component.additional_types, others, "spec.additionalManagedTypes selects it: delete it or change the spec"),
+    ):
+        found = await find_instance(some, served, objects, deadline, f"{OWNER_ID}!={owner.label}")
+        if found is not None:
+            return found if isinstance(found, KubeFailure) else f"{found} belongs to somebody else, and {text}"
+    return None
+
+
+async def _cluster(
+    component: Component, objects: Objects, kube: Kube, deadline: Deadline
+) -> tuple[OwnerId, Resources] | KubeFailure:
+    """Returns the Component's owner ID, which contains that of the cluster, and the served kinds."""
+    cluster = await kube.cluster_id(deadline)
+    if isinstance(cluster, KubeFailure):
+        return cluster
+    resources = await _served(component, objects, deadline)
+    if isinstance(resources, KubeFailure):
+        return resources
+    return owner_id(cluster, component.namespace, component.name), resources
+
+
+async def _served(component: Component, objects: Objects, deadline: Deadline) -> Resources | KubeFailure:
+    """Returns the served kinds. Only a fresh list proves that there are no objects of a kind.
+
+    Kinds come and go with the definitions of a Component, so then the list must always be fresh.
+    """
+    inventory = component.status.inventory
+    defines = bool(component.additional_types) or any(item.managedTypes for item in inventory)
+    resources = await objects.resources(deadline, fresh=defines)
+    if defines or isinstance(resources, KubeFailure) or all(resources.find(*item.key[:2]) for item in inventory):
+        return resources
+    return await objects.resources(deadline, fresh=True)
+
+
+def _updated(live: Mapping[Key, Raw], applied: Applied) -> dict[Key, Raw]:
+    merged = {**live, **applied.live}
+    return {key: obj for key, obj in merged.items() if obj is not None}

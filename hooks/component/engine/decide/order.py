@@ -1,0 +1,78 @@
+"""In which order the objects of a wave are applied and deleted."""
+
+from __future__ import annotations
+
+from collections.abc import Sequence
+from enum import IntEnum
+from typing import NamedTuple
+
+from hooks.component.engine.read.dependent import Dependent
+from hooks.component.model.kinds import API_SERVICE, CRD, NAMESPACE, manages
+from hooks.component.model.status import Item, ManagedType
+
+_VALIDATING = ("admissionregistration.k8s.io", "ValidatingWebhookConfiguration")
+_MUTATING = ("admissionregistration.k8s.io", "MutatingWebhookConfiguration")
+_CLASSES = (
+    ("networking.k8s.io", "IngressClass"),
+    ("node.k8s.io", "RuntimeClass"),
+    ("scheduling.k8s.io", "PriorityClass"),
+    ("storage.k8s.io", "StorageClass"),
+)
+_RBAC = "rbac.authorization.k8s.io"
+
+_APPLY = {
+    NAMESPACE: -4,
+    **dict.fromkeys((_VALIDATING, _MUTATING), -3),
+    **dict.fromkeys((CRD, *_CLASSES, (_RBAC, "ClusterRole"), (_RBAC, "Role")), -2),
+    **dict.fromkeys((("", "ConfigMap"), ("", "Secret"), (_RBAC, "ClusterRoleBinding"), (_RBAC, "RoleBinding")), -1),
+}
+_DELETE = {
+    **dict.fromkeys((CRD, API_SERVICE), -1),
+    **dict.fromkeys((_VALIDATING, _MUTATING), 1),
+    **dict.fromkeys((("", "Service"), ("", "ConfigMap"), ("", "Secret")), 2),
+    NAMESPACE: 3,
+    **dict.fromkeys(_CLASSES, 4),
+}
+
+
+class Stage(IntEnum):
+    """The parts of a wave. A stage starts when all objects of the earlier ones are ready."""
+
+    REGULAR = 0
+    LATE = 1
+    """APIServices: their servers are regular objects."""
+    INSTANCE = 2
+    """Objects whose kind is defined by another object of the Component."""
+
+
+class ApplyKey(NamedTuple):
+    """Sorts objects for applying."""
+
+    order: int
+    stage: Stage
+    priority: int
+
+
+class DeleteKey(NamedTuple):
+    """Sorts objects for deletion."""
+
+    order: int
+    regular: bool
+    """False for instances of managed types, which go first in their wave."""
+    priority: int
+
+
+def apply_key(dependent: Dependent, managed_types: Sequence[ManagedType]) -> ApplyKey:
+    """Returns the place of the object; objects with equal keys keep the order of the manifests."""
+    group, kind, _, _ = dependent.key
+    if manages(managed_types, group, dependent.version, kind):
+        stage = Stage.INSTANCE
+    else:
+        stage = Stage.LATE if (group, kind) == API_SERVICE else Stage.REGULAR
+    return ApplyKey(dependent.apply_order, stage, _APPLY.get((group, kind), 0))
+
+
+def delete_key(item: Item, managed_types: Sequence[ManagedType]) -> DeleteKey:
+    """Returns the place of the object; objects with equal keys keep their order."""
+    instance = manages(managed_types, item.group, item.version, item.kind)
+    return DeleteKey(item.deleteOrder, not instance, _DELETE.get((item.group, item.kind), 0))

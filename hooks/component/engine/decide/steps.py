@@ -1,0 +1,66 @@
+"""What a plan is made from, and what it consists of."""
+
+from __future__ import annotations
+
+from collections.abc import Mapping
+from datetime import datetime
+from enum import Enum
+from typing import NamedTuple
+
+from hooks.component.engine.observe.ownership import OwnerId
+from hooks.component.engine.observe.readiness import Assess, assess
+from hooks.component.engine.read.dependent import Dependent
+from hooks.component.model.status import Item, Key, ManagedType
+from hooks.meta.objects import Raw
+
+
+class Action(Enum):
+    CREATE = "create"
+    UPDATE = "update"
+    DELETE = "delete"
+    RELEASE = "remove the finalizer of"
+
+
+class Step(NamedTuple):
+    """One write. `item` is the record of the object after the write."""
+
+    action: Action
+    item: Item
+    priority: int = 0
+    """Steps with the same priority can be made at the same time."""
+    dependent: Dependent | None = None
+    live: Raw | None = None
+
+
+class View(NamedTuple):
+    """What exists and what is wanted."""
+
+    dependents: Mapping[Key, Dependent]
+    """The objects that the manifests ask for; none while the Component is being deleted."""
+    live: Mapping[Key, Raw]
+    """The objects that exist."""
+    owner: OwnerId
+    deleting: bool
+    additional_types: tuple[ManagedType, ...]
+    now: datetime
+    readiness: Assess = assess
+
+
+class Plan(NamedTuple):
+    """The next inventory, and either steps, or what prevents them. Without any of them, all is done."""
+
+    inventory: tuple[Item, ...]
+    steps: tuple[Step, ...] = ()
+    """Writes that can be made now, in this order."""
+    waits: tuple[str, ...] = ()
+    """What must happen before the next step."""
+    faults: tuple[str, ...] = ()
+    """What a person must change before anything is written."""
+    store: bool = False
+    """The inventory must be stored before the next step."""
+    settled_at: datetime | None = None
+    """When the record of an object that is gone can be removed."""
+
+    @property
+    def done(self) -> bool:
+        return not (self.steps or self.waits or self.faults or self.store or self.settled_at)

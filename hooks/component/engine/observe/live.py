@@ -1,0 +1,152 @@
+"""Reads which dependents exist, with few requests: one list per kind and Namespace, by the owner label."""
+
+from __future__ import annotations
+
+from collections.abc import Iterable, Mapping, Sequence
+from typing import NamedTuple
+
+from hooks.component.engine.observe.ownership import OwnerId
+from hooks.component.engine.observe.requests import all_of
+from hooks.component.engine.read.dependent import Dependent
+from hooks.component.model.kinds import manages
+from hooks.component.model.names import OWNER_ID
+from hooks.component.model.status import Item, Key, ManagedType, Phase
+from hooks.kube.objects import Objects
+from hooks.meta.deadline import Deadline
+from hooks.meta.objects import Raw
+from hooks.meta.outcomes import KubeFailure
+from hooks.meta.resources import Resource, Resources
+
+MANY = 100
+"""So many objects in one Namespace are read with one list."""
+FEW = 3
+"""So many Namespaces are listed one by one."""
+_RBAC = "rbac.authorization.k8s.io"
+_METADATA_ONLY = frozenset(
+    {
+        *(("", kind) for kind in ("ConfigMap", "Secret", "ServiceAccount")),
+        *((_RBAC, kind) for kind in ("Role", "RoleBinding", "ClusterRole", "ClusterRoleBinding")),
+        ("networking.k8s.io", "NetworkPolicy"),
+        ("scheduling.k8s.io", "PriorityClass"),
+    }
+)
+"""Kinds without a status. Their content can be large, and only `drift: correct` needs it."""
+
+
+async def observe(
+    inventory: Sequence[Item],
+    dependents: Mapping[Key, Dependent],
+    owner: OwnerId,
+    resources: Resources,
+    objects: Objects,
+    deadline: Deadline,
+) -> dict[Key, Raw] | KubeFailure:
+    """Returns the live objects of the inventory, and those that new dependents would replace."""
+    versions = {(item.group, item.kind): item.version for item in inventory}
+    versions |= {(key.group, key.kind): one.version for key, one in dependents.items()}
+    served: dict[tuple[str, str], Resource] = {}
+    for (group, kind), version in versions.items():
+        resource = resources.find(group, kind, version) or resources.find(group, kind)
+        if resource is not None:
+            served[group, kind] = resource
+    recorded: dict[tuple[str, str], list[Key]] = {}
+    for item in inventory:
+        recorded.setdefault((item.group, item.kind), []).append(item.key)
+    compared = {key[:2] for key, one in dependents.items() if one.corrects_drift}
+    reader = _Reader(objects, owner, _METADATA_ONLY - compared, deadline)
+    lists = await all_of(reader.owned(served[kind], keys) for kind, keys in recorded.items() if kind in served)
+    if isinstance(lists, KubeFailure):
+        return lists
+    live = {Key.of(found): found for each in lists for found in each}
+    missing = [key for key in _read_singly(inventory, dependents) if key not in live and (key[:2]) in served]
+    singles = await reader.by_name(missing, served)
+    if isinstance(singles, KubeFailure):
+        return singles
+    live |= singles
+    ended = [one for item in inventory if _ended(item, live.get(item.key)) for one in item.managedTypes]
+    for (group, kind), version in versions.items():
+        if group in resources.unavailable and (group, kind) not in served and not manages(ended, group, version, kind):
+            return KubeFailure(f"the API server cannot say now whether it serves {kind} in {group}")
+    return live
+
+
+def _ended(item: Item, live: Raw | None) -> bool:
+    """Says whether the object was deleted. The server of an APIService can be gone by then, with all its objects."""
+    return item.since is not None and (live is None or bool(live["metadata"].get("deletionTimestamp")))
+
+
+def _read_singly(inventory: Sequence[Item], dependents: Mapping[Key, Dependent]) -> Iterable[Key]:
+    """Yields the objects whose absence from the lists proves nothing: new ones, and those that lost their label.
+
+    An unneeded object without our label always stays, but a definition can still have our finalizer. An
+    object that the operator has not written yet is not read again: its creation fails if it exists.
+    """
+    yield from (item.key for item in inventory if item.managedTypes and item.key not in dependents)
+    recorded = {item.key: item for item in inventory if item.since is None}
+    for key in dependents:
+        if key not in recorded or recorded[key].phase not in (Phase.SCHEDULED_FOR_APPLICATION, Phase.COMPLETED):
+            yield key
+
+
+class _Reader(NamedTuple):
+    """Lists save requests. A ServiceAccount may lack the right to list, and then its objects are read one by one."""
+
+    objects: Objects
+    owner: OwnerId
+    metadata_only: frozenset[tuple[str, str]]
+    deadline: Deadline
+
+    async def owned(self, resource: Resource, keys: Sequence[Key]) -> list[Raw] | KubeFailure:
+        """Returns at least those of these objects that have the owner label."""
+        namespaces = sorted({key.namespace for key in keys})
+        found: list[Raw] = []
+        for namespace in namespaces if resource.namespaced and len(namespaces) <= FEW else [""]:
+            inside = [key for key in keys if namespace in ("", key.namespace)]
+            some = await self._list(resource, namespace, inside, f"{OWNER_ID}={self.owner.label}")
+            if isinstance(some, KubeFailure):
+                return some
+            found += some
+        return found
+
+    async def by_name(
+        self, keys: Sequence[Key], served: Mapping[tuple[str, str], Resource]
+    ) -> dict[Key, Raw] | KubeFailure:
+        """Reads these objects. Where there are many in one Namespace, it reads the whole Namespace instead."""
+        places: dict[tuple[Resource, str], list[Key]] = {}
+        for key in keys:
+            places.setdefault((served[key[:2]], key.namespace), []).append(key)
+        lists = await all_of(
+            self._list(resource, namespace, inside) if len(inside) > MANY else self._get(resource, inside)
+            for (resource, namespace), inside in places.items()
+        )
+        if isinstance(lists, KubeFailure):
+            return lists
+        nearby = {Key.of(found): found for each in lists for found in each}
+        return {key: nearby[key] for key in keys if key in nearby}
+
+    async def _list(
+        self, resource: Resource, namespace: str, keys: Sequence[Key], selector: str = ""
+    ) -> list[Raw] | KubeFailure:
+        small = (resource.group, resource.kind) in self.metadata_only
+        found = await self.objects.list(
+            resource, self.deadline, selector=selector, namespace=namespace, metadata_only=small
+        )
+        return await self._get(resource, keys) if isinstance(found, KubeFailure) and found.permanent else found
+
+    async def _get(self, resource: Resource, keys: Sequence[Key]) -> list[Raw] | KubeFailure:
+        found = await all_of(self.objects.get(resource, key.namespace, key.name, self.deadline) for key in keys)
+        return found if isinstance(found, KubeFailure) else [one for one in found if one is not None]
+
+
+async def find_instance(
+    types: Sequence[ManagedType], resources: Resources, objects: Objects, deadline: Deadline, selector: str = ""
+) -> Key | KubeFailure | None:
+    """Returns an object of one of these types that matches the label selector, or None if there is none."""
+    for resource in resources:
+        if "list" in resource.verbs and manages(types, resource.group, resource.version, resource.kind):
+            found = await objects.list(resource, deadline, selector=selector, metadata_only=True, most=1)
+            if isinstance(found, KubeFailure):
+                return found
+            if found:
+                return Key.of(found[0])
+    return None

@@ -1,0 +1,1 @@
+"""Step 1 of a pass, reading: the Component, and its rendered manifests as validated dependents. No I/O."""

@@ -1,0 +1,61 @@
+"""Reads the operator's annotations on a manifest."""
+
+from __future__ import annotations
+
+import re
+from collections.abc import Callable, Mapping
+from datetime import timedelta
+from functools import partial
+from typing import TypeVar
+
+from hooks.component.engine.read.faults import shown
+from hooks.component.model.policies import P, read_policy
+from hooks.meta.times import parse_duration
+
+FIRST, LAST = -32768, 32767
+"""Range of waves."""
+
+_INTEGER = re.compile(r"[-+]?[0-9]{1,9}")
+T = TypeVar("T")
+
+
+class Annotations:
+    """The annotations of one manifest. An empty one counts as absent; `faults` says which ones are wrong."""
+
+    def __init__(self, values: Mapping[str, str]) -> None:
+        self._values = values
+        self.faults: list[str] = []
+
+    def policy(self, name: str, default: P) -> P:
+        return self._read(name, partial(read_policy, type(default)), default)
+
+    def order(self, name: str) -> int | None:
+        return self._read(name, _order, None)
+
+    def interval(self, name: str, default: timedelta) -> timedelta:
+        return self._read(name, read_interval, default)
+
+    def _read(self, name: str, parse: Callable[[str], T | None], default: T) -> T:
+        text = self._values.get(name, "").strip()
+        if not text:
+            return default
+        try:
+            value = parse(text)
+        except ValueError as error:
+            self.faults.append(f"the annotation {name} is {shown(text)}: {error}")
+            return default
+        return default if value is None else value
+
+
+def _order(text: str) -> int:
+    if _INTEGER.fullmatch(text) and FIRST <= int(text) <= LAST:
+        return int(text)
+    raise ValueError(f"expected an integer from {FIRST} to {LAST}")
+
+
+def read_interval(text: str) -> timedelta | None:
+    """Returns None for 0, which means the default. Raises ValueError for a text that is no duration."""
+    try:
+        return parse_duration(text) or None
+    except ValueError:
+        raise ValueError("expected a duration such as 90s, 10m or 1h30m, at most 8760h") from None

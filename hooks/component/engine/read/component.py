@@ -1,0 +1,116 @@
+"""The Component that a pass is about, as the API server has it now."""
+
+from __future__ import annotations
+
+from datetime import datetime, timedelta
+from typing import NamedTuple
+
+from pydantic import ValidationError
+
+from hooks.component.engine.read.sap_status import taken_over
+from hooks.component.model.kinds import selected_types
+from hooks.component.model.names import NAME
+from hooks.component.model.resources import COMPONENT
+from hooks.component.model.spec import ComponentSpec
+from hooks.component.model.status import ComponentStatus, ManagedType, SourceStatus
+from hooks.contract.controller import our_finalizer
+from hooks.meta.objects import Raw
+from hooks.meta.text import some_of
+from hooks.meta.times import parse_duration
+
+REQUEUE = timedelta(minutes=10)
+SHORTEST = timedelta(seconds=1)
+"""Shorter intervals would let one Component keep the operator busy."""
+
+
+class Component(NamedTuple):
+    """`spec` is None if it is invalid; a deletion does not need it."""
+
+    raw: Raw
+    spec: ComponentSpec | None
+    status: ComponentStatus
+    fault: str = ""
+    """What is wrong with the spec. Nothing is applied then."""
+
+    @property
+    def namespace(self) -> str:
+        return str(self.raw["metadata"]["namespace"])
+
+    @property
+    def name(self) -> str:
+        return str(self.raw["metadata"]["name"])
+
+    @property
+    def uid(self) -> str:
+        return str(self.raw["metadata"]["uid"])
+
+    @property
+    def annotations(self) -> dict[str, str]:
+        return self.raw["metadata"].get("annotations") or {}
+
+    @property
+    def deleting(self) -> bool:
+        return bool(self.raw["metadata"].get("deletionTimestamp"))
+
+    @property
+    def finalizers(self) -> tuple[str, ...]:
+        """Finalizers of others. Metacontroller's own one calls this operator, and that of SAP's goes with it."""
+        found = self.raw["metadata"].get("finalizers") or ()
+        return tuple(name for name in found if name not in (NAME, our_finalizer(COMPONENT.plural, COMPONENT.group)))
+
+    @property
+    def requeue_interval(self) -> timedelta:
+        return read_interval(self.spec.requeueInterval if self.spec else None, REQUEUE)
+
+    @property
+    def retry_after(self) -> float:
+        """Seconds between two checks of other Components, in case that their event is lost."""
+        return read_interval(self.spec.retryInterval if self.spec else None, self.requeue_interval).total_seconds()
+
+    @property
+    def timeout(self) -> timedelta:
+        """Time in which the objects should become ready."""
+        return read_interval(self.spec.timeout if self.spec else None, self.requeue_interval)
+
+    def kept_source(self, now: datetime) -> SourceStatus | None:
+        """Returns the version of the source that a sticky Component finishes before it takes a newer one."""
+        since, source = self.status.processingSince, self.status.sourceRef
+        busy = since is not None and now < since + self.timeout
+        return source if busy and self.spec and self.spec.sticky else None
+
+    @property
+    def additional_types(self) -> tuple[ManagedType, ...]:
+        return selected_types((self.spec.additionalManagedTypes or ()) if self.spec else ())
+
+
+class Unreadable(NamedTuple):
+    """The status cannot be read, and with it the inventory. Nothing may be written or deleted."""
+
+    raw: Raw
+    text: str
+
+
+def read_component(raw: Raw) -> Component | Unreadable:
+    raw = taken_over(raw)
+    try:
+        status = ComponentStatus.model_validate(raw.get("status") or {})
+    except ValidationError as error:
+        text = f"the status cannot be read ({_fields(error, 'status')}): restore it from a backup, or correct it"
+        return Unreadable(raw, text)
+    try:
+        spec = ComponentSpec.model_validate(raw.get("spec") or {})
+    except ValidationError as error:
+        return Component(raw, None, status, f"the spec is not valid: set or correct {_fields(error, 'spec')}")
+    return Component(raw, spec, status)
+
+
+def _fields(error: ValidationError, top: str) -> str:
+    return some_of(list(dict.fromkeys(".".join(map(str, (top, *part["loc"]))) for part in error.errors())))
+
+
+def read_interval(text: str | None, default: timedelta) -> timedelta:
+    """Reads a duration whose pattern the CRD has checked. Zero means the default."""
+    try:
+        return max(parse_duration(text) or default, SHORTEST) if text else default
+    except ValueError:  # longer than a year, or stored before the CRD had the pattern
+        return default

@@ -1,0 +1,34 @@
+"""The cluster that the inventory is about. A changed kubeconfig must not make the operator forget objects unnoticed."""
+
+from __future__ import annotations
+
+from typing import NamedTuple
+
+from hooks.component.engine.read.component import Component
+from hooks.component.model.names import CLUSTER
+
+LOCAL = "local"
+
+
+class Location(NamedTuple):
+    server: str
+    """The URL of the API server, or `LOCAL`."""
+    cluster_id: str
+    """The UID of the Namespace kube-system; empty if it may not be read."""
+
+
+def has_moved(component: Component, now: Location) -> bool:
+    """Says whether the objects are in another cluster. A new address alone is no move, nor is a rebuilt cluster."""
+    status = component.status
+    return bool(status.inventory) and status.cluster not in (None, now.server) and status.clusterID != now.cluster_id
+
+
+def refuse_move(component: Component, now: Location) -> str | None:
+    """Says what the user must do, unless an annotation confirms the new cluster."""
+    if component.annotations.get(CLUSTER) == now.server:
+        return None
+    return (
+        f"the objects are in cluster {component.status.cluster}, but the spec now leads to cluster {now.server}: "
+        f"restore spec.kubeConfig and its Secret, or set the annotation {CLUSTER} to {now.server} "
+        "to leave the old objects behind"
+    )

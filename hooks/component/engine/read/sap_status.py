@@ -1,0 +1,95 @@
+"""Continues from the status that SAP's operator wrote (docs/how-to/component-migrate.md).
+
+Its digests of objects cannot be computed here, because they depend on Go's types. A new digest would re-create objects
+and run hooks again, and once more on the way back. So a record keeps that digest, and `standsFor` says for what: first
+for the version of the Component, and from the first render on for our own digest of the manifest.
+"""
+
+from __future__ import annotations
+
+from collections.abc import Iterable, Mapping
+from contextlib import suppress
+
+from hooks.component.engine.read.dependent import Dependent
+from hooks.component.engine.read.digest import ONCE, component_digest
+from hooks.component.engine.read.sap_digest import sap_digest
+from hooks.component.model.names import NAME
+from hooks.component.model.policies import AdoptionPolicy, DeletePolicy, ReconcilePolicy, UpdatePolicy, read_policy
+from hooks.component.model.status import ComponentStatus, Item, Key, Phase, SourceStatus, State
+from hooks.meta.objects import Raw
+
+_POLICIES = {
+    "adoptionPolicy": AdoptionPolicy.IF_UNOWNED,
+    "reconcilePolicy": ReconcilePolicy.ON_OBJECT_CHANGE,
+    "updatePolicy": UpdatePolicy.SSA_OVERRIDE,
+    "deletePolicy": DeletePolicy.ORPHAN,
+}
+"""For old records without policies, until the manifests are rendered. In doubt, nothing is deleted."""
+
+
+def is_from_sap(component: Raw) -> bool:
+    """Says whether SAP's operator wrote the status last. It drops `releaseService`, a field that it does not know."""
+    finalizers, status = component["metadata"].get("finalizers") or (), component.get("status") or {}
+    return NAME in finalizers and "releaseService" not in status
+
+
+def taken_over(component: Raw) -> Raw:
+    """Returns the Component with its status in our words, if SAP's operator wrote that status last."""
+    status = component.get("status") or {}
+    if not is_from_sap(component):
+        return component
+    rendered = _rendered_version(status)
+    changes = {
+        "releaseService": NAME,
+        "processingDigest": status.get("lastProcessingDigest"),  # it counts a revision later than it notes the digest
+        "revision": status.get("revision") or (1 if status.get("lastAppliedAt") else None),
+        "inventory": [_record(item, rendered) for item in status.get("inventory") or ()] or None,
+    }
+    return {**component, "status": {name: value for name, value in (status | changes).items() if value is not None}}
+
+
+def _rendered_version(status: Raw) -> str | None:
+    """Returns the digest of the Component if the inventory is certain to be from that version, not an older one."""
+    digest: str | None = status.get("processingDigest")
+    named = any(str(item.get("digest")).endswith(f"@{digest}") for item in status.get("inventory") or ())
+    return digest if named or status.get("state") == State.READY or status.get("processingSince") else None
+
+
+def _record(stored: Raw, rendered: str | None) -> Raw:
+    item: Raw = {"group": "", "digest": "", "applyOrder": 0, "deleteOrder": 0}
+    item |= {name: value for name, value in stored.items() if value}
+    for name, default in _POLICIES.items():
+        with suppress(ValueError):  # the caller names the field
+            item[name] = str(read_policy(type(default), item.get(name, "")) or default)
+    # An object with random content never leaves these phases there. It must agree with the objects that follow it.
+    unsettled = item.get("phase") in (Phase.CREATING, Phase.UPDATING) and item["updatePolicy"] != UpdatePolicy.RECREATE
+    if rendered and item["digest"] not in ("", ONCE) and not unsettled:
+        item["standsFor"] = rendered
+    return item
+
+
+def continued_source(status: ComponentStatus, source: SourceStatus) -> SourceStatus:
+    """Keeps the stored digest for the same file behind a URL. SAP's operator has the target of a redirect in it."""
+    stored = status.sourceRef
+    if status.releaseService != NAME or not (stored and stored.artifact and source.artifact):
+        return source
+    same = stored.artifact.model_copy(update={"url": source.artifact.url}) == source.artifact
+    return source.model_copy(update={"digest": stored.digest}) if same else source
+
+
+def continued_digest(component: Raw, status: ComponentStatus, references: Mapping[str, str]) -> str:
+    """Returns the digest of a Component: that of SAP's operator until the first change, so that the revision stays."""
+    if status.releaseService == NAME:
+        with suppress(RecursionError):  # from values with hundreds of levels
+            if (digest := sap_digest(component, references)) == status.processingDigest:
+                return digest
+    return component_digest(component, references)
+
+
+def inherit(dependents: Iterable[Dependent], inventory: Iterable[Item], component: str) -> dict[Key, Dependent]:
+    """Returns the dependents by key, the unchanged ones with their stored digest. `component` is the present digest."""
+    wanted = {one.key: one for one in dependents}
+    for item in inventory:
+        if item.digest and (one := wanted.get(item.key)) and item.standsFor in (component, one.digest):
+            wanted[item.key] = one._replace(digest=item.digest, stands_for=one.digest)
+    return wanted

@@ -1,0 +1,228 @@
+"""From rendered objects to dependents, or to all faults of the set, before anything is written."""
+
+from __future__ import annotations
+
+from collections import Counter, defaultdict
+from collections.abc import Iterator, Mapping, Sequence
+from datetime import timedelta
+from typing import NamedTuple
+
+from hooks.component.engine.read.annotations import Annotations, read_interval
+from hooks.component.engine.read.definitions import Definition, Kinds, Missing, Scope, read_definition
+from hooks.component.engine.read.dependent import Dependent
+from hooks.component.engine.read.digest import object_digest
+from hooks.component.engine.read.faults import Faults, shown
+from hooks.component.engine.read.hints import check_hints
+from hooks.component.engine.read.manifest import Manifest, read_manifest
+from hooks.component.model import names
+from hooks.component.model.kinds import API_SERVICE, CRD, NAMESPACE, manages, selected_types
+from hooks.component.model.policies import AdoptionPolicy, DeletePolicy, DriftPolicy, ReconcilePolicy, UpdatePolicy
+from hooks.component.model.spec import ComponentSpec
+from hooks.component.model.status import Item, Key, ManagedType
+from hooks.meta.objects import Raw
+from hooks.meta.resources import Resources
+from hooks.meta.text import some_of
+
+MOST = 3500
+"""Objects in an inventory. etcd refuses a Component with about 3,700."""
+
+REAPPLY = timedelta(hours=1)
+
+
+class Defaults(NamedTuple):
+    """What the Component says about all its dependents."""
+
+    namespace: str
+    """For namespaced objects whose manifest names none."""
+    component_digest: str
+    adoption: AdoptionPolicy
+    update: UpdatePolicy
+    delete: DeletePolicy
+    reapply_interval: timedelta
+    additional_types: tuple[ManagedType, ...]
+    """`additionalManagedTypes`. Their objects can be in the set before the API server knows their kinds."""
+    drift: DriftPolicy
+
+
+def read_defaults(
+    spec: ComponentSpec, namespace: str, component_digest: str, annotations: Mapping[str, str] | None = None
+) -> Defaults | Faults:
+    """Returns the defaults of a Component in this Namespace. The CRD has checked all fields but `reapplyInterval`."""
+    text = spec.reapplyInterval or "0"
+    try:
+        interval = read_interval(text) or REAPPLY
+    except ValueError as error:
+        return Faults((f"spec.reapplyInterval is {shown(text)}: {error}",))
+    read = Annotations(annotations or {})
+    drift = read.policy(names.DRIFT, DriftPolicy.REAPPLY)
+    if read.faults:
+        return Faults(tuple(read.faults))
+    return Defaults(
+        namespace=spec.namespace or namespace,
+        component_digest=component_digest,
+        adoption=spec.adoptionPolicy or AdoptionPolicy.IF_UNOWNED,
+        update=spec.updatePolicy or UpdatePolicy.SSA_OVERRIDE,
+        delete=DeletePolicy(spec.deletePolicy or DeletePolicy.DELETE),
+        reapply_interval=interval,
+        additional_types=selected_types(spec.additionalManagedTypes or ()),
+        drift=drift,
+    )
+
+
+def read_dependents(objects: Sequence[Raw], defaults: Defaults, resources: Resources) -> tuple[Dependent, ...] | Faults:
+    """Returns the dependents in the order of the manifests, or all faults. The objects can be any JSON."""
+    if len(objects) > MOST:
+        return Faults((f"the manifests have {len(objects)} objects: use several Components with at most {MOST} each",))
+    manifests, faults = _read(objects)
+    kinds = Kinds(resources, [definition for _, definition in manifests if definition], defaults.additional_types)
+    dependents: list[Dependent] = []
+    valid: list[Dependent] = []
+    unavailable: list[str] = []
+    for manifest, definition in manifests:
+        scope = kinds.scope(manifest)
+        if isinstance(scope, Missing):
+            (unavailable if scope.retry else faults).append(f"{manifest}: {scope.text}")
+            scope = Scope.UNKNOWN
+        dependent, wrong = _dependent(manifest, scope, definition, defaults)
+        dependents.append(dependent)
+        if wrong:
+            faults += [f"{manifest}: {fault}" for fault in wrong]
+        else:
+            valid.append(dependent)
+    faults += _duplicates(dependents)
+    faults += _misplaced(valid)
+    if faults or unavailable:
+        return Faults(tuple(faults or unavailable), retry=not faults)
+    return tuple(dependents)
+
+
+def check_against(inventory: Sequence[Item], dependents: Sequence[Dependent], home: str = "") -> Faults | None:
+    """Compares the set with the stored inventory, whose other objects will be deleted.
+
+    `home` is the Namespace of the Component.
+    """
+    wanted = {dependent.key for dependent in dependents}
+    dropped = [item for item in inventory if item.key not in wanted]
+    members = _Members(dependents)
+    faults = []
+    for item in dropped:
+        if item.deletePolicy.keeps(deleting=False):
+            continue
+        kept = [str(member.key) for member in members.of(item.key, item.managedTypes)]
+        if item.key == (*NAMESPACE, "", home):
+            faults.append(
+                f"{item.key} is no longer in the manifests, but this Component is in it and would be deleted too: "
+                f"add it again, with the annotation {names.DELETE_POLICY} set to orphan if you want to remove it later"
+            )
+        elif kept:
+            faults.append(
+                f"{item.key} is no longer in the manifests, but objects that need it are: "
+                f"add it again, or remove {some_of(kept)}"
+            )
+    if len(wanted) + len(dropped) > MOST:
+        faults.append(
+            f"{len(wanted)} objects in the manifests and {len(dropped)} that are still to be deleted are too many: "
+            f"change fewer objects at once, so that both are at most {MOST}"
+        )
+    return Faults(tuple(faults)) if faults else None
+
+
+def _read(objects: Sequence[Raw]) -> tuple[list[tuple[Manifest, Definition | None]], list[str]]:
+    """Returns the valid manifests with the kinds that they define, and the faults of the others."""
+    manifests: list[tuple[Manifest, Definition | None]] = []
+    faults: list[str] = []
+    for position, raw in enumerate(objects, 1):
+        manifest = read_manifest(raw, position)
+        if not isinstance(manifest, Manifest):
+            faults += manifest
+            continue
+        definition = read_definition(manifest)
+        if isinstance(definition, str):
+            faults.append(f"{manifest}: {definition}")
+            definition = None
+        manifests.append((manifest, definition))
+    return manifests, faults
+
+
+def _dependent(
+    manifest: Manifest, scope: Scope, definition: Definition | None, defaults: Defaults
+) -> tuple[Dependent, list[str]]:
+    """Returns the dependent, and what is wrong with its annotations."""
+    namespace = manifest.namespace or (defaults.namespace if scope is Scope.NAMESPACED else "")
+    if scope is Scope.CLUSTER:
+        namespace = ""
+    key = Key(manifest.group, manifest.kind, namespace, manifest.name)
+    read = Annotations(manifest.annotations)
+    body = manifest.body(namespace)
+    reconcile = read.policy(names.RECONCILE_POLICY, ReconcilePolicy.ON_OBJECT_CHANGE)
+    purge_order = read.order(names.PURGE_ORDER)
+    if purge_order is not None and key[:2] in (NAMESPACE, CRD, API_SERVICE):
+        read.faults.append(f"objects of this kind cannot have the annotation {names.PURGE_ORDER}: remove it")
+    if hint_fault := check_hints(manifest.annotations.get(names.STATUS_HINT, "")):
+        read.faults.append(hint_fault)
+    try:
+        digest = object_digest(body, reconcile, defaults.component_digest)
+    except RecursionError:
+        digest = ""
+        read.faults.append("its lists and objects contain each other in too many levels: use fewer levels")
+    corrects = read.policy(names.DRIFT, defaults.drift) is DriftPolicy.CORRECT
+    dependent = Dependent(
+        key=key,
+        version=manifest.version,
+        body=body,
+        digest=digest,
+        adoption=read.policy(names.ADOPTION_POLICY, defaults.adoption),
+        reconcile=reconcile,
+        update=read.policy(names.UPDATE_POLICY, defaults.update),
+        delete=read.policy(names.DELETE_POLICY, defaults.delete),
+        apply_order=read.order(names.APPLY_ORDER) or 0,
+        delete_order=read.order(names.DELETE_ORDER) or 0,
+        purge_order=purge_order,
+        reapply_interval=read.interval(names.REAPPLY_INTERVAL, defaults.reapply_interval),
+        managed_types=(definition.managed,) if definition else (),
+        corrects_drift=corrects and reconcile is not ReconcilePolicy.ONCE and purge_order is None,
+    )
+    return dependent, read.faults
+
+
+def _duplicates(dependents: Sequence[Dependent]) -> Iterator[str]:
+    for key, count in Counter(dependent.key for dependent in dependents).items():
+        if count > 1:
+            yield f"{key} is a duplicate object, {count} times in the manifests: remove or rename all but one"
+
+
+def _misplaced(dependents: Sequence[Dependent]) -> Iterator[str]:
+    """Finds objects that would be applied before, or deleted after, their Namespace or the definition of their kind."""
+    members = _Members(dependents)
+    for first in dependents:
+        for member in members.of(first.key, first.managed_types):
+            if member.apply_order < first.apply_order:
+                yield (
+                    f"{member.key} needs {first.key}, but has apply order {member.apply_order}: "
+                    f"set its annotation {names.APPLY_ORDER} to at least {first.apply_order}"
+                )
+            if member.delete_order > first.delete_order:
+                yield (
+                    f"{member.key} needs {first.key}, but has delete order {member.delete_order}: "
+                    f"set its annotation {names.DELETE_ORDER} to at most {first.delete_order}"
+                )
+
+
+class _Members:
+    """Finds the dependents that cannot exist without another object."""
+
+    def __init__(self, dependents: Sequence[Dependent]) -> None:
+        self._in_namespace: dict[str, list[Dependent]] = defaultdict(list)
+        self._of_kind: dict[tuple[str, str, str], list[Dependent]] = defaultdict(list)
+        for dependent in dependents:
+            self._in_namespace[dependent.key.namespace].append(dependent)
+            self._of_kind[dependent.key.group, dependent.version, dependent.key.kind].append(dependent)
+
+    def of(self, key: Key, managed_types: Sequence[ManagedType]) -> Iterator[Dependent]:
+        """Yields what is in the Namespace, or has a kind that the object defines."""
+        if key[:2] == NAMESPACE:
+            yield from self._in_namespace.get(key.name, ())
+        if managed_types:
+            for kind, members in self._of_kind.items():
+                if manages(managed_types, *kind):
+                    yield from members

@@ -1,0 +1,105 @@
+"""What came of a pass, in the words of a Component's status."""
+
+from __future__ import annotations
+
+from datetime import datetime
+from typing import NamedTuple
+
+from hooks.component.engine.decide.steps import Plan
+from hooks.component.engine.read.location import Location
+from hooks.component.model.status import Item, Key, Reason, SourceStatus, State
+from hooks.meta.text import NAMED, sentence
+
+AT_ONCE = 0.01
+"""Seconds until a pass that only needs the stored status. Metacontroller ignores 0."""
+
+
+class Attempt(NamedTuple):
+    """The version of everything that the pass works with."""
+
+    digest: str
+    source: SourceStatus
+
+
+class Outcome(NamedTuple):
+    state: State
+    reason: Reason
+    message: str
+    after: float | None = None
+    """Seconds until the next pass; None if they follow from the state."""
+    at: datetime | None = None
+    """Time of the next pass, if nothing can happen before."""
+    inventory: tuple[Item, ...] | None = None
+    """The new inventory; None if it stays as it is."""
+    waits_for_objects: bool = False
+    """Objects are applied, but not ready. This is the time that `spec.timeout` limits."""
+    attempt: Attempt | None = None
+    """None if the pass ended before it knew them."""
+    location: Location | None = None
+    """The cluster of the new inventory."""
+    awaited: tuple[str, ...] = ()
+    """The Components that must all go before this one, as `namespace/name`."""
+    corrected: frozenset[Key] = frozenset()
+    """The dependents with `drift: correct`."""
+
+
+FIRST_SEEN = Outcome(State.PENDING, Reason.FIRST_SEEN, "First seen", AT_ONCE)
+SUSPENDED = Outcome(State.PENDING, Reason.SUSPENDED, "Nothing is applied while spec.suspend is true")
+RESTARTING = Outcome(
+    State.PROCESSING, Reason.RESTARTING, "The Component or something that it refers to has changed", AT_ONCE
+)
+MOVED = RESTARTING._replace(message="The objects in the previous cluster are left behind", inventory=())
+GONE = Outcome(State.DELETING, Reason.DELETION_PROCESSING, "All objects are deleted")
+
+
+def failed(text: str) -> Outcome:
+    return Outcome(State.ERROR, Reason.ERROR, sentence(text))
+
+
+def retrying(text: str, after: float) -> Outcome:
+    """Returns the outcome of a pass for which something is missing that the Component refers to."""
+    return Outcome(State.PENDING, Reason.RETRYING, sentence(text), after)
+
+
+def deletion_pending(text: str, after: float) -> Outcome:
+    """Returns the outcome of a deletion that waits for something outside of its own objects."""
+    return Outcome(State.DELETION_PENDING, Reason.DELETION_RETRYING, sentence(text), after)
+
+
+def after_apply(plan: Plan) -> Outcome:
+    """Returns the outcome of a pass that applied manifests."""
+    if plan.done:
+        count = len(plan.inventory)
+        text = "The manifests have no objects" if not count else f"All objects are ready ({count})"
+        outcome = Outcome(State.READY, Reason.READY, text)
+    else:
+        outcome = _unfinished(State.PROCESSING, Reason.PROCESSING, plan)
+    return outcome._replace(inventory=plan.inventory)
+
+
+def after_removal(plan: Plan) -> Outcome:
+    """Returns the outcome of a pass that deleted objects."""
+    if plan.done:
+        return GONE
+    return _unfinished(State.DELETING, Reason.DELETION_PROCESSING, plan)._replace(inventory=plan.inventory)
+
+
+def blocked(text: str) -> Outcome:
+    """Returns the outcome of a pass that may not delete anything yet."""
+    return Outcome(State.DELETING, Reason.DELETION_BLOCKED, f"Deletion blocked: {text}")
+
+
+def _unfinished(state: State, reason: Reason, plan: Plan) -> Outcome:
+    if plan.faults:
+        return failed(listed(plan.faults))
+    if plan.store:
+        return Outcome(state, reason, "The list of objects is stored before they are written", AT_ONCE)
+    if plan.waits:
+        return Outcome(state, reason, sentence(listed(plan.waits)), waits_for_objects=True)
+    return Outcome(state, reason, "Waiting until the deleted objects are certain to stay away", at=plan.settled_at)
+
+
+def listed(texts: tuple[str, ...]) -> str:
+    texts = tuple(dict.fromkeys(texts))
+    more = len(texts) - NAMED
+    return "; ".join((*texts[:NAMED], *((f"and {more} more",) if more > 0 else ())))

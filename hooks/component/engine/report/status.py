@@ -1,0 +1,160 @@
+"""Turns the outcome of a pass into the status of the Component and the time of the next pass.
+
+The status is the same as before if there is nothing new, so that no write wakes anybody.
+"""
+
+from __future__ import annotations
+
+from datetime import datetime, timedelta
+from typing import Any
+
+from hooks.component.engine.read.component import Component, Unreadable
+from hooks.component.engine.report.outcome import AT_ONCE, Attempt, Outcome
+from hooks.component.model.status import Item, Reason, State
+from hooks.contract.replies import SyncReply
+from hooks.meta.conditions import by_type
+from hooks.meta.objects import Raw
+from hooks.meta.text import one_line
+from hooks.meta.times import format_duration, format_precise, format_time, parse_time
+from hooks.runtime.requeue import jitter
+
+LONGEST = 4096
+"""Characters of a message."""
+_READY = {State.READY: "True", State.ERROR: "False"}
+
+
+def report(component: Component | Unreadable, outcome: Outcome, now: datetime) -> SyncReply:
+    """Returns the status and the seconds until the next pass."""
+    before: Raw = component.raw.get("status") or {}
+    changes = attempted(before, outcome.attempt, now) | _inventory(component, outcome)
+    deleting = component.raw["metadata"].get("deletionTimestamp")
+    changes["processingSince"] = since = None if deleting else _processing_since({**before, **changes}, outcome, now)
+    if isinstance(component, Component):
+        outcome = _timed_out(outcome, parse_time(since), component.timeout, now)
+    changes |= {
+        "observedGeneration": component.raw["metadata"].get("generation", 0),
+        "state": str(outcome.state),
+        "conditions": [_condition(before, outcome, now)],
+    }
+    if outcome.location is not None:
+        changes |= {"cluster": outcome.location.server, "clusterID": outcome.location.cluster_id or None}
+    if outcome.state is State.READY:
+        changes |= _ready(component.raw, {**before, **changes})
+    status = {name: value for name, value in {**before, **changes}.items() if value is not None}
+    if status != before:
+        status["lastObservedAt"] = format_precise(now)
+        if outcome.state is State.READY:
+            status["lastAppliedAt"] = format_time(now)
+    after = _next_pass(component, status, outcome, now)
+    if since and isinstance(component, Component) and outcome.reason is not Reason.TIMEOUT:
+        after = min(after, component.timeout.total_seconds() - _since(since, now) + AT_ONCE)
+    return SyncReply(status=status, resyncAfterSeconds=after)
+
+
+def attempted(before: Raw, attempt: Attempt | None, now: datetime) -> Raw:
+    """Returns the fields about the version that the pass worked with."""
+    if attempt is None:
+        return {}
+    artifact = attempt.source.artifact
+    changes: Raw = {
+        "sourceRef": attempt.source.model_dump(mode="json", exclude_none=True),
+        "lastAttemptedDigest": artifact.digest if artifact else None,
+        "lastAttemptedRevision": artifact.revision if artifact else None,
+    }
+    if before.get("processingDigest") != attempt.digest:
+        revision = before.get("revision") or 0
+        changes |= {"processingDigest": attempt.digest, "processingSince": None, "revision": revision + 1}
+        changes["revisedAt"] = format_time(now) if revision else None
+    return {**changes, "lastProcessingDigest": attempt.digest}
+
+
+def _inventory(component: Component | Unreadable, outcome: Outcome) -> Raw:
+    """Returns the new inventory, if it has changed. Records stay as they are stored if they are equal."""
+    if outcome.inventory is None or not isinstance(component, Component):
+        return {}
+    if outcome.inventory == component.status.inventory:
+        return {}
+    return {"inventory": [_dumped(item) for item in outcome.inventory] or None}
+
+
+def _dumped(item: Item) -> Raw:
+    return item.model_dump(mode="json", exclude_defaults=True)
+
+
+def _processing_since(status: Raw, outcome: Outcome, now: datetime) -> Any:
+    """Returns the time since when objects are applied but not ready."""
+    if outcome.state is State.READY or outcome.reason is Reason.SUSPENDED:
+        return None
+    return status.get("processingSince") or (format_time(now) if outcome.waits_for_objects else None)
+
+
+def _timed_out(outcome: Outcome, since: datetime | None, timeout: timedelta, now: datetime) -> Outcome:
+    """Returns the outcome with the reason Timeout if the objects should be ready by now. The operator continues."""
+    if since is None or now < since + timeout or outcome.state is State.READY:
+        return outcome
+    state = State.PENDING if outcome.state is State.PENDING else State.ERROR
+    message = f"Not finished within {format_duration(timeout)}. {outcome.message}"
+    return outcome._replace(state=state, reason=Reason.TIMEOUT, message=message)
+
+
+def _condition(before: Raw, outcome: Outcome, now: datetime) -> Raw:
+    old = by_type(before.get("conditions")).get("Ready", {})
+    status = _READY.get(outcome.state, "Unknown")
+    same = old.get("status") == status and old.get("lastTransitionTime")
+    return {
+        "type": "Ready",
+        "status": status,
+        "reason": str(outcome.reason),
+        "message": one_line(outcome.message, LONGEST),
+        "lastTransitionTime": same or format_time(now),
+    }
+
+
+def _ready(raw: Raw, status: Raw) -> Raw:
+    return {
+        "appliedGeneration": raw["metadata"].get("generation"),
+        "lastAppliedDigest": status.get("lastAttemptedDigest"),
+        "lastAppliedRevision": status.get("lastAttemptedRevision"),
+    }
+
+
+def _next_pass(component: Component | Unreadable, status: Raw, outcome: Outcome, now: datetime) -> float:
+    """Returns the seconds until the next pass: short ones after a change, then longer ones."""
+    if outcome.after is not None:
+        return outcome.after
+    if outcome.at is not None:
+        return max((outcome.at - now).total_seconds(), AT_ONCE)
+    if outcome.state is State.READY and isinstance(component, Component):
+        if component.kept_source(now):  # a newer version may be waiting, and its event is over
+            return AT_ONCE
+        after = component.requeue_interval.total_seconds()
+    else:
+        lasting = _since(status["conditions"][0].get("lastTransitionTime"), now)
+        if outcome.state is State.ERROR and not outcome.waits_for_objects:
+            after = retry_after(lasting)
+        else:
+            after = poll_after(_since(status.get("lastObservedAt"), now), lasting)
+            after += 1.0 if outcome.reason is Reason.DELETION_BLOCKED else 0.0
+        if isinstance(component, Component):
+            after = min(after, component.requeue_interval.total_seconds())
+    return round(after * (1.01 + 0.04 * jitter(str(component.raw["metadata"]["uid"]))), 3)
+
+
+def _since(time: Any, now: datetime) -> float:
+    """Returns the seconds since a time in the status."""
+    return (now - (parse_time(time) or now)).total_seconds()
+
+
+def poll_after(quiet: float, lasting: float) -> float:
+    """Returns the seconds until the next check of the objects, if nothing has changed for `quiet` seconds.
+
+    After a longer time in the same state, news must not lead to many passes: each reads all objects.
+    """
+    if quiet < 16:
+        return min(max(quiet, lasting / 20, 0.05), 1.0)
+    return 2.0 if quiet < 76 else 10.0
+
+
+def retry_after(quiet: float) -> float:
+    """Returns the seconds until the next attempt after an error that has lasted for `quiet` seconds."""
+    return min(max(quiet, 1.0), 300.0)

@@ -1,0 +1,34 @@
+"""The kinds that the operator treats specially, and which kinds a managed type covers."""
+
+from __future__ import annotations
+
+from collections.abc import Iterable
+
+from hooks.component.model.spec import TypeSelector
+from hooks.component.model.status import ManagedType
+
+NAMESPACE = ("", "Namespace")
+CRD = ("apiextensions.k8s.io", "CustomResourceDefinition")
+API_SERVICE = ("apiregistration.k8s.io", "APIService")
+
+
+def selected_types(selectors: Iterable[TypeSelector]) -> tuple[ManagedType, ...]:
+    """Returns `spec.additionalManagedTypes` as managed types."""
+    return tuple(ManagedType(group=selector.group, version="*", kind=selector.kind) for selector in selectors)
+
+
+def manages(managed_types: Iterable[ManagedType], group: str, version: str, kind: str) -> bool:
+    """Says whether one of the types covers this kind.
+
+    `*` stands for any version, kind or group, and `*.example.com` for the groups below example.com.
+    """
+    for managed in managed_types:
+        if managed.kind in ("*", kind) and managed.version in ("*", version) and _covers(managed.group, group):
+            return True
+    return False
+
+
+def _covers(pattern: str, group: str) -> bool:
+    if pattern in ("*", group):
+        return True
+    return pattern.startswith("*.") and "*" not in pattern[1:] and group.endswith(pattern[1:])

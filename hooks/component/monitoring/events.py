@@ -1,0 +1,65 @@
+"""Records the Events of Components, with the operator's own rights (CS 88).
+
+Another replica may have sent the previous Event. So the stored status says what is new, not this replica's memory.
+"""
+
+from __future__ import annotations
+
+from cachetools import TTLCache
+
+from hooks.component.model.names import GROUP, NAME
+from hooks.component.model.status import State
+from hooks.component.monitoring.counters import Counters
+from hooks.component.monitoring.notifications import QUEUE_LENGTH, Notifications
+from hooks.kube.events import CREATED, EXISTS, News, compose, create
+from hooks.kube.outbox import Outbox
+from hooks.kube.wire import Wire
+from hooks.meta.conditions import by_type
+from hooks.meta.objects import Raw
+from hooks.meta.times import parse_time
+
+REPEAT_AFTER = 300.0
+"""Seconds until an error that lasts is told again. Kubernetes forgets Events, and notifications can get lost."""
+REMEMBERED = 10_000
+
+
+class ComponentEvents:
+    def __init__(self, wire: Wire, notifications: Notifications, counters: Counters) -> None:
+        self._wire = wire
+        self._counters = counters
+        self._last: TTLCache[str, str] = TTLCache(REMEMBERED, REPEAT_AFTER, wire.time.monotonic)
+        self.notifications = notifications
+        self.outbox = Outbox(self._send, QUEUE_LENGTH)
+
+    def tell(self, component: Raw, status: Raw) -> None:
+        """Records an Event and sends a notification, if the next status of the live Component has news."""
+        uid, stored, now = component["metadata"]["uid"], component.get("status") or {}, self._wire.time.now()
+        news, annotations = _says(uid, status)
+        since = parse_time(stored.get("lastObservedAt")) or now
+        repeats = max(0, int((now - since).total_seconds() // REPEAT_AFTER))
+        is_new = (news, annotations) != _says(uid, stored)
+        if not is_new and not (news.warning and repeats and uid not in self._last):
+            return
+        # All replicas find the same name, also if the status could not be stored and the pass is repeated.
+        event = compose(component, news, NAME, now, annotations, stored.get("lastObservedAt"), repeats)
+        if self._last.get(uid) == event["metadata"]["name"]:
+            return
+        self._last[uid] = event["metadata"]["name"]
+        event["metadata"]["annotations"] = annotations
+        if not self.outbox.put(event, uid):
+            self._counters.event("component", "dropped")
+        self.notifications.tell(component, event, news.message)
+
+    async def _send(self, event: Raw) -> None:
+        status = await create(self._wire, event)
+        self._counters.event("component", "sent" if status in (CREATED, EXISTS) else "failed")
+
+
+def _says(uid: str, status: Raw) -> tuple[News, dict[str, str]]:
+    """Returns the Event for a status, and its annotations. By the token, Flux tells rollouts of a revision apart."""
+    ready = by_type(status.get("conditions")).get("Ready", {})
+    news = News(status.get("state") == State.ERROR, ready.get("reason", ""), ready.get("message", ""))
+    return news, {
+        f"{GROUP}/revision": status.get("lastAttemptedRevision") or "",
+        f"{GROUP}/token": f"{uid}:{status.get('processingDigest') or ''}",
+    }

@@ -1,0 +1,88 @@
+"""Sends the Events of Components to the notification controller of Flux (CS 89)."""
+
+from __future__ import annotations
+
+import asyncio
+import socket
+from collections.abc import Callable
+
+from hooks.clock import Clock
+from hooks.component.monitoring.counters import Counters
+from hooks.component.sources.web import FAILURES
+from hooks.http import AsyncClient
+from hooks.kube.outbox import Outbox
+from hooks.meta.objects import Raw
+from hooks.telemetry.log import Log
+
+FLUX = "event.toolkit.fluxcd.io/"
+FLUX_LENGTH = 4096
+"""Characters of all annotations with this prefix that a notification repeats."""
+QUEUE_LENGTH = 20
+"""Notifications that wait, for each Component."""
+TIMEOUT = 5.0
+PAUSES = (1.0, 4.0)
+"""Seconds before the second and the third attempt."""
+DUPLICATE = 429
+"""The receiver's answer to a notification that it has already got."""
+
+
+class Notifications:
+    def __init__(
+        self, http: AsyncClient, address: Callable[[], str], clock: Clock, counters: Counters, log: Log
+    ) -> None:
+        self._http = http
+        self._address = address
+        self._clock = clock
+        self._counters = counters
+        self._log = log
+        self._fault = ""
+        self.outbox = Outbox(self._send, QUEUE_LENGTH)
+
+    def tell(self, component: Raw, event: Raw, message: str) -> None:
+        """Queues the notification for an Event. `message` is its text in full length."""
+        if not self._address():
+            return
+        payload = {
+            "involvedObject": event["involvedObject"],
+            "severity": "error" if event["type"] == "Warning" else "info",
+            "timestamp": event["lastTimestamp"],
+            "message": message,
+            "reason": event["reason"],
+            "metadata": _for_flux(component) | event["metadata"]["annotations"],
+            "reportingController": event["reportingComponent"],
+            "reportingInstance": socket.gethostname(),
+        }
+        if not self.outbox.put(payload, component["metadata"]["uid"]):
+            self._counters.event("receiver", "dropped")
+
+    async def _send(self, payload: Raw) -> None:
+        fault, temporary = await self._post(payload)
+        for pause in PAUSES:
+            if temporary:
+                await self._clock.sleep(pause)
+                fault, temporary = await self._post(payload)
+        self._counters.event("receiver", "failed" if fault else "sent")
+        if fault and fault != self._fault:  # without the address, which may contain a token
+            self._log.warning(f"notifications are lost, because the receiver {fault}: check it and events-address")
+        self._fault = fault
+
+    async def _post(self, payload: Raw) -> tuple[str, bool]:
+        """Returns what went wrong, and whether another attempt may help. The body of the response is not read."""
+        address = self._address()
+        if not address:
+            return "is no longer set", False
+        try:
+            async with asyncio.timeout(TIMEOUT), self._http.stream("POST", address, json=payload) as answer:
+                accepted = answer.is_success or answer.status_code == DUPLICATE
+                return "" if accepted else f"answered {answer.status_code}", answer.is_server_error
+        except FAILURES:
+            return "did not answer", True
+
+
+def _for_flux(component: Raw) -> dict[str, str]:
+    found, room = {}, FLUX_LENGTH
+    for name, value in (component["metadata"].get("annotations") or {}).items():
+        if name.startswith(FLUX) and len(name + value) <= room:
+            found[name] = value
+            room -= len(name + value)
+    return found

@@ -1,0 +1,186 @@
+"""Renders and validates a Component as a pass does, without a cluster. Faults are raised as BadInput."""
+
+from __future__ import annotations
+
+from collections.abc import Mapping, Sequence
+from datetime import datetime
+from typing import Any, NamedTuple
+from uuid import UUID
+
+from pydantic import ValidationError
+
+from hooks.component.controllers.desired import build_job
+from hooks.component.engine.read.component import Component, read_component
+from hooks.component.engine.read.digest import component_digest
+from hooks.component.engine.read.faults import Faults
+from hooks.component.engine.read.manifest import Manifest, read_manifest
+from hooks.component.engine.read.validation import read_defaults, read_dependents
+from hooks.component.engine.report.outcome import Attempt
+from hooks.component.engine.report.status import attempted
+from hooks.component.model.blueprint import BlueprintSpec
+from hooks.component.model.resources import BLUEPRINT, COMPONENT
+from hooks.component.model.spec import ComponentSpec
+from hooks.component.model.status import Artifact
+from hooks.component.planning.offline_cluster import OfflineCluster
+from hooks.component.render.fault import BadInput
+from hooks.component.render.files import selected
+from hooks.component.render.job import Answer, Question
+from hooks.component.render.process import Rendered
+from hooks.component.render.renderer import Renderer
+from hooks.component.sources.secrets import Secrets, read_secrets
+from hooks.component.sources.source import Missing, identified
+from hooks.meta.deadline import Deadline
+from hooks.meta.objects import Raw
+from hooks.meta.times import format_time
+
+Files = Mapping[str, str | bytes]
+_SOURCE = identified(Artifact(url="offline", digest="offline", revision="offline"))
+
+
+class Circumstances(NamedTuple):
+    """What a pass would learn from the cluster. `kube_version` has the form v1.36.0."""
+
+    kube_version: str
+    api_versions: Sequence[str]
+    revision: int
+    seed: bytes
+    now: datetime
+
+
+class Preview(NamedTuple):
+    objects: list[Raw]
+    """By wave, and then in the order of the manifests."""
+    notes: list[str]
+    """Why the objects may be others in a cluster."""
+
+
+async def read_manifests(name: str, content: bytes, renderer: Renderer, now: datetime) -> list[Manifest]:
+    """Reads a YAML file in the worker, which has the parser of Kubernetes. PyYAML takes 12:30 for a number."""
+    files = {"input.yaml": content, ".component-config.yaml": b"templateSuffix: .none"}
+    reader = {"metadata": {"name": "", "namespace": ""}, "spec": {"sourceRef": {}}, "status": {"processingDigest": ""}}
+    result, _ = await renderer.pool.run(build_job(reader, files, Secrets((), {}, {}, {}), now), 0)
+    if result.fault:
+        raise BadInput(result.fault.replace("input.yaml", name).replace("set spec.decryption", f"decrypt {name} first"))
+    found = [read_manifest(raw, position) for position, raw in enumerate(result.objects, 1)]
+    if faults := [fault for one in found if isinstance(one, list) for fault in one]:
+        raise BadInput(f"{name}: {'; '.join(faults)}")
+    return [one for one in found if isinstance(one, Manifest)]
+
+
+class Offline(NamedTuple):
+    """A Component with all that it refers to."""
+
+    component: Raw
+    spec: ComponentSpec
+    files: Files
+    secrets: Secrets
+    cluster: OfflineCluster
+    circumstances: Circumstances
+
+    async def preview(self, renderer: Renderer) -> Preview | Faults:
+        """Returns the objects to apply, or the faults that the status of the Component would show."""
+        result = await self.render(renderer)
+        if result.fault:
+            return Faults((result.fault,))
+        digest = self.component["status"]["processingDigest"]
+        defaults = read_defaults(self.spec, self.component["metadata"]["namespace"], digest)
+        if isinstance(defaults, Faults):
+            return defaults
+        manifests = [one for raw in result.objects if isinstance(one := read_manifest(raw, 0), Manifest)]
+        resources, assumed = self.cluster.resources_for(manifests)
+        dependents = read_dependents(result.objects, defaults, resources)
+        if isinstance(dependents, Faults):
+            return dependents
+        notes = [
+            f"{one.kind} in {one.api_version} is not known, and is taken for a namespaced kind: add its CRD with -f"
+            for one in assumed
+        ]
+        if ("seed",) in result.questions:
+            notes.append("generated passwords, keys and certificates differ in each run, and from those in a cluster")
+        return Preview([_tidy(one.body) for one in sorted(dependents, key=lambda one: one.apply_order)], notes)
+
+    async def render(self, renderer: Renderer) -> Rendered:
+        """Returns the objects before validation. The digest does not cover the files: use a new Renderer for others."""
+        try:
+            job = build_job(self.component, self.files, self.secrets, self.circumstances.now)
+        except BadInput as fault:
+            return Rendered([], str(fault))
+        result = await renderer.render(self.component["metadata"]["uid"], job, self._ask)
+        assert isinstance(result, Rendered), "no answer is a failure of Kubernetes"
+        return result
+
+    async def _ask(self, question: Question) -> Answer:
+        try:
+            return self._find(question), ""
+        except BadInput as fault:
+            return None, str(fault)
+
+    def _find(self, question: Question) -> Any:
+        match question:
+            case ("files", path):
+                return selected(self.files, path)
+            case ("component",):
+                return self.component
+            case ("seed",):
+                return self.circumstances.seed
+            case ("version",):
+                major, minor, _ = self.circumstances.kube_version[1:].split(".", 2)
+                return {"gitVersion": self.circumstances.kube_version, "major": major, "minor": minor}
+            case ("resources",):
+                return self.cluster.api_resources()
+        return self.cluster.look_up(*question[:-1])  # also with the kubeconfig of another cluster
+
+
+async def prepare(given: Sequence[Manifest], files: Files | None, circumstances: Circumstances) -> Offline:
+    """Finds the Component and its references among the objects. Without `files`, its Blueprint must be there."""
+    raw, spec = _component(given, circumstances.now)
+    home = raw["metadata"]["namespace"]
+    cluster = OfflineCluster(given, circumstances.api_versions, home)
+    try:
+        secrets = await read_secrets(home, spec, cluster, Deadline(0))
+    except ValueError:
+        raise BadInput("a value in `data` of a Secret is not base64: encode it, or use `stringData`") from None
+    if not isinstance(secrets, Secrets):
+        raise BadInput(secrets.text + " (this command reads Secrets only from -f)" * isinstance(secrets, Missing))
+    attempt = Attempt(component_digest(raw, secrets.digests), _SOURCE)
+    raw["status"] = attempted({"revision": circumstances.revision - 1}, attempt, circumstances.now)
+    source = await _blueprint_files(spec, home, cluster) if files is None else files
+    return Offline(raw, spec, source, secrets, cluster, circumstances)
+
+
+def _component(given: Sequence[Manifest], now: datetime) -> tuple[Raw, ComponentSpec]:
+    found = [one for one in given if (one.group, one.kind) == (COMPONENT.group, COMPONENT.kind)]
+    if len(found) != 1:
+        raise BadInput(
+            f"-f has {len(found)} objects of the kind Component in {COMPONENT.api_version}: give exactly one"
+        )
+    raw = found[0].body(found[0].namespace or "default") | {"status": {}}
+    raw["metadata"] |= {"uid": str(UUID(int=0)), "generation": 1, "creationTimestamp": format_time(now)}
+    component = read_component(raw)
+    assert isinstance(component, Component), "an empty status is readable"
+    if component.spec is None or component.fault:
+        raise BadInput(f"{found[0]}: {component.fault}")
+    if unknown := sorted(raw["spec"].keys() - ComponentSpec.model_fields.keys()):
+        raise BadInput(f"{found[0]}: the field spec.{unknown[0]} is unknown: correct or remove it")
+    return raw, component.spec
+
+
+async def _blueprint_files(spec: ComponentSpec, home: str, cluster: OfflineCluster) -> Files:
+    ref = spec.sourceRef.blueprint
+    if ref is None:
+        raise BadInput("this command downloads no source: name a folder with its files in --files")
+    name = f"Blueprint {ref.namespace or home}/{ref.name}"
+    found = await cluster.get(BLUEPRINT, ref.namespace or home, ref.name)
+    if found is None:
+        raise BadInput(f"{name} is not in -f: add it, or name a folder with its files in --files")
+    try:
+        return BlueprintSpec.model_validate(found.get("spec") or {}).files or {}
+    except ValidationError:
+        raise BadInput(f"spec.files of {name} is not valid: write a text for each path") from None
+
+
+def _tidy(body: Raw) -> Raw:
+    """Puts the identity first, and drops empty labels and annotations."""
+    meta = {key: value for key, value in body["metadata"].items() if value != {}}
+    head = {"apiVersion": body["apiVersion"], "kind": body["kind"], "metadata": meta}
+    return head | body | head

@@ -1,0 +1,1 @@
+"""Runs charts and other Go templates with Helm's engine, inside the render worker."""

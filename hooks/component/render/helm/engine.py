@@ -1,0 +1,76 @@
+"""Runs Helm's template engine on files in memory."""
+
+from __future__ import annotations
+
+import io
+import json
+import re
+import tarfile
+from collections.abc import Callable, Mapping
+from typing import Any
+
+from helm_python import Chart, Config, HelmError, _native
+
+from hooks.component.render.fault import BadInput
+from hooks.component.render.helm.dialect import Dialect
+from hooks.component.render.helm.gateway import Gateway
+
+HELPERS = "templates/_operator"
+
+_PLACE = re.compile(r"(?:^|\(|template: )[^\s/:(\"]+/((?:templates|charts)/[^:\n]+):(\d+)(?::\d+)?\)?:?", re.MULTILINE)
+_NOISE = re.compile(r"\A.*(?:executing \".*?\" at <.*?>:|gotpl:\d+(?::\d+)?:)|error calling lookup:", re.DOTALL)
+
+
+class Engine:
+    def __init__(self, gateway: Gateway) -> None:
+        self._gateway = gateway
+        kubeconfig = {
+            "current-context": "gateway",
+            "contexts": [{"name": "gateway", "context": {"cluster": "gateway"}}],
+            "clusters": [{"name": "gateway", "cluster": {"server": gateway.url}}],
+        }
+        self._config = Config(kubeconfig_content=json.dumps(kubeconfig))
+
+    def render(
+        self,
+        files: Mapping[str, bytes],
+        values: dict[str, Any],
+        options: dict[str, Any],
+        dialect: Dialect,
+        origin: Callable[[str], str | None],
+    ) -> dict[str, str]:
+        """Returns the CRDs and the rendered templates of a chart by their path in it.
+
+        `origin` returns the user's name for a path in the chart, for errors; None if the file is the operator's.
+        """
+        self._gateway.function = dialect.call
+        try:
+            with Chart.load_archive(_packed({**files, HELPERS: dialect.helpers.encode()})) as chart:
+                handles = self._config._raw(), chart._raw()  # noqa: SLF001 - `Config.render` takes no capabilities
+                texts = _native.call_string("helm_render_with_config", *handles, *map(json.dumps, (values, options)))
+                crds = {crd["filename"]: crd["data"] for crd in chart.crds}  # rendering removes disabled subcharts
+        except HelmError as error:
+            raise BadInput(_in_plain_words(str(error), origin)) from None
+        finally:
+            self._gateway.function = None
+        return {path.partition("/")[2]: text for path, text in (crds | json.loads(texts)).items()}
+
+
+def _packed(files: Mapping[str, bytes]) -> bytes:
+    archive = io.BytesIO()
+    with tarfile.open(fileobj=archive, mode="w:gz", compresslevel=0) as tar:
+        for path, content in files.items():
+            entry = tarfile.TarInfo(f"chart/{path}")
+            entry.size = len(content)
+            tar.addfile(entry, io.BytesIO(content))
+    return archive.getvalue()
+
+
+def _in_plain_words(error: str, origin: Callable[[str], str | None]) -> str:
+    """Reduces the engine's stack of calls to the user's innermost and outermost place, and the cause."""
+    found = list(_PLACE.finditer(error))
+    cause = " ".join(_NOISE.sub("", error[found[-1].end() :] if found else error).split())
+    places = [f"{name}, line {one[2]}" for one in found if one[1] != HELPERS and (name := origin(one[1]))]
+    if not places:
+        return cause
+    return f"{places[-1]}: {cause}" + (f" (called from {places[0]})" if places[0] != places[-1] else "")

@@ -1,0 +1,96 @@
+"""Helm's random functions, with the same result in each render of a Component.
+
+Otherwise an object with a generated password would change in each pass, and never become ready. Each result follows
+from a secret of the Component and from the call. Do not change how: all generated passwords and keys would change.
+"""
+
+from __future__ import annotations
+
+import hmac
+import json
+import string
+from base64 import b64encode
+from collections import Counter
+from collections.abc import Callable
+from functools import partial
+from typing import Any
+from uuid import UUID
+
+from hooks.component.render.helm.stream import Stream
+from hooks.component.render.job import Job, Reads
+
+_BASE64 = f"{string.ascii_uppercase}{string.ascii_lowercase}{string.digits}+/".encode()
+_BCRYPT = bytes.maketrans(_BASE64, b"./" + _BASE64[:62])
+
+
+def _text(letters: str, stream: Stream, length: int) -> str:
+    return "".join(letters[stream.below(len(letters))] for _ in range(length))
+
+
+def _integer(stream: Stream, least: int, limit: int) -> int:
+    if limit <= least:
+        raise ValueError("the second number must be larger than the first")
+    return least + stream.below(limit - least)
+
+
+def _bytes(stream: Stream, length: int) -> str:
+    return b64encode(stream.read(length)).decode()
+
+
+def _shuffled(stream: Stream, text: str) -> str:
+    return "".join(sorted(text, key=lambda _: stream.read(8)))
+
+
+def _bcrypt(stream: Stream, password: str) -> str:
+    from bcrypt import hashpw  # noqa: PLC0415 - few charts need it, and a worker must start quickly
+
+    return hashpw(password.encode(), b"$2a$10$" + b64encode(stream.read(16))[:22].translate(_BCRYPT)).decode()
+
+
+def _htpasswd(stream: Stream, user: str, password: str) -> str:
+    if ":" in user:
+        raise ValueError("the name of the user must not contain a colon")
+    return f"{user}:{_bcrypt(stream, password)}"
+
+
+_PLAIN: dict[str, Callable[..., Any]] = {
+    "randAlphaNum": partial(_text, string.ascii_letters + string.digits),
+    "randAlpha": partial(_text, string.ascii_letters),
+    "randNumeric": partial(_text, string.digits),
+    "randAscii": partial(_text, "".join(map(chr, range(32, 127)))),
+    "randInt": _integer,
+    "randBytes": _bytes,
+    "uuidv4": lambda stream: str(UUID(bytes=stream.read(16), version=4)),
+    "shuffle": _shuffled,
+    "bcrypt": _bcrypt,
+    "htpasswd": _htpasswd,
+}
+_CERTIFICATES = tuple(f"gen{what}{key}" for what in ("CA", "SelfSignedCert", "SignedCert") for key in ("", "WithKey"))
+FUNCTIONS = (*_PLAIN, *_CERTIFICATES, "genPrivateKey", "encryptAES")
+
+
+class Dice:
+    """The random functions of one render."""
+
+    def __init__(self, job: Job, reads: Reads) -> None:
+        self._job = job
+        self._reads = reads
+        self._calls: Counter[str] = Counter()
+
+    def function(self, name: str, place: str, caller: str, arguments: list[Any]) -> Callable[..., Any]:
+        """Returns the function for one call. Each call in a loop gets another result.
+
+        The key of a certificate depends only on the place and the common name. So it stays when the certificate or its
+        CA is renewed, and clients that still trust the old CA accept the new certificates.
+        """
+        if name in _CERTIFICATES:
+            call = json.dumps([name, place, arguments[:1]])
+        else:
+            call = json.dumps([name, place, caller, arguments])
+            self._calls[call] += 1
+        stream = Stream(hmac.digest(self._reads.ask("seed"), f"{call} {self._calls[call]}".encode(), "sha256"))
+        if name in _PLAIN:
+            return partial(_PLAIN[name], stream)
+        from hooks.component.render.helm.certificates import Issuer  # noqa: PLC0415 - as above
+
+        return Issuer(stream, self._job, self._reads).functions()[name]
