@@ -51,8 +51,8 @@ check: $(VENV)/.test ## lint, types, import contracts, drift of generated files
 
 generate: $(VENV)/.test ## rewrite crds/, metacontroller/, component-operator/, the chart's parts, samples and reference pages
 	$(RUN) -m hooks generate
-	$(RUN) -m tests.manifests.chart.overlays --write
-	$(RUN) -m tests.docs.derived
+	$(RUN) -m tools.overlays --write
+	$(RUN) -m tools.docs.derived
 
 e2e: $(VENV)/.test ## the same scenarios against a real control plane, built from source at first use (needs Go)
 	@.ci/packages
@@ -103,16 +103,16 @@ wheel: $(VENV)/.test ## build dist/*.whl, without the network
 	$(RUN) -m hatchling build --target wheel
 
 image: | $(RUN) ## build the container image: make image IMAGE=registry.example/name:tag OPERATOR=component
-	@$(RUN) -m tests.supply image --operator $(OPERATOR) $(IMAGE) $(if $(BASE),--base $(BASE))
+	@$(RUN) -m tools.release image --operator $(OPERATOR) $(IMAGE) $(if $(BASE),--base $(BASE))
 
 release: $(VENV)/.test ## wheel, charts, images, bills of materials, notes and checksums: dist/release-VERSION
-	@$(RUN) -m tests.supply release $(if $(BASE),--base $(BASE)) $(if $(ENGINE),--engine $(ENGINE))
+	@$(RUN) -m tools.release release $(if $(BASE),--base $(BASE)) $(if $(ENGINE),--engine $(ENGINE))
 
 sbom: $(VENV)/.audit ## what the image holds, as CycloneDX: dist/sbom.cdx.json
-	@$(RUN) -m tests.supply sbom
+	@$(RUN) -m tools.release sbom
 
 audit: $(VENV)/.test $(VENV)/.audit $(VENV)/.docs ## pins, licences, known vulnerabilities; AUDIT_STRICT=1 takes "not checked" for a finding
-	@$(RUN) -m tests.supply audit
+	@$(RUN) -m tools.release audit
 
 clean: ## remove what the other targets made, except the virtual environment
 	rm -rf dist .local-state .hypothesis .mypy_cache .pytest_cache .ruff_cache .import_linter_cache

@@ -9,7 +9,7 @@ validation:
   absolute_links: warn
   unrecognized_links: warn
   anchors: warn
-hooks: [tests/docs/site/build.py]
+hooks: [tools/docs/site/build.py]
 plugins:
   - search: {lang: [en, it]}
 extra_css: [site.css]

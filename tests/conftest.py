@@ -12,8 +12,8 @@ from hypothesis import settings
 from tests.support.time import virtual_loop
 
 # Every run uses the same inputs. There is no deadline, since test machines can be busy.
-settings.register_profile("house", deadline=None, derandomize=True, database=None)
-settings.load_profile("house")
+settings.register_profile("system", deadline=None, derandomize=True, database=None)
+settings.load_profile("system")
 # The simulated world creates many objects with a short life; the default of 700 starts a collection with each request.
 gc.set_threshold(50_000)
 

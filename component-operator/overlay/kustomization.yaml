@@ -1,4 +1,4 @@
-# Written by `python -m tests.manifests.chart.overlays --write` from the chart: do not edit.
+# Written by `python -m tools.overlays --write` from the chart: do not edit.
 apiVersion: kustomize.config.k8s.io/v1beta1
 kind: Kustomization
 resources:

@@ -4,9 +4,9 @@ from __future__ import annotations
 
 import pytest
 
-from tests.support.house import running_house
 from tests.support.results import check_result, expected
 from tests.support.shared_scenarios import SCENARIOS
+from tests.support.system import running_system
 
 ALWAYS = {"08-ComputeWithDataVolumes", "namespace alone", "changes"}
 
@@ -15,8 +15,8 @@ ALWAYS = {"08-ComputeWithDataVolumes", "namespace alone", "changes"}
     "name", [pytest.param(name, marks=[] if name in ALWAYS else pytest.mark.sweep) for name in SCENARIOS]
 )
 async def test_scenario(name: str) -> None:
-    async with running_house() as house:
-        await check_result(house, name)
+    async with running_system() as system:
+        await check_result(system, name)
 
 
 def test_every_scenario_has_a_result_without_leftovers() -> None:

@@ -25,7 +25,7 @@ from hooks.manifests import composite_controllers
 from hooks.stack.local import served
 from tests.bench.figures import Figure
 from tests.process.serve.process import Serve
-from tests.support.component_user import User, blueprint, component, config_map
+from tests.support.component.user import User, blueprint, component, config_map
 
 OBJECTS = 1000
 WAVES = 10

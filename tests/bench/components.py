@@ -10,8 +10,8 @@ from hooks.manifests import RESYNC_PERIOD
 from tests.bench.component import CPU, PATIENCE, Hooks, start
 from tests.bench.figures import Figure
 from tests.bench.process import peak_memory
-from tests.support.component_app import deployment, manifest
-from tests.support.component_user import Object, User, blueprint, component, config_map
+from tests.support.component.app import deployment, manifest
+from tests.support.component.user import Object, User, blueprint, component, config_map
 from tests.support.rights import binding, named
 
 PER_NAMESPACE = 10

@@ -11,8 +11,8 @@ from tests.bench.figures import Figure
 from tests.bench.objects import PATHS, for_each
 from tests.bench.rig import Rig, running_rig
 from tests.support.crowding import CROWD, Crowding, address
-from tests.support.house import running_house
 from tests.support.manifests import project
+from tests.support.system import running_system
 
 FAILING = 1500
 ARRIVALS = (0.0, 3.0, 7.5, 15.0, 30.0, 45.3, 60.5, 64.0)
@@ -23,16 +23,16 @@ LATER = 8
 
 async def fairness() -> list[Figure]:
     """In virtual time, where passes cost nothing. So it shows how the rate limit is shared."""
-    async with running_house(environ={"ARUBA_LOG_LEVEL": "error"}) as house:
-        crowd = Crowding(house)
+    async with running_system(environ={"ARUBA_LOG_LEVEL": "error"}) as system:
+        crowd = Crowding(system)
         usual = await crowd.prepare()
-        began, before = house.clock.monotonic(), crowd.requests
+        began, before = system.clock.monotonic(), crowd.requests
         await crowd.arrive(FAILING)
         times = []
         for at in ARRIVALS:
-            await asyncio.sleep(max(0.0, began + at - house.clock.monotonic()))
+            await asyncio.sleep(max(0.0, began + at - system.clock.monotonic()))
             times.append(await crowd.time_to_active())
-        rate = (crowd.requests - before) / (house.clock.monotonic() - began)
+        rate = (crowd.requests - before) / (system.clock.monotonic() - began)
     return [
         Figure("fairness_failing_objects", FAILING, "objects"),
         Figure("fairness_usual_to_active", usual, "seconds"),

@@ -28,7 +28,7 @@ from tests.bench.figures import Figure
 from tests.process.serve.process import Serve
 from tests.support import kinds
 from tests.support.forged_calls import HookCall, Recorder, forged
-from tests.support.house import BEHIND, KUBE, House
+from tests.support.system import BEHIND, KUBE, System
 
 BODIES = 10_000
 SLOW = 300
@@ -42,7 +42,7 @@ BEGINNINGS = (
 
 
 class Target(NamedTuple):
-    house: House
+    system: System
     serve: Serve
     client: AsyncClient
     real: list[HookCall]
@@ -58,7 +58,7 @@ class Target(NamedTuple):
 async def hostile() -> list[Figure]:
     """The goal: no 5xx, no write to the cloud, and memory within 20 % of what it was."""
     async with _target() as target:
-        writes, before = len(await target.house.writes()), target.megabytes()
+        writes, before = len(await target.system.writes()), target.megabytes()
         urls = [target.serve.told[name] for name in ("url", "watch")]
         async with asyncio.TaskGroup() as group:
             slow = [group.create_task(_drip(urls[n % 2], BEGINNINGS[n % 3])) for n in range(SLOW)]
@@ -71,7 +71,7 @@ async def hostile() -> list[Figure]:
             Figure("hostile_bodies", codes.total(), "calls"),
             Figure("hostile_refused", codes[400], "calls"),
             Figure("hostile_5xx", sum(count for code, count in codes.items() if code >= 500), "calls", 0),
-            Figure("hostile_cloud_writes", len(await target.house.writes()) - writes, "calls", 0),
+            Figure("hostile_cloud_writes", len(await target.system.writes()) - writes, "calls", 0),
             Figure("hostile_rss_before", before, "MB"),
             Figure("hostile_rss_after", after, "MB"),
             Figure("hostile_rss_ratio", after / before, "of-before", 1.2),
@@ -85,13 +85,13 @@ async def _target() -> AsyncIterator[Target]:
     """Records the calls of a stack's life, and leaves a second stack Active, without Metacontroller."""
     async with AsyncExitStack() as stack:
         folder = Path(stack.enter_context(TemporaryDirectory()))
-        house, clock, recorder = House(), SystemClock(), Recorder()
-        house.kubernetes, house.simulator = KubernetesApi(clock, seeded(0)), Simulator(clock, timings=FAST)
-        house.net.hosts |= {KUBE: house.kubernetes.app, BEHIND: house.simulator.app}
-        await house.prepare()
-        cloud = await served(stack, house.simulator.app)
-        (folder / "kubeconfig").write_text(kubeconfig(await served(stack, house.kubernetes.app)))
-        stack.push_async_callback(house.kubernetes.aclose)
+        system, clock, recorder = System(), SystemClock(), Recorder()
+        system.kubernetes, system.simulator = KubernetesApi(clock, seeded(0)), Simulator(clock, timings=FAST)
+        system.net.hosts |= {KUBE: system.kubernetes.app, BEHIND: system.simulator.app}
+        await system.prepare()
+        cloud = await served(stack, system.simulator.app)
+        (folder / "kubeconfig").write_text(kubeconfig(await served(stack, system.kubernetes.app)))
+        stack.push_async_callback(system.kubernetes.aclose)
         serve = Serve(
             folder,
             config={"api-gateway": cloud, "keycloak-url": f"{cloud}/auth"},
@@ -104,17 +104,17 @@ async def _target() -> AsyncIterator[Target]:
         await stack.enter_async_context(client)
         client.event_hooks["request"].append(recorder)
         controllers = composite_controllers(operator_names(discover(), url))
-        running = asyncio.create_task(Metacontroller(controllers, kube=house.kube, hooks=client, clock=clock).run())
+        running = asyncio.create_task(Metacontroller(controllers, kube=system.kube, hooks=client, clock=clock).run())
         try:
-            await kinds.active(house, "CloudServer")
-            await house.delete("Project", kinds.name("Project"))
-            await house.until(house.all_gone)
-            await kinds.active(house, "CloudServer")
+            await kinds.active(system, "CloudServer")
+            await system.delete("Project", kinds.name("Project"))
+            await system.until(system.all_gone)
+            await kinds.active(system, "CloudServer")
         finally:
             running.cancel()
             await asyncio.gather(running, return_exceptions=True)
         client.event_hooks["request"].clear()
-        yield Target(house, serve, client, recorder.calls)
+        yield Target(system, serve, client, recorder.calls)
 
 
 async def _drip(url: str, beginning: bytes) -> None:

@@ -11,8 +11,8 @@ from tests.bench.figures import Figure, collection, limited, purposes
 from tests.support import shortest_time
 from tests.support.apply_and_delete import apply_all, delete_all
 from tests.support.checks import refused, twins
-from tests.support.house import running_house
 from tests.support.manifests import fixture_set
+from tests.support.system import running_system
 
 SEED = 1
 LIMITS = {"apply_to_active_ratio": 1.1, "delete_to_gone_ratio": 1.1, "cloud_calls": 80, "cloud_calls_refused": 0}
@@ -20,23 +20,23 @@ LIMITS = {"apply_to_active_ratio": 1.1, "delete_to_gone_ratio": 1.1, "cloud_call
 
 async def whole_life() -> list[Figure]:
     items, chance = fixture_set("Test10"), seeded(SEED)
-    async with running_house(timings=REALISTIC, seed=SEED) as house:
-        created = await apply_all(house, items, chance)
-        before = len(await house.admin("GET", "calls"))
-        gone = await delete_all(house, chance)
-        calls = await house.admin("GET", "calls")
+    async with running_system(timings=REALISTIC, seed=SEED) as system:
+        created = await apply_all(system, items, chance)
+        before = len(await system.admin("GET", "calls"))
+        gone = await delete_all(system, chance)
+        calls = await system.admin("GET", "calls")
         figures = [
             Figure("apply_to_active", created, "seconds"),
             Figure("apply_to_active_ratio", created / shortest_time.to_active(items, REALISTIC), "of-critical-path"),
             Figure("delete_to_gone", gone, "seconds"),
             Figure("delete_to_gone_ratio", gone / shortest_time.to_gone(items, REALISTIC), "of-critical-path"),
             Figure("cloud_calls", len(calls), "calls"),
-            Figure("cloud_calls_refused", len(await refused(house)), "calls"),
-            Figure("duplicates", len(twins(await house.resources(everything=True))), "pairs"),
-            Figure("hook_calls", house.metacontroller.calls.total(), "calls"),
+            Figure("cloud_calls_refused", len(await refused(system)), "calls"),
+            Figure("duplicates", len(twins(await system.resources(everything=True))), "pairs"),
+            Figure("hook_calls", system.metacontroller.calls.total(), "calls"),
         ]
         by_hook: Counter[str] = Counter()
-        for (_, hook), count in house.metacontroller.calls.items():
+        for (_, hook), count in system.metacontroller.calls.items():
             by_hook[hook] += count
     figures += _counted("hook_calls", by_hook)
     figures += _counted("cloud_calls_by_method", Counter(call["method"] for call in calls))

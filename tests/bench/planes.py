@@ -24,8 +24,8 @@ from tests.bench.caller import HOST, TOKEN, Caller
 from tests.bench.figures import Figure
 from tests.bench.process import Process, cpu_seconds, running
 from tests.e2e.controlplane.cluster import Cluster, apply, free_ports
-from tests.e2e.house import install
 from tests.e2e.installed import BINARY, MC_ACCOUNT, MC_NAMESPACE, PATHS, install_controllers
+from tests.e2e.system import install
 from tests.support.loopback import Loopback
 
 Report = Callable[[], Awaitable[list[Figure]]]

@@ -9,8 +9,8 @@ from collections.abc import Awaitable, Callable, MutableMapping
 from typing import Any
 
 from tests.bench.figures import Figure
-from tests.support.house import HOOKS, House, running_house
 from tests.support.manifests import make, project, ref
+from tests.support.system import HOOKS, System, running_system
 
 Message = MutableMapping[str, Any]
 App = Callable[..., Awaitable[None]]
@@ -23,19 +23,19 @@ KEY = "ssh-ed25519 AAAAC3NzaC1lZDI1NTE5AAAAIN2gewMCH4bZ1q+Y7+CHs7SHrRCTmwJmi3dAN
 
 async def at_rest() -> list[Figure]:
     """Creates one project with key pairs and elastic IPs, and waits until all are idle."""
-    async with running_house() as house:
-        await house.apply(project(), *map(_member, range(OBJECTS - 1)))
-        await house.until(house.all_active, within=600, every=1.0)
+    async with running_system() as system:
+        await system.apply(project(), *map(_member, range(OBJECTS - 1)))
+        await system.until(system.all_active, within=600, every=1.0)
         await asyncio.sleep(PERIOD)
-        before, hooks = len(await house.admin("GET", "calls")), house.metacontroller.calls.total()
+        before, hooks = len(await system.admin("GET", "calls")), system.metacontroller.calls.total()
         await asyncio.sleep(PERIOD * PERIODS)
-        calls = len(await house.admin("GET", "calls")) - before
-        hooks = house.metacontroller.calls.total() - hooks
+        calls = len(await system.admin("GET", "calls")) - before
+        hooks = system.metacontroller.calls.total() - hooks
         return [
             Figure("objects_at_rest", OBJECTS, "objects"),
             Figure("cloud_calls_at_rest", calls / PERIODS, "calls-per-300s"),
             Figure("hook_calls_at_rest", hooks / PERIODS, "calls-per-300s"),
-            *await _idle_pass(house),
+            *await _idle_pass(system),
         ]
 
 
@@ -46,14 +46,14 @@ def _member(number: int) -> dict[str, Any]:
     return make("KeyPair", f"key-{number}", {**spec, "value": f"{KEY} {number}"})
 
 
-async def _idle_pass(house: House) -> list[Figure]:
+async def _idle_pass(system: System) -> list[Figure]:
     """Compares one reconcile of an Active object, from request to response, with just decoding the request."""
-    parent = await house.get("ElasticIP", "ip-1")
-    owner = await house.get("Project", "prj-a")
+    parent = await system.get("ElasticIP", "ip-1")
+    owner = await system.get("Project", "prj-a")
     related = {"Project.arubacloud.com/v1alpha1": {"default/prj-a": owner}}
     call = {"controller": {}, "parent": parent, "children": {}, "related": related, "finalizing": False}
     body = json.dumps(call).encode()
-    passes = await _timed_passes(house.net.hosts[HOOKS], "/v2/elasticips/sync", body)
+    passes = await _timed_passes(system.net.hosts[HOOKS], "/v2/elasticips/sync", body)
     began = time.process_time()
     for _ in range(ROUNDS):
         json.loads(body)

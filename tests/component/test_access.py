@@ -15,11 +15,11 @@ from hooks.local.kubernetes import KubernetesApi, kubeconfig
 from hooks.local.kubernetes.http.access import action_of
 from hooks.local.kubernetes.http.address import parse
 from hooks.local.lean_client import LeanClient
-from tests.support import component_scenarios_access as scenarios
-from tests.support.component_scenarios_access import Audited, Scene
-from tests.support.component_user import User, blueprint, component, config_map
+from tests.support.component import scenarios_access as scenarios
+from tests.support.component.running import BEHIND, running_components
+from tests.support.component.scenarios_access import Audited, Scene
+from tests.support.component.user import User, blueprint, component, config_map
 from tests.support.rights import binding, named, role, rule
-from tests.support.running_components import BEHIND, running_components
 
 FAR = "http://far.test"
 

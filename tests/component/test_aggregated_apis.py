@@ -6,8 +6,8 @@ import json
 from collections.abc import Awaitable, Callable
 from typing import Any
 
-from tests.support.component_user import User, blueprint, component, definition, instance
-from tests.support.running_components import BEHIND, RunningCluster, running_components
+from tests.support.component.running import BEHIND, RunningCluster, running_components
+from tests.support.component.user import User, blueprint, component, definition, instance
 
 GROUP = "metrics.example.com"
 SERVICE = f"""

@@ -4,8 +4,8 @@ from __future__ import annotations
 
 import pytest
 
-from tests.support.component_user import blueprint, component, config_map, definition, instance
-from tests.support.running_components import running_user
+from tests.support.component.running import running_user
+from tests.support.component.user import blueprint, component, config_map, definition, instance
 
 _DEPLOYMENT = "apiVersion: apps/v1\nkind: Deployment\nmetadata: {name: bad}\nspec: {replicas: many}\n"
 FAULTS = {

@@ -19,11 +19,11 @@ from hooks.component.sources.flux import FluxSource, _version
 from hooks.component.sources.secrets import read_secrets
 from tests.support import sap
 from tests.support.artifacts import Artifacts, pack
-from tests.support.component_app import AppUser
-from tests.support.component_scenarios_rendering import until_text
-from tests.support.component_user import Object, config_map, secret
+from tests.support.component.app import AppUser
+from tests.support.component.running import RunningCluster, running_components
+from tests.support.component.scenarios_rendering import until_text
+from tests.support.component.user import Object, config_map, secret
 from tests.support.rendering import chart, showing
-from tests.support.running_components import RunningCluster, running_components
 
 APP = ("Component", "app")
 

@@ -11,11 +11,11 @@ import yaml
 from cryptography import x509
 
 from hooks.component.model.names import APPLY_ORDER
-from tests.support.component_app import deployment, job, manifest
-from tests.support.component_scenarios_rendering import capabilities, until_text
-from tests.support.component_user import config_map, secret
+from tests.support.component.app import deployment, job, manifest
+from tests.support.component.running import HOOKS, running_components, running_user
+from tests.support.component.scenarios_rendering import capabilities, until_text
+from tests.support.component.user import config_map, secret
 from tests.support.rendering import chart, showing
-from tests.support.running_components import HOOKS, running_components, running_user
 
 
 def helm(text: str, **annotations: str) -> str:

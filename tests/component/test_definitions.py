@@ -3,8 +3,8 @@
 from __future__ import annotations
 
 from hooks.component.model.names import NAME, OWNER_ID
-from tests.support.component_user import Object, User, blueprint, component, config_map, definition, instance
-from tests.support.running_components import running_user
+from tests.support.component.running import running_user
+from tests.support.component.user import Object, User, blueprint, component, config_map, definition, instance
 
 GROUP = "shop.example.com"
 CRD = ("CustomResourceDefinition", f"widgets.{GROUP}")

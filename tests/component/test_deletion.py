@@ -5,9 +5,9 @@ from __future__ import annotations
 import pytest
 
 from hooks.component.model.names import OWNER_ID
-from tests.support.component_scenarios_ownership import cs_71_foreign_instance, cs_74_finalizer_of_a_definition
-from tests.support.component_user import Object, User, blueprint, component, config_map, definition, instance
-from tests.support.running_components import running_user
+from tests.support.component.running import running_user
+from tests.support.component.scenarios_ownership import cs_71_foreign_instance, cs_74_finalizer_of_a_definition
+from tests.support.component.user import Object, User, blueprint, component, config_map, definition, instance
 
 GROUP = "shop.example.com"
 CRD = ("CustomResourceDefinition", f"widgets.{GROUP}")

@@ -8,10 +8,10 @@ from typing import Any
 import pytest
 
 from hooks.component.controllers import dependencies
-from tests.support.component_app import deployment
-from tests.support.component_scenarios_watching import a_chain_and_a_cycle, depending
-from tests.support.component_user import blueprint, component, config_map
-from tests.support.running_components import running_components, running_user
+from tests.support.component.app import deployment
+from tests.support.component.running import running_components, running_user
+from tests.support.component.scenarios_watching import a_chain_and_a_cycle, depending
+from tests.support.component.user import blueprint, component, config_map
 
 
 async def test_a_chain_and_a_cycle() -> None:

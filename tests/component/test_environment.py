@@ -11,10 +11,10 @@ import yaml
 
 from hooks.cli.demo.both import MANIFESTS, RESOURCES
 from tests.support.checks import no_leftovers, no_refusals
-from tests.support.component_user import User
-from tests.support.house import House, running_house
+from tests.support.component.running import running_components
+from tests.support.component.user import User
 from tests.support.pages import TOP
-from tests.support.running_components import running_components
+from tests.support.system import System, running_system
 
 USES = {
     "CloudServer": ("BlockStorage", "ElasticIP", "KeyPair", "Subnet", "SecurityGroup"),
@@ -25,9 +25,9 @@ USES = {
 
 
 @asynccontextmanager
-async def both() -> AsyncIterator[tuple[User, House]]:
-    async with running_components() as cluster, running_house(kubernetes=cluster.api) as house:
-        yield cluster.user(), house
+async def both() -> AsyncIterator[tuple[User, System]]:
+    async with running_components() as cluster, running_system(kubernetes=cluster.api) as system:
+        yield cluster.user(), system
 
 
 def test_the_readme_shows_a_part_of_this_component() -> None:
@@ -38,40 +38,40 @@ def test_the_readme_shows_a_part_of_this_component() -> None:
 
 
 async def test_it_is_ready_only_when_the_cloud_is() -> None:
-    async with both() as (user, house):
-        await house.faults({"match": {"method": "POST", "path": "cloudServers"}, "times": 1, "then": {"status": 503}})
+    async with both() as (user, system):
+        await system.faults({"match": {"method": "POST", "path": "cloudServers"}, "times": 1, "then": {"status": 503}})
         await user.apply(MANIFESTS.read_text())
         await user.until_state("Processing", "shop", "CloudServer default/shop")
 
         async def active() -> bool:
             state = (await user.live("Component", "shop"))["status"]["state"]
             application = await user.get("Deployment", "shop")
-            if await house.all_active():
+            if await system.all_active():
                 return True
             assert (state, application) == ("Processing", None)
             return False
 
-        assert await house.until(active, within=600, every=1) > 10
+        assert await system.until(active, within=600, every=1) > 10
         await user.until_state("Ready", "shop")
-        assert len(await house.resources()) == RESOURCES
+        assert len(await system.resources()) == RESOURCES
         (container,) = (await user.live("Deployment", "shop"))["spec"]["template"]["spec"]["containers"]
-        assert container["env"][0]["value"] == (await house.status("ElasticIP", "shop"))["address"]
+        assert container["env"][0]["value"] == (await system.status("ElasticIP", "shop"))["address"]
 
 
 async def test_its_deletion_empties_the_cloud_in_order_after_the_application_is_gone() -> None:
-    async with both() as (user, house):
+    async with both() as (user, system):
         await user.apply(MANIFESTS.read_text())
         await user.until_state("Ready", "shop")
         await user.patch("Deployment", "shop", {"metadata": {"finalizers": ["example.com/slow"]}})
         await user.delete("Component", "shop")
         await asyncio.sleep(5)
-        assert await house.calls(method="DELETE") == []
+        assert await system.calls(method="DELETE") == []
         await user.patch("Deployment", "shop", {"metadata": {"finalizers": None}})
         await user.until_gone("Component", "shop")
 
-        await no_leftovers(house)
-        await no_refusals(house)
-        kinds = {row["id"]: row["kind"] for row in await house.resources(everything=True)}
-        order = [kinds[call["path"].rpartition("/")[2]] for call in await house.calls(method="DELETE")]
+        await no_leftovers(system)
+        await no_refusals(system)
+        kinds = {row["id"]: row["kind"] for row in await system.resources(everything=True)}
+        order = [kinds[call["path"].rpartition("/")[2]] for call in await system.calls(method="DELETE")]
         assert len(order) == len(kinds) == RESOURCES
         assert all(order.index(kind) < order.index(used) for kind in USES for used in USES[kind]), order

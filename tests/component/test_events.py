@@ -10,10 +10,10 @@ from starlette.responses import JSONResponse
 
 from hooks.component.model.names import DISABLE_EVENTS
 from tests.component.test_other_clusters import REMOTE, add_cluster, kubeconfig
-from tests.support.component_app import deployment, manifest
-from tests.support.component_telling import Receiver, events, reasons, scrape, values
-from tests.support.component_user import blueprint, component, config_map, secret
-from tests.support.running_components import BEHIND, HOOKS, RunningCluster, running_components, running_user
+from tests.support.component.app import deployment, manifest
+from tests.support.component.monitoring import Receiver, events, reasons, scrape, values
+from tests.support.component.running import BEHIND, HOOKS, RunningCluster, running_components, running_user
+from tests.support.component.user import blueprint, component, config_map, secret
 
 
 def refuse(cluster: RunningCluster, *methods: str) -> set[str]:

@@ -8,9 +8,9 @@ import re
 import yaml
 
 from hooks.component.model.names import API_VERSION
-from tests.support.component_user import blueprint, component, config_map
+from tests.support.component.running import running_components
+from tests.support.component.user import blueprint, component, config_map
 from tests.support.pages import TOP
-from tests.support.running_components import running_components
 from tests.support.watched import COMPONENTS, Object, watched
 
 TABLE = "application/json;as=Table;v=v1;g=meta.k8s.io,application/json"

@@ -22,10 +22,10 @@ from hooks.local.lean_client import LeanClient
 from hooks.meta.deadline import Deadline
 from hooks.transport.pool import HEADERS
 from tests.component.test_other_clusters import REMOTE, add_cluster, kubeconfig
-from tests.support.component_user import blueprint, component, config_map, secret
+from tests.support.component.running import RunningCluster, running_components
+from tests.support.component.user import blueprint, component, config_map, secret
 from tests.support.loopback import Loopback
 from tests.support.rendering import showing
-from tests.support.running_components import RunningCluster, running_components
 from tests.support.time import LoopClock
 from tests.unit.test_transport import OK, answering
 

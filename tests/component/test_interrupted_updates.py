@@ -5,10 +5,10 @@ from __future__ import annotations
 import pytest
 
 from hooks.component.model.status import Phase
-from tests.support.component_app import job
-from tests.support.component_cluster import KUBE
-from tests.support.component_user import config_map
-from tests.support.running_components import RunningCluster, running_components
+from tests.support.component.app import job
+from tests.support.component.cluster import KUBE
+from tests.support.component.running import RunningCluster, running_components
+from tests.support.component.user import config_map
 
 
 def _manifests(version: str) -> list[str]:

@@ -11,11 +11,11 @@ import pytest
 from hooks.component.render.helm.functions import of_templates
 from hooks.component.render.job import Reads
 from hooks.local.kubernetes import kubeconfig
-from tests.support.component_app import deployment
-from tests.support.component_scenarios_rendering import lookups, until_text
-from tests.support.component_user import config_map, secret
+from tests.support.component.app import deployment
+from tests.support.component.running import running_components, running_user
+from tests.support.component.scenarios_rendering import lookups, until_text
+from tests.support.component.user import config_map, secret
 from tests.support.rendering import inside, showing
-from tests.support.running_components import running_components, running_user
 from tests.support.sops import age_key, encrypted
 
 CONFIG = ".component-config.yaml"

@@ -9,11 +9,11 @@ import yaml
 
 from hooks.component.engine.observe.readiness import assess
 from hooks.component.model.names import NAME
-from tests.support.component_app import GROUP, manifest
-from tests.support.component_scenarios_rendering import until_text
-from tests.support.component_user import config_map, definition, instance
+from tests.support.component.app import GROUP, manifest
+from tests.support.component.running import running_components, running_user
+from tests.support.component.scenarios_rendering import until_text
+from tests.support.component.user import config_map, definition, instance
 from tests.support.rendering import chart, inside, objects_of, showing
-from tests.support.running_components import running_components, running_user
 from tests.support.time import EPOCH
 
 CRD = ("CustomResourceDefinition", f"widgets.{GROUP}")

@@ -7,8 +7,8 @@ from collections import Counter
 
 import pytest
 
-from tests.support.component_user import config_map
-from tests.support.running_components import RunningCluster, running_components
+from tests.support.component.running import RunningCluster, running_components
+from tests.support.component.user import config_map
 from tests.support.watched import COMPONENTS
 
 COUNT = 1000

@@ -9,11 +9,11 @@ import yaml
 
 from hooks.component.monitoring.states import KEPT
 from tests.support.alerts import check_names, queries
-from tests.support.component_app import deployment
-from tests.support.component_telling import scrape, values
-from tests.support.component_user import blueprint, component, config_map
+from tests.support.component.app import deployment
+from tests.support.component.monitoring import scrape, values
+from tests.support.component.running import BEHIND, HOOKS, running_components
+from tests.support.component.user import blueprint, component, config_map
 from tests.support.pages import TOP
-from tests.support.running_components import BEHIND, HOOKS, running_components
 
 MONITORING = TOP / "helm/component-operator/monitoring"
 PAGE = TOP / "docs/reference/component-operator/metrics.md"

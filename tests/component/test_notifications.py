@@ -11,12 +11,12 @@ import pytest
 import yaml
 from starlette.responses import Response
 
-from tests.support.component_app import deployment
-from tests.support.component_cluster import KUBE
-from tests.support.component_telling import ADDRESS, events, flux, reasons, scrape, values
-from tests.support.component_user import component, config_map, definition
+from tests.support.component.app import deployment
+from tests.support.component.cluster import KUBE
+from tests.support.component.monitoring import ADDRESS, events, flux, reasons, scrape, values
+from tests.support.component.running import running_components, running_user
+from tests.support.component.user import component, config_map, definition
 from tests.support.pages import steps
-from tests.support.running_components import running_components, running_user
 
 
 async def test_cs_89_each_event_is_posted_once_with_revision_and_token() -> None:

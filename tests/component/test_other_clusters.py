@@ -13,9 +13,9 @@ from hooks.component.clusters.remotes import MOST, UNUSED, Remotes
 from hooks.component.model.names import CLUSTER
 from hooks.local.kubernetes import KubernetesApi
 from hooks.local.lean_client import LeanClient
-from tests.support.component_user import User, blueprint, component, config_map, secret
+from tests.support.component.running import RunningCluster, running_components
+from tests.support.component.user import User, blueprint, component, config_map, secret
 from tests.support.loopback import Loopback
-from tests.support.running_components import RunningCluster, running_components
 from tests.support.time import LoopClock
 
 REMOTE = {"secretRef": {"name": "far"}}

@@ -6,15 +6,15 @@ import yaml
 
 from hooks.component.engine.observe.ownership import owner_id
 from hooks.component.model.names import OWNER_ID
-from tests.support.component_scenarios_ownership import (
+from tests.support.component.running import running_user
+from tests.support.component.scenarios_ownership import (
     cs_61_secret_as_text,
     cs_64_missing_namespace,
     cs_65_scopes,
     cs_66_existing_object,
     cs_67_object_of_another_component,
 )
-from tests.support.component_user import blueprint, component, config_map
-from tests.support.running_components import running_user
+from tests.support.component.user import blueprint, component, config_map
 
 
 async def test_cs_61_secret_as_text() -> None:

@@ -13,10 +13,10 @@ from hooks.component.planning.ports import Impossible
 from hooks.http import Response
 from tests.component.test_changeover import observed
 from tests.component.test_other_clusters import REMOTE, add_cluster, kubeconfig
-from tests.support.component_app import deployment, job
-from tests.support.component_plans import GROUP, a_life_is_predicted, plan
-from tests.support.component_user import User, blueprint, component, config_map, definition, instance, secret
-from tests.support.running_components import running_components, running_user
+from tests.support.component.app import deployment, job
+from tests.support.component.plans import GROUP, a_life_is_predicted, plan
+from tests.support.component.running import running_components, running_user
+from tests.support.component.user import User, blueprint, component, config_map, definition, instance, secret
 
 RANDOM = "apiVersion: v1\nkind: Secret\nmetadata: {name: made}\nstringData:\n  word: a{{ randAlpha 20 }}\n"
 

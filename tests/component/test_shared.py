@@ -4,9 +4,9 @@ from __future__ import annotations
 
 import pytest
 
-from tests.support import component_scenarios as scenarios
-from tests.support import component_scenarios_server
-from tests.support.running_components import running_user
+from tests.support.component import scenarios
+from tests.support.component import scenarios_server as component_scenarios_server
+from tests.support.component.running import running_user
 
 
 async def test_cs_05_a_dependent_has_the_marks_of_its_owner() -> None:

@@ -5,12 +5,12 @@ from __future__ import annotations
 from collections.abc import AsyncIterator
 from contextlib import asynccontextmanager
 
-from tests.support import component_scenarios_sources as scenarios
 from tests.support.artifacts import GROUP, Artifacts, Flux, pack
-from tests.support.component_app import deployment
-from tests.support.component_scenarios_sources import deployed, until_applied, version
-from tests.support.component_user import Object, blueprint, component, config_map
-from tests.support.running_components import running_components, running_user
+from tests.support.component import scenarios_sources as scenarios
+from tests.support.component.app import deployment
+from tests.support.component.running import running_components, running_user
+from tests.support.component.scenarios_sources import deployed, until_applied, version
+from tests.support.component.user import Object, blueprint, component, config_map
 
 
 @asynccontextmanager

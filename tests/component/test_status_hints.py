@@ -5,9 +5,9 @@ from __future__ import annotations
 import asyncio
 
 from hooks.component.model import names
-from tests.support.component_app import GROUP, AppUser, widget
-from tests.support.component_user import Object, definition
-from tests.support.running_components import running_components, running_user
+from tests.support.component.app import GROUP, AppUser, widget
+from tests.support.component.running import running_components, running_user
+from tests.support.component.user import Object, definition
 from tests.support.watched import COMPONENTS
 
 

@@ -9,9 +9,9 @@ from itertools import pairwise
 
 import pytest
 
-from tests.support.component_app import deployment
-from tests.support.component_user import config_map, secret
-from tests.support.running_components import RunningCluster, running_components, running_user
+from tests.support.component.app import deployment
+from tests.support.component.running import RunningCluster, running_components, running_user
+from tests.support.component.user import config_map, secret
 
 VALUES = [{"name": "values"}]
 

@@ -5,9 +5,9 @@ from __future__ import annotations
 import asyncio
 
 from hooks.component.model.names import DIGEST, UPDATE_POLICY
-from tests.support.component_app import job
-from tests.support.component_user import config_map
-from tests.support.running_components import RunningCluster, running_components
+from tests.support.component.app import job
+from tests.support.component.running import RunningCluster, running_components
+from tests.support.component.user import config_map
 
 OFTEN = {"requeueInterval": "30s", "reapplyInterval": "1m"}
 

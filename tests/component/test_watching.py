@@ -7,9 +7,9 @@ import asyncio
 import pytest
 
 from hooks.component.model.names import DRIFT, OWNER_ID
-from tests.support import component_scenarios_watching as scenarios
-from tests.support.component_user import User, config_map, secret
-from tests.support.running_components import running_components, running_user
+from tests.support.component import scenarios_watching as scenarios
+from tests.support.component.running import running_components, running_user
+from tests.support.component.user import User, config_map, secret
 
 CHANGE = {"data": {"text": "changed"}}
 

@@ -8,9 +8,9 @@ import pytest
 import yaml
 
 from hooks.component.model import names
-from tests.support.component_app import GROUP, deployment, job, manifest, widget
-from tests.support.component_user import config_map, definition
-from tests.support.running_components import running_components
+from tests.support.component.app import GROUP, deployment, job, manifest, widget
+from tests.support.component.running import running_components
+from tests.support.component.user import config_map, definition
 from tests.support.watched import watched
 
 

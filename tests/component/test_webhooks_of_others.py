@@ -8,8 +8,8 @@ from collections.abc import Awaitable, Callable
 from typing import Any
 
 from hooks.component.model.names import DIGEST
-from tests.support.component_user import config_map
-from tests.support.running_components import BEHIND, running_components
+from tests.support.component.running import BEHIND, running_components
+from tests.support.component.user import config_map
 
 App = Callable[..., Awaitable[None]]
 

@@ -12,8 +12,8 @@ from typing import Any, NamedTuple
 
 from tests.support import kinds
 from tests.support.checks import condition
-from tests.support.house import House
-from tests.support.running_house import running_house
+from tests.support.running_system import running_system
+from tests.support.system import System
 
 Object = dict[str, Any]
 PLACEHOLDERS = (
@@ -32,7 +32,7 @@ class Subject(NamedTuple):
     name: str
 
 
-Play = Callable[[House], Awaitable[str | Subject]]
+Play = Callable[[System], Awaitable[str | Subject]]
 """Brings an installation into the situation. Returns the object, or a kind whose object in `kinds` is meant."""
 
 
@@ -62,15 +62,15 @@ class Report(NamedTuple):
 
 async def play(situation: Situation) -> Report:
     """Plays the situation and returns the report. Fails if the status does not show it in time."""
-    async with running_house(**situation.options) as house:
-        who = await situation.play(house)
+    async with running_system(**situation.options) as system:
+        who = await situation.play(system)
         subject = Subject(who, kinds.name(who)) if isinstance(who, str) else who
-        await house.until(lambda: _reported(house, subject, situation), within=situation.within, every=0.1)
-        return report(await house.get(*subject) or {})
+        await system.until(lambda: _reported(system, subject, situation), within=situation.within, every=0.1)
+        return report(await system.get(*subject) or {})
 
 
-async def _reported(house: House, subject: Subject, situation: Situation) -> bool:
-    found = report(await house.get(*subject) or {})
+async def _reported(system: System, subject: Subject, situation: Situation) -> bool:
+    found = report(await system.get(*subject) or {})
     return found.reason == situation.reason and situation.saying in found.message
 
 

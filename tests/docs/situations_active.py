@@ -14,8 +14,8 @@ from tests.support import kinds
 from tests.support.console import move, set_to
 from tests.support.edits import spares
 from tests.support.empty_tenant import EMPTY_TENANT, active_with_contents
-from tests.support.house import CLOUD, House
 from tests.support.manifests import ref
+from tests.support.system import CLOUD, System
 
 Object = dict[str, Any]
 SHORT = {"arubacloud.com/timeout": "1m"}
@@ -23,111 +23,111 @@ DRIFT = "arubacloud.com/drift-policy"
 GONE = "arubacloud.com/on-external-delete"
 
 
-async def annotate(house: House, kind: str, **annotations: str) -> None:
+async def annotate(system: System, kind: str, **annotations: str) -> None:
     named = {f"arubacloud.com/{name.replace('_', '-')}": text for name, text in annotations.items()}
-    await house.patch(kind, kinds.name(kind), {"metadata": {"annotations": named}})
+    await system.patch(kind, kinds.name(kind), {"metadata": {"annotations": named}})
 
 
 def edited(then: Object | None = None, kind: str = "VPC") -> Play:
     """Tags are edited, and the cloud answers so; without an answer it takes the change and never finishes it."""
 
-    async def play(house: House) -> str:
-        resource = await kinds.active(house, kind)
+    async def play(system: System) -> str:
+        resource = await kinds.active(system, kind)
         if then is None:
-            await house.quirks(neverSettle=kind)
+            await system.quirks(neverSettle=kind)
         else:
-            await house.faults({"match": {"method": "PUT", "path": f"/{resource}$"}, "then": then})
-        await house.patch(kind, kinds.name(kind), {"spec": {"tags": ["from-owner"]}})
+            await system.faults({"match": {"method": "PUT", "path": f"/{resource}$"}, "then": then})
+        await system.patch(kind, kinds.name(kind), {"spec": {"tags": ["from-owner"]}})
         return kind
 
     return play
 
 
-async def wrong_tag(house: House) -> str:
-    await kinds.active(house, "VPC")
-    await house.patch("VPC", "shop", {"spec": {"tags": ["web"]}})
+async def wrong_tag(system: System) -> str:
+    await kinds.active(system, "VPC")
+    await system.patch("VPC", "shop", {"spec": {"tags": ["web"]}})
     return "VPC"
 
 
-async def replaced(house: House) -> str:
+async def replaced(system: System) -> str:
     """The operator creates a new resource. Its requests take some time, so that the message can be seen."""
-    await vanished("VPC")(house)
-    house.net.latency = 0.3
+    await vanished("VPC")(system)
+    system.net.latency = 0.3
     return "VPC"
 
 
-async def key_is_another(house: House) -> str:
+async def key_is_another(system: System) -> str:
     """The key pair is deleted in the console, and the operator creates a new one."""
-    await kinds.active(house, "CloudServer")
+    await kinds.active(system, "CloudServer")
     await asyncio.sleep(60)
-    await house.admin("DELETE", f"resources/{(await house.status('KeyPair', 'shop'))['resourceID']}")
+    await system.admin("DELETE", f"resources/{(await system.status('KeyPair', 'shop'))['resourceID']}")
     return "CloudServer"
 
 
-async def flavor_is_another(house: House) -> str:
-    resource = await kinds.active(house, "CloudServer")
-    await house.admin("POST", f"resources/{resource}", {"properties": {"flavorName": "CSO1A2"}})
+async def flavor_is_another(system: System) -> str:
+    resource = await kinds.active(system, "CloudServer")
+    await system.admin("POST", f"resources/{resource}", {"properties": {"flavorName": "CSO1A2"}})
     return "CloudServer"
 
 
 def drifted(policy: str) -> Play:
-    async def play(house: House) -> str:
-        await kinds.active(house, "BlockStorage")
-        await annotate(house, "BlockStorage", drift_policy=policy)
-        await set_to(house, "BlockStorage", "sizeGB", 30)
+    async def play(system: System) -> str:
+        await kinds.active(system, "BlockStorage")
+        await annotate(system, "BlockStorage", drift_policy=policy)
+        await set_to(system, "BlockStorage", "sizeGB", 30)
         return "BlockStorage"
 
     return play
 
 
-async def put_back(house: House) -> str:
-    await kinds.active(house, "BlockStorage")
-    await house.quirks(neverSettle="BlockStorage")
-    await set_to(house, "BlockStorage", "sizeGB", 30)
+async def put_back(system: System) -> str:
+    await kinds.active(system, "BlockStorage")
+    await system.quirks(neverSettle="BlockStorage")
+    await set_to(system, "BlockStorage", "sizeGB", 30)
     return "BlockStorage"
 
 
-async def something_extra(house: House) -> str:
-    await kinds.active(house, "CloudServer")
-    await house.apply(*spares("CloudServer", "securityGroupReferences"))
-    await house.until(house.all_active)
-    await move(house, "securityGroupReferences", add=("next",))
+async def something_extra(system: System) -> str:
+    await kinds.active(system, "CloudServer")
+    await system.apply(*spares("CloudServer", "securityGroupReferences"))
+    await system.until(system.all_active)
+    await move(system, "securityGroupReferences", add=("next",))
     return "CloudServer"
 
 
-async def unreadable(house: House) -> str:
-    await kinds.active(house, "VPC")
-    await annotate(house, "VPC", delete_policy="keep", timeout="soon")
+async def unreadable(system: System) -> str:
+    await kinds.active(system, "VPC")
+    await annotate(system, "VPC", delete_policy="keep", timeout="soon")
     return "VPC"
 
 
-async def volume_is_held(house: House) -> Subject:
-    second, _ = await first_has_it(house, "dataVolumeReferences")
+async def volume_is_held(system: System) -> Subject:
+    second, _ = await first_has_it(system, "dataVolumeReferences")
     await asyncio.sleep(20)
-    await house.apply(second)
+    await system.apply(second)
     return Subject(second["kind"], second["metadata"]["name"])
 
 
-async def moved(house: House) -> str:
-    resource = await kinds.active(house, "VPC")
+async def moved(system: System) -> str:
+    resource = await kinds.active(system, "VPC")
     elsewhere = {"metadata": {"project": {"id": "0123456789abcdef01234567"}}}
-    await house.admin("POST", f"resources/{resource}", elsewhere)
+    await system.admin("POST", f"resources/{resource}", elsewhere)
     return "VPC"
 
 
 def vanished(kind: str) -> Play:
-    async def play(house: House) -> str:
-        resource = await kinds.active(house, kind)
-        await house.admin("DELETE", f"resources/{resource}")
+    async def play(system: System) -> str:
+        resource = await kinds.active(system, kind)
+        await system.admin("DELETE", f"resources/{resource}")
         return kind
 
     return play
 
 
 def in_state(state: str, **more: Any) -> Play:
-    async def play(house: House) -> str:
-        resource = await kinds.active(house, "VPC")
-        await house.admin("POST", f"resources/{resource}", {"state": state, **more})
+    async def play(system: System) -> str:
+        resource = await kinds.active(system, "VPC")
+        await system.admin("POST", f"resources/{resource}", {"state": state, **more})
         return "VPC"
 
     return play
@@ -136,10 +136,10 @@ def in_state(state: str, **more: Any) -> Play:
 def asked_in_vain(*faults: Object) -> Play:
     """At rest, when the cloud answers reads so."""
 
-    async def play(house: House) -> str:
-        await active_with_contents(house, "VPC")
+    async def play(system: System) -> str:
+        await active_with_contents(system, "VPC")
         await asyncio.sleep(20)
-        await house.faults(*faults)
+        await system.faults(*faults)
         return "VPC"
 
     return play
@@ -149,46 +149,46 @@ def reads(then: Object) -> Object:
     return {"match": {"method": "GET", "path": "/projects"}, "then": then}
 
 
-async def cut_off(house: House) -> str:
-    await kinds.active(house, "VPC")
-    house.net.cut(CLOUD)
+async def cut_off(system: System) -> str:
+    await kinds.active(system, "VPC")
+    system.net.cut(CLOUD)
     return "VPC"
 
 
-async def secret_is_wrong(house: House) -> str:
-    await kinds.active(house, "VPC")
-    await house.admin("POST", "tokens", {"clients": {"aruba-local": "another"}, "revoke": "all"})
+async def secret_is_wrong(system: System) -> str:
+    await kinds.active(system, "VPC")
+    await system.admin("POST", "tokens", {"clients": {"aruba-local": "another"}, "revoke": "all"})
     return "VPC"
 
 
-async def making_takes_too_long(house: House) -> str:
-    item = await kinds.prepared(house, "VPC")
+async def making_takes_too_long(system: System) -> str:
+    item = await kinds.prepared(system, "VPC")
     item["metadata"]["annotations"] = SHORT
-    await house.quirks(neverSettle="VPC")
-    await house.apply(item)
+    await system.quirks(neverSettle="VPC")
+    await system.apply(item)
     return "VPC"
 
 
-async def asking_takes_too_long(house: House) -> str:
-    item = await kinds.prepared(house, "VPC")
+async def asking_takes_too_long(system: System) -> str:
+    item = await kinds.prepared(system, "VPC")
     item["metadata"]["annotations"] = SHORT
-    await house.faults({"match": {"method": "POST", "path": "/vpcs$"}, "then": UNREADY})
-    await house.apply(item)
+    await system.faults({"match": {"method": "POST", "path": "/vpcs$"}, "then": UNREADY})
+    await system.apply(item)
     return "VPC"
 
 
-async def change_takes_too_long(house: House) -> str:
-    await kinds.active(house, "VPC")
-    await annotate(house, "VPC", timeout="1m")
-    await house.quirks(neverSettle="VPC")
-    await house.patch("VPC", "shop", {"spec": {"tags": ["from-owner"]}})
+async def change_takes_too_long(system: System) -> str:
+    await kinds.active(system, "VPC")
+    await annotate(system, "VPC", timeout="1m")
+    await system.quirks(neverSettle="VPC")
+    await system.patch("VPC", "shop", {"spec": {"tags": ["from-owner"]}})
     return "VPC"
 
 
-async def attaching_too_long(house: House) -> str:
+async def attaching_too_long(system: System) -> str:
     server = kinds.subject("CloudServer", dataVolumeReferences=[ref("next")])
     server["metadata"]["annotations"] = SHORT
-    await house.apply(*kinds.needs("CloudServer"), *spares("CloudServer", "dataVolumeReferences"), server)
+    await system.apply(*kinds.needs("CloudServer"), *spares("CloudServer", "dataVolumeReferences"), server)
     return "CloudServer"
 
 

@@ -13,7 +13,7 @@ from tests.support import kinds
 from tests.support.adoption import adopted_subject, annotations_patch, key, orphaned_resources, with_resource_id
 from tests.support.console import row
 from tests.support.go_operator import post_of
-from tests.support.house import HOOKS, House
+from tests.support.system import HOOKS, System
 
 Object = dict[str, Any]
 NOWHERE = "0123456789abcdef01234567"
@@ -30,100 +30,100 @@ def said_of(kind: str, **words: str) -> Object:
 # Adoption
 
 
-async def another_has_it(house: House) -> Subject:
-    resource = await adopted_subject(house, "VPC")
+async def another_has_it(system: System) -> Subject:
+    resource = await adopted_subject(system, "VPC")
     second = with_resource_id(kinds.subject("VPC"), resource)
     second["metadata"]["name"] = "shop-two"
-    await house.apply(second)
+    await system.apply(second)
     return Subject("VPC", "shop-two")
 
 
-async def another_has_its_name(house: House) -> Subject:
-    await adopted_subject(house, "VPC")
+async def another_has_its_name(system: System) -> Subject:
+    await adopted_subject(system, "VPC")
     second = said_of("VPC", adoption_policy="if-unowned", resource_name="shop")
     second["metadata"]["name"] = "shop-two"
-    await house.apply(second)
+    await system.apply(second)
     return Subject("VPC", "shop-two")
 
 
 def there(tags: list[str], count: int = 1, by_id: bool = False, **words: str) -> Play:
     """So many VPCs of the subject's name are there before it is applied with these words."""
 
-    async def play(house: House) -> str:
-        await kinds.prepared(house, "VPC")
+    async def play(system: System) -> str:
+        await kinds.prepared(system, "VPC")
         for _ in range(count):
-            resource = await somebody_elses(house, tags=tags)
+            resource = await somebody_elses(system, tags=tags)
         item = said_of("VPC", **words)
-        await house.apply(with_resource_id(item, resource) if by_id else item)
+        await system.apply(with_resource_id(item, resource) if by_id else item)
         return "VPC"
 
     return play
 
 
-async def not_there(house: House) -> str:
-    await kinds.prepared(house, "VPC")
-    await house.apply(said_of("VPC", resource_id=NOWHERE))
+async def not_there(system: System) -> str:
+    await kinds.prepared(system, "VPC")
+    await system.apply(said_of("VPC", resource_id=NOWHERE))
     return "VPC"
 
 
-async def adoptee_leaves(house: House) -> str:
-    await kinds.prepared(house, "VPC")
-    resource = await somebody_elses(house, "old-network")
-    await house.admin("POST", f"resources/{resource}", {"state": "Deleting"})
-    await house.apply(with_resource_id(kinds.subject("VPC"), resource))
+async def adoptee_leaves(system: System) -> str:
+    await kinds.prepared(system, "VPC")
+    resource = await somebody_elses(system, "old-network")
+    await system.admin("POST", f"resources/{resource}", {"state": "Deleting"})
+    await system.apply(with_resource_id(kinds.subject("VPC"), resource))
     return "VPC"
 
 
-async def another_is_named(house: House) -> str:
-    await kinds.active(house, "VPC")
-    other = await somebody_elses(house, "old-network")
-    await house.patch("VPC", "shop", annotations_patch(resource_id=other))
+async def another_is_named(system: System) -> str:
+    await kinds.active(system, "VPC")
+    other = await somebody_elses(system, "old-network")
+    await system.patch("VPC", "shop", annotations_patch(resource_id=other))
     return "VPC"
 
 
-async def not_as_asked(house: House) -> str:
+async def not_as_asked(system: System) -> str:
     """What is adopted has another size than the spec, a smaller one."""
-    ids = await orphaned_resources(house, *kinds.needs("BlockStorage"), kinds.subject("BlockStorage"))
+    ids = await orphaned_resources(system, *kinds.needs("BlockStorage"), kinds.subject("BlockStorage"))
     items = [*kinds.needs("BlockStorage"), kinds.subject("BlockStorage", sizeGB=10)]
-    await house.apply(*(with_resource_id(item, ids[key(item)]) for item in items))
+    await system.apply(*(with_resource_id(item, ids[key(item)]) for item in items))
     return "BlockStorage"
 
 
-async def left_different(house: House) -> str:
+async def left_different(system: System) -> str:
     """The Go operator's objects, one of them edited while nothing ran."""
     items = [*kinds.needs("VPC"), kinds.subject("VPC", tags=["left-over"])]
-    ids = await orphaned_resources(house, *kinds.needs("VPC"), kinds.subject("VPC"))
-    house.net.cut(HOOKS)
+    ids = await orphaned_resources(system, *kinds.needs("VPC"), kinds.subject("VPC"))
+    system.net.cut(HOOKS)
     for item in items:
-        await leave(house, ACTIVE, item, ids)
-    begin(house)
+        await leave(system, ACTIVE, item, ids)
+    begin(system)
     return "VPC"
 
 
-async def only_a_copy_is_left(house: House) -> str:
-    original = await kinds.active(house, "VPC")
-    await somebody_elses(house, "shop", (await row(house, "VPC", "shop"))["tags"])
-    await house.admin("DELETE", f"resources/{original}")
-    await house.patch("VPC", "shop", annotations_patch(reconcile_at="1"))
+async def only_a_copy_is_left(system: System) -> str:
+    original = await kinds.active(system, "VPC")
+    await somebody_elses(system, "shop", (await row(system, "VPC", "shop"))["tags"])
+    await system.admin("DELETE", f"resources/{original}")
+    await system.patch("VPC", "shop", annotations_patch(reconcile_at="1"))
     return "VPC"
 
 
-async def tags_and_answer_lost(house: House) -> str:
-    await kinds.prepared(house, "VPC")
-    await house.faults({"match": post_of("VPC"), "times": 1, "then": {"drop": "after"}})
-    await house.apply(kinds.subject("VPC"))
-    await house.until(lambda: kinds.ever(house, "VPC"), within=20, every=0.1)
-    [made] = await kinds.ever(house, "VPC")
-    await house.admin("POST", f"resources/{made['id']}", {"metadata": {"tags": []}})
+async def tags_and_answer_lost(system: System) -> str:
+    await kinds.prepared(system, "VPC")
+    await system.faults({"match": post_of("VPC"), "times": 1, "then": {"drop": "after"}})
+    await system.apply(kinds.subject("VPC"))
+    await system.until(lambda: kinds.ever(system, "VPC"), within=20, every=0.1)
+    [made] = await kinds.ever(system, "VPC")
+    await system.admin("POST", f"resources/{made['id']}", {"metadata": {"tags": []}})
     await asyncio.sleep(60)
     return "VPC"
 
 
-async def restored(house: House) -> str:
+async def restored(system: System) -> str:
     """A backup of the manifest, with the records of the object that created the resource."""
-    await kinds.prepared(house, "VPC")
-    resource = await somebody_elses(house, "shop", [owner_tag("earlier")])
-    await house.apply(said_of("VPC", created_id=f"{resource} earlier"))
+    await kinds.prepared(system, "VPC")
+    resource = await somebody_elses(system, "shop", [owner_tag("earlier")])
+    await system.apply(said_of("VPC", created_id=f"{resource} earlier"))
     return "VPC"
 
 
@@ -176,20 +176,20 @@ ADOPTION = [
 # Suspended, or only observed
 
 
-async def stops(house: House) -> str:
-    await kinds.active(house, "VPC")
-    await house.patch("VPC", "shop", annotations_patch(suspend="true"))
+async def stops(system: System) -> str:
+    await kinds.active(system, "VPC")
+    await system.patch("VPC", "shop", annotations_patch(suspend="true"))
     return "VPC"
 
 
 def stays(**words: str) -> Play:
     """Active, and then with these annotations; `{uid}` is the object's."""
 
-    async def play(house: House) -> str:
-        await kinds.active(house, "VPC")
-        uid = (await kinds.shown(house, "VPC"))["metadata"]["uid"]
+    async def play(system: System) -> str:
+        await kinds.active(system, "VPC")
+        uid = (await kinds.shown(system, "VPC"))["metadata"]["uid"]
         said = {name: word.format(uid=uid) for name, word in words.items()}
-        await house.patch("VPC", "shop", annotations_patch(**said, reconcile_at="1"))
+        await system.patch("VPC", "shop", annotations_patch(**said, reconcile_at="1"))
         return "VPC"
 
     return play
@@ -198,35 +198,35 @@ def stays(**words: str) -> Play:
 def applied(**words: str) -> Play:
     """New, with these words on it."""
 
-    async def play(house: House) -> str:
-        await kinds.prepared(house, "VPC")
-        await house.apply(said_of("VPC", **words))
+    async def play(system: System) -> str:
+        await kinds.prepared(system, "VPC")
+        await system.apply(said_of("VPC", **words))
         return "VPC"
 
     return play
 
 
 def deleted(kind: str = "VPC", **words: str) -> Play:
-    async def play(house: House) -> str:
-        await kinds.active(house, kind)
-        await house.patch(kind, kinds.name(kind), annotations_patch(**words))
-        await house.delete(kind, kinds.name(kind))
+    async def play(system: System) -> str:
+        await kinds.active(system, kind)
+        await system.patch(kind, kinds.name(kind), annotations_patch(**words))
+        await system.delete(kind, kinds.name(kind))
         return kind
 
     return play
 
 
-async def edited(house: House) -> str:
-    await kinds.active(house, "VPC")
-    await house.patch("VPC", "shop", annotations_patch(mode="observe"))
-    await house.patch("VPC", "shop", {"spec": {"tags": ["from-owner"]}})
+async def edited(system: System) -> str:
+    await kinds.active(system, "VPC")
+    await system.patch("VPC", "shop", annotations_patch(mode="observe"))
+    await system.patch("VPC", "shop", {"spec": {"tags": ["from-owner"]}})
     return "VPC"
 
 
-async def with_a_child(house: House) -> str:
-    await kinds.active(house, "Subnet")
-    await house.patch("VPC", "shop", annotations_patch(mode="observe"))
-    await house.delete("VPC", "shop")
+async def with_a_child(system: System) -> str:
+    await kinds.active(system, "Subnet")
+    await system.patch("VPC", "shop", annotations_patch(mode="observe"))
+    await system.delete("VPC", "shop")
     return "VPC"
 
 
@@ -257,33 +257,33 @@ HELD = [
 def child_says(**words: str) -> Play:
     """The VPC is deleted, its subnet is not to go."""
 
-    async def play(house: House) -> str:
-        await kinds.active(house, "Subnet")
-        await house.patch("Subnet", "shop", annotations_patch(**words))
-        await house.delete("VPC", "shop")
+    async def play(system: System) -> str:
+        await kinds.active(system, "Subnet")
+        await system.patch("Subnet", "shop", annotations_patch(**words))
+        await system.delete("VPC", "shop")
         return "VPC"
 
     return play
 
 
-async def child_was_adopted(house: House) -> str:
-    await adopted_subject(house, "Subnet")
-    await house.patch("VPC", "shop", annotations_patch(delete_policy="delete"))
-    await house.delete("VPC", "shop")
+async def child_was_adopted(system: System) -> str:
+    await adopted_subject(system, "Subnet")
+    await system.patch("VPC", "shop", annotations_patch(delete_policy="delete"))
+    await system.delete("VPC", "shop")
     return "VPC"
 
 
-async def server_outside(house: House) -> str:
-    await kinds.active(house, "CloudServer")
-    await house.delete("VPC", "shop")
+async def server_outside(system: System) -> str:
+    await kinds.active(system, "CloudServer")
+    await system.delete("VPC", "shop")
     return "VPC"
 
 
-async def protected_address(house: House) -> str:
+async def protected_address(system: System) -> str:
     """The server's spec drops an address that is protected."""
-    await kinds.active(house, "CloudServer")
-    await house.patch("ElasticIP", "shop", annotations_patch(**PROTECTED))
-    await house.patch("CloudServer", "shop", {"spec": {"elasticIPReference": None}})
+    await kinds.active(system, "CloudServer")
+    await system.patch("ElasticIP", "shop", annotations_patch(**PROTECTED))
+    await system.patch("CloudServer", "shop", {"spec": {"elasticIPReference": None}})
     return "CloudServer"
 
 

@@ -6,8 +6,8 @@ from typing import Any
 
 from tests.docs.situation import Play, Situation, Subject
 from tests.support import kinds
-from tests.support.house import House
 from tests.support.manifests import make, ref
+from tests.support.system import System
 from tests.support.tenants import say
 from tests.support.vault import FakeVault, of_vault
 
@@ -15,43 +15,43 @@ Object = dict[str, Any]
 INVALID = "IntentionValidationFailed"
 
 
-async def missing(house: House) -> str:
-    await house.apply(kinds.subject("Subnet"))
+async def missing(system: System) -> str:
+    await system.apply(kinds.subject("Subnet"))
     return "Subnet"
 
 
-async def on_its_way(house: House) -> str:
-    await house.quirks(neverSettle="VPC")
-    await house.apply(*kinds.needs("Subnet"), kinds.subject("Subnet"))
+async def on_its_way(system: System) -> str:
+    await system.quirks(neverSettle="VPC")
+    await system.apply(*kinds.needs("Subnet"), kinds.subject("Subnet"))
     return "Subnet"
 
 
-async def failed(house: House) -> str:
-    await kinds.prepared(house, "Subnet")
-    vpc = (await house.status("VPC", "shop"))["resourceID"]
-    await house.admin("POST", f"resources/{vpc}", {"state": "Failed"})
-    await house.patch("VPC", "shop", {"metadata": {"annotations": {"arubacloud.com/reconcile-at": "now"}}})
-    await house.apply(kinds.subject("Subnet"))
+async def failed(system: System) -> str:
+    await kinds.prepared(system, "Subnet")
+    vpc = (await system.status("VPC", "shop"))["resourceID"]
+    await system.admin("POST", f"resources/{vpc}", {"state": "Failed"})
+    await system.patch("VPC", "shop", {"metadata": {"annotations": {"arubacloud.com/reconcile-at": "now"}}})
+    await system.apply(kinds.subject("Subnet"))
     return "Subnet"
 
 
-async def leaving(house: House) -> str:
-    await kinds.active(house, "VPC")
-    await house.quirks(neverSettle="VPC")
-    await house.delete("VPC", "shop")
-    await house.apply(kinds.subject("Subnet"))
+async def leaving(system: System) -> str:
+    await kinds.active(system, "VPC")
+    await system.quirks(neverSettle="VPC")
+    await system.delete("VPC", "shop")
+    await system.apply(kinds.subject("Subnet"))
     return "Subnet"
 
 
-async def volume_missing(house: House) -> str:
-    await kinds.prepared(house, "CloudServer")
-    await house.apply(kinds.subject("CloudServer", dataVolumeReferences=[ref("shop-data")]))
+async def volume_missing(system: System) -> str:
+    await kinds.prepared(system, "CloudServer")
+    await system.apply(kinds.subject("CloudServer", dataVolumeReferences=[ref("shop-data")]))
     return "CloudServer"
 
 
-async def later_wish_missing(house: House) -> str:
-    await kinds.active(house, "CloudServer")
-    await house.patch("CloudServer", "shop", {"spec": {"subnetReferences": [ref("shop"), ref("next")]}})
+async def later_wish_missing(system: System) -> str:
+    await kinds.active(system, "CloudServer")
+    await system.patch("CloudServer", "shop", {"spec": {"subnetReferences": [ref("shop"), ref("next")]}})
     return "CloudServer"
 
 
@@ -76,55 +76,55 @@ WAITING = [
 def wrong(kind: str, drop: str = "", **spec: Any) -> Play:
     """The subject with a spec that breaks a rule, in a world where everything else is in order."""
 
-    async def play(house: House) -> str:
-        await kinds.prepared(house, kind)
+    async def play(system: System) -> str:
+        await kinds.prepared(system, kind)
         item = kinds.subject(kind, **spec)
         item["spec"].pop(drop, None)
-        await house.apply(item)
+        await system.apply(item)
         return kind
 
     return play
 
 
-async def bad_name(house: House) -> Subject:
-    await kinds.prepared(house, "VPC")
+async def bad_name(system: System) -> Subject:
+    await kinds.prepared(system, "VPC")
     item = kinds.subject("VPC")
     item["metadata"]["name"] = "net.a"
-    await house.apply(item)
+    await system.apply(item)
     return Subject("VPC", "net.a")
 
 
-async def not_bootable(house: House) -> str:
-    await kinds.prepared(house, "CloudServer")
+async def not_bootable(system: System) -> str:
+    await kinds.prepared(system, "CloudServer")
     spec = {**kinds.subject("BlockStorage")["spec"], "bootable": False}
     del spec["image"]
-    await house.apply(make("BlockStorage", "shop-data", spec))
-    await house.until(house.all_active)
-    await house.apply(kinds.subject("CloudServer", bootVolumeReference=ref("shop-data")))
+    await system.apply(make("BlockStorage", "shop-data", spec))
+    await system.until(system.all_active)
+    await system.apply(kinds.subject("CloudServer", bootVolumeReference=ref("shop-data")))
     return "CloudServer"
 
 
-async def overlapping(house: House) -> Subject:
-    await kinds.active(house, "Subnet")
+async def overlapping(system: System) -> Subject:
+    await kinds.active(system, "Subnet")
     item = kinds.subject("Subnet", cidr="192.168.1.128/25")
     item["metadata"]["name"] = "shop-two"
-    await house.apply(item)
+    await system.apply(item)
     return Subject("Subnet", "shop-two")
 
 
-async def another_project(house: House) -> str:
-    await kinds.prepared(house, "Subnet")
-    await house.apply(make("Project", "other-shop", {"tenant": "ARU-000001"}))
-    await house.until(house.all_active)
-    await house.apply(kinds.subject("Subnet", projectReference=ref("other-shop")))
+async def another_project(system: System) -> str:
+    await kinds.prepared(system, "Subnet")
+    await system.apply(make("Project", "other-shop", {"tenant": "ARU-000001"}))
+    await system.until(system.all_active)
+    await system.apply(kinds.subject("Subnet", projectReference=ref("other-shop")))
     return "Subnet"
 
 
-async def group_missing(house: House) -> str:
-    await kinds.prepared(house, "SecurityRule")
-    group = next(row for row in await house.resources("SecurityGroup"))["uri"]
+async def group_missing(system: System) -> str:
+    await kinds.prepared(system, "SecurityRule")
+    group = next(row for row in await system.resources("SecurityGroup"))["uri"]
     uri = f"{group.rpartition('/')[0]}/0123456789abcdef01234567"
-    await house.apply(kinds.subject("SecurityRule", target={"type": "SecurityGroup", "value": uri}))
+    await system.apply(kinds.subject("SecurityRule", target={"type": "SecurityGroup", "value": uri}))
     return "SecurityRule"
 
 
@@ -160,35 +160,35 @@ MISMATCHES = ("The tenant differs from the Project's", "Several errors at once")
 """Told under a word of their own, since nothing but a tenant that fits helps."""
 
 
-async def not_allowed(house: House) -> str:
-    await say(house, "default", tenants="t-200, t-300")
-    await house.apply(kinds.subject("Project"))
+async def not_allowed(system: System) -> str:
+    await say(system, "default", tenants="t-200, t-300")
+    await system.apply(kinds.subject("Project"))
     return "Project"
 
 
-async def just_a_project(house: House) -> str:
-    await house.apply(kinds.subject("Project"))
+async def just_a_project(system: System) -> str:
+    await system.apply(kinds.subject("Project"))
     return "Project"
 
 
-async def not_granted(house: House) -> str:
-    await house.apply(kinds.subject("VPC", projectReference=ref("shop", "team-blue")))
+async def not_granted(system: System) -> str:
+    await system.apply(kinds.subject("VPC", projectReference=ref("shop", "team-blue")))
     return "VPC"
 
 
-async def of_another_tenant(house: House) -> str:
-    await kinds.prepared(house, "VPC")
-    await house.apply(kinds.subject("VPC", tenant="t-200"))
+async def of_another_tenant(system: System) -> str:
+    await kinds.prepared(system, "VPC")
+    await system.apply(kinds.subject("VPC", tenant="t-200"))
     return "VPC"
 
 
-async def no_tenant(house: House) -> str:
-    await house.apply(kinds.subject("Project", tenant=""))
+async def no_tenant(system: System) -> str:
+    await system.apply(kinds.subject("Project", tenant=""))
     return "Project"
 
 
 def vault(**troubles: Any) -> Any:
-    """Options of a house whose Vault has no secrets, and these troubles."""
+    """Options of a system whose Vault has no secrets, and these troubles."""
     made = FakeVault()
     vars(made).update(troubles)
     return of_vault(made)

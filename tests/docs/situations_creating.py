@@ -9,9 +9,9 @@ from tests.behaviour.delete.test_still_needed import first_has_it
 from tests.docs.situation import Play, Situation, Subject
 from tests.support import kinds
 from tests.support.checks import OWNER_TAG
-from tests.support.house import CLOUD, House
 from tests.support.kubernetes_faults import refuse
 from tests.support.manual_calls import kill_operator, restart_operator
+from tests.support.system import CLOUD, System
 
 Object = dict[str, Any]
 SOON = {"environ": {"ARUBA_LISTING_AGE": "10s"}}
@@ -32,127 +32,127 @@ def errors(field: str, message: str) -> Object:
 def answered(then: Object, kind: str = "VPC", method: str = "POST") -> Play:
     """The requests for the subject's collection are answered so, each time."""
 
-    async def play(house: House) -> str:
-        item = await kinds.prepared(house, kind)
-        await house.faults({"match": {"method": method, "path": kinds.collection(kind)}, "then": then})
-        await house.apply(item)
+    async def play(system: System) -> str:
+        item = await kinds.prepared(system, kind)
+        await system.faults({"match": {"method": method, "path": kinds.collection(kind)}, "then": then})
+        await system.apply(item)
         return kind
 
     return play
 
 
-async def secret_is_wrong(house: House) -> str:
-    item = await kinds.prepared(house, "VPC")
-    await house.admin("POST", "tokens", {"clients": {"aruba-local": "another"}, "revoke": "all"})
-    await house.apply(item)
+async def secret_is_wrong(system: System) -> str:
+    item = await kinds.prepared(system, "VPC")
+    await system.admin("POST", "tokens", {"clients": {"aruba-local": "another"}, "revoke": "all"})
+    await system.apply(item)
     return "VPC"
 
 
-async def cut_off(house: House) -> str:
-    item = await kinds.prepared(house, "VPC")
-    house.net.cut(CLOUD)
-    await house.apply(item)
+async def cut_off(system: System) -> str:
+    item = await kinds.prepared(system, "VPC")
+    system.net.cut(CLOUD)
+    await system.apply(item)
     return "VPC"
 
 
-async def answer_was_lost(house: House) -> str:
+async def answer_was_lost(system: System) -> str:
     """The POST worked, its answer and the replica that waited for it are gone, and no list shows it yet."""
-    item = await kinds.prepared(house, "VPC")
-    await house.quirks(listLag=50)
+    item = await kinds.prepared(system, "VPC")
+    await system.quirks(listLag=50)
     fault = {"match": {"method": "POST", "path": "/vpcs$"}, "times": 1, "then": {"delay": 1}}
-    await house.faults(fault)
-    await house.apply(item)
-    await house.until(lambda: kinds.posts(house, "VPC"))
-    kill_operator(house)
+    await system.faults(fault)
+    await system.apply(item)
+    await system.until(lambda: kinds.posts(system, "VPC"))
+    kill_operator(system)
     await asyncio.sleep(3)
-    restart_operator(house)
+    restart_operator(system)
     return "VPC"
 
 
-async def somebody_elses(house: House, name: str = "shop", tags: list[str] | None = None) -> str:
+async def somebody_elses(system: System, name: str = "shop", tags: list[str] | None = None) -> str:
     """A VPC made at the console in the subject's project; its ID."""
-    project = (await house.status("Project", "shop"))["resourceID"]
+    project = (await system.status("Project", "shop"))["resourceID"]
     body = {"kind": "VPC", "projectId": project, "name": name, "tags": tags}
-    return str((await house.admin("POST", "resources", body))["id"])
+    return str((await system.admin("POST", "resources", body))["id"])
 
 
-async def exists(house: House) -> str:
-    item = await kinds.prepared(house, "VPC")
-    await somebody_elses(house)
-    await house.apply(item)
+async def exists(system: System) -> str:
+    item = await kinds.prepared(system, "VPC")
+    await somebody_elses(system)
+    await system.apply(item)
     return "VPC"
 
 
-async def name_is_leaving(house: House) -> str:
-    item = await kinds.prepared(house, "VPC")
-    other = await somebody_elses(house)
-    await house.admin("POST", f"resources/{other}", {"state": "Deleting"})
-    await house.apply(item)
+async def name_is_leaving(system: System) -> str:
+    item = await kinds.prepared(system, "VPC")
+    other = await somebody_elses(system)
+    await system.admin("POST", f"resources/{other}", {"state": "Deleting"})
+    await system.apply(item)
     return "VPC"
 
 
-async def pages_shift(house: House) -> str:
-    item = await kinds.prepared(house, "VPC")
+async def pages_shift(system: System) -> str:
+    item = await kinds.prepared(system, "VPC")
     for number in range(10):
-        await somebody_elses(house, f"other-{number}")
-    await house.quirks(pageLimit=10, skipOnPaging=True)
-    await somebody_elses(house, "other-last")
-    await house.apply(item)
+        await somebody_elses(system, f"other-{number}")
+    await system.quirks(pageLimit=10, skipOnPaging=True)
+    await somebody_elses(system, "other-last")
+    await system.apply(item)
     return "VPC"
 
 
-async def two_with_its_tag(house: House) -> str:
+async def two_with_its_tag(system: System) -> str:
     """The POST's answer is lost, and somebody copied the resource with its tags."""
-    item = await kinds.prepared(house, "VPC")
+    item = await kinds.prepared(system, "VPC")
     fault = {"match": {"method": "POST", "path": "/vpcs$"}, "times": 1, "then": {"drop": "after"}}
-    await house.faults(fault)
-    await house.apply(item)
-    await house.until(lambda: kinds.ever(house, "VPC"))
-    [made] = await kinds.ever(house, "VPC")
-    await somebody_elses(house, "shop", [tag for tag in made["tags"] if OWNER_TAG.fullmatch(tag)])
+    await system.faults(fault)
+    await system.apply(item)
+    await system.until(lambda: kinds.ever(system, "VPC"))
+    [made] = await kinds.ever(system, "VPC")
+    await somebody_elses(system, "shop", [tag for tag in made["tags"] if OWNER_TAG.fullmatch(tag)])
     return "VPC"
 
 
-async def tag_is_anothers(house: House) -> str:
-    resource = await kinds.active(house, "VPC")
+async def tag_is_anothers(system: System) -> str:
+    resource = await kinds.active(system, "VPC")
     change = {"metadata": {"tags": ["k8s-aaaaaaaaaaaaaaaa"]}}
-    await house.admin("POST", f"resources/{resource}", change)
+    await system.admin("POST", f"resources/{resource}", change)
     return "VPC"
 
 
-async def address_is_held(house: House) -> Subject:
-    second, _ = await first_has_it(house, "elasticIPReference")
+async def address_is_held(system: System) -> Subject:
+    second, _ = await first_has_it(system, "elasticIPReference")
     await asyncio.sleep(20)
-    await house.apply(second)
+    await system.apply(second)
     return Subject(second["kind"], second["metadata"]["name"])
 
 
-async def just_applied(house: House) -> str:
-    house.net.latency = 1.0
-    await house.apply(kinds.subject("Project"))
+async def just_applied(system: System) -> str:
+    system.net.latency = 1.0
+    await system.apply(kinds.subject("Project"))
     return "Project"
 
 
 def in_state(state: str, **more: Any) -> Play:
     """The resource of a new object is in this state, whatever it will be later."""
 
-    async def play(house: House) -> str:
-        item = await kinds.prepared(house, "VPC")
-        await house.quirks(neverSettle="VPC")
-        await house.apply(item)
-        await house.until(lambda: kinds.ever(house, "VPC"), every=0.05)
-        [made] = await kinds.ever(house, "VPC")
-        await house.admin("POST", f"resources/{made['id']}", {"state": state, **more})
+    async def play(system: System) -> str:
+        item = await kinds.prepared(system, "VPC")
+        await system.quirks(neverSettle="VPC")
+        await system.apply(item)
+        await system.until(lambda: kinds.ever(system, "VPC"), every=0.05)
+        [made] = await kinds.ever(system, "VPC")
+        await system.admin("POST", f"resources/{made['id']}", {"state": state, **more})
         return "VPC"
 
     return play
 
 
-async def kubernetes_refuses(house: House) -> str:
+async def kubernetes_refuses(system: System) -> str:
     """An admission policy refuses the operator's PATCH."""
-    item = await kinds.prepared(house, "VPC")
-    refuse(house, lambda scope: scope["method"] == "PATCH")
-    await house.apply(item)
+    item = await kinds.prepared(system, "VPC")
+    refuse(system, lambda scope: scope["method"] == "PATCH")
+    await system.apply(item)
     return "VPC"
 
 

@@ -11,9 +11,9 @@ from tests.docs.situation import Play, Situation
 from tests.docs.situations_creating import ACCOUNT, BAD, BUSY, NEVER, SOON, problem
 from tests.support import kinds
 from tests.support.empty_tenant import EMPTY_TENANT, another_project, only_this_project
-from tests.support.house import CLOUD, House
 from tests.support.kubernetes_faults import is_selection, refuse
 from tests.support.manual_calls import kill_operator, restart_operator
+from tests.support.system import CLOUD, System
 
 Object = dict[str, Any]
 
@@ -21,129 +21,129 @@ Object = dict[str, Any]
 def refused(then: Object, kind: str = "VPC") -> Play:
     """Its DELETE is answered so."""
 
-    async def play(house: House) -> str:
-        resource = await kinds.active(house, kind)
-        await house.faults({"match": {"method": "DELETE", "path": f"/{resource}$"}, "then": then})
-        await house.delete(kind, kinds.name(kind))
+    async def play(system: System) -> str:
+        resource = await kinds.active(system, kind)
+        await system.faults({"match": {"method": "DELETE", "path": f"/{resource}$"}, "then": then})
+        await system.delete(kind, kinds.name(kind))
         return kind
 
     return play
 
 
-async def has_children(house: House) -> str:
-    await kinds.active(house, "Subnet")
-    await house.quirks(neverSettle="Subnet")
-    await house.delete("VPC", "shop")
+async def has_children(system: System) -> str:
+    await kinds.active(system, "Subnet")
+    await system.quirks(neverSettle="Subnet")
+    await system.delete("VPC", "shop")
     return "VPC"
 
 
-async def is_used(house: House) -> str:
-    await kinds.active(house, "CloudServer")
-    await house.delete("KeyPair", "shop")
+async def is_used(system: System) -> str:
+    await kinds.active(system, "CloudServer")
+    await system.delete("KeyPair", "shop")
     return "KeyPair"
 
 
-async def has_snapshots(house: House) -> str:
-    await kinds.active(house, "BlockStorage")
-    await snapshot(house, "before-upgrade")
-    await house.delete("BlockStorage", "shop")
+async def has_snapshots(system: System) -> str:
+    await kinds.active(system, "BlockStorage")
+    await snapshot(system, "before-upgrade")
+    await system.delete("BlockStorage", "shop")
     return "BlockStorage"
 
 
-async def furnished(house: House) -> str:
-    await kinds.active(house, "VPC")
-    await by_somebody(house, "VPC", "Subnet", "left-range")
-    await by_somebody(house, "VPC", "SecurityGroup", "left-group")
-    await house.delete("VPC", "shop")
+async def furnished(system: System) -> str:
+    await kinds.active(system, "VPC")
+    await by_somebody(system, "VPC", "Subnet", "left-range")
+    await by_somebody(system, "VPC", "SecurityGroup", "left-group")
+    await system.delete("VPC", "shop")
     return "VPC"
 
 
-async def is_going(house: House) -> str:
-    await kinds.active(house, "VPC")
-    await house.quirks(neverSettle="VPC")
-    await house.delete("VPC", "shop")
+async def is_going(system: System) -> str:
+    await kinds.active(system, "VPC")
+    await system.quirks(neverSettle="VPC")
+    await system.delete("VPC", "shop")
     return "VPC"
 
 
-async def fails(house: House) -> str:
+async def fails(system: System) -> str:
     """The cloud accepts the DELETE, and then the resource fails."""
-    resource = await kinds.active(house, "VPC")
-    await house.quirks(neverSettle="VPC")
-    await house.delete("VPC", "shop")
+    resource = await kinds.active(system, "VPC")
+    await system.quirks(neverSettle="VPC")
+    await system.delete("VPC", "shop")
     await asyncio.sleep(5)
-    await house.admin("POST", f"resources/{resource}", {"state": "Failed", "failureReason": "bad disk"})
+    await system.admin("POST", f"resources/{resource}", {"state": "Failed", "failureReason": "bad disk"})
     return "VPC"
 
 
-async def is_busy(house: House) -> str:
-    resource = await kinds.active(house, "VPC")
-    await house.admin("POST", f"resources/{resource}", {"state": "Updating"})
-    await house.patch("VPC", "shop", {"metadata": {"annotations": {"arubacloud.com/reconcile-at": "now"}}})
+async def is_busy(system: System) -> str:
+    resource = await kinds.active(system, "VPC")
+    await system.admin("POST", f"resources/{resource}", {"state": "Updating"})
+    await system.patch("VPC", "shop", {"metadata": {"annotations": {"arubacloud.com/reconcile-at": "now"}}})
     await asyncio.sleep(2)
-    await house.delete("VPC", "shop")
+    await system.delete("VPC", "shop")
     return "VPC"
 
 
-async def takes_too_long(house: House) -> str:
-    await kinds.active(house, "VPC")
-    await house.patch("VPC", "shop", {"metadata": {"annotations": {"arubacloud.com/timeout": "1m"}}})
-    await house.quirks(neverSettle="VPC")
-    await house.delete("VPC", "shop")
+async def takes_too_long(system: System) -> str:
+    await kinds.active(system, "VPC")
+    await system.patch("VPC", "shop", {"metadata": {"annotations": {"arubacloud.com/timeout": "1m"}}})
+    await system.quirks(neverSettle="VPC")
+    await system.delete("VPC", "shop")
     return "VPC"
 
 
-async def may_still_be_made(house: House) -> str:
+async def may_still_be_made(system: System) -> str:
     """The answer to its POST was lost, and then it was deleted."""
-    item = await kinds.prepared(house, "VPC")
-    await house.quirks(listLag=50)
-    await house.faults({"match": {"method": "POST", "path": "/vpcs$"}, "times": 1, "then": {"delay": 1}})
-    await house.apply(item)
-    await house.until(lambda: kinds.posts(house, "VPC"))
-    kill_operator(house)
+    item = await kinds.prepared(system, "VPC")
+    await system.quirks(listLag=50)
+    await system.faults({"match": {"method": "POST", "path": "/vpcs$"}, "times": 1, "then": {"delay": 1}})
+    await system.apply(item)
+    await system.until(lambda: kinds.posts(system, "VPC"))
+    kill_operator(system)
     await asyncio.sleep(3)
-    await house.delete("VPC", "shop")
-    restart_operator(house)
+    await system.delete("VPC", "shop")
+    restart_operator(system)
     return "VPC"
 
 
-async def cut_off(house: House) -> str:
-    await kinds.active(house, "VPC")
+async def cut_off(system: System) -> str:
+    await kinds.active(system, "VPC")
     await asyncio.sleep(20)
-    house.net.cut(CLOUD)
-    await house.delete("VPC", "shop")
+    system.net.cut(CLOUD)
+    await system.delete("VPC", "shop")
     return "VPC"
 
 
-async def secret_is_wrong(house: House) -> str:
-    await kinds.active(house, "VPC")
-    await house.admin("POST", "tokens", {"clients": {"aruba-local": "another"}, "revoke": "all"})
-    await house.delete("VPC", "shop")
+async def secret_is_wrong(system: System) -> str:
+    await kinds.active(system, "VPC")
+    await system.admin("POST", "tokens", {"clients": {"aruba-local": "another"}, "revoke": "all"})
+    await system.delete("VPC", "shop")
     return "VPC"
 
 
-async def all_is_empty(house: House) -> str:
-    await house.apply(another_project())
-    await kinds.active(house, "VPC")
+async def all_is_empty(system: System) -> str:
+    await system.apply(another_project())
+    await kinds.active(system, "VPC")
     await asyncio.sleep(20)
-    await house.faults(*EMPTY_TENANT["problem"])
-    await house.delete("VPC", "shop")
+    await system.faults(*EMPTY_TENANT["problem"])
+    await system.delete("VPC", "shop")
     return "VPC"
 
 
-async def project_is_missing(house: House) -> str:
-    await house.apply(another_project())
-    await kinds.active(house, "VPC")
+async def project_is_missing(system: System) -> str:
+    await system.apply(another_project())
+    await kinds.active(system, "VPC")
     await asyncio.sleep(20)
-    await house.faults(*await only_this_project(house))
-    await house.delete("VPC", "shop")
+    await system.faults(*await only_this_project(system))
+    await system.delete("VPC", "shop")
     return "VPC"
 
 
-async def lists_are_refused(house: House) -> str:
+async def lists_are_refused(system: System) -> str:
     """Kubernetes refuses the lists of its children."""
-    await kinds.active(house, "VPC")
-    refuse(house, is_selection)
-    await house.delete("VPC", "shop")
+    await kinds.active(system, "VPC")
+    refuse(system, is_selection)
+    await system.delete("VPC", "shop")
     return "VPC"
 
 

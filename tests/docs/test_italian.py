@@ -6,8 +6,8 @@ import re
 
 import pytest
 
-from tests.docs.derived import DOCS, files, italian
 from tests.docs.test_links import BLOCK, prose
+from tools.docs.derived import DOCS, files, italian
 
 ORIGINALS = {
     "README.md": "../README.md",

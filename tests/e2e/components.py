@@ -27,8 +27,8 @@ from hooks.telemetry.log import logger
 from hooks.telemetry.metrics import Metrics
 from tests.e2e.controlplane.cluster import Cluster
 from tests.e2e.installed import install_operator, metacontroller, serving
-from tests.support.component_app import AppUser
-from tests.support.component_scenarios_access import Audited, Scene
+from tests.support.component.app import AppUser
+from tests.support.component.scenarios_access import Audited, Scene
 from tests.support.rendering import InProcess
 
 

@@ -5,7 +5,7 @@ from __future__ import annotations
 import asyncio
 from typing import Any
 
-from tests.e2e.house import RealHouse
+from tests.e2e.system import RealSystem
 from tests.support.manifests import name_of
 
 Object = dict[str, Any]
@@ -21,31 +21,31 @@ def key(item: Object) -> str:
     return f"{item['kind']} {name_of(item)}"
 
 
-async def versions(house: RealHouse) -> dict[str, tuple[str, int]]:
+async def versions(system: RealSystem) -> dict[str, tuple[str, int]]:
     """Returns resourceVersion and generation of every object."""
-    metas = {key(item): item["metadata"] for item in await house.objects()}
+    metas = {key(item): item["metadata"] for item in await system.objects()}
     return {name: (meta["resourceVersion"], meta["generation"]) for name, meta in metas.items()}
 
 
-async def calm(house: RealHouse) -> dict[str, tuple[str, int]]:
+async def calm(system: RealSystem) -> dict[str, tuple[str, int]]:
     """Waits until no object was written for `STILL` seconds. Returns the versions."""
-    found = [await versions(house)]
+    found = [await versions(system)]
 
     async def unchanged() -> bool:
         await asyncio.sleep(STILL)
-        found.append(await versions(house))
+        found.append(await versions(system))
         return found[-1] == found[-2]
 
-    await house.until(unchanged, within=60)
+    await system.until(unchanged, within=60)
     return found[-1]
 
 
-async def at_rest(house: RealHouse) -> None:
+async def at_rest(system: RealSystem) -> None:
     """Checks that no object is written any more and that webhooks and Metacontroller are in no loop."""
-    before = await calm(house)
-    passes = house.passes.copy()
+    before = await calm(system)
+    passes = system.passes.copy()
     await asyncio.sleep(QUIET)
-    after = await versions(house)
+    after = await versions(system)
     assert after == before, {name for name in before if before[name] != after.get(name)}
-    often = {name: count for name, count in (house.passes - passes).items() if count > OFTEN}
+    often = {name: count for name, count in (system.passes - passes).items() if count > OFTEN}
     assert not often, f"passes in {QUIET:.0f} s over objects at rest: {often}"

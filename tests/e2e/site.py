@@ -24,8 +24,8 @@ from tests.e2e.controlplane.build import binary
 from tests.e2e.controlplane.cluster import Cluster
 from tests.e2e.machine.node import Node, running
 from tests.e2e.waiting import PATIENCE, until
-from tests.manifests.chart.charted import mixed
 from tests.support.pages import TOP
+from tools.charts import mixed
 
 Object = dict[str, Any]
 DEFINITIONS = os.environ.get("METACONTROLLER_CRDS") or str(

@@ -9,12 +9,13 @@ import pytest
 
 from hooks.http import AsyncClient, Response
 from tests.e2e.controlplane.cluster import Cluster, apply
-from tests.e2e.house import install
 from tests.e2e.installed import PATHS as KNOWN
+from tests.e2e.system import install
 from tests.e2e.waiting import until
-from tests.manifests.chart.charted import BASE, MODES, ON, mixed, objects
-from tests.support.house import API
+from tests.manifests.chart.charted import BASE, MODES, ON, objects
 from tests.support.manifests import make
+from tests.support.system import API
+from tools.charts import mixed
 
 pytestmark = pytest.mark.real_time
 

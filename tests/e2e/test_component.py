@@ -13,14 +13,12 @@ from hooks.component.manifests.samples import BLUEPRINTS, COMPONENTS
 from hooks.component.model.names import API_VERSION
 from tests.e2e.components import install_components, real_components
 from tests.e2e.controlplane.cluster import Cluster
-from tests.support import (
-    component_scenarios,
-    component_scenarios_ownership,
-    component_scenarios_rendering,
-    component_scenarios_server,
-    component_scenarios_watching,
-)
-from tests.support.component_user import component
+from tests.support.component import scenarios as component_scenarios
+from tests.support.component import scenarios_ownership as component_scenarios_ownership
+from tests.support.component import scenarios_rendering as component_scenarios_rendering
+from tests.support.component import scenarios_server as component_scenarios_server
+from tests.support.component import scenarios_watching as component_scenarios_watching
+from tests.support.component.user import component
 
 pytestmark = pytest.mark.real_time
 

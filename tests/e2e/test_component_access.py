@@ -14,8 +14,8 @@ from hooks.clock import SystemClock
 from tests.e2e.components import real_components, real_scene
 from tests.e2e.controlplane.cluster import Cluster
 from tests.process.local.conftest import Newcomer
-from tests.support import component_scenarios_access as scenarios
-from tests.support.component_user import User
+from tests.support.component import scenarios_access as scenarios
+from tests.support.component.user import User
 from tests.support.pages import steps
 from tests.support.rights import answers_of_rbac, binding, named, username
 

@@ -8,8 +8,8 @@ import pytest
 
 from tests.e2e.components import real_components
 from tests.e2e.controlplane.cluster import Cluster
-from tests.support.component_app import manifest
-from tests.support.component_user import blueprint, component, config_map
+from tests.support.component.app import manifest
+from tests.support.component.user import blueprint, component, config_map
 
 pytestmark = pytest.mark.real_time
 

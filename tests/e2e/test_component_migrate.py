@@ -24,8 +24,8 @@ from tests.e2e.pages import walk
 from tests.e2e.site import Site, metacontroller, site
 from tests.e2e.waiting import PATIENCE
 from tests.support import sap
-from tests.support.component_app import AppUser
-from tests.support.component_user import Object, blueprint, component, config_map
+from tests.support.component.app import AppUser
+from tests.support.component.user import Object, blueprint, component, config_map
 
 pytestmark = pytest.mark.real_time
 

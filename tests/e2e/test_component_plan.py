@@ -11,9 +11,9 @@ import yaml
 from hooks.__main__ import main
 from tests.e2e.components import real_components
 from tests.e2e.controlplane.cluster import Cluster
-from tests.support.component_app import job
-from tests.support.component_plans import NAMESPACE, a_life_is_predicted, plan
-from tests.support.component_user import blueprint, component, config_map
+from tests.support.component.app import job
+from tests.support.component.plans import NAMESPACE, a_life_is_predicted, plan
+from tests.support.component.user import blueprint, component, config_map
 
 pytestmark = pytest.mark.real_time
 

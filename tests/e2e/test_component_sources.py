@@ -13,8 +13,8 @@ import yaml
 from tests.e2e.components import real_components
 from tests.e2e.controlplane.build import GO, PARTS, binary
 from tests.e2e.controlplane.cluster import Cluster
-from tests.support import component_scenarios_sources as scenarios
 from tests.support.artifacts import GROUP, KINDS, Flux, listening
+from tests.support.component import scenarios_sources as scenarios
 
 pytestmark = pytest.mark.real_time
 

@@ -6,7 +6,7 @@ import pytest
 
 from hooks.clock import SystemClock
 from tests.e2e.controlplane.cluster import Cluster
-from tests.e2e.house import install
+from tests.e2e.system import install
 from tests.support.conditional_patch import check_conditional_patch
 
 pytestmark = pytest.mark.real_time

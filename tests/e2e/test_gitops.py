@@ -20,8 +20,8 @@ import yaml
 from tests.behaviour.status.test_gitops_health import ARGO
 from tests.behaviour.status.test_while_waiting import kstatus
 from tests.e2e.controlplane.cluster import Cluster
-from tests.e2e.house import RealHouse, real_house
 from tests.e2e.rest import calm, key
+from tests.e2e.system import RealSystem, real_system
 from tests.e2e.waiting import PATIENCE
 from tests.support.apply_and_delete import all_settled, ended
 from tests.support.argo import health
@@ -44,12 +44,12 @@ LEFT_OUT = ("region", "zone", "billingPeriod", "tags", "description", "type")
 class Desk:
     """A user with manifests and kubectl."""
 
-    def __init__(self, house: RealHouse, folder: Path, tree: list[Object], mode: str) -> None:
-        self.house = house
+    def __init__(self, system: RealSystem, folder: Path, tree: list[Object], mode: str) -> None:
+        self.system = system
         self.mode = mode
         self.file = folder / "tree.yaml"
         self.file.write_text(yaml.safe_dump_all(tree))
-        self._flags = (f"--kubeconfig={house.cluster.admin}", f"--cache-dir={folder / 'cache'}")
+        self._flags = (f"--kubeconfig={system.cluster.admin}", f"--cache-dir={folder / 'cache'}")
 
     async def kubectl(self, *words: str, timeout: float = 1.5 * PATIENCE) -> tuple[int, str]:
         """Returns the exit code and the output."""
@@ -72,9 +72,9 @@ class Desk:
 
     async def apply_again(self) -> None:
         """Applies the manifests again and checks that nothing changes."""
-        before = await calm(self.house)
+        before = await calm(self.system)
         printed = await self.apply()
-        assert await calm(self.house) == before
+        assert await calm(self.system) == before
         if self.mode == "client-side":
             assert {line.split()[-1] for line in printed.splitlines()} == {"unchanged"}, printed
 
@@ -93,8 +93,8 @@ class Desk:
 
 @asynccontextmanager
 async def at_a_desk(cluster: Cluster, folder: Path, tree: list[Object], mode: str) -> AsyncIterator[Desk]:
-    async with real_house(cluster, folder) as house:
-        yield Desk(house, folder, tree, mode)
+    async with real_system(cluster, folder) as system:
+        yield Desk(system, folder, tree, mode)
 
 
 @pytest.mark.parametrize("mode", APPLYING)
@@ -104,21 +104,21 @@ async def test_case_99_a_tree_from_apply_to_pruned(mode: str, cluster: Cluster, 
     Then the set becomes Active and is pruned.
     """
     async with at_a_desk(cluster, tmp_path, fixture_set("Test10"), mode) as desk:
-        house = desk.house
-        async with watching(house) as events:
-            await house.quirks(neverSettle="VPC")
+        system = desk.system
+        async with watching(system) as events:
+            await system.quirks(neverSettle="VPC")
             await desk.apply()
-            await house.until(lambda: _waits(house))
+            await system.until(lambda: _waits(system))
             await desk.apply_again()
-            assert not await all_settled(house)
-            await house.quirks(neverSettle=None)
-            await house.until(lambda: all_settled(house))
+            assert not await all_settled(system)
+            await system.quirks(neverSettle=None)
+            await system.until(lambda: all_settled(system))
             await desk.apply_again()
             await desk.nothing_to_change()
             code, printed = await desk.kubectl(*DELETE, f"--cascade={PRUNING[mode]}")
             assert code == 0, printed
-            await ended(house)
-        await no_refusals(house)
+            await ended(system)
+        await no_refusals(system)
     for frames in _by_object(events).values():
         _told_right(frames)
 
@@ -129,12 +129,12 @@ async def test_case_99_what_is_left_out_is_no_difference(mode: str, cluster: Clu
     tree = [_bare(item) for item in fixture_set("Test10")]
     async with at_a_desk(cluster, tmp_path, tree, mode) as desk:
         await desk.apply()
-        await desk.house.until(lambda: all_settled(desk.house))
+        await desk.system.until(lambda: all_settled(desk.system))
         await desk.apply_again()
         await desk.nothing_to_change()
         code, printed = await desk.kubectl(*DELETE)
         assert code == 0, printed
-        await ended(desk.house)
+        await ended(desk.system)
 
 
 def _bare(item: Object) -> Object:
@@ -145,9 +145,9 @@ def _bare(item: Object) -> Object:
     return {**item, "spec": {name: value for name, value in item["spec"].items() if name not in dropped}}
 
 
-async def _waits(house: RealHouse) -> bool:
+async def _waits(system: RealSystem) -> bool:
     """Checks that every object has progressed as far as possible without a ready VPC."""
-    phases = {key(item): item.get("status", {}).get("phase") for item in await house.objects()}
+    phases = {key(item): item.get("status", {}).get("phase") for item in await system.objects()}
     return set(phases.values()) == {"Active", "Provisioning", "Pending"} and phases["BlockStorage shop"] == "Active"
 
 

@@ -15,14 +15,15 @@ from hooks.aruba.model.naming import warnings
 from hooks.clock import seeded
 from hooks.http import Response
 from tests.e2e.controlplane.cluster import Cluster, apply
-from tests.e2e.house import ACCOUNT, NAMESPACE, install, real_house
+from tests.e2e.system import ACCOUNT, NAMESPACE, install, real_system
 from tests.e2e.waiting import until
-from tests.manifests.chart.charted import BASE, mixed, objects, only
+from tests.manifests.chart.charted import BASE, objects, only
 from tests.support import kinds
 from tests.support.apply_and_delete import all_settled, delete_all
-from tests.support.house import API
 from tests.support.manifests import make, name_of
+from tests.support.system import API
 from tests.support.tenants import MERGE
+from tools.charts import mixed
 
 pytestmark = pytest.mark.real_time
 
@@ -76,24 +77,24 @@ async def test_the_samples_become_active_once_the_chart_allows_the_secret(cluste
     allowed = {"rbac": {"userDataSecrets": {"default": ["init"], "none": []}}, "serviceAccount": {"name": ACCOUNT}}
     chart = [item for item in objects(mixed(BASE, allowed), NAMESPACE) if name_of(item).endswith("-user-data")]
     assert [(rule["verbs"], rule["resourceNames"]) for rule in only("Role", chart)["rules"]] == [(["get"], ["init"])]
-    async with real_house(cluster, tmp_path) as house:
+    async with real_system(cluster, tmp_path) as system:
         for item in (
             kinds.subject("CloudServer", userData=text, userDataFrom=source),
             kinds.subject("SecurityRule", target={"type": "Ip"}),
             kinds.subject("SecurityRule", target={"type": "Ip", "securityGroupReference": {"name": "shop"}}),
         ):
-            assert "set either" in (await house.kube.post(house.path(item), json=item, params=DRY)).text
-        await apply(house.kube, "/api/v1/namespaces/default/secrets", {**secret, "stringData": {"text": text}})
-        await house.apply(*items)
+            assert "set either" in (await system.kube.post(system.path(item), json=item, params=DRY)).text
+        await apply(system.kube, "/api/v1/namespaces/default/secrets", {**secret, "stringData": {"text": text}})
+        await system.apply(*items)
 
         async def forbidden() -> bool:
-            return "rbac.userDataSecrets" in (await house.status("CloudServer", name_of(server))).get("message", "")
+            return "rbac.userDataSecrets" in (await system.status("CloudServer", name_of(server))).get("message", "")
 
-        await house.until(forbidden)
+        await system.until(forbidden)
         rights = "/apis/rbac.authorization.k8s.io/v1/namespaces/default"
         for item in chart:
-            await apply(house.kube, f"{rights}/{item['kind'].lower()}s", item)
-        await house.until(lambda: all_settled(house))
-        await delete_all(house, seeded(1))
+            await apply(system.kube, f"{rights}/{item['kind'].lower()}s", item)
+        await system.until(lambda: all_settled(system))
+        await delete_all(system, seeded(1))
         for item in chart:
-            await house.kube.delete(f"{rights}/{item['kind'].lower()}s/{name_of(item)}")
+            await system.kube.delete(f"{rights}/{item['kind'].lower()}s/{name_of(item)}")

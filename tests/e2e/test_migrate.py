@@ -23,7 +23,7 @@ from tests.e2e.pages import walk
 from tests.e2e.site import KEYS, Site, metacontroller, site
 from tests.support.adoption import Key, key
 from tests.support.checks import current
-from tests.support.house import API, GROUP, PLURALS
+from tests.support.system import API, GROUP, PLURALS
 
 pytestmark = pytest.mark.real_time
 

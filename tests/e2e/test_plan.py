@@ -8,7 +8,7 @@ import json
 import pytest
 
 from hooks.__main__ import main
-from tests.e2e.house import real_house
+from tests.e2e.system import real_system
 
 pytestmark = pytest.mark.real_time
 
@@ -33,18 +33,18 @@ async def test_dry_runs(cluster, tmp_path, capsys, monkeypatch):
         assert ended == code, said
         return said
 
-    async with real_house(cluster, tmp_path) as house:
-        for name, value in house.environ.items():
+    async with real_system(cluster, tmp_path) as system:
+        for name, value in system.environ.items():
             monkeypatch.setenv(name, value)
         space = {"apiVersion": "v1", "kind": "Namespace", "metadata": {"name": "not-yet"}}
         assert "1 to add" in await plan(2, [space, project(namespace="not-yet")])
         assert '"not-yet" not found' in await plan(1, [project(namespace="not-yet")])
-        assert await house.get("Project", "planned") is None
-        await house.apply(project())
-        await house.until(house.all_active)
+        assert await system.get("Project", "planned") is None
+        await system.apply(project())
+        await system.until(system.all_active)
         assert "No changes" in await plan(0, [project()])
         assert "immutable" in await plan(1, [project("ARU-2")])
         said = await plan(1, [project(lables={"a": "b"})])
         assert ("metadata.lables" in said, "ARU-1" in said) == (True, False)
         assert "1 to destroy" in await plan(2, [project()], "--delete")
-        assert "deletionTimestamp" not in (await house.get("Project", "planned"))["metadata"]
+        assert "deletionTimestamp" not in (await system.get("Project", "planned"))["metadata"]

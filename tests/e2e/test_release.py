@@ -25,9 +25,9 @@ from hooks.http import AsyncClient
 from tests.e2e.controlplane.build import binary
 from tests.e2e.debian import BASE, engine
 from tests.e2e.waiting import PATIENCE
-from tests.supply.release import OPERATORS, SUMS
 from tests.supply.test_image_runs import build_wheel, mounted, read_url
 from tests.support.pages import TOP
+from tools.release.release import OPERATORS, SUMS
 
 pytestmark = pytest.mark.real_time
 
@@ -49,7 +49,7 @@ def buildah(tmp_path, monkeypatch):
 
 @pytest.mark.usefixtures("buildah")
 async def test_a_release_has_images_that_serve_and_charts_that_helm_pulls(tmp_path):
-    run(sys.executable, "-m", "tests.supply", "release", "--engine=buildah", f"--base={BASE}", f"--output={tmp_path}")
+    run(sys.executable, "-m", "tools.release", "release", "--engine=buildah", f"--base={BASE}", f"--output={tmp_path}")
     folder = tmp_path / f"release-{__version__}"
     assert run("sha256sum", "--check", SUMS, cwd=folder).count(": OK") == len(list(folder.iterdir())) - 1 == 10
     assert f"## {__version__} " in (folder / "NOTES.md").read_text()

@@ -7,7 +7,7 @@ from pathlib import Path
 import pytest
 
 from tests.e2e.controlplane.cluster import Cluster
-from tests.e2e.house import real_house
+from tests.e2e.system import real_system
 from tests.support.results import check_result
 from tests.support.shared_scenarios import SCENARIOS
 
@@ -16,6 +16,6 @@ pytestmark = pytest.mark.real_time
 
 @pytest.mark.parametrize("name", SCENARIOS)
 async def test_scenario(name: str, cluster: Cluster, tmp_path: Path) -> None:
-    async with real_house(cluster, tmp_path) as house:
-        await check_result(house, name)
-        assert "refused a request" not in house.log.getvalue()
+    async with real_system(cluster, tmp_path) as system:
+        await check_result(system, name)
+        assert "refused a request" not in system.log.getvalue()

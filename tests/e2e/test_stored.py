@@ -17,15 +17,15 @@ from hooks.aruba.manifests import crds
 from hooks.clock import seeded
 from hooks.http import AsyncClient
 from tests.e2e.controlplane.cluster import Cluster, apply
-from tests.e2e.house import RealHouse, install, real_house
 from tests.e2e.installed import PATHS
 from tests.e2e.rest import at_rest, key
+from tests.e2e.system import RealSystem, install, real_system
 from tests.e2e.waiting import until
 from tests.support import kinds
 from tests.support.apply_and_delete import all_settled, delete_all
 from tests.support.checks import condition, current, settled
-from tests.support.house import API, PLURALS
 from tests.support.manifests import fixture_set, make, name_of, ref
+from tests.support.system import API, PLURALS
 
 pytestmark = pytest.mark.real_time
 
@@ -103,62 +103,62 @@ async def test_case_113_stored_before_the_operator_came(cluster: Cluster, tmp_pa
             answer = await kube.post(f"{API}/namespaces/default/{PLURALS[item['kind']]}", json=item)
             assert answer.status_code == 201, answer.text
         await tighten(kube)
-    async with real_house(cluster, tmp_path) as house:
-        await house.until(lambda: _as_expected(house))
-        await at_rest(house)
-        await _labelled(house)
-        await at_rest(house)
-        assert await _as_expected(house)
-        await delete_all(house, seeded(113))
-        made = {f"{row['kind']} {row['name']}" for row in await house.resources(everything=True)}
+    async with real_system(cluster, tmp_path) as system:
+        await system.until(lambda: _as_expected(system))
+        await at_rest(system)
+        await _labelled(system)
+        await at_rest(system)
+        assert await _as_expected(system)
+        await delete_all(system, seeded(113))
+        made = {f"{row['kind']} {row['name']}" for row in await system.resources(everything=True)}
         assert made == {f"{item['kind']} {name_of(item)}" for item in good}
-        posts = [call for call in await house.calls(method="POST") if not call["path"].endswith("Volumes")]
+        posts = [call for call in await system.calls(method="POST") if not call["path"].endswith("Volumes")]
         assert len(posts) == len(good), "nothing was tried for the others"
 
 
 async def test_case_113_live_objects_through_an_upgrade(cluster: Cluster, tmp_path: Path) -> None:
     """The schemas become strict while everything is running. Nothing is lost or sent, and edits still work."""
-    async with real_house(cluster, tmp_path) as house:
-        await loosen(house.kube)
-        await house.apply(*_strange(fixture_set("Test10")))
-        await house.until(lambda: all_settled(house))
-        before, writes = {key(item): item for item in await house.objects()}, len(await house.writes())
+    async with real_system(cluster, tmp_path) as system:
+        await loosen(system.kube)
+        await system.apply(*_strange(fixture_set("Test10")))
+        await system.until(lambda: all_settled(system))
+        before, writes = {key(item): item for item in await system.objects()}, len(await system.writes())
         assert all(item["spec"].get("colour") == "blue" for item in before.values())
-        await tighten(house.kube)
-        await _labelled(house)
-        await house.until(lambda: all_settled(house))
-        await at_rest(house)
-        assert len(await house.writes()) == writes
-        for item in await house.objects():
+        await tighten(system.kube)
+        await _labelled(system)
+        await system.until(lambda: all_settled(system))
+        await at_rest(system)
+        assert len(await system.writes()) == writes
+        for item in await system.objects():
             was = before[key(item)]
             assert item["spec"] == {key: value for key, value in was["spec"].items() if key not in STRANGE}
             assert item["status"]["resourceID"] == was["status"]["resourceID"]
             assert item["metadata"]["annotations"].items() >= was["metadata"]["annotations"].items()
             assert settled(item)
-        await house.patch("VPC", "shop", {"spec": {"tags": ["after-upgrade"]}})
-        await house.until(lambda: all_settled(house))
-        (write,) = (await house.writes())[writes:]
+        await system.patch("VPC", "shop", {"spec": {"tags": ["after-upgrade"]}})
+        await system.until(lambda: all_settled(system))
+        (write,) = (await system.writes())[writes:]
         assert (write["method"], write["requestBody"]["metadata"]["tags"][0]) == ("PUT", "after-upgrade")
-        await delete_all(house, seeded(114))
+        await delete_all(system, seeded(114))
 
 
 async def test_case_113_live_objects_spoilt_under_looser_schemas(cluster: Cluster, tmp_path: Path) -> None:
     """Objects whose spec has become unreadable keep their resources, say so, and can be deleted with them."""
-    async with real_house(cluster, tmp_path) as house:
-        await house.apply(*fixture_set("Test10"))
-        await house.until(lambda: all_settled(house))
-        await loosen(house.kube)
-        writes = len(await house.writes())
-        ids = {key(item): item["status"]["resourceID"] for item in await house.objects()}
-        for item in await house.objects():
-            await house.patch(item["kind"], name_of(item), {"spec": SPOILT[item["kind"]]})
-        await tighten(house.kube)
-        await house.until(lambda: _all_say(house, "[SpecUnreadable]"))
-        await _labelled(house)
-        await at_rest(house)
-        assert {key(item): item["status"]["resourceID"] for item in await house.objects()} == ids
-        assert len(await house.writes()) == writes
-        await delete_all(house, seeded(115))
+    async with real_system(cluster, tmp_path) as system:
+        await system.apply(*fixture_set("Test10"))
+        await system.until(lambda: all_settled(system))
+        await loosen(system.kube)
+        writes = len(await system.writes())
+        ids = {key(item): item["status"]["resourceID"] for item in await system.objects()}
+        for item in await system.objects():
+            await system.patch(item["kind"], name_of(item), {"spec": SPOILT[item["kind"]]})
+        await tighten(system.kube)
+        await system.until(lambda: _all_say(system, "[SpecUnreadable]"))
+        await _labelled(system)
+        await at_rest(system)
+        assert {key(item): item["status"]["resourceID"] for item in await system.objects()} == ids
+        assert len(await system.writes()) == writes
+        await delete_all(system, seeded(115))
 
 
 async def loosen(kube: AsyncClient) -> None:
@@ -202,10 +202,10 @@ def _without_spec() -> Object:
     return item
 
 
-async def _as_expected(house: RealHouse) -> bool:
+async def _as_expected(system: RealSystem) -> bool:
     """Checks that valid objects are Ready and that the others show what is wrong."""
     told = {key(item): text for item, text in BROKEN} | {"VPC without-spec": f"{UNREADABLE}projectReference"}
-    for item in await house.objects():
+    for item in await system.objects():
         text = told.get(key(item))
         if not (settled(item) if text is None else _says(item, text)):
             return False
@@ -225,12 +225,12 @@ def _says(item: Object, told: str) -> bool:
     )
 
 
-async def _all_say(house: RealHouse, words: str) -> bool:
-    items = await house.objects()
+async def _all_say(system: RealSystem, words: str) -> bool:
+    items = await system.objects()
     return all(current(item) and words in condition(item, "Ready")["message"] for item in items)
 
 
-async def _labelled(house: RealHouse) -> None:
+async def _labelled(system: RealSystem) -> None:
     """Changes a label, which must always work. `patch` fails if the API server rejects it."""
-    for item in await house.objects():
-        await house.patch(item["kind"], name_of(item), {"metadata": {"labels": {"team": "blue"}}})
+    for item in await system.objects():
+        await system.patch(item["kind"], name_of(item), {"metadata": {"labels": {"team": "blue"}}})

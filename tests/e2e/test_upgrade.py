@@ -13,7 +13,7 @@ from tests.e2e.looser import loosen
 from tests.e2e.pages import walk
 from tests.e2e.site import Site, site
 from tests.e2e.test_install import ALL, PAGE, live, newcomer, uids
-from tests.manifests.chart.charted import CHART
+from tools.charts import CHART
 
 pytestmark = pytest.mark.real_time
 

@@ -5,14 +5,14 @@ from __future__ import annotations
 import pytest
 
 from tests.promise.films import record, stuck_and_recovered, whole_life
-from tests.support.film import Film
+from tests.support.history import History
 
 
 @pytest.fixture(scope="session")
-def life() -> Film:
+def life() -> History:
     return record(whole_life)
 
 
 @pytest.fixture(scope="session")
-def stuck() -> Film:
+def stuck() -> History:
     return record(stuck_and_recovered)

@@ -9,9 +9,9 @@ import asyncio
 from collections.abc import Awaitable, Callable
 
 from hooks.simulator import REALISTIC
-from tests.support.film import Film, filming
-from tests.support.house import House, running_house
+from tests.support.history import History, recording
 from tests.support.manifests import fixture_set, make, project, ref, vpc
+from tests.support.system import System, running_system
 from tests.support.time import virtual_loop
 
 REST = 700.0
@@ -19,50 +19,50 @@ REST = 700.0
 MINUTE = 60.0
 
 
-def record(film: Callable[[], Awaitable[Film]]) -> Film:
+def record(history: Callable[[], Awaitable[History]]) -> History:
     with asyncio.Runner(loop_factory=virtual_loop) as runner:
-        return runner.run(_finish(film))
+        return runner.run(_finish(history))
 
 
-async def _finish(film: Callable[[], Awaitable[Film]]) -> Film:
-    return await film()
+async def _finish(history: Callable[[], Awaitable[History]]) -> History:
+    return await history()
 
 
-async def whole_life() -> Film:
+async def whole_life() -> History:
     """Runs the nine published kinds at the platform's pace and deletes them through their Project."""
-    async with running_house(timings=REALISTIC) as house, filming(house) as film:
-        await house.apply(*reversed(fixture_set("Test10")))
-        await house.until(house.all_active, every=1)
-        film.marks["active"] = house.clock.now()
+    async with running_system(timings=REALISTIC) as system, recording(system) as history:
+        await system.apply(*reversed(fixture_set("Test10")))
+        await system.until(system.all_active, every=1)
+        history.marks["active"] = system.clock.now()
         await asyncio.sleep(REST)
-        film.marks["delete"] = house.clock.now()
-        await house.delete("Project", "shop")
-        await house.until(house.all_gone, every=1)
-    return film
+        history.marks["delete"] = system.clock.now()
+        await system.delete("Project", "shop")
+        await system.until(system.all_gone, every=1)
+    return history
 
 
-async def stuck_and_recovered() -> Film:
+async def stuck_and_recovered() -> History:
     """Blocks several objects for twelve minutes, then removes all faults.
 
     VPC net-a never leaves Creating. net-b makes one step of progress after eight minutes. The cloud answers 500 to
     every POST of an elastic IP and to every DELETE of a key pair.
     """
-    async with running_house() as house, filming(house) as film:
-        await house.quirks(neverSettle="VPC")
-        await house.faults(broken("POST", "elasticIps$"), broken("DELETE", "keyPairs/"))
-        await house.apply(project(), vpc(), vpc("net-b"), address(), key())
-        await house.until(lambda: has_phase(house, "KeyPair", "key-a", "Active"))
-        await house.delete("KeyPair", "key-a")
+    async with running_system() as system, recording(system) as history:
+        await system.quirks(neverSettle="VPC")
+        await system.faults(broken("POST", "elasticIps$"), broken("DELETE", "keyPairs/"))
+        await system.apply(project(), vpc(), vpc("net-b"), address(), key())
+        await system.until(lambda: has_phase(system, "KeyPair", "key-a", "Active"))
+        await system.delete("KeyPair", "key-a")
         await asyncio.sleep(8 * MINUTE)
-        film.marks["progress"] = house.clock.now()
-        await set_state(house, "VPC", "net-b", "Provisioning")
+        history.marks["progress"] = system.clock.now()
+        await set_state(system, "VPC", "net-b", "Provisioning")
         await asyncio.sleep(4 * MINUTE)
-        film.marks["healed"] = house.clock.now()
-        await house.admin("DELETE", "faults")
+        history.marks["healed"] = system.clock.now()
+        await system.admin("DELETE", "faults")
         for name in ("net-a", "net-b"):
-            await set_state(house, "VPC", name, "Active")
-        await house.until(house.all_active, within=300, every=1)
-    return film
+            await set_state(system, "VPC", name, "Active")
+        await system.until(system.all_active, within=300, every=1)
+    return history
 
 
 def broken(method: str, path: str) -> dict[str, object]:
@@ -80,11 +80,11 @@ def key(name: str = "key-a") -> dict[str, object]:
     return make("KeyPair", name, spec)
 
 
-async def has_phase(house: House, kind: str, name: str, phase: str, namespace: str = "default") -> bool:
-    return (await house.status(kind, name, namespace)).get("phase") == phase
+async def has_phase(system: System, kind: str, name: str, phase: str, namespace: str = "default") -> bool:
+    return (await system.status(kind, name, namespace)).get("phase") == phase
 
 
-async def set_state(house: House, kind: str, name: str, state: str, **change: object) -> None:
+async def set_state(system: System, kind: str, name: str, state: str, **change: object) -> None:
     """Sets the state of a resource, found by name, as the platform does."""
-    row = next(row for row in await house.resources(kind) if row["name"] == name)
-    await house.admin("POST", f"resources/{row['id']}", {"state": state, **change})
+    row = next(row for row in await system.resources(kind) if row["name"] == name)
+    await system.admin("POST", f"resources/{row['id']}", {"state": state, **change})

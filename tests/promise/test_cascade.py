@@ -13,30 +13,30 @@ from tests.promise.films import has_phase
 from tests.promise.test_conditions import calls_of
 from tests.promise.test_ownership import OWNERS
 from tests.support.checks import no_refusals
-from tests.support.film import Film, first, when
-from tests.support.house import House, running_house
+from tests.support.history import History, first, when
 from tests.support.manifests import fixture_set, make, project, ref, spread, vpc
+from tests.support.system import System, running_system
 
 Object = dict[str, Any]
 DIRECT = {kind for kind, owner in OWNERS.items() if owner == "Project"}
 PARENTS = [("SecurityGroup", ["SecurityRule"]), ("VPC", ["Subnet", "SecurityGroup"]), ("Project", sorted(DIRECT))]
 
 
-def marked(life: Film, kind: str, name: str) -> datetime:
+def marked(life: History, kind: str, name: str) -> datetime:
     """Returns the time at which the object got its deletionTimestamp."""
     return next(frame.at for frame in life.of(kind, name) if "deletionTimestamp" in frame.meta)
 
 
-def children(life: Film, kinds: list[str]) -> list[tuple[str, str]]:
+def children(life: History, kinds: list[str]) -> list[tuple[str, str]]:
     return [(kind, name) for kind, name in life.objects() if kind in kinds]
 
 
-def deleted(life: Film, kind: str, name: str = "shop") -> datetime:
+def deleted(life: History, kind: str, name: str = "shop") -> datetime:
     """Returns the time at which the DELETE of the object's resource arrived at the cloud."""
     return calls_of(life, kind, name)[1]
 
 
-def test_en_41_deleting_a_parent_deletes_its_direct_children(life: Film) -> None:
+def test_en_41_deleting_a_parent_deletes_its_direct_children(life: History) -> None:
     for parent, kinds in PARENTS:
         began = marked(life, parent, "shop")
         for kind, name in children(life, kinds):
@@ -44,7 +44,7 @@ def test_en_41_deleting_a_parent_deletes_its_direct_children(life: Film) -> None
     assert began == life.marks["delete"]
 
 
-def test_en_42_the_parent_waits_for_its_children_to_be_deleted(life: Film) -> None:
+def test_en_42_the_parent_waits_for_its_children_to_be_deleted(life: History) -> None:
     for parent, kinds in PARENTS:
         shown = [first(life.of(kind, name), "Deleted").at for kind, name in children(life, kinds)]
         assert max(shown) < deleted(life, parent)
@@ -54,7 +54,7 @@ def test_en_42_the_parent_waits_for_its_children_to_be_deleted(life: Film) -> No
         assert named, waiting.status["message"]
 
 
-def test_en_43_the_parent_is_then_deleted_in_the_cloud(life: Film) -> None:
+def test_en_43_the_parent_is_then_deleted_in_the_cloud(life: History) -> None:
     for parent, kinds in PARENTS:
         objects = [life.of(kind, name)[-1] for kind, name in children(life, kinds)]
         assert {frame.verb for frame in objects} == {"DELETED"}
@@ -65,7 +65,7 @@ def test_en_43_the_parent_is_then_deleted_in_the_cloud(life: Film) -> None:
     assert life.sent("DELETE")[-1] == call
 
 
-def test_en_44_the_finalizer_goes_last(life: Film) -> None:
+def test_en_44_the_finalizer_goes_last(life: History) -> None:
     """The object keeps the finalizer in phase Deleted, until a 404 has shown that the resource is gone."""
     for (kind, name), frames in life.objects().items():
         finalizer = f"metacontroller.io/compositecontroller-{_plural(kind)}.arubacloud.com"
@@ -84,7 +84,7 @@ def _plural(kind: str) -> str:
     return f"{kind.lower()}s"
 
 
-def test_en_45_deleting_a_project_cleans_up_everything_in_order(life: Film) -> None:
+def test_en_45_deleting_a_project_cleans_up_everything_in_order(life: History) -> None:
     """Servers are deleted first, then what they used. The Project is last. The cloud rejects no DELETE."""
     assert [row["kind"] for row in life.resources if not row["deletedAt"]] == []
     assert {c["status"] for c in life.sent("DELETE")} == {202, 204}
@@ -101,30 +101,30 @@ async def test_en_46_a_deep_hierarchy_may_take_minutes_and_still_ends(tmp_path: 
     kinds = ["VPC", "SecurityGroup", "SecurityRule"]
     file = tmp_path / "slow.yaml"
     file.write_text(yaml.safe_dump({kind: {"create": "1s", "update": "1s", "delete": "240s"} for kind in kinds}))
-    async with running_house(timings=load_timings(str(file))) as house:
-        await house.apply(*fixture_set("Test4"))
-        await house.until(house.all_active)
-        await house.delete("Project", "shop")
+    async with running_system(timings=load_timings(str(file))) as system:
+        await system.apply(*fixture_set("Test4"))
+        await system.until(system.all_active)
+        await system.delete("Project", "shop")
         seen: set[str] = set()
-        took = await house.until(lambda: _gone_noting(house, seen), within=840, every=5)
+        took = await system.until(lambda: _gone_noting(system, seen), within=840, every=5)
         assert took > 720
         assert seen <= {"Active", "Deleting", "Deleted"}
-        assert await house.resources() == []
-        await no_refusals(house)
+        assert await system.resources() == []
+        await no_refusals(system)
 
 
-async def _gone_noting(house: House, seen: set[str]) -> bool:
-    items = await house.objects()
+async def _gone_noting(system: System, seen: set[str]) -> bool:
+    items = await system.objects()
     seen |= {item["status"]["phase"] for item in items}
     return not items
 
 
 async def test_en_47_deleting_the_project_empties_the_namespace() -> None:
     """This works in every state: Active, Pending without end, rejected by the cloud, or in conflict."""
-    async with running_house() as house:
+    async with running_system() as system:
         spec = {"tenant": "t-100", "projectReference": ref("prj-a", "shop")}
         group = make("SecurityGroup", "sg-pending", {**spec, "vpcReference": ref("net-refused", "shop")}, "shop")
-        await house.apply(
+        await system.apply(
             project(namespace="shop"),
             vpc("net-active", "shop", **spec),
             vpc("net-refused", "shop", **spec, tags=["abc"]),
@@ -132,33 +132,33 @@ async def test_en_47_deleting_the_project_empties_the_namespace() -> None:
             group,
         )
         for name, phase in {"active": "Active", "refused": "Failed", "conflict": "Failed"}.items():
-            await house.until(lambda: has_phase(house, "VPC", f"net-{name}", phase, "shop"))  # noqa: B023
-        assert await has_phase(house, "SecurityGroup", "sg-pending", "Pending", "shop")
-        await house.delete("Project", "prj-a", "shop")
-        await house.until(house.all_gone)
-        assert await house.resources() == []
-        assert (await house.kube.delete("/api/v1/namespaces/shop")).status_code == 200
-        await house.until(lambda: _no_namespace(house, "shop"), within=10)
+            await system.until(lambda: has_phase(system, "VPC", f"net-{name}", phase, "shop"))  # noqa: B023
+        assert await has_phase(system, "SecurityGroup", "sg-pending", "Pending", "shop")
+        await system.delete("Project", "prj-a", "shop")
+        await system.until(system.all_gone)
+        assert await system.resources() == []
+        assert (await system.kube.delete("/api/v1/namespaces/shop")).status_code == 200
+        await system.until(lambda: _no_namespace(system, "shop"), within=10)
 
 
-async def _no_namespace(house: House, name: str) -> bool:
-    return (await house.kube.get(f"/api/v1/namespaces/{name}")).status_code == 404
+async def _no_namespace(system: System, name: str) -> bool:
+    return (await system.kube.get(f"/api/v1/namespaces/{name}")).status_code == 404
 
 
 async def test_en_48_everything_beneath_the_project_goes() -> None:
     """This includes other Namespaces. Objects of another Project stay, even in the same Namespaces."""
-    async with running_house() as house:
+    async with running_system() as system:
         spaces = ["blue", "green", "red"]
-        await house.apply(*spread(fixture_set("Test5"), spaces), *spread(fixture_set("Test5", "other"), spaces))
-        await house.until(house.all_active)
-        home = next(o["metadata"]["namespace"] for o in await house.list("Project") if o["metadata"]["name"] == "shop")
-        await house.delete("Project", "shop", home)
-        await house.until(lambda: _only_other(house))
-        left = {(o["kind"], o["metadata"]["name"]) for o in await house.objects()}
+        await system.apply(*spread(fixture_set("Test5"), spaces), *spread(fixture_set("Test5", "other"), spaces))
+        await system.until(system.all_active)
+        home = next(o["metadata"]["namespace"] for o in await system.list("Project") if o["metadata"]["name"] == "shop")
+        await system.delete("Project", "shop", home)
+        await system.until(lambda: _only_other(system))
+        left = {(o["kind"], o["metadata"]["name"]) for o in await system.objects()}
         assert left == {(o["kind"], o["metadata"]["name"]) for o in fixture_set("Test5", "other")}
-        assert {o["status"]["phase"] for o in await house.objects()} == {"Active"}
-        assert len(await house.resources()) == len(left)
+        assert {o["status"]["phase"] for o in await system.objects()} == {"Active"}
+        assert len(await system.resources()) == len(left)
 
 
-async def _only_other(house: House) -> bool:
-    return not [o for o in await house.objects() if o["metadata"]["name"].endswith("shop")]
+async def _only_other(system: System) -> bool:
+    return not [o for o in await system.objects() if o["metadata"]["name"].endswith("shop")]

@@ -4,9 +4,9 @@ from __future__ import annotations
 
 import asyncio
 
-from tests.support.component_app import deployment
-from tests.support.component_user import blueprint, component, config_map
-from tests.support.running_components import RunningCluster, running_components, running_user
+from tests.support.component.app import deployment
+from tests.support.component.running import RunningCluster, running_components, running_user
+from tests.support.component.user import blueprint, component, config_map
 from tests.support.watched import COMPONENTS
 
 CONFIG_MAPS = "/api/v1/namespaces/default/configmaps/"

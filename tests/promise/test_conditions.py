@@ -9,9 +9,9 @@ from itertools import pairwise
 
 from tests.promise.films import has_phase
 from tests.support.checks import condition, phases
-from tests.support.film import Film, Frame, first, steps, when
-from tests.support.house import House, running_house
+from tests.support.history import Frame, History, first, steps, when
 from tests.support.manifests import project, vpc
+from tests.support.system import System, running_system
 
 REASONS = {
     "ShallSynchronize",
@@ -26,11 +26,11 @@ KUBERNETES_REASON = re.compile(r"[A-Za-z]([A-Za-z0-9_,:]*[A-Za-z0-9_])?")
 TIME = re.compile(r"\d{4}-\d\d-\d\dT\d\d:\d\d:\d\dZ")
 
 
-def told(*films: Film) -> list[Frame]:
-    return [frame for film in films for frame in film.told()]
+def told(*histories: History) -> list[Frame]:
+    return [frame for history in histories for frame in history.told()]
 
 
-def test_en_18_conditions_are_kubernetes_conditions(life: Film, stuck: Film) -> None:
+def test_en_18_conditions_are_kubernetes_conditions(life: History, stuck: History) -> None:
     for frame in told(life, stuck):
         conditions = frame.status["conditions"]
         assert len({c["type"] for c in conditions}) == len(conditions)
@@ -56,7 +56,7 @@ def _moves_only_with_its_status(frames: list[Frame]) -> None:
                 assert old["lastTransitionTime"] <= one["lastTransitionTime"]
 
 
-def test_en_19_the_condition_is_named_after_the_phase_and_its_reason_refines_it(life: Film, stuck: Film) -> None:
+def test_en_19_the_condition_is_named_after_the_phase_and_its_reason_refines_it(life: History, stuck: History) -> None:
     for frame in told(life, stuck):
         standing = [c for c in phases(frame.object).values() if c["status"] == "True"]
         assert [c["type"] for c in standing] == [frame.phase]
@@ -75,7 +75,7 @@ def test_en_19_the_condition_is_named_after_the_phase_and_its_reason_refines_it(
     assert (done["status"], done["reason"]) == ("False", "Synchronized")
 
 
-def calls_of(life: Film, kind: str, name: str) -> tuple[datetime, datetime]:
+def calls_of(life: History, kind: str, name: str) -> tuple[datetime, datetime]:
     """Returns the times at which the POST and the DELETE of the object's resource arrived."""
     resource_id = first(life.of(kind, name), "Active").status["resourceID"]
     row = next(row for row in life.resources if row["id"] == resource_id)
@@ -86,7 +86,7 @@ def calls_of(life: Film, kind: str, name: str) -> tuple[datetime, datetime]:
     return when(posts[0]), when(delete)
 
 
-def test_en_20_shall_synchronize_means_recorded_and_not_yet_sent(life: Film) -> None:
+def test_en_20_shall_synchronize_means_recorded_and_not_yet_sent(life: History) -> None:
     recorded = 0
     for (kind, name), frames in life.objects().items():
         made, ended = calls_of(life, kind, name)
@@ -99,7 +99,7 @@ def test_en_20_shall_synchronize_means_recorded_and_not_yet_sent(life: Film) -> 
     assert recorded == 11
 
 
-def test_en_21_synchronizing_means_sent_and_not_yet_confirmed(life: Film) -> None:
+def test_en_21_synchronizing_means_sent_and_not_yet_confirmed(life: History) -> None:
     for (kind, name), frames in life.objects().items():
         made, ended = calls_of(life, kind, name)
         sent = first(frames, "Creating", "Synchronizing")
@@ -110,7 +110,7 @@ def test_en_21_synchronizing_means_sent_and_not_yet_confirmed(life: Film) -> Non
         assert looks, f"{kind} {name} was believed without a look"
 
 
-def test_en_22_synchronized_means_confirmed_and_stable(life: Film) -> None:
+def test_en_22_synchronized_means_confirmed_and_stable(life: History) -> None:
     """An Active object is settled in the cloud, and then nothing changes."""
     ready = {"", "Active", "NotUsed", "Used", "InUse", "Reserved", "Running"}
     for frame in told(life):
@@ -125,7 +125,7 @@ def test_en_22_synchronized_means_confirmed_and_stable(life: Film) -> None:
     assert {c["method"] for c in quiet} == {"GET"}
 
 
-def test_en_23_failed_means_timed_out_or_refused_by_the_api(stuck: Film) -> None:
+def test_en_23_failed_means_timed_out_or_refused_by_the_api(stuck: History) -> None:
     timed_out = first(stuck.of("VPC", "net-a"), "Failed")
     refused = first(stuck.of("ElasticIP"), "Failed")
     for frame in (timed_out, refused):
@@ -138,14 +138,14 @@ def test_en_23_failed_means_timed_out_or_refused_by_the_api(stuck: Film) -> None
 
 async def test_en_24_validation_failed_means_the_api_refused_the_request() -> None:
     """This applies to a 4xx with an error about a field of the request. Other 4xx responses are retried."""
-    async with running_house() as house:
+    async with running_system() as system:
         body = {"title": "Bad Request", "status": 400, "detail": "the account is being checked"}
         match = {"method": "POST", "path": "vpcs$"}
         wrong = {"title": "Validation", "status": 400, "errors": [{"field": "Tag", "message": "must not be blue"}]}
-        await house.faults({"match": match, "times": 1, "then": {"status": 400, "body": wrong}})
-        await house.apply(project(), vpc(tags=["blue"]))
-        await house.until(lambda: has_phase(house, "VPC", "net-a", "Failed"))
-        item = await house.get("VPC", "net-a")
+        await system.faults({"match": match, "times": 1, "then": {"status": 400, "body": wrong}})
+        await system.apply(project(), vpc(tags=["blue"]))
+        await system.until(lambda: has_phase(system, "VPC", "net-a", "Failed"))
+        item = await system.get("VPC", "net-a")
         assert item is not None
         failed = condition(item, "Failed")
         assert (failed["status"], failed["reason"]) == ("True", "ValidationFailed")
@@ -153,24 +153,24 @@ async def test_en_24_validation_failed_means_the_api_refused_the_request() -> No
         assert "(status: 400, detail: " in failed["message"]
         assert re.search(r"Validation: .*Tag", failed["message"]), failed["message"]
         assert condition(item, "Stalled")["status"] == "True"
-        assert [c["status"] for c in await house.calls(method="POST", path="vpcs")] == [400]
-        await house.faults({"match": match, "times": None, "then": {"status": 400, "body": body}})
-        await house.apply(vpc("net-b"))
-        await house.until(lambda: has_phase(house, "VPC", "net-b", "Creating"))
-        await house.until(lambda: _tried(house, 2), within=60)
-        assert await has_phase(house, "VPC", "net-b", "Creating")
+        assert [c["status"] for c in await system.calls(method="POST", path="vpcs")] == [400]
+        await system.faults({"match": match, "times": None, "then": {"status": 400, "body": body}})
+        await system.apply(vpc("net-b"))
+        await system.until(lambda: has_phase(system, "VPC", "net-b", "Creating"))
+        await system.until(lambda: _tried(system, 2), within=60)
+        assert await has_phase(system, "VPC", "net-b", "Creating")
 
 
-async def _tried(house: House, times: int) -> bool:
-    posts = await house.calls(method="POST", path="vpcs")
+async def _tried(system: System, times: int) -> bool:
+    posts = await system.calls(method="POST", path="vpcs")
     return sum(call["requestBody"]["metadata"]["name"] == "net-b" for call in posts) >= times
 
 
 async def test_en_25_intention_validation_failed_means_a_conflict_before_any_call() -> None:
-    async with running_house() as house:
-        await house.apply(project(tenant="t-100"), vpc(tenant="t-200"))
-        await house.until(lambda: has_phase(house, "VPC", "net-a", "Failed"))
-        item = await house.get("VPC", "net-a")
+    async with running_system() as system:
+        await system.apply(project(tenant="t-100"), vpc(tenant="t-200"))
+        await system.until(lambda: has_phase(system, "VPC", "net-a", "Failed"))
+        item = await system.get("VPC", "net-a")
         assert item is not None
         failed = condition(item, "Failed")
         assert (failed["status"], failed["reason"]) == ("True", "IntentionValidationFailed")
@@ -178,21 +178,21 @@ async def test_en_25_intention_validation_failed_means_a_conflict_before_any_cal
             "Failed IntentionValidationFailed - ERROR: validation failed: "
             "[TenantMustMatchProject] spec.tenant is 't-200', but Project default/prj-a has 't-100'"
         )
-        await house.until(lambda: has_phase(house, "Project", "prj-a", "Active"))
+        await system.until(lambda: has_phase(system, "Project", "prj-a", "Active"))
         await asyncio.sleep(60)
-        assert await house.calls(path="vpcs") == []
+        assert await system.calls(path="vpcs") == []
 
 
 async def test_en_26_post_validation_failed_means_the_cloud_and_the_objects_disagree_about_parents() -> None:
     """The check runs after creation: the live resource is in another project than spec.projectReference leads to."""
-    async with running_house(environ={"ARUBA_LISTING_AGE": "20s"}) as house:
-        await house.apply(project(), vpc())
-        await house.until(house.all_active)
-        own = (await house.status("Project", "prj-a"))["resourceID"]
-        found = (await house.status("VPC", "net-a"))["resourceID"]
-        await house.admin("POST", f"resources/{found}", {"metadata": {"project": {"id": "a" * 24}}})
-        await house.until(lambda: has_phase(house, "VPC", "net-a", "Failed"))
-        item = await house.get("VPC", "net-a")
+    async with running_system(environ={"ARUBA_LISTING_AGE": "20s"}) as system:
+        await system.apply(project(), vpc())
+        await system.until(system.all_active)
+        own = (await system.status("Project", "prj-a"))["resourceID"]
+        found = (await system.status("VPC", "net-a"))["resourceID"]
+        await system.admin("POST", f"resources/{found}", {"metadata": {"project": {"id": "a" * 24}}})
+        await system.until(lambda: has_phase(system, "VPC", "net-a", "Failed"))
+        item = await system.get("VPC", "net-a")
         assert item is not None
         failed = condition(item, "Failed")
         assert (failed["status"], failed["reason"]) == ("True", "PostValidationFailed")
@@ -201,6 +201,6 @@ async def test_en_26_post_validation_failed_means_the_cloud_and_the_objects_disa
             f"Project {'a' * 24}, but spec.projectReference refers to {own}"
         )
         assert item["status"]["resourceID"] == found
-        await house.admin("POST", f"resources/{found}", {"metadata": {"project": {"id": own}}})
-        await house.until(lambda: has_phase(house, "VPC", "net-a", "Active"))
-        assert [c["method"] for c in await house.writes() if "vpcs" in c["path"]] == ["POST"]
+        await system.admin("POST", f"resources/{found}", {"metadata": {"project": {"id": own}}})
+        await system.until(lambda: has_phase(system, "VPC", "net-a", "Active"))
+        assert [c["method"] for c in await system.writes() if "vpcs" in c["path"]] == ["POST"]

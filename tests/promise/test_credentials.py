@@ -7,9 +7,9 @@ from typing import Any
 from hooks.aruba.settings import Settings
 from hooks.simulator import token_path
 from tests.promise.films import has_phase
-from tests.support.film import Film, first
-from tests.support.house import API, PLURALS, House, running_house
+from tests.support.history import History, first
 from tests.support.manifests import fixture_set, name_of, project, ref, vpc
+from tests.support.system import API, PLURALS, System, running_system
 from tests.support.vault import FakeVault, of_vault
 
 Object = dict[str, Any]
@@ -32,25 +32,25 @@ def test_en_49_the_config_map_chooses_the_mode() -> None:
 
 async def test_en_50_direct_mode_uses_one_set_of_credentials() -> None:
     """Objects of three tenants use one client ID and one token."""
-    async with running_house() as house:
+    async with running_system() as system:
         tenants = ["ARU-1", "ARU-2", "ARU-3"]
         for tenant in tenants:
             own = f"prj-{tenant.lower()}"
-            await house.apply(project(own, tenant=tenant))
-            await house.apply(vpc(f"net-{tenant.lower()}", tenant=tenant, projectReference=ref(own)))
-        await house.until(house.all_active)
-        calls = await house.calls()
-        assert len(await house.writes()) == 6
+            await system.apply(project(own, tenant=tenant))
+            await system.apply(vpc(f"net-{tenant.lower()}", tenant=tenant, projectReference=ref(own)))
+        await system.until(system.all_active)
+        calls = await system.calls()
+        assert len(await system.writes()) == 6
         assert {call["clientId"] for call in calls} == {"aruba-local"}
-        assert len(await _token_calls(house)) == 1
+        assert len(await _token_calls(system)) == 1
 
 
-async def _token_calls(house: House) -> list[Object]:
-    rows: list[Object] = await house.admin("GET", "calls")
+async def _token_calls(system: System) -> list[Object]:
+    rows: list[Object] = await system.admin("GET", "calls")
     return [row for row in rows if row["path"] == token_path()]
 
 
-def test_en_51_tenant_may_be_given_on_each_resource(life: Film) -> None:
+def test_en_51_tenant_may_be_given_on_each_resource(life: History) -> None:
     """Every object keeps its tenant. An annotation records the tenant whose credentials created the resource."""
     for frames in life.objects().values():
         frame = first(frames, "Active")
@@ -61,63 +61,63 @@ def test_en_51_tenant_may_be_given_on_each_resource(life: Film) -> None:
 async def test_en_52_with_vault_each_tenant_has_credentials_of_its_own() -> None:
     """Two tenants share one operator. Calls for an object use the credentials that Vault has for its tenant."""
     vault = FakeVault(t_100=("one", "s1"), t_200=("two", "s2"))
-    async with running_house(**of_vault(vault)) as house:
-        await house.admin("POST", "tokens", {"clients": {"one": "s1", "two": "s2"}})
+    async with running_system(**of_vault(vault)) as system:
+        await system.admin("POST", "tokens", {"clients": {"one": "s1", "two": "s2"}})
         clients = {"t-100": "one", "t-200": "two"}
         for tenant in clients:
-            await house.apply(project(f"prj-{tenant}", tenant=tenant))
-            await house.apply(vpc(f"net-{tenant}", tenant=tenant, projectReference=ref(f"prj-{tenant}")))
-        await house.until(house.all_active)
+            await system.apply(project(f"prj-{tenant}", tenant=tenant))
+            await system.apply(vpc(f"net-{tenant}", tenant=tenant, projectReference=ref(f"prj-{tenant}")))
+        await system.until(system.all_active)
         for tenant, client in clients.items():
-            own = (await house.status("Project", f"prj-{tenant}"))["resourceID"]
-            assert {call["clientId"] for call in await house.calls(path=own)} == {client}
-        assert {call["clientId"] for call in await _token_calls(house)} == {"one", "two"}
+            own = (await system.status("Project", f"prj-{tenant}"))["resourceID"]
+            assert {call["clientId"] for call in await system.calls(path=own)} == {client}
+        assert {call["clientId"] for call in await _token_calls(system)} == {"one", "two"}
 
 
 async def test_en_53_each_tenant_is_a_look_up_of_its_own() -> None:
     """The operator reads one secret per tenant, not per object. A tenant without a secret is reported."""
     vault = FakeVault(t_1=("one", "s1"), t_2=("two", "s2"), t_3=("three", "s3"))
-    async with running_house(**of_vault(vault)) as house:
-        await house.admin("POST", "tokens", {"clients": {"one": "s1", "two": "s2", "three": "s3"}})
+    async with running_system(**of_vault(vault)) as system:
+        await system.admin("POST", "tokens", {"clients": {"one": "s1", "two": "s2", "three": "s3"}})
         for number in range(9):
-            await house.apply(project(f"prj-{number}", tenant=f"t-{number % 3 + 1}"))
-        await house.until(house.all_active)
+            await system.apply(project(f"prj-{number}", tenant=f"t-{number % 3 + 1}"))
+        await system.until(system.all_active)
         assert sorted(vault.reads) == ["t-1", "t-2", "t-3"]
-        await house.apply(project("prj-lost", tenant="t-4"))
-        await house.until(lambda: _says(house, "prj-lost", "there is no secret kv/t-4"))
+        await system.apply(project("prj-lost", tenant="t-4"))
+        await system.until(lambda: _says(system, "prj-lost", "there is no secret kv/t-4"))
 
 
-async def _says(house: House, name: str, text: str) -> bool:
-    return text in (await house.status("Project", name)).get("message", "")
+async def _says(system: System, name: str, text: str) -> bool:
+    return text in (await system.status("Project", name)).get("message", "")
 
 
 async def test_en_54_tenant_can_be_changed_except_on_a_project() -> None:
     """The API server accepts the change for every other kind, with and without a cloud resource."""
-    house = House()
-    await house.prepare()
+    system = System()
+    await system.prepare()
     try:
         items = [*fixture_set("Test10")]
-        await house.apply(*items)
+        await system.apply(*items)
         for made in (False, True):
             for item in items:
                 if made:
-                    await _with_resource(house, item)
-                await _change_tenant(house, item, "ARU-1" if made else "ARU-2")
+                    await _with_resource(system, item)
+                await _change_tenant(system, item, "ARU-1" if made else "ARU-2")
     finally:
-        await house.kubernetes.aclose()
+        await system.kubernetes.aclose()
 
 
-async def _with_resource(house: House, item: Object) -> None:
+async def _with_resource(system: System, item: Object) -> None:
     url = f"{API}/namespaces/default/{PLURALS[item['kind']]}/{name_of(item)}/status"
     patch = {"status": {"resourceID": "5da7", "phase": "Active"}}
-    answer = await house.kube.patch(url, json=patch, headers={"Content-Type": "application/merge-patch+json"})
+    answer = await system.kube.patch(url, json=patch, headers={"Content-Type": "application/merge-patch+json"})
     assert answer.status_code == 200
 
 
-async def _change_tenant(house: House, item: Object, tenant: str) -> None:
+async def _change_tenant(system: System, item: Object, tenant: str) -> None:
     url = f"{API}/namespaces/default/{PLURALS[item['kind']]}/{name_of(item)}"
     patch = {"spec": {"tenant": tenant}}
-    answer = await house.kube.patch(url, json=patch, headers={"Content-Type": "application/merge-patch+json"})
+    answer = await system.kube.patch(url, json=patch, headers={"Content-Type": "application/merge-patch+json"})
     if item["kind"] == "Project":
         assert answer.status_code == 422
         assert "spec.tenant" in answer.json()["message"]
@@ -128,15 +128,15 @@ async def _change_tenant(house: House, item: Object, tenant: str) -> None:
 
 
 async def test_en_55_a_wrong_tenant_is_corrected_in_place() -> None:
-    async with running_house() as house:
-        await house.apply(project(tenant="t-100"), vpc(tenant="t-999"))
-        await house.until(lambda: has_phase(house, "VPC", "net-a", "Failed"))
-        before = await house.get("VPC", "net-a")
-        await house.patch("VPC", "net-a", {"spec": {"tenant": "t-100"}})
-        await house.until(house.all_active, within=10)
-        after = await house.get("VPC", "net-a")
+    async with running_system() as system:
+        await system.apply(project(tenant="t-100"), vpc(tenant="t-999"))
+        await system.until(lambda: has_phase(system, "VPC", "net-a", "Failed"))
+        before = await system.get("VPC", "net-a")
+        await system.patch("VPC", "net-a", {"spec": {"tenant": "t-100"}})
+        await system.until(system.all_active, within=10)
+        after = await system.get("VPC", "net-a")
         assert before is not None
         assert after is not None
         assert before["metadata"]["uid"] == after["metadata"]["uid"]
         assert "resourceID" not in before["status"]
-        assert after["status"]["resourceID"] == (await house.resources("VPC"))[0]["id"]
+        assert after["status"]["resourceID"] == (await system.resources("VPC"))[0]["id"]

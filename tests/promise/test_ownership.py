@@ -8,9 +8,9 @@ from hooks.aruba.kinds import discover
 from hooks.aruba.manifests import crds
 from hooks.aruba.model.annotations import user_label
 from tests.promise.films import has_phase
-from tests.support.film import Film, Frame, when
-from tests.support.house import House, running_house
+from tests.support.history import Frame, History, when
 from tests.support.manifests import fixture_set
+from tests.support.system import System, running_system
 
 OWNERS = {
     "VPC": "Project",
@@ -34,7 +34,7 @@ USED_BY_SERVER = {
 }
 
 
-def at_rest(life: Film) -> list[Frame]:
+def at_rest(life: History) -> list[Frame]:
     """Returns the last frame of every object before its Project is deleted."""
     return [[f for f in frames if f.at <= life.marks["delete"]][-1] for frames in life.objects().values()]
 
@@ -55,7 +55,7 @@ def schemas() -> dict[str, dict[str, dict[str, object]]]:
     return {kind: v["schema"]["openAPIV3Schema"]["properties"]["spec"] for kind, v in versions.items()}
 
 
-def test_en_03_kinds_form_one_hierarchy(life: Film) -> None:
+def test_en_03_kinds_form_one_hierarchy(life: History) -> None:
     owners = {frame.kind: named["kind"] for frame in at_rest(life) if (named := owner(frame))}
     assert owners == OWNERS
     for kind in OWNERS:
@@ -66,7 +66,7 @@ def test_en_03_kinds_form_one_hierarchy(life: Film) -> None:
         assert line[-1] == "Project"
 
 
-def test_en_04_every_child_names_its_parent_by_a_reference_field(life: Film) -> None:
+def test_en_04_every_child_names_its_parent_by_a_reference_field(life: History) -> None:
     for kind, parent in OWNERS.items():
         # A server may leave its Project to its VPC.
         assert PARENT_FIELDS[parent] in schemas()[kind]["properties" if kind == "CloudServer" else "required"]
@@ -77,7 +77,7 @@ def test_en_04_every_child_names_its_parent_by_a_reference_field(life: Film) -> 
             assert reference == {"name": named["name"], "namespace": named["namespace"]}
 
 
-def test_en_05_cascade_delete_removes_children_before_the_parent(life: Film) -> None:
+def test_en_05_cascade_delete_removes_children_before_the_parent(life: History) -> None:
     deleted = [call["path"] for call in life.sent("DELETE")]
     ids = {(frame.kind, frame.name): frame.status["resourceID"] for frame in at_rest(life)}
     place = {key: next(i for i, path in enumerate(deleted) if path.endswith(ids[key])) for key in ids}
@@ -92,33 +92,33 @@ def test_en_05_cascade_delete_removes_children_before_the_parent(life: Film) -> 
 
 
 async def test_en_06_each_owner_takes_its_children_with_it() -> None:
-    async with running_house() as house:
-        await house.apply(*fixture_set("Test6"))
-        await house.until(house.all_active)
+    async with running_system() as system:
+        await system.apply(*fixture_set("Test6"))
+        await system.until(system.all_active)
         left = ["Project", "VPC", "Subnet", "SecurityGroup", "SecurityRule", "BlockStorage"]
         for parent, taken in [
             ("SecurityGroup", {"SecurityGroup", "SecurityRule"}),
             ("VPC", {"VPC", "Subnet"}),
             ("Project", {"Project", "BlockStorage"}),
         ]:
-            await house.delete(parent, "shop")
+            await system.delete(parent, "shop")
             left = [kind for kind in left if kind not in taken]
-            await house.until(lambda: _has_gone(house, parent))  # noqa: B023 - awaited before the loop goes on
-            await house.until(lambda: _only(house, set(left)), within=1)  # noqa: B023
-            assert {row["kind"] for row in await house.resources()} == set(left)
+            await system.until(lambda: _has_gone(system, parent))  # noqa: B023 - awaited before the loop goes on
+            await system.until(lambda: _only(system, set(left)), within=1)  # noqa: B023
+            assert {row["kind"] for row in await system.resources()} == set(left)
 
 
-async def _has_gone(house: House, kind: str) -> bool:
-    return await house.get(kind, "shop") is None
+async def _has_gone(system: System, kind: str) -> bool:
+    return await system.get(kind, "shop") is None
 
 
-async def _only(house: House, kinds: set[str]) -> bool:
-    items = await house.objects()
+async def _only(system: System, kinds: set[str]) -> bool:
+    items = await system.objects()
     standing = all(item["status"]["phase"] == "Active" for item in items)
     return standing and {item["kind"] for item in items} == kinds
 
 
-def test_en_07_a_server_is_owned_by_its_project_and_refers_to_others(life: Film) -> None:
+def test_en_07_a_server_is_owned_by_its_project_and_refers_to_others(life: History) -> None:
     frames = {(frame.kind, frame.name): frame for frame in at_rest(life)}
     server = frames["CloudServer", "shop"]
     named = owner(server)
@@ -129,7 +129,7 @@ def test_en_07_a_server_is_owned_by_its_project_and_refers_to_others(life: Film)
     assert used == {user_label(frames[key].meta["uid"]) for key in [*others, ("BlockStorage", "shop-data")]}
 
 
-def test_en_08_a_server_uses_network_group_key_volume_and_address(life: Film) -> None:
+def test_en_08_a_server_uses_network_group_key_volume_and_address(life: History) -> None:
     properties = schemas()["CloudServer"]["properties"]
     fields = {name for name in properties if name.endswith(("Reference", "References"))}
     assert fields == {"projectReference", *USED_BY_SERVER}
@@ -151,21 +151,21 @@ def test_en_08_a_server_uses_network_group_key_volume_and_address(life: Film) ->
 
 async def test_en_09_deleting_what_a_server_uses_leaves_the_server() -> None:
     """Everything that the server uses waits in Deleting and names the server."""
-    async with running_house() as house:
-        await house.apply(*fixture_set("Test10"))
-        await house.until(house.all_active)
-        (server,) = await house.resources("CloudServer")
+    async with running_system() as system:
+        await system.apply(*fixture_set("Test10"))
+        await system.until(system.all_active)
+        (server,) = await system.resources("CloudServer")
         for kind in ("VPC", "KeyPair", "BlockStorage", "ElasticIP"):
-            await house.delete(kind, "shop")
+            await system.delete(kind, "shop")
         for kind in ("VPC", "KeyPair", "BlockStorage", "ElasticIP"):
-            await house.until(lambda: has_phase(house, kind, "shop", "Deleting"))  # noqa: B023
-            told = (await house.status(kind, "shop"))["message"]
+            await system.until(lambda: has_phase(system, kind, "shop", "Deleting"))  # noqa: B023
+            told = (await system.status(kind, "shop"))["message"]
             assert told.startswith("Still used by CloudServer default/shop"), f"{kind}: {told}"
         for kind in ("Subnet", "SecurityGroup"):  # the contents of the network stay until the server is gone
-            assert await has_phase(house, kind, "shop", "Active")
-        item = await house.get("CloudServer", "shop")
+            assert await has_phase(system, kind, "shop", "Active")
+        item = await system.get("CloudServer", "shop")
         assert item is not None
         assert "deletionTimestamp" not in item["metadata"]
         assert item["status"]["phase"] == "Active"
-        assert [row["id"] for row in await house.resources("CloudServer")] == [server["id"]]
-        assert await house.calls(method="DELETE") == []
+        assert [row["id"] for row in await system.resources("CloudServer")] == [server["id"]]
+        assert await system.calls(method="DELETE") == []

@@ -7,9 +7,9 @@ from datetime import timedelta
 
 from tests.promise.films import has_phase, set_state
 from tests.support.checks import condition
-from tests.support.film import Film, first, walk
-from tests.support.house import House, running_house
+from tests.support.history import History, first, walk
 from tests.support.manifests import make, project, ref, vpc
+from tests.support.system import System, running_system
 
 MADE = ["Pending", "Creating", "Provisioning", "Active", "Deleting", "Deleted"]
 WALKS = {
@@ -34,16 +34,16 @@ WINDOW = timedelta(seconds=60)
 FAILED_NET = "Waiting: VPC default/net-a has failed. The message of the failed object says what to correct"
 
 
-def test_en_10_every_kind_goes_through_the_phases_in_order(life: Film) -> None:
+def test_en_10_every_kind_goes_through_the_phases_in_order(life: History) -> None:
     assert {kind for kind, _ in life.objects()} == set(WALKS)
     assert {key: walk(frames) for key, frames in life.objects().items()} == {
         (kind, name): WALKS[kind] for kind, name in life.objects()
     }
 
 
-def test_en_11_the_phase_is_always_in_status(life: Film, stuck: Film) -> None:
-    for film in (life, stuck):
-        for frames in film.objects().values():
+def test_en_11_the_phase_is_always_in_status(life: History, stuck: History) -> None:
+    for history in (life, stuck):
+        for frames in history.objects().values():
             told = [frame.phase for frame in frames if frame.status.get("conditions")]
             assert set(told) <= PHASES
             shown = [bool(frame.phase) for frame in frames]
@@ -52,7 +52,7 @@ def test_en_11_the_phase_is_always_in_status(life: Film, stuck: Film) -> None:
             assert seen - added < timedelta(seconds=1)
 
 
-def test_en_12_transitory_phases_have_ten_minutes(stuck: Film) -> None:
+def test_en_12_transitory_phases_have_ten_minutes(stuck: History) -> None:
     began = {
         "ElasticIP": first(stuck.of("ElasticIP"), "Creating").at,
         "VPC": first(stuck.of("VPC", "net-a"), "Creating").at,
@@ -69,25 +69,25 @@ def test_en_12_transitory_phases_have_ten_minutes(stuck: Film) -> None:
 
 async def test_en_12_an_update_that_never_shows_has_ten_minutes_too() -> None:
     """A cloud that accepts a change but never applies it makes no progress."""
-    async with running_house() as house:
-        await house.apply(project(), vpc())
-        await house.until(house.all_active)
+    async with running_system() as system:
+        await system.apply(project(), vpc())
+        await system.until(system.all_active)
         taken = {"match": {"method": "PUT", "path": "vpcs/"}, "times": None, "then": {"status": 200, "body": {}}}
-        await house.faults(taken)
-        await house.patch("VPC", "net-a", {"spec": {"tags": ["blue"]}})
-        began = house.clock.now()
-        await house.until(lambda: has_phase(house, "VPC", "net-a", "Updating"))
-        await house.until(lambda: has_phase(house, "VPC", "net-a", "Failed"), within=700)
-        assert LIMIT <= house.clock.now() - began <= LIMIT + LOOK
-        item = await house.get("VPC", "net-a")
+        await system.faults(taken)
+        await system.patch("VPC", "net-a", {"spec": {"tags": ["blue"]}})
+        began = system.clock.now()
+        await system.until(lambda: has_phase(system, "VPC", "net-a", "Updating"))
+        await system.until(lambda: has_phase(system, "VPC", "net-a", "Failed"), within=700)
+        assert LIMIT <= system.clock.now() - began <= LIMIT + LOOK
+        item = await system.get("VPC", "net-a")
         assert item is not None
         assert condition(item, "Updating")["reason"] == "Failed"
         assert condition(item, "Ready")["reason"] == "Timeout"
-        await house.admin("DELETE", "faults")
-        await house.until(lambda: has_phase(house, "VPC", "net-a", "Active"), within=310)
+        await system.admin("DELETE", "faults")
+        await system.until(lambda: has_phase(system, "VPC", "net-a", "Active"), within=310)
 
 
-def test_en_13_without_progress_the_object_fails(stuck: Film) -> None:
+def test_en_13_without_progress_the_object_fails(stuck: History) -> None:
     """The message names the phase that took too long. One step of progress restarts the ten minutes."""
     for kind, phase in {"VPC": "Provisioning", "ElasticIP": "Creating", "KeyPair": "Deleting"}.items():
         frame = first(stuck.of(kind, {"VPC": "net-a"}.get(kind, "")), "Failed", "Failed")
@@ -101,7 +101,7 @@ def test_en_13_without_progress_the_object_fails(stuck: Film) -> None:
     assert first(moved, "Active").at - first(moved, "Creating").at > LIMIT + LOOK
 
 
-def test_en_14_provisioning_and_waiting_condition_are_shown(life: Film) -> None:
+def test_en_14_provisioning_and_waiting_condition_are_shown(life: History) -> None:
     server = life.of("CloudServer")
     provisioning, waiting = first(server, "Provisioning"), first(server, "WaitingCondition")
     assert provisioning.status["message"] == "The cloud reports InCreation; waiting until it is ready"
@@ -111,7 +111,7 @@ def test_en_14_provisioning_and_waiting_condition_are_shown(life: Film) -> None:
     assert attach["time"] <= waiting.at.isoformat().replace("+00:00", "Z")
 
 
-def test_en_15_the_pipeline_advances_without_the_user(life: Film) -> None:
+def test_en_15_the_pipeline_advances_without_the_user(life: History) -> None:
     """The spec stays at its first generation until the object is Active."""
     through = [frames for frames in life.objects().values() if "Provisioning" in walk(frames)]
     assert len(through) == 5
@@ -122,7 +122,7 @@ def test_en_15_the_pipeline_advances_without_the_user(life: Film) -> None:
         assert walk(before)[-2:] in (["Provisioning", "Active"], ["WaitingCondition", "Active"])
 
 
-async def test_en_16_failed_is_recoverable(stuck: Film) -> None:
+async def test_en_16_failed_is_recoverable(stuck: History) -> None:
     """The object recovers after a timeout and after a failure that the platform reported."""
     for kind, name, end in [
         ("VPC", "net-a", "Active"),
@@ -135,32 +135,32 @@ async def test_en_16_failed_is_recoverable(stuck: Film) -> None:
         # A 500 leaves the outcome of a POST unknown, so the operator waits for one window before the next POST.
         within = LOOK + WINDOW if kind == "ElasticIP" else LOOK
         assert first([f for f in frames if f.at > stuck.marks["healed"]], end).at - stuck.marks["healed"] < within
-    async with running_house() as house:
-        await house.quirks(neverSettle="VPC")
-        await house.apply(project(), vpc())
-        await house.until(lambda: has_phase(house, "VPC", "net-a", "Provisioning"))
-        await set_state(house, "VPC", "net-a", "Failed", failureReason="no capacity")
-        await house.until(lambda: has_phase(house, "VPC", "net-a", "Failed"))
-        assert "no capacity" in (await house.status("VPC", "net-a"))["message"]
-        await set_state(house, "VPC", "net-a", "Active")
-        await house.until(house.all_active, within=LOOK.total_seconds())
+    async with running_system() as system:
+        await system.quirks(neverSettle="VPC")
+        await system.apply(project(), vpc())
+        await system.until(lambda: has_phase(system, "VPC", "net-a", "Provisioning"))
+        await set_state(system, "VPC", "net-a", "Failed", failureReason="no capacity")
+        await system.until(lambda: has_phase(system, "VPC", "net-a", "Failed"))
+        assert "no capacity" in (await system.status("VPC", "net-a"))["message"]
+        await set_state(system, "VPC", "net-a", "Active")
+        await system.until(system.all_active, within=LOOK.total_seconds())
 
 
 async def test_en_17_a_corrected_cause_is_retried_without_being_asked() -> None:
     """The user corrects an invalid field. The object and everything that waits for it continue automatically."""
-    async with running_house() as house:
+    async with running_system() as system:
         wrong = {"title": "Validation", "status": 400, "errors": [{"field": "Tag", "message": "must not be blue"}]}
         match = {"method": "POST", "path": "vpcs$"}
-        await house.faults({"match": match, "times": 1, "then": {"status": 400, "body": wrong}})
-        await house.apply(project(), vpc(tags=["blue"]), _group())
-        await house.until(lambda: has_phase(house, "VPC", "net-a", "Failed"))
-        await house.until(lambda: _told(house, "SecurityGroup", "sg-a", FAILED_NET))
-        refused = len(await house.calls(method="POST", path="vpcs"))
+        await system.faults({"match": match, "times": 1, "then": {"status": 400, "body": wrong}})
+        await system.apply(project(), vpc(tags=["blue"]), _group())
+        await system.until(lambda: has_phase(system, "VPC", "net-a", "Failed"))
+        await system.until(lambda: _told(system, "SecurityGroup", "sg-a", FAILED_NET))
+        refused = len(await system.calls(method="POST", path="vpcs"))
         await asyncio.sleep(120)
-        assert len(await house.calls(method="POST", path="vpcs")) == refused == 1
-        await house.patch("VPC", "net-a", {"spec": {"tags": ["abcd"]}})
-        await house.until(house.all_active, within=10)
-        assert len(await house.calls(method="POST", path="vpcs")) == 2 + 1, "the VPC once more, then its group"
+        assert len(await system.calls(method="POST", path="vpcs")) == refused == 1
+        await system.patch("VPC", "net-a", {"spec": {"tags": ["abcd"]}})
+        await system.until(system.all_active, within=10)
+        assert len(await system.calls(method="POST", path="vpcs")) == 2 + 1, "the VPC once more, then its group"
 
 
 def _group() -> dict[str, object]:
@@ -168,5 +168,5 @@ def _group() -> dict[str, object]:
     return make("SecurityGroup", "sg-a", spec)
 
 
-async def _told(house: House, kind: str, name: str, text: str) -> bool:
-    return (await house.status(kind, name)).get("message") == text
+async def _told(system: System, kind: str, name: str, text: str) -> bool:
+    return (await system.status(kind, name)).get("message") == text

@@ -11,9 +11,9 @@ import yaml
 from tests.promise.films import has_phase
 from tests.promise.test_ownership import schemas
 from tests.support.checks import condition, phases
-from tests.support.film import Film, first
-from tests.support.house import API, House, running_house
+from tests.support.history import History, first
 from tests.support.manifests import TARGETS, fixture_set, make, name_of, project, ref, references, spread, vpc
+from tests.support.system import API, System, running_system
 
 Object = dict[str, Any]
 
@@ -21,11 +21,11 @@ Object = dict[str, Any]
 async def test_en_27_a_reference_is_a_name_and_a_namespace() -> None:
     """Tests the example of the published text and every reference field. Only the name is required."""
     lines = "projectReference:\n  name: my-project\n  namespace: default\n"
-    async with running_house() as house:
-        await house.apply(project("my-project"), make("VPC", "net-a", {"tenant": "t-100", **yaml.safe_load(lines)}))
-        await house.until(house.all_active)
+    async with running_system() as system:
+        await system.apply(project("my-project"), make("VPC", "net-a", {"tenant": "t-100", **yaml.safe_load(lines)}))
+        await system.until(system.all_active)
         for half in ({}, {"namespace": "default"}):
-            refused = await house.kube.post(f"{API}/namespaces/default/vpcs", json=vpc("net-b", projectReference=half))
+            refused = await system.kube.post(f"{API}/namespaces/default/vpcs", json=vpc("net-b", projectReference=half))
             assert refused.status_code == 422
             assert "spec.projectReference" in refused.json()["message"]
     seen = set()
@@ -44,19 +44,19 @@ def _references(spec: Object) -> dict[str, Object]:
 
 async def test_en_28_name_and_namespace_identify_the_object() -> None:
     """Two projects have the same name. The namespace decides in which one a VPC is created."""
-    async with running_house() as house:
+    async with running_system() as system:
         homes = ("blue", "green")
-        await house.apply(*[project("prj-b", home) for home in homes])
-        await house.apply(*[vpc(f"net-{home}", "default", projectReference=ref("prj-b", home)) for home in homes])
-        await house.until(house.all_active)
-        ids = {home: (await house.status("Project", "prj-b", home))["resourceID"] for home in homes}
+        await system.apply(*[project("prj-b", home) for home in homes])
+        await system.apply(*[vpc(f"net-{home}", "default", projectReference=ref("prj-b", home)) for home in homes])
+        await system.until(system.all_active)
+        ids = {home: (await system.status("Project", "prj-b", home))["resourceID"] for home in homes}
         assert ids["blue"] != ids["green"]
-        assert {row["name"]: row["projectId"] for row in await house.resources("VPC")} == {
+        assert {row["name"]: row["projectId"] for row in await system.resources("VPC")} == {
             f"net-{home}": ids[home] for home in homes
         }
 
 
-def test_en_29_the_referenced_resource_id_goes_into_the_call(life: Film) -> None:
+def test_en_29_the_referenced_resource_id_goes_into_the_call(life: History) -> None:
     """All IDs in the path and body of a create request are the status.resourceID of referenced objects."""
     ids = {key: first(frames, "Active").status["resourceID"] for key, frames in life.objects().items()}
     collections = {row["uri"].rpartition("/")[0]: row["kind"] for row in life.resources}
@@ -76,21 +76,21 @@ def test_en_29_the_referenced_resource_id_goes_into_the_call(life: Film) -> None
 
 async def test_en_30_references_and_ownership_cross_namespaces() -> None:
     """Each object is in another Namespace than its references. Deleting the Project deletes all."""
-    async with running_house() as house:
+    async with running_system() as system:
         items = spread(fixture_set("Test6"), ["blue", "green", "red"])
         crossing = [one for item in items for _, one in references(item) if one["namespace"] != _home(item)]
         assert len(crossing) >= 8
-        await house.apply(*reversed(items))
-        await house.until(house.all_active)
-        for item in await house.objects():
+        await system.apply(*reversed(items))
+        await system.until(system.all_active)
+        for item in await system.objects():
             assert "ownerReferences" not in item["metadata"]
             if item["kind"] != "Project":
                 (owner,) = json.loads(item["metadata"]["annotations"]["arubacloud.com/owner-references"])
                 label = f"arubacloud.com/owner-{owner['kind'].lower()}"
                 assert item["metadata"]["labels"][label] == owner["uid"]
-        await house.delete("Project", "shop", _home(items[0]))
-        await house.until(house.all_gone)
-        assert await house.resources() == []
+        await system.delete("Project", "shop", _home(items[0]))
+        await system.until(system.all_gone)
+        assert await system.resources() == []
 
 
 def _home(item: Object) -> str:
@@ -125,31 +125,31 @@ MISFITS = {
 
 
 async def test_en_31_references_are_checked_against_each_other_before_provisioning() -> None:
-    async with running_house() as house:
+    async with running_system() as system:
         subnet = make("Subnet", "sn-a", {**PLACE, **SUBNET, "vpcReference": ref("net-a")})
         group = make("SecurityGroup", "sg-a", {**PLACE, "vpcReference": ref("net-a")})
         key = make("KeyPair", "key-a", {**PLACE, "value": "ssh-ed25519 AAAAC3NzaC1lZDI1NTE5AAAAIJqk"})
         boot = make("BlockStorage", "boot-a", {**PLACE, "bootable": True, "image": "LU24-001"})
-        await house.apply(project(), project("prj-b"), vpc(), vpc("net-b"), subnet, group, key, boot)
-        await house.until(house.all_active)
-        await house.apply(*MISFITS.values())
+        await system.apply(project(), project("prj-b"), vpc(), vpc("net-b"), subnet, group, key, boot)
+        await system.until(system.all_active)
+        await system.apply(*MISFITS.values())
         for rule, item in MISFITS.items():
-            await house.until(lambda: has_phase(house, item["kind"], name_of(item), "Failed"), within=5)  # noqa: B023
-            live = await house.get(item["kind"], name_of(item))
+            await system.until(lambda: has_phase(system, item["kind"], name_of(item), "Failed"), within=5)  # noqa: B023
+            live = await system.get(item["kind"], name_of(item))
             assert live is not None
             failed = condition(live, "Failed")
             assert failed["reason"] == "IntentionValidationFailed"
             assert f"[{rule}] " in failed["message"], failed["message"]
-        assert not [row for row in await house.resources() if row["name"].startswith("x-")]
+        assert not [row for row in await system.resources() if row["name"].startswith("x-")]
 
 
 async def test_en_32_a_subnets_tenant_matches_its_vpcs() -> None:
-    async with running_house() as house:
+    async with running_system() as system:
         other = make("Subnet", "sn-x", {**PLACE, **SUBNET, "tenant": "t-200", "vpcReference": ref("net-a")})
         same = make("Subnet", "sn-a", {**PLACE, **SUBNET, "vpcReference": ref("net-a")})
-        await house.apply(project(), vpc(), other, same)
-        await house.until(lambda: has_phase(house, "Subnet", "sn-a", "Active"))
-        status = await house.status("Subnet", "sn-x")
+        await system.apply(project(), vpc(), other, same)
+        await system.until(lambda: has_phase(system, "Subnet", "sn-a", "Active"))
+        status = await system.status("Subnet", "sn-x")
         assert status["phase"] == "Failed"
         others = "Project default/prj-a and VPC default/net-a"
         assert f"spec.tenant is 't-200', but {others} have 't-100'" in status["message"]
@@ -160,22 +160,22 @@ CHILDREN = ["VPC", "Subnet", "SecurityGroup", "SecurityRule", "KeyPair", "Elasti
 
 async def test_en_33_a_mismatch_fails_before_any_api_call() -> None:
     """Children of all kinds refer to a Project of another tenant. The operator sends no request for them."""
-    async with running_house() as house:
+    async with running_system() as system:
         items = fixture_set("Test10")
         for item in items:
             item["spec"]["tenant"] = "ARU-000001" if item["kind"] == "Project" else "ARU-000002"
-        await house.apply(*reversed(items))
-        await house.until(lambda: _all_failed(house), within=20)
+        await system.apply(*reversed(items))
+        await system.until(lambda: _all_failed(system), within=20)
         await asyncio.sleep(120)
-        failed = [item for item in await house.objects() if item["kind"] != "Project"]
+        failed = [item for item in await system.objects() if item["kind"] != "Project"]
         assert {item["kind"] for item in failed} == set(CHILDREN)
         for item in failed:
             standing = {c["type"]: c["reason"] for c in phases(item).values() if c["status"] == "True"}
             assert standing == {"Failed": "IntentionValidationFailed"}
             assert "[TenantMustMatchProject]" in item["status"]["message"]
-        assert await house.calls(path="/providers/") == []
+        assert await system.calls(path="/providers/") == []
 
 
-async def _all_failed(house: House) -> bool:
-    items = [item for item in await house.objects() if item["kind"] != "Project"]
+async def _all_failed(system: System) -> bool:
+    items = [item for item in await system.objects() if item["kind"] != "Project"]
     return all(item.get("status", {}).get("phase") == "Failed" for item in items)

@@ -18,7 +18,7 @@ from hypothesis import HealthCheck, Phase, seed, settings
 from hypothesis.stateful import run_state_machine_as_test
 
 from tests.properties.lifecycle import FIRST
-from tests.properties.lifecycle_life import STEPS, Life
+from tests.properties.lifecycle.life import STEPS, Life
 
 pytestmark = pytest.mark.every_kind
 

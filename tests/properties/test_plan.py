@@ -29,8 +29,8 @@ from hooks.clock import Random, seeded
 from hooks.http import AsyncClient
 from hooks.meta.times import format_time
 from tests.support.adoption import key, orphaned_resources, with_resource_id
-from tests.support.house import House, running_house
 from tests.support.manifests import fixture_set, spread
+from tests.support.system import System, running_system
 
 Object = dict[str, Any]
 SEEDS = [*range(6), *(pytest.param(seed, marks=pytest.mark.sweep) for seed in range(6, 30))]
@@ -48,7 +48,7 @@ EDITS: dict[str, list[Object]] = {
 
 
 class Plan:
-    """A plan for the current state of a house."""
+    """A plan for the current state of a system."""
 
     def __init__(self, planned: list[Planned], ends: list[Outcome], ids: dict[tuple[str, str], str]) -> None:
         self.planned = planned
@@ -57,14 +57,14 @@ class Plan:
         """The ID that the plan found or assigned, by kind and namespace/name."""
 
 
-async def plan(house: House, manifests: list[Object]) -> Plan:
+async def plan(system: System, manifests: list[Object]) -> Plan:
     catalog = discover()
-    settings = Settings.load({}, {}, house.environ).settings
+    settings = Settings.load({}, {}, system.environ).settings
     assert settings is not None
-    objects = await shadow(catalog, Cluster(house.kube, house.clock), manifests)
-    time = ShadowClock(house.clock.now())
+    objects = await shadow(catalog, Cluster(system.kube, system.clock), manifests)
+    time = ShadowClock(system.clock.now())
     keys = [objects.apply(item, format_time(time.now())) for item in manifests]
-    async with RetryingCloud(settings, AsyncClient(transport=house.net), house.clock, "", lambda text: None) as cloud:
+    async with RetryingCloud(settings, AsyncClient(transport=system.net), system.clock, "", lambda text: None) as cloud:
         resources = Resources(catalog, cloud.of, time)
         concerned = objects.concerned(keys)
         planned, ends = await play(catalog, objects, resources, time, policy(settings), concerned)
@@ -105,16 +105,16 @@ def _plain(body: Any) -> Any:
     return body
 
 
-async def beginning(house: House, chance: Random, items: list[Object]) -> list[Object]:
+async def beginning(system: System, chance: Random, items: list[Object]) -> list[Object]:
     """Creates a random initial state. Returns the manifests to apply then."""
     way = chance.choice(["empty", "all", "all", "part", "left by somebody"])
     if way == "left by somebody":
-        ids = await orphaned_resources(house, *deepcopy(items))
+        ids = await orphaned_resources(system, *deepcopy(items))
         return [with_resource_id(item, ids[key(item)]) for item in items]
     if way != "empty":
         part = items if way == "all" else [item for item in items if item["kind"] in ("Project", "VPC", "BlockStorage")]
-        await house.apply(*map(noted_down, deepcopy(part)))
-        await house.until(house.all_active)
+        await system.apply(*map(noted_down, deepcopy(part)))
+        await system.until(system.all_active)
         await asyncio.sleep(5)
     return items
 
@@ -142,24 +142,24 @@ def edited(chance: Random, items: list[Object]) -> list[Object]:
 async def test_a_plan_matches_the_calls_and_results_that_follow(seed: int) -> None:
     chance = seeded(seed)
     items = fixture_set(chance.choice(["Test10", "Test9", "Test5", "Test8"]))
-    async with running_house(seed=seed) as house:
+    async with running_system(seed=seed) as system:
         if chance.random() < 0.3:
             spread(items, ["default", "team-b"])
-        manifests = edited(chance, await beginning(house, chance, items))
+        manifests = edited(chance, await beginning(system, chance, items))
         for item in manifests:
-            await house.namespace(item["metadata"]["namespace"])
-        since = int(next(iter((await house.calls())[-1:]), {"n": 0})["n"])
-        made = await plan(house, deepcopy(manifests))
-        assert await house.writes(since) == []
-        await _apply(house, manifests)
+            await system.namespace(item["metadata"]["namespace"])
+        since = int(next(iter((await system.calls())[-1:]), {"n": 0})["n"])
+        made = await plan(system, deepcopy(manifests))
+        assert await system.writes(since) == []
+        await _apply(system, manifests)
         await asyncio.sleep(400)
-        real = {(i["kind"], path(i)): i["status"].get("resourceID", "") for i in await house.objects()}
-        taken = [row for row in await house.writes(since) if row["status"] < 300]
+        real = {(i["kind"], path(i)): i["status"].get("resourceID", "") for i in await system.objects()}
+        taken = [row for row in await system.writes(since) if row["status"] < 300]
         happened = [(row["method"], row["path"], row["requestBody"]) for row in taken]
         assert _grouped(happened, {}) == said(made, real), report(made.planned, made.ends).data
         print(f"seed {seed}: {len(made.planned)} steps planned for {len(manifests)} manifests")  # noqa: T201 - shown with -s
         for end in made.ends:
-            status = await house.status(end.kind, end.path.split("/")[1], end.path.split("/")[0])
+            status = await system.status(end.kind, end.path.split("/")[1], end.path.split("/")[0])
             assert status["phase"] == end.phase, (end, status)
 
 
@@ -169,24 +169,24 @@ async def test_a_plan_follows_short_references_and_hides_user_data() -> None:
         item["metadata"]["namespace"] = "default"
         if item["kind"] == "SecurityRule":
             item["spec"]["target"] = {"type": "SecurityGroup", "securityGroupReference": {"name": "shop-web"}}
-    async with running_house() as house:
-        made = await plan(house, items)
+    async with running_system() as system:
+        made = await plan(system, items)
     assert [end.phase for end in made.ends] == ["Active"] * len(items), made.ends
     assert "nginx" in str(items)
     assert "nginx" not in str(report(made.planned, made.ends).data)
 
 
-async def _apply(house: House, manifests: list[Object]) -> None:
+async def _apply(system: System, manifests: list[Object]) -> None:
     """Applies the manifests like `kubectl apply`: existing objects are changed."""
     for item in manifests:
         meta = item["metadata"]
-        if await house.get(item["kind"], meta["name"], meta["namespace"]) is None:
-            await house.apply(item)
+        if await system.get(item["kind"], meta["name"], meta["namespace"]) is None:
+            await system.apply(item)
         else:
-            live = await house.get(item["kind"], meta["name"], meta["namespace"]) or {}
+            live = await system.get(item["kind"], meta["name"], meta["namespace"]) or {}
             dropped = {name: None for name in _noted(live) if name not in item["spec"]}
             body = {"metadata": {"annotations": meta.get("annotations", {})}, "spec": {**dropped, **item["spec"]}}
-            await house.patch(item["kind"], meta["name"], body, meta["namespace"])
+            await system.patch(item["kind"], meta["name"], body, meta["namespace"])
 
 
 def _noted(live: Object) -> Object:

@@ -16,8 +16,8 @@ from hooks.aruba.model import annotations
 from hooks.clock import Random, seeded
 from hooks.meta.times import LONGEST, format_time, parse_duration, parse_time
 from tests.support import kinds
-from tests.support.house import House
-from tests.support.running_house import running_house
+from tests.support.running_system import running_system
+from tests.support.system import System
 from tests.support.tenants import MERGE
 
 CONSTANTS = [value for module in (annotations, tenancy) for value in vars(module).values() if isinstance(value, str)]
@@ -42,31 +42,31 @@ def test_every_time_and_duration_that_is_read_can_be_used(text: str) -> None:
 
 @pytest.mark.parametrize("key", [annotations.CREATED_ID, annotations.RESOURCE_PATH, annotations.OWNER_TAG])
 async def test_an_invalid_record_counts_as_missing(key: str) -> None:
-    async with running_house() as house:
-        await kinds.active(house, "Project")
-        uid = (await kinds.shown(house, "Project"))["metadata"]["uid"]
-        await house.patch("Project", "shop", {"metadata": {"annotations": {key: f"/projects/../a?b {uid}"}}})
-        await house.delete("Project", "shop")
-        await house.until(house.all_gone, within=30)
-        assert await house.resources() == []
+    async with running_system() as system:
+        await kinds.active(system, "Project")
+        uid = (await kinds.shown(system, "Project"))["metadata"]["uid"]
+        await system.patch("Project", "shop", {"metadata": {"annotations": {key: f"/projects/../a?b {uid}"}}})
+        await system.delete("Project", "shop")
+        await system.until(system.all_gone, within=30)
+        assert await system.resources() == []
 
 
-async def scribble(house: House, chance: Random, keys: list[str]) -> None:
+async def scribble(system: System, chance: Random, keys: list[str]) -> None:
     """Writes a text into these annotations of all objects and their Namespace, and into a label of each object."""
 
     def text(uid: str) -> str:
         noise = "".join(chr(chance.randrange(0x3000)) for _ in range(8))
         return chance.choice([*TEXTS, noise]) + chance.choice(["", f" {uid}", f" {uid}", f" {uid}"])
 
-    uids = [item["metadata"]["uid"] for item in await house.objects()]
-    for item in await house.objects():
+    uids = [item["metadata"]["uid"] for item in await system.objects()]
+    for item in await system.objects():
         meta = item["metadata"]
         label = chance.choice([f"{annotations.OWNER_LABEL}vpc", annotations.user_label(chance.choice(uids))])
         written = {annotations.RECONCILE_AT: str(chance.random())} | {key: text(meta["uid"]) for key in keys}
         patch = {"annotations": written, "labels": {label: chance.choice(["", "true", *uids])}}
-        await house.kube.patch(f"{house.path(item)}/{meta['name']}", json={"metadata": patch}, headers=MERGE)
+        await system.kube.patch(f"{system.path(item)}/{meta['name']}", json={"metadata": patch}, headers=MERGE)
     patch = {"annotations": {key: text("") for key in keys}}
-    await house.kube.patch("/api/v1/namespaces/default", json={"metadata": patch}, headers=MERGE)
+    await system.kube.patch("/api/v1/namespaces/default", json={"metadata": patch}, headers=MERGE)
     await asyncio.sleep(2)
 
 
@@ -76,15 +76,15 @@ async def test_no_text_raises_an_exception(seed: int) -> None:
     chance = seeded(seed)
     keys = seeded(seed // 6).sample(KEYS, len(KEYS))[seed % 6 :: 6]
     pausing = (annotations.SUSPEND, annotations.MODE, annotations.INSTALLATION)
-    async with running_house(environ=LOCKS if seed >= 6 else {}) as house:
-        await kinds.active(house, "VPC")
+    async with running_system(environ=LOCKS if seed >= 6 else {}) as system:
+        await kinds.active(system, "VPC")
         await asyncio.sleep(61)  # beyond the create window
-        await house.apply(kinds.subject("Subnet"))
+        await system.apply(kinds.subject("Subnet"))
         for turn in range(6):
             if turn == 4:
-                await house.delete("Project", "shop")
-            await scribble(house, chance, [key for key in keys if turn == 5 or key not in pausing])
+                await system.delete("Project", "shop")
+            await scribble(system, chance, [key for key in keys if turn == 5 or key not in pausing])
             assert all(
-                len(json.dumps(item.get("status"), ensure_ascii=False)) < 16_000 for item in await house.objects()
+                len(json.dumps(item.get("status"), ensure_ascii=False)) < 16_000 for item in await system.objects()
             )
-        assert [line for line in house.log.getvalue().splitlines() if '"level": "ERROR"' in line] == []
+        assert [line for line in system.log.getvalue().splitlines() if '"level": "ERROR"' in line] == []

@@ -11,10 +11,10 @@ from pathlib import Path
 
 import pytest
 
-from tests.supply import known, offline
-from tests.supply.audit import ASKED, audit
-from tests.supply.installed import Installed, licence, look
-from tests.supply.pins import IMAGE
+from tools.release import known, offline
+from tools.release.audit import ASKED, audit
+from tools.release.installed import Installed, licence, look
+from tools.release.pins import IMAGE
 
 ROOT = Path(__file__).parents[2]
 DEAF = ("", "Traceback\nConnectionError: could not resolve osv.example\n")

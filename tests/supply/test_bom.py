@@ -10,9 +10,9 @@ import pytest
 from cyclonedx.schema import SchemaVersion
 from cyclonedx.validation.json import JsonStrictValidator
 
-from tests.supply import bom
-from tests.supply.installed import Installed, look
-from tests.supply.pins import IMAGE, read
+from tools.release import bom
+from tools.release.installed import Installed, look
+from tools.release.pins import IMAGE, read
 
 ROOT = Path(__file__).parents[2]
 

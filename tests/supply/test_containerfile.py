@@ -7,7 +7,7 @@ from pathlib import Path
 import pytest
 
 from tests.supply.containerfile import ignored, stages
-from tests.supply.pins import IMAGE, read
+from tools.release.pins import IMAGE, read
 
 ROOT = Path(__file__).parents[2]
 FILE = ROOT / "Containerfile"

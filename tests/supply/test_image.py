@@ -8,8 +8,8 @@ from pathlib import Path
 
 import pytest
 
-from tests.supply.image import build, choose, command
-from tests.supply.pins import read
+from tools.release.image import build, choose, command
+from tools.release.pins import read
 
 ROOT = Path(__file__).parents[2]
 

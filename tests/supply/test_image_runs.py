@@ -20,7 +20,7 @@ from packaging.utils import canonicalize_name
 
 from hooks.http import AsyncClient
 from tests.supply.containerfile import stages
-from tests.supply.pins import read
+from tools.release.pins import read
 
 ROOT = Path(__file__).parents[2]
 RUNTIME = stages((ROOT / "Containerfile").read_text("utf-8"))[1][-1]

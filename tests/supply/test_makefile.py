@@ -36,10 +36,10 @@ def test_the_demo_with_vault_installs_openbao(tmp_path):
     ("words", "lists", "command"),
     [
         (["docs"], ["docs"], "-m mkdocs build"),
-        (["sbom"], ["audit"], "-m tests.supply sbom"),
-        (["audit"], ["test", "audit", "docs"], "-m tests.supply audit"),
-        (["image", "IMAGE=a/b:1"], [], "-m tests.supply image --operator aruba a/b:1"),
-        (["image", "OPERATOR=component"], [], "-m tests.supply image --operator component component-operator"),
+        (["sbom"], ["audit"], "-m tools.release sbom"),
+        (["audit"], ["test", "audit", "docs"], "-m tools.release audit"),
+        (["image", "IMAGE=a/b:1"], [], "-m tools.release image --operator aruba a/b:1"),
+        (["image", "OPERATOR=component"], [], "-m tools.release image --operator component component-operator"),
         (["image", "BASE=c@sha256:d"], [], "image --operator aruba aruba-cloud-operator --base c@sha256:d"),
     ],
 )

@@ -2,7 +2,7 @@ from __future__ import annotations
 
 import pytest
 
-from tests.supply.pins import IMAGE, read
+from tools.release.pins import IMAGE, read
 
 GOOD = f"alpha==1.0 \\\n    --hash=sha256:{'a' * 64} \\\n    --hash=sha256:{'b' * 64}\n"
 

@@ -4,8 +4,8 @@ from __future__ import annotations
 
 import shutil
 
-from tests.supply.release import notes, release
 from tests.support.pages import TOP
+from tools.release.release import notes, release
 
 
 def test_a_chart_of_another_version_is_refused(tmp_path, capsys):

@@ -7,31 +7,31 @@ from typing import Any
 
 from tests.support import kinds
 from tests.support.checks import owner_tags
-from tests.support.house import House
 from tests.support.manifests import fixture_set
+from tests.support.system import System
 
 Object = dict[str, Any]
 Key = tuple[str, str]
 """Kind and name."""
 
 
-async def orphaned_resources(house: House, *items: Object, tags: bool = False) -> dict[Key, str]:
+async def orphaned_resources(system: System, *items: Object, tags: bool = False) -> dict[Key, str]:
     """Creates resources for these objects (Test10 by default), removes the objects, and returns the resource IDs.
 
     The operator's tags are removed too, unless `tags` is set.
     """
     items = items or tuple(fixture_set("Test10"))
-    await house.apply(*items)
-    await house.until(house.all_active)
-    ids = {key(item): item["status"]["resourceID"] for item in await house.objects()}
+    await system.apply(*items)
+    await system.until(system.all_active)
+    ids = {key(item): item["status"]["resourceID"] for item in await system.objects()}
     [project] = [item for item in items if item["kind"] == "Project"]
-    await house.patch("Project", project["metadata"]["name"], annotations_patch(delete_policy="orphan"))
-    await house.delete("Project", project["metadata"]["name"])
-    await house.until(house.all_gone)
+    await system.patch("Project", project["metadata"]["name"], annotations_patch(delete_policy="orphan"))
+    await system.delete("Project", project["metadata"]["name"])
+    await system.until(system.all_gone)
     if not tags:
-        for row in await house.resources():
+        for row in await system.resources():
             kept = [tag for tag in row["tags"] if tag not in owner_tags(row)]
-            await house.admin("POST", f"resources/{row['id']}", {"metadata": {"tags": kept}})
+            await system.admin("POST", f"resources/{row['id']}", {"metadata": {"tags": kept}})
     return ids
 
 
@@ -53,12 +53,12 @@ def with_resource_id(item: Object, resource_id: str, **annotations: str) -> Obje
     return item
 
 
-async def adopted_subject(house: House, kind: str) -> str:
+async def adopted_subject(system: System, kind: str) -> str:
     """Lets the subject and everything it needs adopt existing resources. Returns the ID of the subject's resource."""
-    ids = await orphaned_resources(house, *kinds.needs(kind), kinds.subject(kind))
+    ids = await orphaned_resources(system, *kinds.needs(kind), kinds.subject(kind))
     items = [*kinds.needs(kind), kinds.subject(kind)]
-    await house.apply(*(with_resource_id(item, ids[key(item)]) for item in items))
-    await house.until(house.all_active)
+    await system.apply(*(with_resource_id(item, ids[key(item)]) for item in items))
+    await system.until(system.all_active)
     return ids[kind, kinds.name(kind)]
 
 
@@ -72,18 +72,18 @@ def _server(rows: list[Object], boot: Object) -> Object:
     return {"dataCenter": "ITBG-1", "flavorName": "CSO2A4", "bootVolume": {"uri": boot["uri"]}, **network}
 
 
-async def foreign_resource(house: House, kind: str, tags: list[str]) -> str:
+async def foreign_resource(system: System, kind: str, tags: list[str]) -> str:
     """Creates a resource with the subject's name, in the place of the subject's, that the operator did not create."""
-    project = (await house.status("Project", "shop")).get("resourceID", "")
+    project = (await system.status("Project", "shop")).get("resourceID", "")
     made = {"kind": kind, "name": kinds.name(kind), "tags": tags, **({"projectId": project} if project else {})}
     if kind == "BlockStorage":
         made["properties"] = {"sizeGb": 40, "billingPeriod": "Hour", "dataCenter": "ITBG-1"}
     if kind in kinds.COPIES:
-        volume = (await house.resources("BlockStorage"))[0]
+        volume = (await system.resources("BlockStorage"))[0]
         made["properties"] = {"volume" if kind == "Snapshot" else "sourceVolume": {"uri": volume["uri"]}}
     if kind == "CloudServer":
         image = {"bootable": True, "image": "LU24-001", "sizeGb": 20, "billingPeriod": "Hour", "dataCenter": "ITBG-1"}
         disk = {"kind": "BlockStorage", "projectId": project, "name": "other-disk", "properties": image}
-        boot = await house.admin("POST", "resources", disk)
-        made["properties"] = _server(await house.resources(), boot)
-    return str((await house.admin("POST", "resources", made))["id"])
+        boot = await system.admin("POST", "resources", disk)
+        made["properties"] = _server(await system.resources(), boot)
+    return str((await system.admin("POST", "resources", made))["id"])

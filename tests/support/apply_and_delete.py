@@ -9,8 +9,8 @@ from typing import Any
 
 from hooks.clock import Random, seeded
 from tests.support.checks import no_duplicates, no_leftovers, settled
-from tests.support.house import House
 from tests.support.manifests import name_of
+from tests.support.system import System
 
 Object = dict[str, Any]
 
@@ -21,29 +21,29 @@ def order(seed: int) -> Random:
     return seeded(seed)
 
 
-async def apply_all(house: House, items: list[Object], chance: Random, within: float = 180.0) -> float:
+async def apply_all(system: System, items: list[Object], chance: Random, within: float = 180.0) -> float:
     """Applies the objects in random order. Returns the seconds until all are Active and Ready."""
     shuffled = [*items]
     chance.shuffle(shuffled)
-    await house.apply(*shuffled)
-    return await house.until(lambda: all_settled(house), within)
+    await system.apply(*shuffled)
+    return await system.until(lambda: all_settled(system), within)
 
 
-async def all_settled(house: House) -> bool:
-    return all(settled(item) for item in await house.objects())
+async def all_settled(system: System) -> bool:
+    return all(settled(item) for item in await system.objects())
 
 
-async def delete_all(house: House, chance: Random, within: float = 180.0) -> float:
+async def delete_all(system: System, chance: Random, within: float = 180.0) -> float:
     """Deletes all objects in random order and checks that the cloud has no leftovers or duplicates."""
-    items = await house.objects()
+    items = await system.objects()
     chance.shuffle(items)
     for item in items:
-        await house.delete(item["kind"], name_of(item), item["metadata"]["namespace"])
-    return await ended(house, within)
+        await system.delete(item["kind"], name_of(item), item["metadata"]["namespace"])
+    return await ended(system, within)
 
 
-async def ended(house: House, within: float = 180.0) -> float:
-    took = await house.until(house.all_gone, within)
-    await no_leftovers(house)
-    await no_duplicates(house)
+async def ended(system: System, within: float = 180.0) -> float:
+    took = await system.until(system.all_gone, within)
+    await no_leftovers(system)
+    await no_duplicates(system)
     return took

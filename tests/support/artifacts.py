@@ -14,8 +14,8 @@ from starlette.responses import Response
 
 from hooks.edge import Server
 from hooks.kube.wire import MERGE_PATCH
-from tests.support.component_app import AppUser
-from tests.support.component_user import Object, definition
+from tests.support.component.app import AppUser
+from tests.support.component.user import Object, definition
 from tests.support.loopback import App, Loopback
 
 GROUP = "source.toolkit.fluxcd.io"

@@ -10,7 +10,7 @@ import re
 from itertools import combinations
 from typing import Any
 
-from tests.support.house import House
+from tests.support.system import System
 
 Object = dict[str, Any]
 OWNER_TAG = re.compile(r"k8s-[a-z0-9]{16}")
@@ -33,23 +33,23 @@ def _overlap(a: Object, b: Object) -> bool:
     return max(a["createdAt"], b["createdAt"]) < min(a["deletedAt"] or FOREVER, b["deletedAt"] or FOREVER)
 
 
-async def no_duplicates(house: House) -> None:
-    rows = await house.resources(everything=True)
+async def no_duplicates(system: System) -> None:
+    rows = await system.resources(everything=True)
     assert not twins(rows), twins(rows)
 
 
-async def no_leftovers(house: House) -> None:
-    left = await house.resources()
+async def no_leftovers(system: System) -> None:
+    left = await system.resources()
     assert not left, left
 
 
-async def refused(house: House) -> list[Object]:
+async def refused(system: System) -> list[Object]:
     """Returns the writes that the cloud rejected."""
-    return [row for row in await house.writes() if row["status"] is None or row["status"] >= 400]
+    return [row for row in await system.writes() if row["status"] is None or row["status"] >= 400]
 
 
-async def no_refusals(house: House) -> None:
-    found = [(row["method"], row["path"], row["status"]) for row in await refused(house)]
+async def no_refusals(system: System) -> None:
+    found = [(row["method"], row["path"], row["status"]) for row in await refused(system)]
     assert not found, found
 
 

@@ -9,55 +9,55 @@ from hooks.simulator import token_path
 from tests.support import kinds
 from tests.support.checks import OWNER_TAG
 from tests.support.edits import ACTIONS
-from tests.support.house import House
 from tests.support.manifests import TARGETS
+from tests.support.system import System
 
 Object = dict[str, Any]
 FORM = {"grant_type": "client_credentials", "client_id": "aruba-local", "client_secret": "aruba-local-secret"}
 
 
-async def call(house: House, method: str, path: str, body: Object) -> None:
+async def call(system: System, method: str, path: str, body: Object) -> None:
     """Sends one request as the console does. It must succeed."""
-    token = (await house.cloud.post(token_path(), data=FORM)).json()["access_token"]
+    token = (await system.cloud.post(token_path(), data=FORM)).json()["access_token"]
     headers = {"authorization": f"Bearer {token}"}
-    answer = await house.cloud.request(method, path, json=body, headers=headers, params={"api-version": "1.0"})
+    answer = await system.cloud.request(method, path, json=body, headers=headers, params={"api-version": "1.0"})
     assert answer.status_code < 300, answer.text
 
 
-async def row(house: House, kind: str, name: str) -> Object:
+async def row(system: System, kind: str, name: str) -> Object:
     """Returns the object's resource as the simulated cloud stores it."""
-    resource = (await house.status(kind, name))["resourceID"]
-    [found] = [one for one in await house.resources(kind) if one["id"] == resource]
+    resource = (await system.status(kind, name))["resourceID"]
+    [found] = [one for one in await system.resources(kind) if one["id"] == resource]
     return found
 
 
-async def move(house: House, field: str, add: tuple[str, ...] = (), remove: tuple[str, ...] = ()) -> None:
+async def move(system: System, field: str, add: tuple[str, ...] = (), remove: tuple[str, ...] = ()) -> None:
     """Attaches the resources of these objects to the server `shop`, or detaches them, and waits until it is done."""
     action, kind = ACTIONS[field], TARGETS[field]
     body = {
-        side: [{"uri": (await row(house, kind, name))["uri"]} for name in names]
+        side: [{"uri": (await row(system, kind, name))["uri"]} for name in names]
         for side, names in ((action.add, add), (action.remove, remove))
     }
-    await call(house, "POST", f"{(await row(house, 'CloudServer', 'shop'))['uri']}/{action.name}", body)
+    await call(system, "POST", f"{(await row(system, 'CloudServer', 'shop'))['uri']}/{action.name}", body)
     await asyncio.sleep(1)
 
 
-async def set_to(house: House, kind: str, field: str, value: Any) -> None:
+async def set_to(system: System, kind: str, field: str, value: Any) -> None:
     """Sets a field of the subject's resource directly in the simulated cloud, even if the API does not allow it."""
-    found = await row(house, kind, kinds.name(kind))
+    found = await row(system, kind, kinds.name(kind))
     if field == "tags":
         owner = [tag for tag in found["tags"] if OWNER_TAG.fullmatch(tag)]
-        await house.admin("POST", f"resources/{found['id']}", {"metadata": {"tags": [*value, *owner]}})
+        await system.admin("POST", f"resources/{found['id']}", {"metadata": {"tags": [*value, *owner]}})
         return
     at = kinds.KINDS[kind].by_name[field].at
     assert at is not None
     first, _, rest = at.path.partition(".")
-    resource = house.simulator.world.store.find(found["id"])
+    resource = system.simulator.world.store.find(found["id"])
     assert resource is not None
     inner = {**resource.properties[first], rest: value} if rest else value
-    await house.admin("POST", f"resources/{found['id']}", {"properties": {first: inner}})
+    await system.admin("POST", f"resources/{found['id']}", {"properties": {first: inner}})
 
 
-async def last_call(house: House) -> int:
-    """Returns the number of the last call to the cloud, as a start for `house.calls(since)`."""
-    return max((row["n"] for row in await house.calls()), default=0)
+async def last_call(system: System) -> int:
+    """Returns the number of the last call to the cloud, as a start for `system.calls(since)`."""
+    return max((row["n"] for row in await system.calls()), default=0)

@@ -6,8 +6,8 @@ import asyncio
 import json
 from typing import Any
 
-from tests.support.house import CLOUD, House
 from tests.support.manifests import make, project, ref
+from tests.support.system import CLOUD, System
 
 CROWD, OTHER = "crowd", "other"
 """The two Namespaces."""
@@ -20,14 +20,14 @@ def address(name: str, namespace: str, project_name: str) -> dict[str, Any]:
 class Crowding:
     """Stands in front of the cloud. While `failing`, it answers each create of the crowd with 503, after `delay`."""
 
-    def __init__(self, house: House, *, failing: bool = True, delay: float = 0.0) -> None:
-        self.house = house
+    def __init__(self, system: System, *, failing: bool = True, delay: float = 0.0) -> None:
+        self.system = system
         self.failing = failing
         self.requests = 0
         self._delay = delay
         self._projects: list[str] = []
         self._timed = 0
-        house.net.hosts[CLOUD] = self
+        system.net.hosts[CLOUD] = self
 
     async def __call__(self, scope: Any, receive: Any, send: Any) -> None:
         self.requests += 1
@@ -41,13 +41,13 @@ class Crowding:
         async def again() -> Any:
             return inbox.pop() if inbox else await receive()
 
-        await self.house.simulator.app(scope, again, send)
+        await self.system.simulator.app(scope, again, send)
 
     async def prepare(self, projects: int = 1) -> float:
         """Creates `prj-other`, and `prj-0`, `prj-1`, … for the crowd. Returns the usual time of an address."""
         self._projects = [f"prj-{at}" for at in range(projects)]
-        await self.house.apply(*map(project, ("prj-other", *self._projects)))
-        await self.house.until(self.house.all_active)
+        await self.system.apply(*map(project, ("prj-other", *self._projects)))
+        await self.system.until(self.system.all_active)
         await asyncio.sleep(2)
         usual = await self.time_to_active()
         await asyncio.sleep(1)  # these requests must not count for the next address
@@ -55,14 +55,14 @@ class Crowding:
 
     async def arrive(self, number: int) -> None:
         names = self._projects
-        await self.house.apply(*(address(f"crowd-{at}", CROWD, names[at % len(names)]) for at in range(number)))
+        await self.system.apply(*(address(f"crowd-{at}", CROWD, names[at % len(names)]) for at in range(number)))
 
     async def time_to_active(self, namespace: str = OTHER, project_name: str = "prj-other") -> float:
         self._timed += 1
         name = f"timed-{self._timed}"
-        await self.house.apply(address(name, namespace, project_name))
+        await self.system.apply(address(name, namespace, project_name))
 
         async def active() -> bool:
-            return (await self.house.status("ElasticIP", name, namespace)).get("phase") == "Active"
+            return (await self.system.status("ElasticIP", name, namespace)).get("phase") == "Active"
 
-        return await self.house.until(active, within=300, every=0.1)
+        return await self.system.until(active, within=300, every=0.1)

@@ -1,4 +1,4 @@
-"""Runs the everyday commands against a house, in virtual time."""
+"""Runs the everyday commands against a system, in virtual time."""
 
 from __future__ import annotations
 
@@ -12,12 +12,12 @@ from hooks.cli.shared.cluster import Cluster
 from hooks.cli.shared.objects import Objects
 from hooks.http import Response
 from hooks.meta.outcomes import KubeFailure
-from tests.support.house import House
+from tests.support.system import System
 
 Before = Callable[[str, dict[str, Any]], Awaitable[Response | None]]
 
 
-async def command(house: House, line: str, before: Before | None = None) -> int:
+async def command(system: System, line: str, before: Before | None = None) -> int:
     """Returns the exit code. `before` sees method and arguments of each write, and may answer in the server's place."""
 
     class Disturbed(Cluster):
@@ -29,10 +29,10 @@ async def command(house: House, line: str, before: Before | None = None) -> int:
     module, parser = import_module(f"hooks.cli.{name}"), ArgumentParser()
     module.add_arguments(parser)
     args = parser.parse_args(words)
-    await house.clock.sleep(0.01)
-    objects = Objects(Disturbed(house.kube, house.clock), discover(), getattr(args, "timeout", 0.0))
+    await system.clock.sleep(0.01)
+    objects = Objects(Disturbed(system.kube, system.clock), discover(), getattr(args, "timeout", 0.0))
     return await module.work(objects, "" if args.all_namespaces else args.namespace or "default", args)
 
 
-async def annotate(house: House, kind: str, name: str, key: str, value: str | None) -> None:
-    await house.patch(kind, name, {"metadata": {"annotations": {f"arubacloud.com/{key}": value}}})
+async def annotate(system: System, kind: str, name: str, key: str, value: str | None) -> None:
+    await system.patch(kind, name, {"metadata": {"annotations": {f"arubacloud.com/{key}": value}}})

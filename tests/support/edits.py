@@ -12,8 +12,8 @@ from typing import Any, NamedTuple
 from hooks.http import Response
 from tests.support import kinds
 from tests.support.checks import OWNER_TAG, settled
-from tests.support.house import House
 from tests.support.manifests import TARGETS, make, ref
+from tests.support.system import System
 
 Object = dict[str, Any]
 MERGE = {"Content-Type": "application/merge-patch+json"}
@@ -95,41 +95,41 @@ def spares(kind: str, *fields: str) -> list[Object]:
     return [item for field in fields if kind == "CloudServer" for item in found[field]]
 
 
-async def ready(house: House, kind: str, *fields: str) -> Object:
+async def ready(system: System, kind: str, *fields: str) -> Object:
     """Creates everything that the subject and edits of these fields need. Returns the subject, not yet applied."""
-    await house.apply(*kinds.needs(kind), *spares(kind, *fields))
-    await house.until(house.all_active)
+    await system.apply(*kinds.needs(kind), *spares(kind, *fields))
+    await system.until(system.all_active)
     return kinds.subject(kind)
 
 
-async def up(house: House, kind: str, *fields: str) -> str:
+async def up(system: System, kind: str, *fields: str) -> str:
     """Creates the subject and everything that edits of these fields need. Returns the ID of the subject's resource."""
-    await house.apply(await ready(house, kind, *fields))
-    await house.until(house.all_active)
-    return str((await house.status(kind, kinds.name(kind)))["resourceID"])
+    await system.apply(await ready(system, kind, *fields))
+    await system.until(system.all_active)
+    return str((await system.status(kind, kinds.name(kind)))["resourceID"])
 
 
-async def edit(house: House, kind: str, field: str, value: Any) -> None:
-    await house.patch(kind, kinds.name(kind), {"spec": laid(field, value)})
+async def edit(system: System, kind: str, field: str, value: Any) -> None:
+    await system.patch(kind, kinds.name(kind), {"spec": laid(field, value)})
 
 
-async def attempt(house: House, kind: str, spec: Object) -> Response:
+async def attempt(system: System, kind: str, spec: Object) -> Response:
     """Patches the subject's spec and returns the API server's response, also if it rejects the patch."""
-    url = f"{house.path(kinds.subject(kind))}/{kinds.name(kind)}"
-    return await house.kube.patch(url, json={"spec": spec}, headers=MERGE)
+    url = f"{system.path(kinds.subject(kind))}/{kinds.name(kind)}"
+    return await system.kube.patch(url, json={"spec": spec}, headers=MERGE)
 
 
-async def up_to_date(house: House, kind: str) -> bool:
+async def up_to_date(system: System, kind: str) -> bool:
     """Checks that the subject is Active and Ready for the current generation."""
-    item = await house.get(kind, kinds.name(kind)) or {}
+    item = await system.get(kind, kinds.name(kind)) or {}
     return settled(item) and item["status"]["observedGeneration"] == item["metadata"]["generation"]
 
 
-async def uris(house: House, field: str, value: Any) -> list[str]:
+async def uris(system: System, field: str, value: Any) -> list[str]:
     """Returns the cloud paths of the referenced objects' resources, sorted."""
     target = TARGETS[field]
-    ids = [(await house.status(target, one["name"]))["resourceID"] for one in as_list(value)]
-    return sorted(row["uri"] for row in await house.resources(target) if row["id"] in ids)
+    ids = [(await system.status(target, one["name"]))["resourceID"] for one in as_list(value)]
+    return sorted(row["uri"] for row in await system.resources(target) if row["id"] in ids)
 
 
 def as_list(value: Any) -> list[Any]:
@@ -138,10 +138,10 @@ def as_list(value: Any) -> list[Any]:
     return value if isinstance(value, list) else [value]
 
 
-def cloud_has(house: House, kind: str, resource_id: str, field: str) -> Any:
+def cloud_has(system: System, kind: str, resource_id: str, field: str) -> Any:
     """Returns the value of a field as the simulated cloud stores it. Tags and references come as sorted lists."""
-    house.simulator.world.settle()
-    one = house.simulator.world.store.find(resource_id)
+    system.simulator.world.settle()
+    one = system.simulator.world.store.find(resource_id)
     assert one is not None
     if field == "tags":
         return sorted(tag for tag in one.tags or () if not OWNER_TAG.fullmatch(tag))
@@ -154,8 +154,8 @@ def cloud_has(house: House, kind: str, resource_id: str, field: str) -> Any:
     return value
 
 
-async def in_cloud_words(house: House, field: str, value: Any) -> Any:
+async def in_cloud_words(system: System, field: str, value: Any) -> Any:
     """Returns a value of the spec in the form that `cloud_has` returns."""
     if field == "tags":
         return sorted(value)
-    return await uris(house, field, value) if field in TARGETS else value
+    return await uris(system, field, value) if field in TARGETS else value

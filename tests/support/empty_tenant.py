@@ -8,8 +8,8 @@ from hooks.simulator import token_path
 from tests.support import kinds
 from tests.support.checks import condition
 from tests.support.console import FORM
-from tests.support.house import House
 from tests.support.manifests import make
+from tests.support.system import System
 
 Object = dict[str, Any]
 PROBLEM = {"type": "https://tools.ietf.org/html/rfc9110#section-15.5.5", "title": "Not Found", "status": 404}
@@ -34,11 +34,11 @@ def reason(way: str) -> str:
     return REASON.get(way, "TenantUnreadable")
 
 
-async def only_this_project(house: House) -> list[Object]:
+async def only_this_project(system: System) -> list[Object]:
     """Returns faults that hide the project `shop` and its contents, but no other project."""
-    project = (await house.status("Project", "shop"))["resourceID"]
-    token = (await house.cloud.post(token_path(), data=FORM)).json()["access_token"]
-    listed = (await house.cloud.get("/projects", headers={"authorization": f"Bearer {token}"})).json()
+    project = (await system.status("Project", "shop"))["resourceID"]
+    token = (await system.cloud.post(token_path(), data=FORM)).json()["access_token"]
+    listed = (await system.cloud.get("/projects", headers={"authorization": f"Bearer {token}"})).json()
     others = [row for row in listed["values"] if row["metadata"]["id"] != project]
     assert others != []
     body = {"total": len(others), "values": others}
@@ -48,21 +48,21 @@ async def only_this_project(house: House) -> list[Object]:
     ]
 
 
-async def active_with_contents(house: House, kind: str, *more: Object) -> Object:
+async def active_with_contents(system: System, kind: str, *more: Object) -> Object:
     """Creates the subject in a project that contains something, since an empty project could really be gone."""
-    item = await kinds.prepared(house, kind)
+    item = await kinds.prepared(system, kind)
     vpc = [kinds.subject("VPC")] if kind == "Project" else []
-    await house.apply(item, *vpc, *more)
-    await house.until(house.all_active)
-    return await house.get(kind, kinds.name(kind)) or {}
+    await system.apply(item, *vpc, *more)
+    await system.until(system.all_active)
+    return await system.get(kind, kinds.name(kind)) or {}
 
 
 def another_project() -> Object:
     return make("Project", "other-shop", {"tenant": "ARU-000001"})
 
 
-async def phase_and_conditions(house: House, kind: str) -> tuple[str, str, str, str]:
+async def phase_and_conditions(system: System, kind: str) -> tuple[str, str, str, str]:
     """Returns the subject's phase, the status and reason of Ready, and the status of Stalled."""
-    item = await house.get(kind, kinds.name(kind)) or {}
+    item = await system.get(kind, kinds.name(kind)) or {}
     ready, stalled = condition(item, "Ready"), condition(item, "Stalled")
     return item["status"]["phase"], ready["status"], ready["reason"], stalled["status"]

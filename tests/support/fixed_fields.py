@@ -9,8 +9,8 @@ from copy import deepcopy
 from typing import Any, NamedTuple
 
 from tests.support import kinds
-from tests.support.house import House
 from tests.support.manifests import TARGETS, ref, references
+from tests.support.system import System
 
 Object = dict[str, Any]
 IGNORED = "tenant"
@@ -135,9 +135,9 @@ def _named(kind: str, name: str) -> list[Object]:
     return [*before, item]
 
 
-async def resource_of(house: House, field: str, reference: Object) -> str:
+async def resource_of(system: System, field: str, reference: Object) -> str:
     """Returns the ID of the referenced object's resource."""
-    return str((await house.status(TARGETS[field], reference["name"]))["resourceID"])
+    return str((await system.status(TARGETS[field], reference["name"]))["resourceID"])
 
 
 def spec_with(kind: str, field: str, value: Any) -> Object:

@@ -6,8 +6,8 @@ from typing import Any
 
 from tests.support import kinds
 from tests.support.checks import phases
-from tests.support.house import House
 from tests.support.kinds import shown
+from tests.support.system import System
 
 Object = dict[str, Any]
 SOON = {"ARUBA_LISTING_AGE": "10s"}
@@ -18,17 +18,17 @@ REFUSAL = {
 }
 
 
-async def standing(house: House, kind: str) -> str:
+async def standing(system: System, kind: str) -> str:
     """Returns `<phase>/<reason>` of every phase condition that is True."""
-    true = [one for one in phases(await shown(house, kind)).values() if one["status"] == "True"]
+    true = [one for one in phases(await shown(system, kind)).values() if one["status"] == "True"]
     return ", ".join(f"{one['type']}/{one['reason']}" for one in true if one["type"] != "ChangeRefused")
 
 
-async def until_standing(house: House, kind: str, wanted: str, within: float = 30) -> None:
+async def until_standing(system: System, kind: str, wanted: str, within: float = 30) -> None:
     async def reached() -> bool:
-        return await standing(house, kind) == wanted
+        return await standing(system, kind) == wanted
 
-    await house.until(reached, within)
+    await system.until(reached, within)
 
 
 def post_of(kind: str) -> Object:
@@ -47,9 +47,9 @@ def creates(call: Object, kind: str) -> bool:
     return collection and call["requestBody"]["metadata"]["name"] == kinds.name(kind)
 
 
-async def refused_create(house: House, kind: str) -> None:
+async def refused_create(system: System, kind: str) -> None:
     """Lets the cloud reject the subject's first POST with field errors, and waits until the status shows it."""
-    item = await kinds.prepared(house, kind)
-    await house.faults({"match": post_of(kind), "times": 1, "then": {"status": 400, "body": REFUSAL}})
-    await house.apply(item)
-    await until_standing(house, kind, "Failed/ValidationFailed")
+    item = await kinds.prepared(system, kind)
+    await system.faults({"match": post_of(kind), "times": 1, "then": {"status": 400, "body": REFUSAL}})
+    await system.apply(item)
+    await until_standing(system, kind, "Failed/ValidationFailed")

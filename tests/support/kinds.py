@@ -11,8 +11,8 @@ from typing import Any
 
 from hooks.aruba.kinds import discover
 from tests.support.checks import condition
-from tests.support.house import House
 from tests.support.manifests import fixture_set, make, ref
+from tests.support.system import System
 
 Object = dict[str, Any]
 KINDS = {kind.names.kind: kind for kind in discover()}
@@ -76,36 +76,36 @@ def collection(kind: str) -> str:
     return f"/{KINDS[kind].collection.name}$"
 
 
-async def prepared(house: House, kind: str) -> Object:
+async def prepared(system: System, kind: str) -> Object:
     """Creates everything that the subject needs. Returns the subject, which is not applied yet."""
-    await house.apply(*needs(kind))
-    await house.until(house.all_active)
+    await system.apply(*needs(kind))
+    await system.until(system.all_active)
     return subject(kind)
 
 
-async def active(house: House, kind: str) -> str:
+async def active(system: System, kind: str) -> str:
     """Creates the subject and waits until it is Active. Returns the ID of its resource."""
-    await house.apply(await prepared(house, kind))
-    await house.until(house.all_active)
-    return str((await house.status(kind, name(kind)))["resourceID"])
+    await system.apply(await prepared(system, kind))
+    await system.until(system.all_active)
+    return str((await system.status(kind, name(kind)))["resourceID"])
 
 
-async def posts(house: House, kind: str) -> list[Object]:
+async def posts(system: System, kind: str) -> list[Object]:
     """Returns every POST for the subject's resource."""
     segment = f"/{KINDS[kind].collection.name}"
     wanted = name(kind)
-    rows = [row for row in await house.calls(method="POST") if row["path"].endswith(segment)]
+    rows = [row for row in await system.calls(method="POST") if row["path"].endswith(segment)]
     return [row for row in rows if row["requestBody"]["metadata"]["name"] == wanted]
 
 
-async def ever(house: House, kind: str) -> list[Object]:
+async def ever(system: System, kind: str) -> list[Object]:
     """Returns all resources that the subject has or had."""
-    return [row for row in await house.resources(kind, everything=True) if row["name"] == name(kind)]
+    return [row for row in await system.resources(kind, everything=True) if row["name"] == name(kind)]
 
 
-async def deletes(house: House, kind: str = "") -> list[str]:
+async def deletes(system: System, kind: str = "") -> list[str]:
     """Returns the paths of all DELETE calls in order, for one kind or for all."""
-    paths = [str(row["path"]) for row in await house.calls(method="DELETE")]
+    paths = [str(row["path"]) for row in await system.calls(method="DELETE")]
     return [path for path in paths if not kind or path.split("/")[-2] == KINDS[kind].collection.name]
 
 
@@ -114,20 +114,20 @@ def rest(kind: str) -> str:
     return "NotUsed" if kind in ("ElasticIP", "BlockStorage") else "Active"
 
 
-async def shown(house: House, kind: str) -> Object:
+async def shown(system: System, kind: str) -> Object:
     """Returns the live subject, or an empty object if it is gone."""
-    return await house.get(kind, name(kind)) or {}
+    return await system.get(kind, name(kind)) or {}
 
 
-async def absent(house: House, kind: str) -> bool:
-    return await shown(house, kind) == {}
+async def absent(system: System, kind: str) -> bool:
+    return await shown(system, kind) == {}
 
 
-async def reason_is(house: House, kind: str, reason: str) -> bool:
+async def reason_is(system: System, kind: str, reason: str) -> bool:
     """Whether the subject's condition Ready has this reason."""
-    return bool(condition(await shown(house, kind), "Ready").get("reason") == reason)
+    return bool(condition(await shown(system, kind), "Ready").get("reason") == reason)
 
 
-async def posted(house: House, kind: str) -> bool:
+async def posted(system: System, kind: str) -> bool:
     """Whether a create was sent for this kind."""
-    return bool(await posts(house, kind))
+    return bool(await posts(system, kind))

@@ -13,8 +13,8 @@ from typing import Any, NamedTuple
 from urllib.parse import parse_qs
 
 from hooks.local.lean_client import LeanClient
-from tests.support.house import KUBE, House
 from tests.support.loopback import App
+from tests.support.system import KUBE, System
 
 BEHIND_KUBE, OF_HOOKS = "behind.kube.test", "kube-of-hooks.test"
 Scope = dict[str, Any]
@@ -47,19 +47,19 @@ class LostError(Exception):
 class FaultyKubernetes:
     """Replaces the Kubernetes API for everybody who uses this host name."""
 
-    def __init__(self, house: House, host: str = KUBE) -> None:
+    def __init__(self, system: System, host: str = KUBE) -> None:
         self.asked: list[Asked] = []
         self.trouble: Trouble | None = None
-        self._house = house
+        self._system = system
         self._host = host
-        self._app = house.kubernetes.app
-        house.net.hosts[BEHIND_KUBE] = self._app
-        house.net.hosts[host] = self
-        house.kube = LeanClient(transport=house.net, base_url=f"http://{BEHIND_KUBE}", timeout=30)
+        self._app = system.kubernetes.app
+        system.net.hosts[BEHIND_KUBE] = self._app
+        system.net.hosts[host] = self
+        system.kube = LeanClient(transport=system.net, base_url=f"http://{BEHIND_KUBE}", timeout=30)
         self.drop()
 
     async def __call__(self, scope: Scope, receive: Any, send: Any) -> None:
-        at, further = self._house.clock.monotonic(), "continue" in query(scope)
+        at, further = self._system.clock.monotonic(), "continue" in query(scope)
         self.asked.append(Asked(at, scope["method"], scope["path"], is_watch(scope), further))
         await asyncio.sleep(LATENCY)
         handle = self.trouble or straight
@@ -75,7 +75,7 @@ class FaultyKubernetes:
         self.drop()
 
     def drop(self) -> None:
-        for exchange in list(self._house.net.running.get(self._host, ())):
+        for exchange in list(self._system.net.running.get(self._host, ())):
             exchange.cut()
 
     def busiest(self, since: float, span: float = 60.0) -> int:
@@ -185,14 +185,14 @@ async def dumb_watch(app: App, scope: Scope, receive: Any, send: Any) -> None:
     await silent(app, scope, receive, send)
 
 
-def refuse(house: House, refuses: Callable[[Scope], bool]) -> App:
+def refuse(system: System, refuses: Callable[[Scope], bool]) -> App:
     """Makes the Kubernetes API answer matching requests with 403 `may not`. Returns the API as it was before."""
-    api, deny = house.net.hosts[KUBE], refused(403, "Forbidden", said="may not")
+    api, deny = system.net.hosts[KUBE], refused(403, "Forbidden", said="may not")
 
     async def handle(scope: Scope, receive: Any, send: Any) -> None:
         await (deny if refuses(scope) else straight)(api, scope, receive, send)
 
-    house.net.hosts[KUBE] = handle
+    system.net.hosts[KUBE] = handle
     return api
 
 

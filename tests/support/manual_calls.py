@@ -12,8 +12,8 @@ from typing import Any, NamedTuple
 
 from hooks.http import AsyncClient
 from tests.support import kinds
-from tests.support.house import API, HOOKS, PLURALS, House
-from tests.support.running_house import running_house
+from tests.support.running_system import running_system
+from tests.support.system import API, HOOKS, PLURALS, System
 
 Object = dict[str, Any]
 HAND = "hand.test"
@@ -33,15 +33,15 @@ class Answer(NamedTuple):
 class Caller:
     """Takes Metacontroller's place for one object."""
 
-    def __init__(self, house: House, kind: str, name: str) -> None:
-        self.house = house
+    def __init__(self, system: System, kind: str, name: str) -> None:
+        self.system = system
         self.kind = kind
         self._url = f"{API}/namespaces/default/{PLURALS[kind]}/{name}"
-        self._hooks = AsyncClient(transport=house.net, timeout=None)
+        self._hooks = AsyncClient(transport=system.net, timeout=None)
 
     async def parent(self) -> Object:
         """Returns the live object."""
-        return dict((await self.house.kube.get(self._url)).json())
+        return dict((await self.system.kube.get(self._url)).json())
 
     async def call(self, hook: str, parent: Object, host: str = HAND) -> Answer:
         url = f"http://{host}/v2/{PLURALS[self.kind]}/{hook}"
@@ -55,7 +55,7 @@ class Caller:
     async def keep(self, status: Object) -> None:
         """Writes a status as Metacontroller does."""
         live = await self.parent()
-        answer = await self.house.kube.put(f"{self._url}/status", json={**live, "status": status})
+        answer = await self.system.kube.put(f"{self._url}/status", json={**live, "status": status})
         assert answer.status_code == 200, answer.text
 
     async def until_mark(self, text: str) -> None:
@@ -75,7 +75,7 @@ class Caller:
     async def _related(self) -> dict[str, dict[str, Object]]:
         """Returns all objects. The webhooks pick the ones they need."""
         group: dict[str, dict[str, Object]] = {}
-        for item in await self.house.objects():
+        for item in await self.system.objects():
             meta = item["metadata"]
             group.setdefault(f"{item['kind']}.arubacloud.com/v1alpha1", {})[f"{meta['namespace']}/{meta['name']}"] = (
                 item
@@ -89,24 +89,24 @@ async def manual_calls(kind: str, settled: bool = False, **options: Any) -> Asyn
 
     With `settled` the subject is Active, otherwise it has only been applied.
     """
-    async with running_house(**options) as house:
+    async with running_system(**options) as system:
         if settled:
-            await kinds.active(house, kind)
+            await kinds.active(system, kind)
         else:
-            await kinds.prepared(house, kind)
-        house.net.cut(HOOKS)
-        house.start_hooks(HAND)
+            await kinds.prepared(system, kind)
+        system.net.cut(HOOKS)
+        system.start_hooks(HAND)
         if not settled:
-            await house.apply(kinds.subject(kind))
-        yield Caller(house, kind, kinds.name(kind))
+            await system.apply(kinds.subject(kind))
+        yield Caller(system, kind, kinds.name(kind))
 
 
-def kill_operator(house: House) -> None:
+def kill_operator(system: System) -> None:
     """Kills the only replica with everything in its memory. The cloud still performs requests that were sent."""
-    house.net.cut(HOOKS)
-    house.operator.gate.cut_off()
+    system.net.cut(HOOKS)
+    system.operator.gate.cut_off()
 
 
-def restart_operator(house: House) -> None:
+def restart_operator(system: System) -> None:
     """Starts a new replica without any memory."""
-    house.operator = house.start_hooks()
+    system.operator = system.start_hooks()

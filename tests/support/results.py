@@ -18,8 +18,8 @@ from pathlib import Path
 from typing import Any
 
 from hooks.aruba.kinds import discover
-from tests.support.house import House, running_house
 from tests.support.shared_scenarios import SCENARIOS
+from tests.support.system import System, running_system
 from tests.support.time import virtual_loop
 from tests.support.watch_events import Event, watching
 
@@ -31,9 +31,9 @@ FIXED = ("Creating", "Active", "Updating", "Deleting", "Deleted", "Failed")
 LEFT_OUT = ("CloudServer", "Updating")
 
 
-async def check_result(house: House, name: str) -> None:
+async def check_result(system: System, name: str) -> None:
     """Runs one scenario and compares its result with results.json."""
-    found = await result(house, name)
+    found = await result(system, name)
     assert found == expected()[name], json.dumps(found, indent=1)
 
 
@@ -41,11 +41,11 @@ def expected() -> dict[str, Object]:
     return dict(json.loads(FILE.read_text()))
 
 
-async def result(house: House, name: str) -> Object:
+async def result(system: System, name: str) -> Object:
     """Runs a scenario and summarizes it in the same way on every backend."""
-    async with watching(house) as events:
-        await SCENARIOS[name](house)
-    rows, writes = await house.resources(everything=True), await house.writes()
+    async with watching(system) as events:
+        await SCENARIOS[name](system)
+    rows, writes = await system.resources(everything=True), await system.writes()
     return {
         "writes": dict(sorted(Counter(word for call in writes if (word := _write(call))).items())),
         "refused": sum(1 for call in writes if (call["status"] or 599) >= 400),
@@ -82,8 +82,8 @@ def _walks(events: list[Event]) -> dict[str, list[str]]:
 async def _all() -> dict[str, Object]:
     found = {}
     for name in SCENARIOS:
-        async with running_house() as house:
-            found[name] = await result(house, name)
+        async with running_system() as system:
+            found[name] = await result(system, name)
     return found
 
 

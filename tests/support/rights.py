@@ -4,7 +4,7 @@ from __future__ import annotations
 
 import json
 
-from tests.support.component_user import Object, User
+from tests.support.component.user import Object, User
 
 GROUP = "rbac.authorization.k8s.io"
 WRITE = "get list create patch update delete"

@@ -6,29 +6,29 @@ from collections.abc import AsyncIterator
 from contextlib import asynccontextmanager
 from typing import Any
 
-from tests.support import house as whole
-from tests.support.house import CLOUD, PLURALS, House
+from tests.support import system as whole
+from tests.support.system import CLOUD, PLURALS, System
 
 Object = dict[str, Any]
 GROUP = "arubacloud.com"
 
 
 @asynccontextmanager
-async def second_cluster(first: House, **environ: str) -> AsyncIterator[House]:
+async def second_cluster(first: System, **environ: str) -> AsyncIterator[System]:
     """Starts another cluster with its own operator, the same cloud and the same API key."""
-    async with whole.running_house(seed=first.seed + 7, environ=environ) as other:
+    async with whole.running_system(seed=first.seed + 7, environ=environ) as other:
         other.simulator = first.simulator
         other.net.hosts[CLOUD] = first.simulator.app
         yield other
 
 
-async def restore_database(source: House, target: House) -> None:
+async def restore_database(source: System, target: System) -> None:
     """Copies all objects with UID and status, as a restored etcd snapshot has them."""
     for item in await source.objects():
         target.kubernetes._store.put(f"{PLURALS[item['kind']]}.{GROUP}", item)
 
 
-async def apply_backup(source: list[Object], target: House) -> None:
+async def apply_backup(source: list[Object], target: System) -> None:
     """Applies what `kubectl get -o yaml` showed: Kubernetes gives each object a new UID and no status."""
     for item in source:
         kept = {key: item["metadata"].get(key, {}) for key in ("name", "namespace", "annotations", "labels")}

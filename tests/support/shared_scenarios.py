@@ -1,6 +1,6 @@
 """Scenarios that run on every backend: the simulated system, local mode and a real API server.
 
-Each takes a house and checks the simulated cloud. They include the Go operator's acceptance tests (go §4.2), even the
+Each takes a system and checks the simulated cloud. They include the Go operator's acceptance tests (go §4.2), even the
 one with data volumes that the Go operator cannot pass.
 """
 
@@ -14,11 +14,11 @@ import yaml
 from hooks.clock import seeded
 from tests.support.apply_and_delete import apply_all, delete_all, ended
 from tests.support.checks import no_refusals, settled
-from tests.support.house import House
 from tests.support.manifests import SAMPLES, TARGETS, filled, fixture_set, name_of, references, spread
+from tests.support.system import System
 
 Object = dict[str, Any]
-Scenario = Callable[[House], Awaitable[None]]
+Scenario = Callable[[System], Awaitable[None]]
 IN_PROJECT = ("projectID",)
 IN_VPC = (*IN_PROJECT, "vpcID")
 STATUS_IDS = {
@@ -36,9 +36,9 @@ ONE_BY_ONE = ("01-ProjectOnly", "02-NetworkBasic", "03-NetworkWithSecurity", "04
 TOGETHER = ("05-StorageMulti", "07-Compute", "08-ComputeWithDataVolumes")
 
 
-async def ids_are_right(house: House) -> None:
+async def ids_are_right(system: System) -> None:
     """Checks that the status has the IDs of go §4.1 and that each is the resourceID of the referenced object."""
-    items = await house.objects()
+    items = await system.objects()
     known = {(i["kind"], i["metadata"]["namespace"], name_of(i)): i["status"]["resourceID"] for i in items}
     for item in items:
         assert [name for name in STATUS_IDS[item["kind"]] if not item["status"].get(name)] == [], item["kind"]
@@ -54,15 +54,15 @@ def _as_set(value: Any) -> set[str]:
     return set(value) if isinstance(value, list) else {value}
 
 
-async def whole(house: House, items: list[Object], seed: int) -> None:
+async def whole(system: System, items: list[Object], seed: int) -> None:
     """Applies everything in random order, then deletes everything in random order."""
     chance = seeded(seed)
-    await apply_all(house, items, chance)
-    await ids_are_right(house)
-    assert len(await house.resources()) == len(items)
-    await delete_all(house, chance)
-    await no_refusals(house)
-    posts = [c for c in await house.writes() if c["method"] == "POST" and not c["path"].endswith("Volumes")]
+    await apply_all(system, items, chance)
+    await ids_are_right(system)
+    assert len(await system.resources()) == len(items)
+    await delete_all(system, chance)
+    await no_refusals(system)
+    posts = [c for c in await system.writes() if c["method"] == "POST" and not c["path"].endswith("Volumes")]
     assert len(posts) == len(items), "one POST each, and none more"
 
 
@@ -73,97 +73,97 @@ def acceptance_test(name: str) -> list[Object]:
     return [item for file in files for item in filled(file, "aruba-test", space, "ARU-000001")]
 
 
-async def one_by_one(house: House, items: list[Object]) -> None:
+async def one_by_one(system: System, items: list[Object]) -> None:
     """Applies the objects one after the other, and deletes them one after the other in reverse order."""
     for item in items:
-        await house.apply(item)
-        await _active(house, item)
+        await system.apply(item)
+        await _active(system, item)
     for item in reversed(items):
-        await house.delete(item["kind"], name_of(item), item["metadata"]["namespace"])
-        await house.until(lambda item=item: _gone(house, item), within=120)
-    await ended(house)
+        await system.delete(item["kind"], name_of(item), item["metadata"]["namespace"])
+        await system.until(lambda item=item: _gone(system, item), within=120)
+    await ended(system)
 
 
-async def together(house: House, items: list[Object]) -> None:
+async def together(system: System, items: list[Object]) -> None:
     """Applies all objects at once and deletes them in reverse order without waiting."""
-    await house.apply(*items)
+    await system.apply(*items)
     for item in items:
-        await _active(house, item)
-    await ids_are_right(house)
+        await _active(system, item)
+    await ids_are_right(system)
     for item in reversed(items):
-        await house.delete(item["kind"], name_of(item), item["metadata"]["namespace"])
-    await ended(house)
+        await system.delete(item["kind"], name_of(item), item["metadata"]["namespace"])
+    await ended(system)
 
 
-async def _active(house: House, item: Object) -> None:
+async def _active(system: System, item: Object) -> None:
     space = item["metadata"]["namespace"]
 
     async def active() -> bool:
-        return settled(await house.get(item["kind"], name_of(item), space) or {})
+        return settled(await system.get(item["kind"], name_of(item), space) or {})
 
-    await house.until(active, within=120)
-    assert (await house.status(item["kind"], name_of(item), space))["resourceID"]
-
-
-async def _gone(house: House, item: Object) -> bool:
-    return await house.get(item["kind"], name_of(item), item["metadata"]["namespace"]) is None
+    await system.until(active, within=120)
+    assert (await system.status(item["kind"], name_of(item), space))["resourceID"]
 
 
-async def set_test10(house: House) -> None:
-    await whole(house, fixture_set("Test10"), 10)
+async def _gone(system: System, item: Object) -> bool:
+    return await system.get(item["kind"], name_of(item), item["metadata"]["namespace"]) is None
 
 
-async def three_namespaces(house: House) -> None:
-    await whole(house, spread(fixture_set("Test10"), ["net", "apps", "keys"]), 4)
+async def set_test10(system: System) -> None:
+    await whole(system, fixture_set("Test10"), 10)
 
 
-async def project_alone(house: House) -> None:
+async def three_namespaces(system: System) -> None:
+    await whole(system, spread(fixture_set("Test10"), ["net", "apps", "keys"]), 4)
+
+
+async def project_alone(system: System) -> None:
     """S21: deleting the Project deletes all its children first, in two Namespaces."""
-    await apply_all(house, spread(fixture_set("Test10"), ["net", "apps"]), seeded(21))
-    project = next(item for item in await house.objects() if item["kind"] == "Project")
-    await house.delete("Project", name_of(project), project["metadata"]["namespace"])
-    await ended(house)
-    await no_refusals(house)
+    await apply_all(system, spread(fixture_set("Test10"), ["net", "apps"]), seeded(21))
+    project = next(item for item in await system.objects() if item["kind"] == "Project")
+    await system.delete("Project", name_of(project), project["metadata"]["namespace"])
+    await ended(system)
+    await no_refusals(system)
 
 
-async def namespace_alone(house: House) -> None:
+async def namespace_alone(system: System) -> None:
     """Cases 10, 61: deleting the Namespace deletes all its objects. It is gone when the cloud resources are gone."""
     items = spread(fixture_set("Test5"), ["team-a"])
-    await apply_all(house, items, seeded(61))
-    answer = await house.kube.delete("/api/v1/namespaces/team-a")
+    await apply_all(system, items, seeded(61))
+    answer = await system.kube.delete("/api/v1/namespaces/team-a")
     assert answer.status_code in (200, 202), answer.text
-    await ended(house)
+    await ended(system)
 
     async def no_namespace() -> bool:
-        return (await house.kube.get("/api/v1/namespaces/team-a")).status_code == 404
+        return (await system.kube.get("/api/v1/namespaces/team-a")).status_code == 404
 
-    await house.until(no_namespace, within=60)
+    await system.until(no_namespace, within=60)
 
 
-async def changes(house: House) -> None:
+async def changes(system: System) -> None:
     """An edit reaches the cloud and the object is Active again. An edit of an immutable field is rejected."""
-    await apply_all(house, fixture_set("Test6"), seeded(16))
-    before = len(await house.writes())
-    await house.patch("VPC", "shop", {"spec": {"tags": ["edited-tag"]}})
+    await apply_all(system, fixture_set("Test6"), seeded(16))
+    before = len(await system.writes())
+    await system.patch("VPC", "shop", {"spec": {"tags": ["edited-tag"]}})
 
     async def edited() -> bool:
-        item = await house.get("VPC", "shop") or {}
+        item = await system.get("VPC", "shop") or {}
         return settled(item) and item["status"]["observedGeneration"] == item["metadata"]["generation"] == 2
 
-    await house.until(edited, within=60)
-    (write,) = (await house.writes())[before:]
+    await system.until(edited, within=60)
+    (write,) = (await system.writes())[before:]
     assert (write["method"], write["requestBody"]["metadata"]["tags"][0]) == ("PUT", "edited-tag")
-    url = f"{house.path({'kind': 'Subnet', 'metadata': {}})}/shop"
+    url = f"{system.path({'kind': 'Subnet', 'metadata': {}})}/shop"
     headers = {"Content-Type": "application/merge-patch+json"}
-    answer = await house.kube.patch(url, json={"spec": {"cidr": "10.99.0.0/24"}}, headers=headers)
+    answer = await system.kube.patch(url, json={"spec": {"cidr": "10.99.0.0/24"}}, headers=headers)
     assert answer.status_code == 422, answer.text
     assert "spec.cidr" in answer.json()["message"]
-    await delete_all(house, seeded(17))
+    await delete_all(system, seeded(17))
 
 
 SCENARIOS: dict[str, Scenario] = {
-    **{name: (lambda house, name=name: one_by_one(house, acceptance_test(name))) for name in ONE_BY_ONE},
-    **{name: (lambda house, name=name: together(house, acceptance_test(name))) for name in TOGETHER},
+    **{name: (lambda system, name=name: one_by_one(system, acceptance_test(name))) for name in ONE_BY_ONE},
+    **{name: (lambda system, name=name: together(system, acceptance_test(name))) for name in TOGETHER},
     "set Test10": set_test10,
     "three namespaces": three_namespaces,
     "project alone": project_alone,

@@ -14,7 +14,7 @@ from starlette.responses import JSONResponse, Response
 
 from tests.support import kinds
 from tests.support.checks import condition
-from tests.support.house import CLOUD, House
+from tests.support.system import CLOUD, System
 
 Object = dict[str, Any]
 WRITES = ("POST", "PUT", "DELETE")
@@ -31,12 +31,12 @@ class StubbedCloud:
     writes. `reads` is the response to every GET, if set. All other requests reach the simulated cloud.
     """
 
-    def __init__(self, house: House) -> None:
+    def __init__(self, system: System) -> None:
         self.answers: dict[str, Object] = {}
         self.reads: Object | None = None
         self.met: dict[str, list[float]] = defaultdict(list)
-        self._cloud = house.net.hosts[CLOUD]
-        house.net.hosts[CLOUD] = self
+        self._cloud = system.net.hosts[CLOUD]
+        system.net.hosts[CLOUD] = self
 
     async def __call__(self, scope: Any, receive: Any, send: Any) -> None:
         body = (await receive())["body"]
@@ -79,14 +79,14 @@ def answer_of(then: Object) -> Response:
 class ObjectPerResponse:
     """Creates one object of a kind for each response to test."""
 
-    def __init__(self, house: House, kind: str, answers: dict[str, Object]) -> None:
-        self.house, self.kind, self.answers = house, kind, answers
-        self.front = StubbedCloud(house)
+    def __init__(self, system: System, kind: str, answers: dict[str, Object]) -> None:
+        self.system, self.kind, self.answers = system, kind, answers
+        self.front = StubbedCloud(system)
         self.names = {answer: f"case-{number:02}" for number, answer in enumerate(answers)}
 
     async def shown(self, answer: str) -> Object:
         name = self.names[answer]
-        found = [x for x in await self.house.objects() if (x["kind"], x["metadata"]["name"]) == (self.kind, name)]
+        found = [x for x in await self.system.objects() if (x["kind"], x["metadata"]["name"]) == (self.kind, name)]
         return found[0] if found else {}
 
     async def id(self, answer: str) -> str:
@@ -96,11 +96,11 @@ class ObjectPerResponse:
         return condition(await self.shown(answer), "Ready")
 
     async def apply(self) -> None:
-        await kinds.prepared(self.house, self.kind)
+        await kinds.prepared(self.system, self.kind)
         if self.kind == "CloudServer":
-            await self.house.apply(another_subnet(), *map(boot_volume, range(len(self.names))))
-            await self.house.until(self.house.all_active)
-        await self.house.apply(*(one_of_many(self.kind, number) for number in range(len(self.names))))
+            await self.system.apply(another_subnet(), *map(boot_volume, range(len(self.names))))
+            await self.system.until(self.system.all_active)
+        await self.system.apply(*(one_of_many(self.kind, number) for number in range(len(self.names))))
 
     async def meet(self, by_id: bool) -> None:
         """Starts to send each object its response."""
@@ -112,10 +112,10 @@ class ObjectPerResponse:
         refs = kinds.subject("CloudServer")["spec"]["subnetReferences"]
         more = [*refs, {**refs[0], "name": "shop-two"}] if text == "first" else refs
         spec = {"subnetReferences": more} if self.kind == "CloudServer" else {"tags": [text]}
-        await self.house.patch(self.kind, self.names[answer], {"spec": spec})
+        await self.system.patch(self.kind, self.names[answer], {"spec": spec})
 
     async def delete(self, answer: str) -> None:
-        await self.house.delete(self.kind, self.names[answer])
+        await self.system.delete(self.kind, self.names[answer])
 
     async def tries(self, answer: str) -> list[float]:
         """Returns the times of all requests that got this response."""

@@ -9,8 +9,8 @@ from typing import Any
 
 from tests.support import kinds
 from tests.support.checks import condition
-from tests.support.house import GROUP, PLURALS, House
-from tests.support.running_house import running_house
+from tests.support.running_system import running_system
+from tests.support.system import GROUP, PLURALS, System
 from tests.support.vault import FakeVault, of_vault
 
 Object = dict[str, Any]
@@ -22,54 +22,54 @@ TENANTS, GRANTED = "arubacloud.com/tenants", "arubacloud.com/allow-references-fr
 
 
 @asynccontextmanager
-async def two_tenants(**environ: str) -> AsyncIterator[House]:
+async def two_tenants(**environ: str) -> AsyncIterator[System]:
     """Starts a system in Vault mode. Client `one` belongs to OWN, `two` to OTHER; neither sees the other's projects."""
     vault = FakeVault(**{OWN: ("one", "s1"), OTHER: ("two", "s2")})
-    async with running_house(**of_vault(vault, **environ)) as house:
-        await house.admin("POST", "tokens", {"clients": {"one": "s1", "two": "s2"}})
-        yield house
+    async with running_system(**of_vault(vault, **environ)) as system:
+        await system.admin("POST", "tokens", {"clients": {"one": "s1", "two": "s2"}})
+        yield system
 
 
-async def say(house: House, namespace: str, **annotations: str | None) -> None:
+async def say(system: System, namespace: str, **annotations: str | None) -> None:
     """Annotates a Namespace: `tenants` it may use, `allow_references_from` other Namespaces."""
-    await house.namespace(namespace)
+    await system.namespace(namespace)
     named = {f"{GROUP}/{key.replace('_', '-')}": value for key, value in annotations.items()}
     patch = {"metadata": {"annotations": named}}
-    answer = await house.kube.patch(f"/api/v1/namespaces/{namespace}", json=patch, headers=MERGE)
+    answer = await system.kube.patch(f"/api/v1/namespaces/{namespace}", json=patch, headers=MERGE)
     assert answer.status_code == 200, answer.text
 
 
-async def tell(house: House, kind: str, **annotations: str | None) -> None:
+async def tell(system: System, kind: str, **annotations: str | None) -> None:
     """Annotates the subject, as everybody with write access to it can."""
     named = {f"{GROUP}/{key.replace('_', '-')}": value for key, value in annotations.items()}
-    await house.patch(kind, kinds.name(kind), {"metadata": {"annotations": named}})
+    await system.patch(kind, kinds.name(kind), {"metadata": {"annotations": named}})
 
 
-async def ready(house: House, kind: str, namespace: str = "default") -> str:
+async def ready(system: System, kind: str, namespace: str = "default") -> str:
     """Returns the reason of the subject's Ready condition."""
-    item = await house.get(kind, kinds.name(kind), namespace) or {}
+    item = await system.get(kind, kinds.name(kind), namespace) or {}
     return str(condition(item, "Ready").get("reason"))
 
 
-async def until_ready(house: House, kind: str, reason: str, namespace: str = "default", within: float = 40) -> Object:
+async def until_ready(system: System, kind: str, reason: str, namespace: str = "default", within: float = 40) -> Object:
     """Waits until Ready has this reason and returns the object."""
 
     async def is_so() -> bool:
-        return await ready(house, kind, namespace) == reason
+        return await ready(system, kind, namespace) == reason
 
-    await house.until(is_so, within=within)
-    return await house.get(kind, kinds.name(kind), namespace) or {}
+    await system.until(is_so, within=within)
+    return await system.get(kind, kinds.name(kind), namespace) or {}
 
 
-async def last(house: House) -> int:
+async def last(system: System) -> int:
     """Returns the number of the last call to the cloud, including token requests."""
-    rows = await house.admin("GET", "calls")
+    rows = await system.admin("GET", "calls")
     return int(rows[-1]["n"]) if rows else 0
 
 
-async def everything_since(house: House, n: int) -> list[Object]:
+async def everything_since(system: System, n: int) -> list[Object]:
     """Returns all later calls, including token requests."""
-    return list(await house.admin("GET", f"calls?since={n}"))
+    return list(await system.admin("GET", f"calls?since={n}"))
 
 
 def refused(item: Object, reason: str) -> None:
@@ -93,9 +93,9 @@ def moved(item: Object, namespace: str) -> Object:
     return item
 
 
-def past_the_schema(house: House, item: Object, **spec: Any) -> None:
+def past_the_schema(system: System, item: Object, **spec: Any) -> None:
     """Stores values that the API server would reject, as an older schema might have accepted them."""
     changed = deepcopy(item)
     changed["spec"] |= spec
     changed["metadata"]["generation"] += 1
-    house.kubernetes._store.put(f"{PLURALS[item['kind']]}.{GROUP}", changed)
+    system.kubernetes._store.put(f"{PLURALS[item['kind']]}.{GROUP}", changed)

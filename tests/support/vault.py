@@ -65,5 +65,5 @@ class FakeVault:
 
 
 def of_vault(vault: FakeVault, **environ: str) -> dict[str, Any]:
-    """Returns options for `running_house`. The test must register the clients of the secrets in the simulated cloud."""
+    """Returns options for `running_system`. The test must register the clients of the secrets in the simulator."""
     return {"vault": vault, "environ": {**ENVIRON, **environ}}

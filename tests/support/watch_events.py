@@ -1,6 +1,6 @@
 """Records changes of objects through watches of the Kubernetes API, on every backend.
 
-tests/support/film.py does more, but only in the simulated system.
+tests/support/history.py does more, but only in the simulated system.
 """
 
 from __future__ import annotations
@@ -11,7 +11,7 @@ from collections.abc import AsyncIterator
 from contextlib import asynccontextmanager
 from typing import Any, NamedTuple
 
-from tests.support.house import API, PLURALS, House
+from tests.support.system import API, PLURALS, System
 
 Object = dict[str, Any]
 
@@ -33,36 +33,36 @@ class Event(NamedTuple):
 
 
 @asynccontextmanager
-async def watching(house: House) -> AsyncIterator[list[Event]]:
+async def watching(system: System) -> AsyncIterator[list[Event]]:
     """Records every change of the operator's objects until the block ends and all deletions have been seen."""
     seen: list[Event] = []
-    starts = {plural: await _version(house, plural) for plural in PLURALS.values()}
-    tasks = [asyncio.ensure_future(_follow(house, plural, start, seen)) for plural, start in starts.items()]
+    starts = {plural: await _version(system, plural) for plural in PLURALS.values()}
+    tasks = [asyncio.ensure_future(_follow(system, plural, start, seen)) for plural, start in starts.items()]
 
     async def caught_up() -> bool:
         """Raises the exception of a watch that has ended, instead of waiting for its events."""
         for task in tasks:
             if task.done():
                 task.result()
-        there = {f"{i['kind']} {i['metadata']['namespace']}/{i['metadata']['name']}" for i in await house.objects()}
+        there = {f"{i['kind']} {i['metadata']['namespace']}/{i['metadata']['name']}" for i in await system.objects()}
         return {event.key for event in seen} - {e.key for e in seen if e.verb == "DELETED"} <= there
 
     try:
         yield seen
-        await house.until(caught_up, within=20)
+        await system.until(caught_up, within=20)
     finally:
         for task in tasks:
             task.cancel()
         await asyncio.gather(*tasks, return_exceptions=True)
 
 
-async def _version(house: House, plural: str) -> str:
-    return str((await house.kube.get(f"{API}/{plural}")).json()["metadata"]["resourceVersion"])
+async def _version(system: System, plural: str) -> str:
+    return str((await system.kube.get(f"{API}/{plural}")).json()["metadata"]["resourceVersion"])
 
 
-async def _follow(house: House, plural: str, start: str, seen: list[Event]) -> None:
+async def _follow(system: System, plural: str, start: str, seen: list[Event]) -> None:
     query = {"watch": "1", "resourceVersion": start}
-    async with house.kube.stream("GET", f"{API}/{plural}", params=query, timeout=None) as answer:
+    async with system.kube.stream("GET", f"{API}/{plural}", params=query, timeout=None) as answer:
         async for line in answer.aiter_lines():
             event = json.loads(line)
             assert event["type"] in ("ADDED", "MODIFIED", "DELETED"), event

@@ -16,7 +16,7 @@ _FOLDERS = Folders("crds", "metacontroller", "docs/reference/kinds", "docs/refer
 FOLDERS = (*_FOLDERS, FOLDER, TEMPLATES)
 """Folders that contain only generated files."""
 OVERLAYS = f"{_FOLDERS.metacontroller}/overlays"
-"""An exception in these folders: tests/manifests/chart/overlays.py generates its files from the chart."""
+"""An exception in these folders: tools/overlays.py generates its files from the chart."""
 
 
 def names(base_url: str = BASE_URL) -> OperatorNames:

@@ -1,4 +1,4 @@
-# Written by `python -m tests.manifests.chart.overlays --write` from the chart: do not edit.
+# Written by `python -m tools.overlays --write` from the chart: do not edit.
 apiVersion: v1
 kind: ServiceAccount
 metadata:

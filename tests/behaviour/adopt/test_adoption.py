@@ -18,86 +18,86 @@ from tests.support.adoption import (
 )
 from tests.support.checks import condition
 from tests.support.console import last_call
-from tests.support.house import House, running_house
 from tests.support.kinds import absent
 from tests.support.manifests import fixture_set
+from tests.support.system import System, running_system
 
 pytestmark = pytest.mark.every_kind("VPC")
 Object = dict[str, Any]
 
 
-async def shown(house: House, kind: str, namespace: str = "default") -> Object:
-    item = await house.get(kind, kinds.name(kind), namespace)
+async def shown(system: System, kind: str, namespace: str = "default") -> Object:
+    item = await system.get(kind, kinds.name(kind), namespace)
     assert item is not None
     return item
 
 
-async def refused(house: House, kind: str, reason: str, namespace: str = "default") -> bool:
-    item = await shown(house, kind, namespace)
+async def refused(system: System, kind: str, reason: str, namespace: str = "default") -> bool:
+    item = await shown(system, kind, namespace)
     return condition(item, "Ready").get("reason") == reason and condition(item, "Stalled").get("status") == "True"
 
 
 @pytest.mark.sweep
 async def test_case_20_a_whole_set_is_adopted_and_released_without_a_write() -> None:
     """Adopted resources are managed without any write. They stay in the cloud when their objects are deleted."""
-    async with running_house() as house:
-        ids = await orphaned_resources(house)
-        since = await last_call(house)
-        await house.apply(*(with_resource_id(item, ids[key(item)]) for item in fixture_set("Test10")))
-        await house.until(house.all_active)
-        assert {key(item): item["status"]["resourceID"] for item in await house.objects()} == ids
-        assert {item["status"]["origin"] for item in await house.objects()} == {"Adopted"}
-        await house.delete("Project", "shop")
-        for item in await house.objects():
-            await house.delete(*key(item))
-        await house.until(house.all_gone)
-        assert await house.writes(since) == []
-        assert {row["id"] for row in await house.resources()} == set(ids.values())
+    async with running_system() as system:
+        ids = await orphaned_resources(system)
+        since = await last_call(system)
+        await system.apply(*(with_resource_id(item, ids[key(item)]) for item in fixture_set("Test10")))
+        await system.until(system.all_active)
+        assert {key(item): item["status"]["resourceID"] for item in await system.objects()} == ids
+        assert {item["status"]["origin"] for item in await system.objects()} == {"Adopted"}
+        await system.delete("Project", "shop")
+        for item in await system.objects():
+            await system.delete(*key(item))
+        await system.until(system.all_gone)
+        assert await system.writes(since) == []
+        assert {row["id"] for row in await system.resources()} == set(ids.values())
 
 
 @pytest.mark.parametrize("kind", kinds.ALL)
 async def test_case_20_an_adopted_resource_is_deleted_only_with_delete_policy_delete(kind: str) -> None:
     """An adopted resource stays when its object is deleted, unless the object has `delete-policy: delete`."""
-    async with running_house() as house:
-        resource = await adopted_subject(house, kind)
-        await house.patch(kind, kinds.name(kind), annotations_patch(delete_policy="delete"))
-        await house.delete(kind, kinds.name(kind))
-        await house.until(lambda: absent(house, kind))
-        assert [path.rpartition("/")[2] for path in await kinds.deletes(house, kind)] == [resource]
+    async with running_system() as system:
+        resource = await adopted_subject(system, kind)
+        await system.patch(kind, kinds.name(kind), annotations_patch(delete_policy="delete"))
+        await system.delete(kind, kinds.name(kind))
+        await system.until(lambda: absent(system, kind))
+        assert [path.rpartition("/")[2] for path in await kinds.deletes(system, kind)] == [resource]
 
 
 @pytest.mark.parametrize("kind", kinds.TAGGED)
 async def test_an_adopted_resource_is_updated_and_gets_no_owner_tag(kind: str) -> None:
     """An edit of the spec changes the adopted resource like any other. The operator does not add its owner tag."""
-    async with running_house() as house:
-        resource = await adopted_subject(house, kind)
-        since = await last_call(house)
-        await house.patch(kind, kinds.name(kind), {"spec": {"tags": ["adopted"]}})
-        await house.until(lambda: _tags(house, resource, ["adopted"]))
-        assert [row["method"] for row in await house.writes(since)] == ["PUT"]
+    async with running_system() as system:
+        resource = await adopted_subject(system, kind)
+        since = await last_call(system)
+        await system.patch(kind, kinds.name(kind), {"spec": {"tags": ["adopted"]}})
+        await system.until(lambda: _tags(system, resource, ["adopted"]))
+        assert [row["method"] for row in await system.writes(since)] == ["PUT"]
 
 
-async def _tags(house: House, resource: str, tags: list[str]) -> bool:
-    return [row["tags"] for row in await house.resources() if row["id"] == resource] == [tags]
+async def _tags(system: System, resource: str, tags: list[str]) -> bool:
+    return [row["tags"] for row in await system.resources() if row["id"] == resource] == [tags]
 
 
 @pytest.mark.parametrize("kind", kinds.ALL)
 async def test_an_adopted_object_survives_kubectl_replace(kind: str) -> None:
     """`kubectl replace` removes all annotations. The operator restores them and does not delete the resource."""
-    async with running_house() as house:
-        resource = await adopted_subject(house, kind)
-        since = await last_call(house)
-        assert await house.replace(kinds.subject(kind)) == 200
-        await house.until(lambda: _named(house, kind, resource), within=10)
-        assert await house.replace(kinds.subject(kind)) == 200
-        await house.delete(kind, kinds.name(kind))
-        await house.until(lambda: absent(house, kind))
-        assert await house.writes(since) == []
-        assert resource in {row["id"] for row in await house.resources()}
+    async with running_system() as system:
+        resource = await adopted_subject(system, kind)
+        since = await last_call(system)
+        assert await system.replace(kinds.subject(kind)) == 200
+        await system.until(lambda: _named(system, kind, resource), within=10)
+        assert await system.replace(kinds.subject(kind)) == 200
+        await system.delete(kind, kinds.name(kind))
+        await system.until(lambda: absent(system, kind))
+        assert await system.writes(since) == []
+        assert resource in {row["id"] for row in await system.resources()}
 
 
-async def _named(house: House, kind: str, resource: str) -> bool:
-    annotations = (await shown(house, kind))["metadata"].get("annotations", {})
+async def _named(system: System, kind: str, resource: str) -> bool:
+    annotations = (await shown(system, kind))["metadata"].get("annotations", {})
     return bool(annotations.get("arubacloud.com/resource-id") == resource)
 
 
@@ -105,17 +105,17 @@ async def _named(house: House, kind: str, resource: str) -> bool:
 @pytest.mark.parametrize("policy", ["if-unowned", "always"])
 async def test_a_resource_of_the_same_name_is_adopted_if_the_policy_allows_it(kind: str, policy: str) -> None:
     """A resource with the same name and without an owner is adopted. Nothing is written or created."""
-    async with running_house() as house:
-        ids = await orphaned_resources(house, *kinds.needs(kind), kinds.subject(kind))
-        since = await last_call(house)
+    async with running_system() as system:
+        ids = await orphaned_resources(system, *kinds.needs(kind), kinds.subject(kind))
+        since = await last_call(system)
         items = [*kinds.needs(kind), kinds.subject(kind)]
         for item in items:
             item["metadata"]["annotations"] = annotations_patch(adoption_policy=policy)["metadata"]["annotations"]
-        await house.apply(*items)
-        await house.until(house.all_active)
-        assert {key(item): item["status"]["resourceID"] for item in await house.objects()} == ids
-        assert await house.writes(since) == []
-        reasons = {event["reason"] for event in await house.events() if event["involvedObject"]["kind"] == kind}
+        await system.apply(*items)
+        await system.until(system.all_active)
+        assert {key(item): item["status"]["resourceID"] for item in await system.objects()} == ids
+        assert await system.writes(since) == []
+        reasons = {event["reason"] for event in await system.events() if event["involvedObject"]["kind"] == kind}
         assert "Adopted" in reasons
 
 
@@ -123,44 +123,44 @@ async def test_a_resource_of_the_same_name_is_adopted_if_the_policy_allows_it(ki
 @pytest.mark.parametrize("policy", ["never", "if-unowned", "always"])
 async def test_a_resource_with_the_owner_tag_of_a_deleted_object(kind: str, policy: str) -> None:
     """Only the policy `always` adopts it. Otherwise the message names the annotations to set."""
-    async with running_house() as house:
-        ids = await orphaned_resources(house, *kinds.needs(kind), kinds.subject(kind), tags=True)
+    async with running_system() as system:
+        ids = await orphaned_resources(system, *kinds.needs(kind), kinds.subject(kind), tags=True)
         items = kinds.needs(kind)
-        await house.apply(*(with_resource_id(item, ids[key(item)], adoption_policy="always") for item in items))
-        await house.until(house.all_active)
-        since = await last_call(house)
+        await system.apply(*(with_resource_id(item, ids[key(item)], adoption_policy="always") for item in items))
+        await system.until(system.all_active)
+        since = await last_call(system)
         item = kinds.subject(kind)
         item["metadata"]["annotations"] = annotations_patch(adoption_policy=policy)["metadata"]["annotations"]
-        await house.apply(item)
+        await system.apply(item)
         resource = ids[kind, kinds.name(kind)]
         if policy == "always":
-            await house.until(house.all_active)
-            assert (await house.status(kind, kinds.name(kind)))["resourceID"] == resource
+            await system.until(system.all_active)
+            assert (await system.status(kind, kinds.name(kind)))["resourceID"] == resource
         else:
-            await house.until(lambda: refused(house, kind, "AlreadyExists"))
-            message = (await shown(house, kind))["status"]["message"]
+            await system.until(lambda: refused(system, kind, "AlreadyExists"))
+            message = (await shown(system, kind))["status"]["message"]
             assert "has the tag of an object outside this cluster" in message
             assert f"arubacloud.com/resource-id: {resource} and arubacloud.com/adoption-policy: always" in message
-        assert await house.writes(since) == []
+        assert await system.writes(since) == []
 
 
 @pytest.mark.parametrize("kind", kinds.ALL)
 async def test_case_20_the_id_to_adopt_does_not_exist(kind: str) -> None:
     """The operator creates nothing and the message names the annotation. A correct ID is adopted at once."""
-    async with running_house() as house:
-        ids = await orphaned_resources(house, *kinds.needs(kind), kinds.subject(kind))
-        await house.apply(*(with_resource_id(item, ids[key(item)]) for item in kinds.needs(kind)))
-        await house.until(house.all_active)
-        since = await last_call(house)
-        await house.apply(with_resource_id(kinds.subject(kind), "0" * 24))
+    async with running_system() as system:
+        ids = await orphaned_resources(system, *kinds.needs(kind), kinds.subject(kind))
+        await system.apply(*(with_resource_id(item, ids[key(item)]) for item in kinds.needs(kind)))
+        await system.until(system.all_active)
+        since = await last_call(system)
+        await system.apply(with_resource_id(kinds.subject(kind), "0" * 24))
         if kind == "Project":
-            await house.admin("POST", "resources", {"kind": "Project", "name": "another-one"})
-        await house.until(lambda: refused(house, kind, "IntentionValidationFailed"))
-        message = (await shown(house, kind))["status"]["message"]
+            await system.admin("POST", "resources", {"kind": "Project", "name": "another-one"})
+        await system.until(lambda: refused(system, kind, "IntentionValidationFailed"))
+        message = (await shown(system, kind))["status"]["message"]
         assert "correct or remove the annotation arubacloud.com/resource-id" in message
-        await house.patch(kind, kinds.name(kind), annotations_patch(resource_id=ids[kind, kinds.name(kind)]))
-        await house.until(house.all_active)
-        assert await house.writes(since) == []
+        await system.patch(kind, kinds.name(kind), annotations_patch(resource_id=ids[kind, kinds.name(kind)]))
+        await system.until(system.all_active)
+        assert await system.writes(since) == []
 
 
 @pytest.mark.parametrize("kind", kinds.ALL)
@@ -169,70 +169,70 @@ async def test_case_20_a_second_object_with_the_same_id_is_rejected(kind: str) -
 
     Deleting the second object changes nothing.
     """
-    async with running_house() as house:
-        resource = await adopted_subject(house, kind)
-        first = await shown(house, kind)
-        await house.namespace("team-b")
-        since = await last_call(house)
+    async with running_system() as system:
+        resource = await adopted_subject(system, kind)
+        first = await shown(system, kind)
+        await system.namespace("team-b")
+        since = await last_call(system)
         copied = {"name": first["metadata"]["name"], "namespace": "team-b"}
         copied |= {part: first["metadata"].get(part, {}) for part in ("annotations", "labels")}
-        await house.apply({**kinds.subject(kind), "metadata": copied})
-        await house.until(lambda: refused(house, kind, "AlreadyExists", "team-b"))
-        message = (await shown(house, kind, "team-b"))["status"]["message"]
+        await system.apply({**kinds.subject(kind), "metadata": copied})
+        await system.until(lambda: refused(system, kind, "AlreadyExists", "team-b"))
+        message = (await shown(system, kind, "team-b"))["status"]["message"]
         assert f"The resource {resource} belongs to {kind} default/{kinds.name(kind)}" in message
-        await house.delete(kind, kinds.name(kind), "team-b")
-        await house.until(lambda: _gone_from(house, kind, "team-b"))
-        assert await house.writes(since) == []
-        assert (await shown(house, kind))["status"]["resourceID"] == resource
-        assert (await shown(house, kind))["status"]["phase"] == "Active"
+        await system.delete(kind, kinds.name(kind), "team-b")
+        await system.until(lambda: _gone_from(system, kind, "team-b"))
+        assert await system.writes(since) == []
+        assert (await shown(system, kind))["status"]["resourceID"] == resource
+        assert (await shown(system, kind))["status"]["phase"] == "Active"
 
 
-async def _gone_from(house: House, kind: str, namespace: str) -> bool:
-    return await house.get(kind, kinds.name(kind), namespace) is None
+async def _gone_from(system: System, kind: str, namespace: str) -> bool:
+    return await system.get(kind, kinds.name(kind), namespace) is None
 
 
 @pytest.mark.parametrize("kind", kinds.ALL)
 async def test_two_objects_adopt_one_resource_at_the_same_time(kind: str) -> None:
     """One object gets the resource. The other fails and names the first. Nothing is written."""
-    async with running_house() as house:
-        ids = await orphaned_resources(house, *kinds.needs(kind), kinds.subject(kind))
-        await house.apply(*(with_resource_id(item, ids[key(item)]) for item in kinds.needs(kind)))
-        await house.until(house.all_active)
-        await house.namespace("team-b")
-        since = await last_call(house)
+    async with running_system() as system:
+        ids = await orphaned_resources(system, *kinds.needs(kind), kinds.subject(kind))
+        await system.apply(*(with_resource_id(item, ids[key(item)]) for item in kinds.needs(kind)))
+        await system.until(system.all_active)
+        await system.namespace("team-b")
+        since = await last_call(system)
         resource = ids[kind, kinds.name(kind)]
         one, other = (with_resource_id(kinds.subject(kind), resource) for _ in range(2))
         other["metadata"]["namespace"] = "team-b"
-        await asyncio.gather(house.apply(one), house.apply(other))
+        await asyncio.gather(system.apply(one), system.apply(other))
         await asyncio.sleep(70)
-        status = [(await shown(house, kind, space))["status"] for space in ("default", "team-b")]
+        status = [(await shown(system, kind, space))["status"] for space in ("default", "team-b")]
         assert sorted(one["phase"] for one in status) == ["Active", "Failed"], [one["message"] for one in status]
         [loser] = [one for one in status if one["phase"] == "Failed"]
         assert loser.get("resourceID") is None
         assert resource in loser["message"]
         assert kinds.name(kind) in loser["message"]
-        assert await house.writes(since) == []
+        assert await system.writes(since) == []
 
 
 @pytest.mark.parametrize("kind", kinds.ALL)
 async def test_two_resources_of_the_same_name_are_ambiguous(kind: str) -> None:
     """Even with the policy `always`, the operator adopts neither of them. The message names both; an ID decides."""
-    async with running_house() as house:
-        ids = await orphaned_resources(house, *kinds.needs(kind), kinds.subject(kind))
-        await house.apply(*(with_resource_id(item, ids[key(item)]) for item in kinds.needs(kind)))
-        await house.until(house.all_active)
-        twin = await foreign_resource(house, kind, [])
-        since = await last_call(house)
+    async with running_system() as system:
+        ids = await orphaned_resources(system, *kinds.needs(kind), kinds.subject(kind))
+        await system.apply(*(with_resource_id(item, ids[key(item)]) for item in kinds.needs(kind)))
+        await system.until(system.all_active)
+        twin = await foreign_resource(system, kind, [])
+        since = await last_call(system)
         item = kinds.subject(kind)
         item["metadata"]["annotations"] = annotations_patch(adoption_policy="always")["metadata"]["annotations"]
-        await house.apply(item)
-        await house.until(lambda: refused(house, kind, "Ambiguous"))
-        message = (await shown(house, kind))["status"]["message"]
+        await system.apply(item)
+        await system.until(lambda: refused(system, kind, "Ambiguous"))
+        message = (await shown(system, kind))["status"]["message"]
         assert twin in message
         assert ids[kind, kinds.name(kind)] in message
-        await house.patch(kind, kinds.name(kind), annotations_patch(resource_id=ids[kind, kinds.name(kind)]))
-        await house.until(house.all_active)
-        assert await house.writes(since) == []
+        await system.patch(kind, kinds.name(kind), annotations_patch(resource_id=ids[kind, kinds.name(kind)]))
+        await system.until(system.all_active)
+        assert await system.writes(since) == []
 
 
 @pytest.mark.parametrize("kind", kinds.ALL)
@@ -241,16 +241,16 @@ async def test_two_objects_of_one_name_are_created_at_the_same_time(kind: str) -
 
     Deleting one object deletes only its own resource.
     """
-    async with running_house(environ={"ARUBA_LISTING_AGE": "20s"}) as house:
-        item = await kinds.prepared(house, kind)
+    async with running_system(environ={"ARUBA_LISTING_AGE": "20s"}) as system:
+        item = await kinds.prepared(system, kind)
         other = kinds.subject(kind)
         other["metadata"]["namespace"] = "team-b"
-        await house.namespace("team-b")
+        await system.namespace("team-b")
         slow = {"match": {"method": "POST", "path": kinds.collection(kind)}, "times": 2, "then": {"delay": 1.0}}
-        await house.faults(slow)
-        await asyncio.gather(house.apply(item), house.apply(other))
+        await system.faults(slow)
+        await asyncio.gather(system.apply(item), system.apply(other))
         await asyncio.sleep(90)
-        status = [(await shown(house, kind, space))["status"] for space in ("default", "team-b")]
+        status = [(await shown(system, kind, space))["status"] for space in ("default", "team-b")]
         ids = [one["resourceID"] for one in status if one["phase"] == "Active"]
         if kind in ("CloudServer", "Subnet"):  # only one of them can have the volume, the address or the range
             assert len(ids) == 1
@@ -258,53 +258,53 @@ async def test_two_objects_of_one_name_are_created_at_the_same_time(kind: str) -
         assert len(set(ids)) == 2
         for one, twin, space in zip(status, reversed(ids), ("team-b", "default"), strict=True):
             assert f"{twin} ({kind} {space}/{kinds.name(kind)}) with the same name" in one["message"]
-        await house.delete(kind, kinds.name(kind), "team-b")
-        await house.until(lambda: _gone_from(house, kind, "team-b"))
+        await system.delete(kind, kinds.name(kind), "team-b")
+        await system.until(lambda: _gone_from(system, kind, "team-b"))
         await asyncio.sleep(60)
-        item = await shown(house, kind)
+        item = await shown(system, kind)
         assert (item["status"]["resourceID"], item["status"].get("message")) == (ids[0], None)
-        assert ids[0] in {row["id"] for row in await house.resources()}
+        assert ids[0] in {row["id"] for row in await system.resources()}
 
 
 @pytest.mark.parametrize("kind", kinds.ALL)
 async def test_a_later_object_of_the_same_name_is_rejected(kind: str) -> None:
     """The second object creates nothing, writes nothing, and names the first."""
-    async with running_house() as house:
-        resource = await kinds.active(house, kind)
+    async with running_system() as system:
+        resource = await kinds.active(system, kind)
         other = kinds.subject(kind)
         other["metadata"]["namespace"] = "team-b"
-        since = await last_call(house)
-        await house.apply(other)
-        await house.until(lambda: refused(house, kind, "AlreadyExists", "team-b"))
-        message = (await shown(house, kind, "team-b"))["status"]["message"]
+        since = await last_call(system)
+        await system.apply(other)
+        await system.until(lambda: refused(system, kind, "AlreadyExists", "team-b"))
+        message = (await shown(system, kind, "team-b"))["status"]["message"]
         assert f"with ID {resource} and belongs to {kind} default/{kinds.name(kind)}" in message
-        await house.delete(kind, kinds.name(kind), "team-b")
-        await house.until(lambda: _gone_from(house, kind, "team-b"))
-        assert await house.writes(since) == []
+        await system.delete(kind, kinds.name(kind), "team-b")
+        await system.until(lambda: _gone_from(system, kind, "team-b"))
+        assert await system.writes(since) == []
 
 
 @pytest.mark.parametrize("kind", kinds.ALL)
 async def test_a_lost_adopted_resource_is_recreated_only_if_the_policy_allows_it(kind: str) -> None:
     """The operator reports the loss. With `on-external-delete: recreate` it creates a new resource for the object."""
-    async with running_house(environ={"ARUBA_LISTING_AGE": "10s"}) as house:
-        await house.admin("POST", "resources", {"kind": "Project", "name": "another-one"})
-        resource = await adopted_subject(house, kind)
-        await house.admin("DELETE", f"resources/{resource}")
-        since = await last_call(house)
-        await house.until(lambda: refused(house, kind, "ExternallyDeleted"), within=60)
+    async with running_system(environ={"ARUBA_LISTING_AGE": "10s"}) as system:
+        await system.admin("POST", "resources", {"kind": "Project", "name": "another-one"})
+        resource = await adopted_subject(system, kind)
+        await system.admin("DELETE", f"resources/{resource}")
+        since = await last_call(system)
+        await system.until(lambda: refused(system, kind, "ExternallyDeleted"), within=60)
         await asyncio.sleep(300)
-        assert await refused(house, kind, "ExternallyDeleted")
-        assert await house.writes(since) == []
-        await house.patch(kind, kinds.name(kind), annotations_patch(on_external_delete="recreate"))
-        await house.until(lambda: _another(house, kind, resource), within=120)
-        item = await shown(house, kind)
+        assert await refused(system, kind, "ExternallyDeleted")
+        assert await system.writes(since) == []
+        await system.patch(kind, kinds.name(kind), annotations_patch(on_external_delete="recreate"))
+        await system.until(lambda: _another(system, kind, resource), within=120)
+        item = await shown(system, kind)
         assert item["status"]["origin"] == "Created"
         assert "arubacloud.com/resource-id" not in item["metadata"]["annotations"]
-        await house.delete(kind, kinds.name(kind))
-        await house.until(lambda: absent(house, kind))
-        assert item["status"]["resourceID"] not in {row["id"] for row in await house.resources()}
+        await system.delete(kind, kinds.name(kind))
+        await system.until(lambda: absent(system, kind))
+        assert item["status"]["resourceID"] not in {row["id"] for row in await system.resources()}
 
 
-async def _another(house: House, kind: str, resource: str) -> bool:
-    status = (await shown(house, kind))["status"]
+async def _another(system: System, kind: str, resource: str) -> bool:
+    status = (await shown(system, kind))["status"]
     return status["phase"] == "Active" and status.get("resourceID") != resource

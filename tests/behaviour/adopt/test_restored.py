@@ -13,26 +13,26 @@ from tests.support import kinds
 from tests.support.adoption import adopted_subject, annotations_patch
 from tests.support.checks import condition
 from tests.support.console import last_call
-from tests.support.house import House
 from tests.support.manifests import fixture_set
-from tests.support.running_house import running_house
+from tests.support.running_system import running_system
 from tests.support.second_cluster import GROUP, apply_backup, restore_database, second_cluster
+from tests.support.system import System
 
 pytestmark = pytest.mark.every_kind("VPC")
 
 
-async def all_have(house: House, reason: str) -> bool:
-    return {condition(item, "Ready").get("reason") for item in await house.objects()} == {reason}
+async def all_have(system: System, reason: str) -> bool:
+    return {condition(item, "Ready").get("reason") for item in await system.objects()} == {reason}
 
 
-async def annotate_all(house: House, **annotations: str | None) -> None:
-    for item in await house.objects():
-        await house.patch(item["kind"], item["metadata"]["name"], annotations_patch(**annotations))
+async def annotate_all(system: System, **annotations: str | None) -> None:
+    for item in await system.objects():
+        await system.patch(item["kind"], item["metadata"]["name"], annotations_patch(**annotations))
 
 
-async def annotate_namespace(house: House, **annotations: str | None) -> None:
+async def annotate_namespace(system: System, **annotations: str | None) -> None:
     headers = {"content-type": "application/merge-patch+json"}
-    answer = await house.kube.patch(
+    answer = await system.kube.patch(
         "/api/v1/namespaces/default", json=annotations_patch(**annotations), headers=headers
     )
     assert answer.status_code == 200, answer.text
@@ -42,7 +42,7 @@ async def annotate_namespace(house: House, **annotations: str | None) -> None:
 @pytest.mark.parametrize("names", [{}, {"ARUBA_CLUSTER_NAME": "test"}])
 async def test_a_restored_database_in_a_second_cluster_changes_nothing(names: dict[str, str]) -> None:
     """The objects say which installation manages them. One annotation hands them over."""
-    async with running_house(environ={"ARUBA_CLUSTER_NAME": "prod"} if names else {}) as first:
+    async with running_system(environ={"ARUBA_CLUSTER_NAME": "prod"} if names else {}) as first:
         await first.apply(*fixture_set("Test10"))
         await first.until(first.all_active)
         since = await last_call(first)
@@ -61,7 +61,7 @@ async def test_a_restored_database_in_a_second_cluster_changes_nothing(names: di
 
 async def test_a_copy_stays_one_when_its_objects_are_replaced() -> None:
     """`kubectl replace` removes all annotations, also in the second cluster, for example by a GitOps tool."""
-    async with running_house() as first:
+    async with running_system() as first:
         await first.apply(*kinds.needs("Subnet"), kinds.subject("Subnet"))
         await first.until(first.all_active)
         since = await last_call(first)
@@ -80,7 +80,7 @@ async def test_a_copy_stays_one_when_its_objects_are_replaced() -> None:
 @pytest.mark.parametrize("kind", kinds.CHILDREN)
 async def test_a_new_object_creates_nothing_below_a_copy(kind: str) -> None:
     """It refers to objects that another installation manages. When they are handed over, it continues."""
-    async with running_house() as first:
+    async with running_system() as first:
         await first.apply(*kinds.needs(kind))
         await first.until(first.all_active)
         since = await last_call(first)
@@ -97,7 +97,7 @@ async def test_a_new_object_creates_nothing_below_a_copy(kind: str) -> None:
 
 async def test_a_cluster_is_restored_under_its_name() -> None:
     """The first cluster is lost. With the same `cluster-name` the new one continues at once, deletions included."""
-    async with running_house(environ={"ARUBA_CLUSTER_NAME": "prod"}) as first:
+    async with running_system(environ={"ARUBA_CLUSTER_NAME": "prod"}) as first:
         await first.apply(*fixture_set("Test10"))
         await first.until(first.all_active)
         async with second_cluster(first, ARUBA_CLUSTER_NAME="prod") as second:
@@ -112,7 +112,7 @@ async def test_a_cluster_is_restored_under_its_name() -> None:
 @pytest.mark.sweep
 async def test_a_backup_of_manifests_is_applied_to_a_new_cluster() -> None:
     """One annotation on the Namespace is the way back. What the operator created is then deleted with its object."""
-    async with running_house() as first:
+    async with running_system() as first:
         await first.apply(*fixture_set("Test10"))
         await first.until(first.all_active)
         since = await last_call(first)
@@ -131,8 +131,8 @@ async def test_a_backup_of_manifests_is_applied_to_a_new_cluster() -> None:
             assert await first.resources() == []
 
 
-async def _project_says(house: House, reason: str) -> bool:
-    return condition((await house.list("Project"))[0], "Ready").get("reason") == reason
+async def _project_says(system: System, reason: str) -> bool:
+    return condition((await system.list("Project"))[0], "Ready").get("reason") == reason
 
 
 @pytest.mark.parametrize("kind", kinds.ALL)
@@ -140,7 +140,7 @@ async def test_the_manifest_of_an_adopted_object_is_copied_to_a_second_cluster(k
     """The copy has the annotations `resource-id` and `adoption-policy`, and an old spec. It changes nothing until the
     Namespace allows it.
     """
-    async with running_house() as first:
+    async with running_system() as first:
         resource = await adopted_subject(first, kind)
         await annotate_all(first, adoption_policy="always")
         since = await last_call(first)

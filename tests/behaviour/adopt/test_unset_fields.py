@@ -13,10 +13,10 @@ from tests.support.adoption import key, orphaned_resources, with_resource_id
 from tests.support.checks import settled
 from tests.support.console import last_call
 from tests.support.edits import cloud_has, edit, spares, up, up_to_date, values
-from tests.support.house import House
 from tests.support.kinds import shown
 from tests.support.manifests import TARGETS, ref
-from tests.support.running_house import running_house
+from tests.support.running_system import running_system
+from tests.support.system import System
 
 pytestmark = pytest.mark.every_kind
 
@@ -48,44 +48,44 @@ IN_CLOUD: dict[Any, Object] = {
 """A value for each field that differs from the schema's default. Servers have their references from the start."""
 
 
-def resource(house: House, resource_id: str) -> Object:
+def resource(system: System, resource_id: str) -> Object:
     """Returns everything that the simulated cloud stores about a resource."""
-    house.simulator.world.settle()
-    one = house.simulator.world.store.find(resource_id)
+    system.simulator.world.settle()
+    one = system.simulator.world.store.find(resource_id)
     assert one is not None
     return deepcopy({"tags": one.tags, "links": sorted(one.links), **one.overrides, **one.properties})
 
 
-async def adopted(house: House, kind: str, field: str) -> str:
+async def adopted(system: System, kind: str, field: str) -> str:
     """Adopts a resource that has a value for this field, with a manifest that omits it. Returns the resource's ID."""
     subject = kinds.subject(kind)
     if field == "dataVolumeReferences":
         subject["spec"][field] = [ref("next")]
     items = [*kinds.needs(kind), *spares(kind, *({field} & set(TARGETS))), subject]
-    ids = await orphaned_resources(house, *items)
+    ids = await orphaned_resources(system, *items)
     made = ids[kind, kinds.name(kind)]
     if field not in TARGETS:
-        await house.admin("POST", f"resources/{made}", IN_CLOUD.get(field) or IN_CLOUD[kind, field])
+        await system.admin("POST", f"resources/{made}", IN_CLOUD.get(field) or IN_CLOUD[kind, field])
     subject["spec"].pop(field, None)
-    before, since = resource(house, made), await last_call(house)
-    await house.apply(*(with_resource_id(item, ids[key(item)]) for item in items))
-    await house.until(house.all_active)
+    before, since = resource(system, made), await last_call(system)
+    await system.apply(*(with_resource_id(item, ids[key(item)]) for item in items))
+    await system.until(system.all_active)
     await asyncio.sleep(30)
-    assert settled(await shown(house, kind)), (await shown(house, kind))["status"]
-    assert (await house.writes(since), resource(house, made)) == ([], before)
+    assert settled(await shown(system, kind)), (await shown(system, kind))["status"]
+    assert (await system.writes(since), resource(system, made)) == ([], before)
     return made
 
 
 @pytest.mark.parametrize(("kind", "field"), OPTIONAL)
 async def test_adoption_changes_no_field_that_the_manifest_omits(kind: str, field: str) -> None:
     """A later change of another field does not change it either, although a PUT has the whole resource."""
-    async with running_house(environ=SOON) as house:
-        made = await adopted(house, kind, field)
-        before = resource(house, made)
+    async with running_system(environ=SOON) as system:
+        made = await adopted(system, kind, field)
+        before = resource(system, made)
         for other in sorted(kinds.KINDS[kind].mutable - {field} - set(TARGETS)):
-            await edit(house, kind, other, values(kind, other)[0] if other != "billingPeriod" else "Hour")
-            await house.until(lambda: up_to_date(house, kind), within=20)
-        now, member = resource(house, made), member_of(kind, field)
+            await edit(system, kind, other, values(kind, other)[0] if other != "billingPeriod" else "Hour")
+            await system.until(lambda: up_to_date(system, kind), within=20)
+        now, member = resource(system, made), member_of(kind, field)
         assert now[member] == before[member]
 
 
@@ -103,38 +103,38 @@ CREATED = [(kind, "tags") for kind in kinds.TAGGED] + [("Project", "description"
 @pytest.mark.parametrize(("kind", "field"), CREATED)
 async def test_removing_a_field_from_the_manifest_changes_nothing_in_the_cloud(kind: str, field: str) -> None:
     """From then on people may change it in the cloud. An empty value removes what is there."""
-    async with running_house(environ=SOON) as house:
-        made = await up(house, kind)
-        before, since = cloud_has(house, kind, made, field), await last_call(house)
+    async with running_system(environ=SOON) as system:
+        made = await up(system, kind)
+        before, since = cloud_has(system, kind, made, field), await last_call(system)
         assert before
-        await edit(house, kind, field, None)
-        await house.until(lambda: up_to_date(house, kind), within=20)
-        assert cloud_has(house, kind, made, field) == before
+        await edit(system, kind, field, None)
+        await system.until(lambda: up_to_date(system, kind), within=20)
+        assert cloud_has(system, kind, made, field) == before
         console = IN_CLOUD[field] if field != "tags" else {"metadata": {"tags": ["from-console"]}}
-        await house.admin("POST", f"resources/{made}", console)
+        await system.admin("POST", f"resources/{made}", console)
         await asyncio.sleep(30)
-        assert await house.writes(since) == []
-        assert settled(await shown(house, kind))
+        assert await system.writes(since) == []
+        assert settled(await shown(system, kind))
         empty: Any = [] if field == "tags" else ""
-        await edit(house, kind, field, empty)
-        await house.until(lambda: up_to_date(house, kind), within=20)
-        assert cloud_has(house, kind, made, field) == empty
+        await edit(system, kind, field, empty)
+        await system.until(lambda: up_to_date(system, kind), within=20)
+        assert cloud_has(system, kind, made, field) == empty
 
 
 async def test_a_default_of_the_schema_counts_once_the_spec_had_another_value() -> None:
     """An adopted address is paid by the month. The manifest gets `Month`, and later `Hour`, which is then an edit."""
-    async with running_house(environ=SOON) as house:
-        made = await adopted(house, "ElasticIP", "billingPeriod")
-        told = (await shown(house, "ElasticIP"))["status"]["message"]
+    async with running_system(environ=SOON) as system:
+        made = await adopted(system, "ElasticIP", "billingPeriod")
+        told = (await shown(system, "ElasticIP"))["status"]["message"]
         assert "spec.billingPeriod is Hour, the cloud has Month" in told
-        since = await last_call(house)
-        await edit(house, "ElasticIP", "billingPeriod", "Month")
-        await house.until(lambda: up_to_date(house, "ElasticIP"), within=20)
-        assert await house.writes(since) == []
-        await edit(house, "ElasticIP", "billingPeriod", "Hour")
-        await house.until(lambda: hourly(house, made), within=20)
-        assert [call["method"] for call in await house.writes(since)] == ["PUT"]
+        since = await last_call(system)
+        await edit(system, "ElasticIP", "billingPeriod", "Month")
+        await system.until(lambda: up_to_date(system, "ElasticIP"), within=20)
+        assert await system.writes(since) == []
+        await edit(system, "ElasticIP", "billingPeriod", "Hour")
+        await system.until(lambda: hourly(system, made), within=20)
+        assert [call["method"] for call in await system.writes(since)] == ["PUT"]
 
 
-async def hourly(house: House, made: str) -> bool:
-    return bool(cloud_has(house, "ElasticIP", made, "billingPeriod") == "Hour")
+async def hourly(system: System, made: str) -> bool:
+    return bool(cloud_has(system, "ElasticIP", made, "billingPeriod") == "Hour")

@@ -15,8 +15,8 @@ from hooks.cli.shared.objects import CommandError
 from hooks.http import Response
 from tests.support import kinds
 from tests.support.daily import annotate, command
-from tests.support.house import House, running_house
 from tests.support.manifests import project, vpc
+from tests.support.system import System, running_system
 
 
 @pytest.fixture(autouse=True)
@@ -25,212 +25,214 @@ def state(tmp_path, monkeypatch):
 
 
 @asynccontextmanager
-async def network(**environ: str) -> AsyncIterator[House]:
-    async with running_house(environ=environ) as house:
-        await house.apply(project(), vpc())
-        await house.until(house.all_active)
-        yield house
+async def network(**environ: str) -> AsyncIterator[System]:
+    async with running_system(environ=environ) as system:
+        await system.apply(project(), vpc())
+        await system.until(system.all_active)
+        yield system
 
 
-async def blocked(house: House, kind: str = "VPC", name: str = "net-a") -> None:
-    await annotate(house, kind, name, "deletion-protection", "true")
-    await house.delete(kind, name)
+async def blocked(system: System, kind: str = "VPC", name: str = "net-a") -> None:
+    await annotate(system, kind, name, "deletion-protection", "true")
+    await system.delete(kind, name)
     await asyncio.sleep(2)
 
 
-async def as_before(house: House, writes: list) -> None:
+async def as_before(system: System, writes: list) -> None:
     """Checks that nothing was sent to the cloud, and that deleting the Project now deletes every resource."""
     await asyncio.sleep(70)
-    assert await house.all_active(), await house.told()
-    assert await house.writes() == writes
-    for item in await house.objects():
+    assert await system.all_active(), await system.told()
+    assert await system.writes() == writes
+    for item in await system.objects():
         assert item["status"]["origin"] == "Created"
         assert not {f"arubacloud.com/{key}" for key in ("mode", "suspend", "undelete")} & {
             *item["metadata"]["annotations"]
         }
-        await annotate(house, item["kind"], item["metadata"]["name"], "deletion-protection", None)
-    await house.delete("Project", (await house.list("Project"))[0]["metadata"]["name"])
-    await house.until(house.all_gone, 300)
-    assert await house.resources() == []
+        await annotate(system, item["kind"], item["metadata"]["name"], "deletion-protection", None)
+    await system.delete("Project", (await system.list("Project"))[0]["metadata"]["name"])
+    await system.until(system.all_gone, 300)
+    assert await system.resources() == []
 
 
 async def test_everything_that_a_running_server_uses_comes_back_twice():
-    async with running_house() as house:
+    async with running_system() as system:
         stack = deepcopy([*kinds.needs("CloudServer"), kinds.subject("CloudServer")])
         for item in stack:
             if "vpcReference" in item["spec"]:  # then only the status names the Project
                 del item["spec"]["projectReference"]
-        await house.apply(*stack)
-        await house.until(house.all_active)
-        writes = await house.writes()
+        await system.apply(*stack)
+        await system.until(system.all_active)
+        writes = await system.writes()
         used = [
             (one["kind"], one["metadata"]["name"]) for one in kinds.needs("CloudServer") if one["kind"] != "Project"
         ]
         for kind, name in used:
-            await house.delete(kind, name)
-            assert await command(house, f"undelete {kind} {name}") == 0
-        await blocked(house, "CloudServer", "shop")
+            await system.delete(kind, name)
+            assert await command(system, f"undelete {kind} {name}") == 0
+        await blocked(system, "CloudServer", "shop")
         for kind, name in used:
-            await house.delete(kind, name)
-        assert await command(house, "undelete cs/shop") == 0
-        await as_before(house, writes)
+            await system.delete(kind, name)
+        assert await command(system, "undelete cs/shop") == 0
+        await as_before(system, writes)
 
 
 @pytest.mark.parametrize(
     "step", [step if step == 5 else pytest.param(step, marks=pytest.mark.sweep) for step in range(12)]
 )
 async def test_a_second_run_finishes_an_interrupted_one(step, tmp_path):
-    async with network() as house:
-        writes, counter = await house.writes(), count()
-        await blocked(house)
-        await blocked(house, "Project", "prj-a")
+    async with network() as system:
+        writes, counter = await system.writes(), count()
+        await blocked(system)
+        await blocked(system, "Project", "prj-a")
 
         async def interrupt(_method, _request):
             if next(counter) == step:
                 raise InterruptedError
 
         with pytest.raises(InterruptedError):
-            await command(house, "undelete prj-a", interrupt)
+            await command(system, "undelete prj-a", interrupt)
         await asyncio.sleep(70)
-        assert await command(house, "undelete prj-a") == 0
+        assert await command(system, "undelete prj-a") == 0
         assert not list(tmp_path.rglob("*.json"))
-        await as_before(house, writes)
+        await as_before(system, writes)
 
 
 @pytest.mark.parametrize("fault", [{"delay": 3}, {"delay": 3, "drop": "after"}], ids=["slow", "answer lost"])
 async def test_a_delete_in_flight_is_too_late_but_the_owner_stays(fault, capsys):
-    async with network() as house:
-        await house.faults({"match": {"method": "DELETE"}, "times": 1, "then": fault})
-        await house.delete("Project", "prj-a")
+    async with network() as system:
+        await system.faults({"match": {"method": "DELETE"}, "times": 1, "then": fault})
+        await system.delete("Project", "prj-a")
         await asyncio.sleep(2)
-        assert await command(house, "undelete prj-a") == 1
+        assert await command(system, "undelete prj-a") == 1
         assert "Too late for VPC default/net-a" in capsys.readouterr().out
         await asyncio.sleep(90)
-        assert await house.list("VPC") == []
-        await as_before(house, await house.writes())
+        assert await system.list("VPC") == []
+        await as_before(system, await system.writes())
 
 
 async def test_a_pass_that_is_about_to_delete_is_stopped():
-    async with network() as house:
-        writes = await house.writes()
+    async with network() as system:
+        writes = await system.writes()
         await asyncio.sleep(5)
-        await house.faults({"match": {"method": "GET"}, "times": 2, "then": {"delay": 3}})
-        await house.delete("VPC", "net-a")
+        await system.faults({"match": {"method": "GET"}, "times": 2, "then": {"delay": 3}})
+        await system.delete("VPC", "net-a")
         await asyncio.sleep(1)
-        assert await command(house, "undelete net-a") == 0
-        await as_before(house, writes)
+        assert await command(system, "undelete net-a") == 0
+        await as_before(system, writes)
 
 
 async def test_an_object_that_gitops_creates_first_gets_the_resource():
-    async with network() as house:
-        writes = await house.writes()
-        await blocked(house)
+    async with network() as system:
+        writes = await system.writes()
+        await blocked(system)
 
         async def faster(method, request):
             if method == "POST" and "dryRun" not in request["query"]:
-                await house.apply(vpc())
+                await system.apply(vpc())
                 await asyncio.sleep(10)
 
-        assert await command(house, "undelete net-a", faster) == 0
-        await as_before(house, writes)
+        assert await command(system, "undelete net-a", faster) == 0
+        await as_before(system, writes)
 
 
 async def test_the_object_stays_if_it_cannot_be_replaced():
-    async with network() as house:
-        ours = (await house.list("VPC"))[0]["metadata"]["finalizers"]
-        await house.patch("VPC", "net-a", {"metadata": {"finalizers": [*ours, "example.com/keep"]}})
-        await blocked(house)
+    async with network() as system:
+        ours = (await system.list("VPC"))[0]["metadata"]["finalizers"]
+        await system.patch("VPC", "net-a", {"metadata": {"finalizers": [*ours, "example.com/keep"]}})
+        await blocked(system)
 
         async def refuse(method, _request):
             return Response(403, json={"kind": "Status", "message": "denied"}) if method == "POST" else None
 
         async def unhold(method, _request):
             if method == "POST":
-                await annotate(house, "VPC", "net-a", "mode", None)
+                await annotate(system, "VPC", "net-a", "mode", None)
 
         with pytest.raises(CommandError, match=r"remove example\.com/keep first"):
-            await command(house, "undelete net-a")
-        await house.patch("VPC", "net-a", {"metadata": {"finalizers": ours}})
+            await command(system, "undelete net-a")
+        await system.patch("VPC", "net-a", {"metadata": {"finalizers": ours}})
         with pytest.raises(CommandError, match=r"denied.*stay on hold"):
-            await command(house, "undelete net-a", refuse)
+            await command(system, "undelete net-a", refuse)
         with pytest.raises(CommandError, match="somebody removed"):
-            await command(house, "undelete net-a", unhold)
-        assert (await house.status("VPC", "net-a"))["phase"] == "Deleting"
-        assert await command(house, "undelete net-a") == 0
+            await command(system, "undelete net-a", unhold)
+        assert (await system.status("VPC", "net-a"))["phase"] == "Deleting"
+        assert await command(system, "undelete net-a") == 0
 
 
 async def test_a_dependent_is_refused_while_its_owner_is_being_deleted():
-    async with network() as house:
-        await blocked(house)
-        await blocked(house, "Project", "prj-a")
+    async with network() as system:
+        await blocked(system)
+        await blocked(system, "Project", "prj-a")
         with pytest.raises(CommandError, match="undelete project/prj-a -n default"):
-            await command(house, "undelete net-a")
+            await command(system, "undelete net-a")
 
 
 async def test_suspended_objects_stay_suspended_and_keep_their_owner():
-    async with network() as house:
-        writes = await house.writes()
-        await command(house, "suspend --all")
-        await house.delete("Project", "prj-a")
-        assert await command(house, "undelete prj-a") == 0
-        (owner,), (child,) = await house.list("Project"), await house.list("VPC")
+    async with network() as system:
+        writes = await system.writes()
+        await command(system, "suspend --all")
+        await system.delete("Project", "prj-a")
+        assert await command(system, "undelete prj-a") == 0
+        (owner,), (child,) = await system.list("Project"), await system.list("VPC")
         assert owner["metadata"]["annotations"]["arubacloud.com/suspend"] == "true"
         assert child["metadata"]["labels"]["arubacloud.com/owner-project"] == owner["metadata"]["uid"]
-        await command(house, "resume --all")
-        await as_before(house, writes)
+        await command(system, "resume --all")
+        await as_before(system, writes)
 
 
 async def test_an_adopted_resource_stays_adopted():
-    async with network() as house:
-        await house.admin("POST", "resources", {"kind": "Project", "name": "theirs"})
+    async with network() as system:
+        await system.admin("POST", "resources", {"kind": "Project", "name": "theirs"})
         item = project("theirs")
         policies = {"arubacloud.com/adoption-policy": "if-unowned", "arubacloud.com/delete-policy": "delete"}
         item["metadata"]["annotations"] = policies
-        await house.apply(item)
-        await house.until(house.all_active)
-        await blocked(house, "Project", "theirs")
-        assert await command(house, "undelete theirs") == 0
-        await house.until(house.all_active)
-        assert (await house.status("Project", "theirs"))["origin"] == "Adopted"
+        await system.apply(item)
+        await system.until(system.all_active)
+        await blocked(system, "Project", "theirs")
+        assert await command(system, "undelete theirs") == 0
+        await system.until(system.all_active)
+        assert (await system.status("Project", "theirs"))["origin"] == "Adopted"
 
 
 async def test_the_status_keeps_reported_drift_and_proves_the_ownership():
-    async with network(ARUBA_ADOPTION_SCOPE="none") as house:
-        await house.patch("VPC", "net-a", {"spec": {"tags": ["ours"]}})
-        await house.until(house.all_active)
-        await annotate(house, "VPC", "net-a", "drift-policy", "report")
-        (resource,), writes = await house.resources("VPC"), await house.writes()
-        await house.admin("POST", f"resources/{resource['id']}", {"metadata": {"tags": [*resource["tags"], "theirs"]}})
-        await blocked(house)
-        assert await command(house, "undelete net-a") == 0
-        await as_before(house, writes)
+    async with network(ARUBA_ADOPTION_SCOPE="none") as system:
+        await system.patch("VPC", "net-a", {"spec": {"tags": ["ours"]}})
+        await system.until(system.all_active)
+        await annotate(system, "VPC", "net-a", "drift-policy", "report")
+        (resource,), writes = await system.resources("VPC"), await system.writes()
+        await system.admin("POST", f"resources/{resource['id']}", {"metadata": {"tags": [*resource["tags"], "theirs"]}})
+        await blocked(system)
+        assert await command(system, "undelete net-a") == 0
+        await as_before(system, writes)
 
 
 async def test_a_user_who_may_not_write_the_status_cannot_get_around_the_adoption_scope(capsys):
     async def refuse(_method, request):
         return Response(403, json={"kind": "Status", "message": "denied"}) if "status" in request["content"] else None
 
-    async with network(ARUBA_ADOPTION_SCOPE="namespace") as house:
-        writes = await house.writes()
-        await blocked(house)
-        assert await command(house, "undelete net-a", refuse) == 1
+    async with network(ARUBA_ADOPTION_SCOPE="namespace") as system:
+        writes = await system.writes()
+        await blocked(system)
+        assert await command(system, "undelete net-a", refuse) == 1
         assert "Needs attention: VPC default/net-a is Failed (AdoptionNotAllowed)" in capsys.readouterr().out
-        grant = {ADOPTION_GRANTS: (await house.status("Project", "prj-a"))["resourceID"]}
+        grant = {ADOPTION_GRANTS: (await system.status("Project", "prj-a"))["resourceID"]}
         headers = {"Content-Type": "application/merge-patch+json"}
-        await house.kube.patch("/api/v1/namespaces/default", json={"metadata": {"annotations": grant}}, headers=headers)
-        await as_before(house, writes)
+        await system.kube.patch(
+            "/api/v1/namespaces/default", json={"metadata": {"annotations": grant}}, headers=headers
+        )
+        await as_before(system, writes)
 
 
 async def test_a_second_run_keeps_an_edit_from_the_meantime():
-    async with network() as house:
-        await blocked(house)
+    async with network() as system:
+        await blocked(system)
 
         async def interrupt(_method, request):
             if request.get("content", {}).get("metadata", {}).get("finalizers") == []:
                 raise InterruptedError
 
         with pytest.raises(InterruptedError):
-            await command(house, "undelete net-a", interrupt)
-        await house.patch("VPC", "net-a", {"spec": {"tags": ["later"]}})
-        assert await command(house, "undelete net-a") == 0
-        assert (await house.get("VPC", "net-a"))["spec"]["tags"] == ["later"]
+            await command(system, "undelete net-a", interrupt)
+        await system.patch("VPC", "net-a", {"spec": {"tags": ["later"]}})
+        assert await command(system, "undelete net-a") == 0
+        assert (await system.get("VPC", "net-a"))["spec"]["tags"] == ["later"]

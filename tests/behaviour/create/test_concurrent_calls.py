@@ -16,11 +16,11 @@ from hooks.manifests import composite_controllers
 from hooks.meta.times import parse_duration
 from tests.support import kinds
 from tests.support.checks import condition, twins
-from tests.support.house import HOOKS, PLURALS, House
 from tests.support.kinds import absent, posted
 from tests.support.manifests import fixture_set
 from tests.support.manual_calls import HAND, kill_operator, manual_calls, restart_operator
-from tests.support.running_house import running_house
+from tests.support.running_system import running_system
+from tests.support.system import HOOKS, PLURALS, System
 
 pytestmark = pytest.mark.every_kind
 
@@ -29,23 +29,23 @@ CREATE_TAKES_LONG = {"delay": 40}
 """Longer than a webhook call may last, shorter than the propagation window."""
 
 
-async def one_only(house: House, kind: str) -> None:
+async def one_only(system: System, kind: str) -> None:
     """Checks that one POST created one resource, and that it belongs to the object."""
-    assert len(await kinds.posts(house, kind)) == 1
-    [made] = await kinds.ever(house, kind)
-    assert (await house.status(kind, kinds.name(kind)))["resourceID"] == made["id"]
+    assert len(await kinds.posts(system, kind)) == 1
+    [made] = await kinds.ever(system, kind)
+    assert (await system.status(kind, kinds.name(kind)))["resourceID"] == made["id"]
 
 
 @pytest.mark.parametrize("kind", kinds.ALL)
 async def test_case_01_the_post_takes_longer_than_the_webhook_call(kind: str) -> None:
     """The webhook call ends before the POST. Later the operator finds the resource by its owner tag (protocol §6)."""
-    async with running_house() as house:
-        item = await kinds.prepared(house, kind)
-        await house.faults({"match": {"method": "POST", "path": kinds.collection(kind)}, "then": CREATE_TAKES_LONG})
-        await house.apply(item)
-        await house.until(house.all_active)
-        await one_only(house, kind)
-        spent = [json.loads(line).get("ms", 0) for line in house.log.getvalue().splitlines()]
+    async with running_system() as system:
+        item = await kinds.prepared(system, kind)
+        await system.faults({"match": {"method": "POST", "path": kinds.collection(kind)}, "then": CREATE_TAKES_LONG})
+        await system.apply(item)
+        await system.until(system.all_active)
+        await one_only(system, kind)
+        spent = [json.loads(line).get("ms", 0) for line in system.log.getvalue().splitlines()]
         assert 15_000 < max(spent) < 1000 * _hook_timeout()
 
 
@@ -62,19 +62,19 @@ def _hook_timeout() -> float:
 @pytest.mark.parametrize("kind", kinds.ALL)
 async def test_case_01_metacontroller_drops_the_response_with_the_id(kind: str) -> None:
     """The POST succeeded, but its ID was in a response that came too late."""
-    async with running_house() as house:
-        item = await kinds.prepared(house, kind)
-        house.net.hosts[HOOKS] = _Late(house, kind)
-        await house.apply(item)
-        await house.until(house.all_active)
-        await one_only(house, kind)
+    async with running_system() as system:
+        item = await kinds.prepared(system, kind)
+        system.net.hosts[HOOKS] = _Late(system, kind)
+        await system.apply(item)
+        await system.until(system.all_active)
+        await one_only(system, kind)
 
 
 class _Late:
     """Delays one response: that of the call that created the resource."""
 
-    def __init__(self, house: House, kind: str) -> None:
-        self._house, self._kind, self._held = house, kind, False
+    def __init__(self, system: System, kind: str) -> None:
+        self._system, self._kind, self._held = system, kind, False
 
     async def __call__(self, scope: Any, receive: Any, send: Any) -> None:
         sent: list[Any] = []
@@ -82,8 +82,8 @@ class _Late:
         async def keep(message: Any) -> None:
             sent.append(message)
 
-        await self._house.operator.app(scope, receive, keep)
-        if not self._held and await posted(self._house, self._kind):
+        await self._system.operator.app(scope, receive, keep)
+        if not self._held and await posted(self._system, self._kind):
             self._held = True
             await asyncio.sleep(35)
         for message in sent:
@@ -95,7 +95,7 @@ async def test_case_01_a_second_call_during_the_post_gets_a_429(kind: str) -> No
     """A 200 without the ID could overwrite the status that the first call returns (protocol §6)."""
     async with manual_calls(kind) as hand:
         await hand.until_mark("none")
-        await hand.house.faults({"match": {"method": "POST", "path": kinds.collection(kind)}, "then": {"delay": 15}})
+        await hand.system.faults({"match": {"method": "POST", "path": kinds.collection(kind)}, "then": {"delay": 15}})
         parent = await hand.parent()
         first = asyncio.ensure_future(hand.call("sync", parent))
         await asyncio.sleep(10)
@@ -103,67 +103,67 @@ async def test_case_01_a_second_call_during_the_post_gets_a_429(kind: str) -> No
         fresh = await hand.sync()
         answer = await first
         assert (again.code, fresh.code) == (429, 429)
-        assert answer.status["resourceID"] == (await kinds.ever(hand.house, kind))[0]["id"]
-        assert len(await kinds.posts(hand.house, kind)) == 1
+        assert answer.status["resourceID"] == (await kinds.ever(hand.system, kind))[0]["id"]
+        assert len(await kinds.posts(hand.system, kind)) == 1
 
 
 @pytest.mark.parametrize("kind", kinds.ALL)
 async def test_case_02_a_crash_between_post_and_status(kind: str) -> None:
     """The next replica lists the collection, finds the owner tag, and sends no second POST (protocol §6)."""
-    async with running_house() as house:
-        item = await kinds.prepared(house, kind)
-        await house.faults({"match": {"method": "POST", "path": kinds.collection(kind)}, "then": {"delay": 3}})
-        await house.apply(item)
-        await house.until(lambda: posted(house, kind))
-        kill_operator(house)
+    async with running_system() as system:
+        item = await kinds.prepared(system, kind)
+        await system.faults({"match": {"method": "POST", "path": kinds.collection(kind)}, "then": {"delay": 3}})
+        await system.apply(item)
+        await system.until(lambda: posted(system, kind))
+        kill_operator(system)
         await asyncio.sleep(5)
-        assert "resourceID" not in await house.status(kind, kinds.name(kind))
-        restart_operator(house)
-        await house.until(house.all_active)
-        await one_only(house, kind)
+        assert "resourceID" not in await system.status(kind, kinds.name(kind))
+        restart_operator(system)
+        await system.until(system.all_active)
+        await one_only(system, kind)
 
 
 @pytest.mark.parametrize("kind", ["Project", "VPC"])
 async def test_case_02_the_collection_cannot_be_listed_after_a_crash(kind: str) -> None:
     """The operator creates nothing and the object says why."""
     path = kinds.collection(kind)
-    async with running_house() as house:
-        item = await kinds.prepared(house, kind)
-        await house.faults({"match": {"method": "POST", "path": path}, "then": {"delay": 3}})
-        await house.apply(item)
-        await house.until(lambda: posted(house, kind))
-        kill_operator(house)
-        await house.faults({"match": {"method": "GET", "path": path}, "then": {"status": 500, "body": {}}})
+    async with running_system() as system:
+        item = await kinds.prepared(system, kind)
+        await system.faults({"match": {"method": "POST", "path": path}, "then": {"delay": 3}})
+        await system.apply(item)
+        await system.until(lambda: posted(system, kind))
+        kill_operator(system)
+        await system.faults({"match": {"method": "GET", "path": path}, "then": {"status": 500, "body": {}}})
         await asyncio.sleep(5)
-        restart_operator(house)
+        restart_operator(system)
         await asyncio.sleep(200)
-        assert len(await kinds.posts(house, kind)) == 1
-        shown = await house.get(kind, kinds.name(kind)) or {}
+        assert len(await kinds.posts(system, kind)) == 1
+        shown = await system.get(kind, kinds.name(kind)) or {}
         ready = condition(shown, "Ready")
         assert (ready["status"], ready["reason"]) == ("False", "CreateOutcomeUnknown")
         assert shown["status"]["phase"] == "Creating"
-        await house.admin("DELETE", "faults")
-        await house.until(house.all_active)
-        await one_only(house, kind)
+        await system.admin("DELETE", "faults")
+        await system.until(system.all_active)
+        await one_only(system, kind)
 
 
 @pytest.mark.parametrize("kind", ["Project", "VPC", "SecurityRule"])
 async def test_case_02_the_lost_post_never_arrived(kind: str) -> None:
     """When the propagation window is over and nothing was found, the operator sends one more POST (protocol §6)."""
-    async with running_house() as house:
-        item = await kinds.prepared(house, kind)
+    async with running_system() as system:
+        item = await kinds.prepared(system, kind)
         lost = {"delay": 2, "drop": "before"}
-        await house.faults({"match": {"method": "POST", "path": kinds.collection(kind)}, "times": 1, "then": lost})
-        await house.apply(item)
-        await house.until(lambda: posted(house, kind))
-        kill_operator(house)
+        await system.faults({"match": {"method": "POST", "path": kinds.collection(kind)}, "times": 1, "then": lost})
+        await system.apply(item)
+        await system.until(lambda: posted(system, kind))
+        kill_operator(system)
         await asyncio.sleep(5)
-        restart_operator(house)
-        await house.until(house.all_active, within=180)
-        first, second = await kinds.posts(house, kind)
+        restart_operator(system)
+        await system.until(system.all_active, within=180)
+        first, second = await kinds.posts(system, kind)
         waited = datetime.fromisoformat(second["time"]) - datetime.fromisoformat(first["time"])
         assert 60 <= waited.total_seconds() < 100
-        assert len(await kinds.ever(house, kind)) == 1
+        assert len(await kinds.ever(system, kind)) == 1
 
 
 class Lagging:
@@ -180,10 +180,10 @@ class Lagging:
 @pytest.mark.parametrize("kind", kinds.CHILDREN)
 async def test_case_48_a_dependency_event_overtakes_the_own_status(kind: str) -> None:
     """The parent becomes ready and triggers a call for the child, whose last status is not in the cache yet."""
-    async with running_house(delivery=Lagging(kind, 3)) as house:
-        await house.apply(kinds.subject(kind), *kinds.needs(kind))
-        await house.until(house.all_active, within=300)
-        await one_only(house, kind)
+    async with running_system(delivery=Lagging(kind, 3)) as system:
+        await system.apply(kinds.subject(kind), *kinds.needs(kind))
+        await system.until(system.all_active, within=300)
+        await one_only(system, kind)
 
 
 @pytest.mark.parametrize("kind", kinds.ALL)
@@ -199,17 +199,17 @@ async def test_case_48_two_syncs_within_milliseconds(kind: str) -> None:
         third = await hand.call("sync", parent)
         assert second.code in (200, 429)
         assert third.code == 429 or third.status["resourceID"] == made
-        assert [row["id"] for row in await kinds.ever(hand.house, kind)] == [made]
-        assert len(await kinds.posts(hand.house, kind)) == 1
+        assert [row["id"] for row in await kinds.ever(hand.system, kind)] == [made]
+        assert len(await kinds.posts(hand.system, kind)) == 1
 
 
 class _RoundRobin:
     """Distributes the calls over two replicas."""
 
-    def __init__(self, house: House) -> None:
-        self._apps = [house.operator.app, house.start_hooks("second.test").app]
+    def __init__(self, system: System) -> None:
+        self._apps = [system.operator.app, system.start_hooks("second.test").app]
         self._turn = 0
-        house.net.hosts[HOOKS] = self
+        system.net.hosts[HOOKS] = self
 
     async def __call__(self, scope: Any, receive: Any, send: Any) -> None:
         self._turn += 1
@@ -219,13 +219,13 @@ class _RoundRobin:
 @pytest.mark.parametrize("kind", ["Project", "ElasticIP", "SecurityRule"])
 async def test_case_49_two_replicas_and_a_slow_create(kind: str) -> None:
     """Case 1 with two replicas."""
-    async with running_house() as house:
-        _RoundRobin(house)
-        item = await kinds.prepared(house, kind)
-        await house.faults({"match": {"method": "POST", "path": kinds.collection(kind)}, "then": CREATE_TAKES_LONG})
-        await house.apply(item)
-        await house.until(house.all_active)
-        await one_only(house, kind)
+    async with running_system() as system:
+        _RoundRobin(system)
+        item = await kinds.prepared(system, kind)
+        await system.faults({"match": {"method": "POST", "path": kinds.collection(kind)}, "then": CREATE_TAKES_LONG})
+        await system.apply(item)
+        await system.until(system.all_active)
+        await one_only(system, kind)
 
 
 async def test_case_49_two_replicas_and_late_caches() -> None:
@@ -235,59 +235,59 @@ async def test_case_49_two_replicas_and_late_caches() -> None:
         async def deliver(self, resource: Resource, event: Object) -> None:
             await asyncio.sleep(1.5)
 
-    async with running_house(delivery=Late()) as house:
-        _RoundRobin(house)
+    async with running_system(delivery=Late()) as system:
+        _RoundRobin(system)
         objects = fixture_set("Test9")
-        await house.apply(*objects)
-        await house.until(house.all_active, within=300)
-        made = await house.resources(everything=True)
+        await system.apply(*objects)
+        await system.until(system.all_active, within=300)
+        made = await system.resources(everything=True)
         assert len(made) == len(objects)
         assert twins(made) == []
-        assert len(await house.calls(method="POST")) == len(objects)
+        assert len(await system.calls(method="POST")) == len(objects)
 
 
 @pytest.mark.parametrize("kind", kinds.ALL)
 async def test_case_49_two_replicas_get_the_same_call(kind: str) -> None:
     """Two replicas get the same parent object at the same moment. Only one of them may create."""
     async with manual_calls(kind) as hand:
-        hand.house.start_hooks("second.test")
+        hand.system.start_hooks("second.test")
         await hand.until_mark("none")
         parent = await hand.parent()
         answers = await asyncio.gather(*(hand.call("sync", parent, host) for host in (HAND, "second.test")))
         assert sorted(answer.code for answer in answers) == [200, 429]
-        assert len(await kinds.posts(hand.house, kind)) == 1
+        assert len(await kinds.posts(hand.system, kind)) == 1
 
 
 @pytest.mark.parametrize("delay", [10, 40], ids=["in the pass", "beyond the pass"])
 @pytest.mark.parametrize("kind", kinds.ALL)
 async def test_case_51_the_object_is_deleted_during_the_post(kind: str, delay: float) -> None:
     """The operator finds the created resource and deletes it."""
-    async with running_house() as house:
-        item = await kinds.prepared(house, kind)
-        await house.faults({"match": {"method": "POST", "path": kinds.collection(kind)}, "then": {"delay": delay}})
-        await house.apply(item)
-        await house.until(lambda: posted(house, kind))
-        await house.delete(kind, kinds.name(kind))
-        await house.until(lambda: absent(house, kind), within=240)
-        [made] = await kinds.ever(house, kind)
+    async with running_system() as system:
+        item = await kinds.prepared(system, kind)
+        await system.faults({"match": {"method": "POST", "path": kinds.collection(kind)}, "then": {"delay": delay}})
+        await system.apply(item)
+        await system.until(lambda: posted(system, kind))
+        await system.delete(kind, kinds.name(kind))
+        await system.until(lambda: absent(system, kind), within=240)
+        [made] = await kinds.ever(system, kind)
         assert made["deletedAt"] is not None
-        assert len(await kinds.posts(house, kind)) == 1
-        assert len(await kinds.deletes(house, kind)) == 1
+        assert len(await kinds.posts(system, kind)) == 1
+        assert len(await kinds.deletes(system, kind)) == 1
 
 
 @pytest.mark.parametrize("kind", ["Project", "SecurityRule"])
 async def test_case_51_the_object_is_deleted_during_the_post_with_two_replicas(kind: str) -> None:
     """The second replica does not know about the POST of the first."""
-    async with running_house() as house:
-        _RoundRobin(house)
-        item = await kinds.prepared(house, kind)
-        await house.faults({"match": {"method": "POST", "path": kinds.collection(kind)}, "then": CREATE_TAKES_LONG})
-        await house.apply(item)
-        await house.until(lambda: posted(house, kind))
-        await house.delete(kind, kinds.name(kind))
-        await house.until(lambda: absent(house, kind), within=240)
-        assert [row["deletedAt"] is None for row in await kinds.ever(house, kind)] == [False]
-        assert len(await kinds.deletes(house, kind)) == 1
+    async with running_system() as system:
+        _RoundRobin(system)
+        item = await kinds.prepared(system, kind)
+        await system.faults({"match": {"method": "POST", "path": kinds.collection(kind)}, "then": CREATE_TAKES_LONG})
+        await system.apply(item)
+        await system.until(lambda: posted(system, kind))
+        await system.delete(kind, kinds.name(kind))
+        await system.until(lambda: absent(system, kind), within=240)
+        assert [row["deletedAt"] is None for row in await kinds.ever(system, kind)] == [False]
+        assert len(await kinds.deletes(system, kind)) == 1
 
 
 CHANGED = {
@@ -306,22 +306,22 @@ CHANGED = {
 @pytest.mark.parametrize("kind", sorted(CHANGED))
 async def test_case_53_the_object_is_deleted_during_an_update(kind: str, two: bool) -> None:
     """The operator sends no update after the DELETE. Finalize gets a 429 while the update runs (protocol §6)."""
-    async with running_house() as house:
+    async with running_system() as system:
         if two:
-            _RoundRobin(house)
-        await kinds.active(house, kind)
-        since = (await house.calls())[-1]["n"]
+            _RoundRobin(system)
+        await kinds.active(system, kind)
+        since = (await system.calls())[-1]["n"]
         slow = {"times": 1, "then": {"delay": 10}}
-        await house.faults(*({"match": {"method": verb, "path": "/projects/"}, **slow} for verb in ("PUT", "POST")))
-        await house.patch(kind, kinds.name(kind), {"spec": CHANGED[kind]})
-        await house.until(lambda: _changing(house, since))
-        await house.delete(kind, kinds.name(kind))
-        await house.until(lambda: absent(house, kind), within=240)
-        methods = [row["method"] for row in await house.writes(since)]
+        await system.faults(*({"match": {"method": verb, "path": "/projects/"}, **slow} for verb in ("PUT", "POST")))
+        await system.patch(kind, kinds.name(kind), {"spec": CHANGED[kind]})
+        await system.until(lambda: _changing(system, since))
+        await system.delete(kind, kinds.name(kind))
+        await system.until(lambda: absent(system, kind), within=240)
+        methods = [row["method"] for row in await system.writes(since)]
         assert methods[0] in ("PUT", "POST")
         assert "DELETE" in methods
         assert {"PUT", "POST"}.isdisjoint(methods[methods.index("DELETE") :])
 
 
-async def _changing(house: House, since: int) -> bool:
-    return bool(await house.writes(since))
+async def _changing(system: System, since: int) -> bool:
+    return bool(await system.writes(since))

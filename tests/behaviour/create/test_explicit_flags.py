@@ -10,7 +10,7 @@ import pytest
 from tests.support import kinds
 from tests.support.console import last_call
 from tests.support.declared_flags import declared_flags
-from tests.support.running_house import running_house
+from tests.support.running_system import running_system
 
 pytestmark = pytest.mark.every_kind
 
@@ -20,13 +20,13 @@ CHOSEN = {"BlockStorage": {"bootable"}}
 
 @pytest.mark.parametrize("kind", kinds.ALL)
 async def test_create_and_delete_contain_every_flag_that_the_api_declares(kind: str) -> None:
-    async with running_house() as house:
-        since = await last_call(house)
-        await kinds.active(house, kind)
-        await house.delete(kind, kinds.name(kind))
-        await house.until(lambda: kinds.absent(house, kind))
-        posts = await kinds.posts(house, kind)
-        ends = [call for call in await house.writes(since) if call["method"] == "DELETE"]
+    async with running_system() as system:
+        since = await last_call(system)
+        await kinds.active(system, kind)
+        await system.delete(kind, kinds.name(kind))
+        await system.until(lambda: kinds.absent(system, kind))
+        posts = await kinds.posts(system, kind)
+        ends = [call for call in await system.writes(since) if call["method"] == "DELETE"]
         assert (len(posts), len(ends)) == (1, 1)
         for call in (*posts, *ends):
             members, query = declared_flags(call["method"], call["path"])
@@ -38,9 +38,9 @@ async def test_create_and_delete_contain_every_flag_that_the_api_declares(kind: 
 
 
 async def test_a_new_network_is_neither_the_default_nor_filled_by_the_platform() -> None:
-    async with running_house() as house:
-        await kinds.active(house, "CloudServer")
-        found = {kind: await house.resources(kind) for kind in ("VPC", "Subnet", "SecurityGroup", "SecurityRule")}
+    async with running_system() as system:
+        await kinds.active(system, "CloudServer")
+        found = {kind: await system.resources(kind) for kind in ("VPC", "Subnet", "SecurityGroup", "SecurityRule")}
         assert {kind: len(rows) for kind, rows in found.items()} == {
             "VPC": 1,
             "Subnet": 1,
@@ -48,17 +48,17 @@ async def test_a_new_network_is_neither_the_default_nor_filled_by_the_platform()
             "SecurityRule": 0,
         }
         for row in (row for rows in found.values() for row in rows):
-            one = house.simulator.world.store.find(row["id"])
+            one = system.simulator.world.store.find(row["id"])
             assert one is not None
             assert one.properties["default"] is False
 
 
 async def test_the_boot_volume_stays_when_its_server_is_deleted() -> None:
     """It has an object of its own, with its own policies."""
-    async with running_house() as house:
-        await kinds.active(house, "CloudServer")
-        before = [row["id"] for row in await house.resources("BlockStorage")]
-        await house.delete("CloudServer", "shop")
-        await house.until(lambda: kinds.absent(house, "CloudServer"))
-        assert [row["id"] for row in await house.resources("BlockStorage")] == before
-        assert {row["state"] for row in await house.resources("BlockStorage")} == {"NotUsed"}
+    async with running_system() as system:
+        await kinds.active(system, "CloudServer")
+        before = [row["id"] for row in await system.resources("BlockStorage")]
+        await system.delete("CloudServer", "shop")
+        await system.until(lambda: kinds.absent(system, "CloudServer"))
+        assert [row["id"] for row in await system.resources("BlockStorage")] == before
+        assert {row["state"] for row in await system.resources("BlockStorage")} == {"NotUsed"}

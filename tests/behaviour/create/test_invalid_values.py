@@ -11,9 +11,9 @@ from tests.support import kinds
 from tests.support.checks import OWNER_TAG, condition
 from tests.support.console import last_call
 from tests.support.edits import attempt, up_to_date
-from tests.support.house import House
-from tests.support.running_house import running_house
+from tests.support.running_system import running_system
 from tests.support.stubbed_cloud import another_subnet, boot_volume, one_of_many
+from tests.support.system import System
 
 pytestmark = pytest.mark.every_kind
 
@@ -31,9 +31,9 @@ RETAGGED = [kind for kind in kinds.ALL if "tags" in kinds.KINDS[kind].mutable]
 OTHERS = [kind for kind in kinds.ALL if kind not in RETAGGED]
 
 
-async def of_collection(house: House, kind: str, since: int = 0) -> list[Object]:
+async def of_collection(system: System, kind: str, since: int = 0) -> list[Object]:
     """Returns all calls about resources of a kind."""
-    return await house.calls(since, path=f"/{kinds.KINDS[kind].collection.name}")
+    return await system.calls(since, path=f"/{kinds.KINDS[kind].collection.name}")
 
 
 def one_object_per_value(kind: str) -> dict[str, Object]:
@@ -46,20 +46,20 @@ def one_object_per_value(kind: str) -> dict[str, Object]:
     return {item["metadata"]["name"]: item for item in items}
 
 
-async def prepared_objects(house: House, kind: str) -> dict[str, Object]:
+async def prepared_objects(system: System, kind: str) -> dict[str, Object]:
     """Creates what the objects need, and lets the cloud check names strictly."""
-    await house.quirks(strictNames=True)
-    await kinds.prepared(house, kind)
+    await system.quirks(strictNames=True)
+    await kinds.prepared(system, kind)
     items = one_object_per_value(kind)
     if kind == "CloudServer":
-        await house.apply(another_subnet(), *map(boot_volume, range(len(items))))
-        await house.until(house.all_active)
+        await system.apply(another_subnet(), *map(boot_volume, range(len(items))))
+        await system.until(system.all_active)
     return items
 
 
-async def told(house: House, kind: str, name: str, phase: str = "Failed") -> str:
+async def told(system: System, kind: str, name: str, phase: str = "Failed") -> str:
     """Returns the message of an object whose spec the operator refuses before any call."""
-    shown = await house.get(kind, name) or {}
+    shown = await system.get(kind, name) or {}
     assert (shown["status"]["phase"], condition(shown, "Stalled")["status"]) == (phase, "True")
     assert condition(shown, phase)["reason"] == "IntentionValidationFailed"
     assert condition(shown, "Ready")["reason"] == "IntentionValidationFailed"
@@ -73,85 +73,85 @@ async def test_case_25_invalid_names_and_tags_are_reported_before_any_call(kind:
     The operator does not invent another name, since it could collide. The schema allows these values, as the Go
     operator's schema did.
     """
-    async with running_house() as house:
-        items = await prepared_objects(house, kind)
+    async with running_system() as system:
+        items = await prepared_objects(system, kind)
         wrong = {name: items[name] for name in [*items][: len(NAMES)]}
         wrong |= {name: item for name, item in items.items() if item["spec"].get("tags") in TAGS}
         assert len(wrong) == len(NAMES) + len(TAGS)
-        await house.apply(*wrong.values())
+        await system.apply(*wrong.values())
         await asyncio.sleep(40)
-        assert await of_collection(house, kind) == []
+        assert await of_collection(system, kind) == []
         for name in NAMES:
-            message = await told(house, kind, name)
+            message = await told(system, kind, name)
             assert NAME_RULE.format(name, RENAME) in message
         for name, item in list(wrong.items())[len(NAMES) :]:
-            assert TAG_RULE.format(item["spec"]["tags"][-1]) in await told(house, kind, name)
-        uids = {name: (await house.get(kind, name) or {})["metadata"]["uid"] for name in wrong}
-        await house.apply(*(item for name, item in items.items() if name not in wrong))
+            assert TAG_RULE.format(item["spec"]["tags"][-1]) in await told(system, kind, name)
+        uids = {name: (await system.get(kind, name) or {})["metadata"]["uid"] for name in wrong}
+        await system.apply(*(item for name, item in items.items() if name not in wrong))
         for number, name in enumerate(wrong):
             annotated = {"metadata": {"annotations": {RENAME: f"fits-{number}"}}}
-            await house.patch(kind, name, annotated if name in NAMES else {"spec": {"tags": []}})
-        await house.until(house.all_active, within=60)
-        assert {name: (await house.get(kind, name) or {})["metadata"]["uid"] for name in wrong} == uids
-        called = {item["status"]["resourceID"]: item["metadata"]["name"] for item in await house.list(kind)}
-        made = {called[row["id"]]: row["name"] for row in await house.resources(kind) if row["id"] in called}
+            await system.patch(kind, name, annotated if name in NAMES else {"spec": {"tags": []}})
+        await system.until(system.all_active, within=60)
+        assert {name: (await system.get(kind, name) or {})["metadata"]["uid"] for name in wrong} == uids
+        called = {item["status"]["resourceID"]: item["metadata"]["name"] for item in await system.list(kind)}
+        made = {called[row["id"]]: row["name"] for row in await system.resources(kind) if row["id"] in called}
         assert made == {name: f"fits-{NAMES.index(name)}" if name in NAMES else name for name in items}
-        assert [row["status"] for row in await house.writes() if row["status"] >= 400] == []
+        assert [row["status"] for row in await system.writes() if row["status"] >= 400] == []
 
 
 @pytest.mark.parametrize("kind", kinds.ALL)
 async def test_case_25_the_name_rule_applies_only_to_creates(kind: str) -> None:
     """The user removes the annotation after the create. The object stays Active and its resource keeps its name."""
-    async with running_house(environ={"ARUBA_LISTING_AGE": "10s"}) as house:
-        item = await kinds.prepared(house, kind)
+    async with running_system(environ={"ARUBA_LISTING_AGE": "10s"}) as system:
+        item = await kinds.prepared(system, kind)
         item["metadata"] |= {"name": "db", "annotations": {RENAME: "a-name-that-fits"}}
-        await house.apply(item)
-        await house.until(house.all_active)
-        since = await last_call(house)
-        await house.patch(kind, "db", {"metadata": {"annotations": {RENAME: None}}})
+        await system.apply(item)
+        await system.until(system.all_active)
+        since = await last_call(system)
+        await system.patch(kind, "db", {"metadata": {"annotations": {RENAME: None}}})
         await asyncio.sleep(40)
-        assert len(await house.calls(since, method="GET")) > 0
-        assert await house.writes(since) == []
-        shown = await house.get(kind, "db") or {}
+        assert len(await system.calls(since, method="GET")) > 0
+        assert await system.writes(since) == []
+        shown = await system.get(kind, "db") or {}
         assert (shown["status"]["phase"], condition(shown, "Ready")["status"]) == ("Active", "True")
-        names = {row["id"]: row["name"] for row in await house.resources(kind)}
+        names = {row["id"]: row["name"] for row in await system.resources(kind)}
         assert names[shown["status"]["resourceID"]] == "a-name-that-fits"
 
 
-async def is_refused(house: House, kind: str) -> bool:
-    return condition(await kinds.shown(house, kind), "Ready")["reason"] == "IntentionValidationFailed"
+async def is_refused(system: System, kind: str) -> bool:
+    return condition(await kinds.shown(system, kind), "Ready")["reason"] == "IntentionValidationFailed"
 
 
 @pytest.mark.parametrize("kind", RETAGGED)
 async def test_case_25_invalid_tags_are_never_sent_to_an_existing_resource(kind: str) -> None:
     """The object stays Active and says so. A resource that already has such tags matches the spec."""
-    async with running_house(environ={"ARUBA_LISTING_AGE": "10s"}) as house:
-        resource = await kinds.active(house, kind)
-        since = await last_call(house)
-        await house.patch(kind, kinds.name(kind), {"spec": {"tags": ["env"]}})
-        await house.until(lambda: is_refused(house, kind), within=5)
-        assert TAG_RULE.format("env") in await told(house, kind, kinds.name(kind), "Active")
-        assert (await house.status(kind, kinds.name(kind)))["resourceID"] == resource
+    async with running_system(environ={"ARUBA_LISTING_AGE": "10s"}) as system:
+        resource = await kinds.active(system, kind)
+        since = await last_call(system)
+        await system.patch(kind, kinds.name(kind), {"spec": {"tags": ["env"]}})
+        await system.until(lambda: is_refused(system, kind), within=5)
+        assert TAG_RULE.format("env") in await told(system, kind, kinds.name(kind), "Active")
+        assert (await system.status(kind, kinds.name(kind)))["resourceID"] == resource
         await asyncio.sleep(40)
-        assert await house.writes(since) == []
-        [row] = [row for row in await house.resources(kind) if row["id"] == resource]
+        assert await system.writes(since) == []
+        [row] = [row for row in await system.resources(kind) if row["id"] == resource]
         owner = [tag for tag in row["tags"] if OWNER_TAG.fullmatch(tag)]
-        await house.admin("POST", f"resources/{resource}", {"metadata": {"tags": ["env", *owner]}})
-        await house.until(lambda: up_to_date(house, kind), within=40)
+        await system.admin("POST", f"resources/{resource}", {"metadata": {"tags": ["env", *owner]}})
+        await system.until(lambda: up_to_date(system, kind), within=40)
         await asyncio.sleep(20)
-        assert (await up_to_date(house, kind), await house.writes(since)) == (True, [])
-        await house.patch(kind, kinds.name(kind), {"spec": {"tags": ["long-enough"]}})
-        await house.until(lambda: up_to_date(house, kind), within=20)
-        [put] = await house.writes(since)
+        assert (await up_to_date(system, kind), await system.writes(since)) == (True, [])
+        await system.patch(kind, kinds.name(kind), {"spec": {"tags": ["long-enough"]}})
+        await system.until(lambda: up_to_date(system, kind), within=20)
+        [put] = await system.writes(since)
         assert put["requestBody"]["metadata"]["tags"] == ["long-enough", *owner]
 
 
 @pytest.mark.parametrize("kind", OTHERS)
 async def test_case_25_kinds_with_immutable_tags(kind: str) -> None:
     """Kubernetes rejects the edit and names the field."""
-    async with running_house() as house:
-        await kinds.active(house, kind)
-        refused = await attempt(house, kind, {"tags": ["env"]})
+    async with running_system() as system:
+        await kinds.active(system, kind)
+        refused = await attempt(system, kind, {"tags": ["env"]})
         assert (refused.status_code, "spec.tags" in refused.json()["message"]) == (422, True)
 
 
@@ -163,17 +163,17 @@ def billed(kind: str, name: str, period: str) -> Object:
 
 async def test_case_37_the_billing_period_has_the_format_of_its_kind() -> None:
     """A volume sends a field, an elastic IP sends a billing plan. The spec of a server has no billing period."""
-    async with running_house() as house:
-        await kinds.prepared(house, "BlockStorage")
-        await house.apply(
+    async with running_system() as system:
+        await kinds.prepared(system, "BlockStorage")
+        await system.apply(
             billed("BlockStorage", "by-the-hour", "Hour"),
             billed("ElasticIP", "by-the-hour", "Hour"),
             billed("ElasticIP", "by-the-month", "Month"),
         )
-        await house.until(house.all_active)
+        await system.until(system.all_active)
         sent = {
             (row["path"].rpartition("/")[2], row["requestBody"]["metadata"]["name"]): row["requestBody"]["properties"]
-            for row in await house.calls(method="POST", path="/providers/")
+            for row in await system.calls(method="POST", path="/providers/")
         }
         volume = sent["blockStorages", "by-the-hour"]
         assert (volume["billingPeriod"], "billingPlan" in volume) == ("Hour", False)
@@ -184,17 +184,17 @@ async def test_case_37_the_billing_period_has_the_format_of_its_kind() -> None:
 
 async def test_case_37_a_monthly_volume_is_rejected_before_any_call() -> None:
     """The API accepts only `Hour` for volumes. The volume is created after the spec is corrected."""
-    async with running_house() as house:
-        await kinds.prepared(house, "BlockStorage")
-        await house.apply(billed("BlockStorage", "by-the-month", "Month"))
+    async with running_system() as system:
+        await kinds.prepared(system, "BlockStorage")
+        await system.apply(billed("BlockStorage", "by-the-month", "Month"))
         await asyncio.sleep(40)
-        message = await told(house, "BlockStorage", "by-the-month")
+        message = await told(system, "BlockStorage", "by-the-month")
         assert message.startswith(
             "validation failed: [HourlyOnly] spec.billingPeriod Month is not possible for a volume"
         )
-        assert await of_collection(house, "BlockStorage") == []
-        await house.patch("BlockStorage", "by-the-month", {"spec": {"billingPeriod": "Hour"}})
-        await house.until(house.all_active, within=20)
+        assert await of_collection(system, "BlockStorage") == []
+        await system.patch("BlockStorage", "by-the-month", {"spec": {"billingPeriod": "Hour"}})
+        await system.until(system.all_active, within=20)
 
 
 SHOWN: dict[str, Any] = {
@@ -206,18 +206,18 @@ SHOWN: dict[str, Any] = {
 @pytest.mark.parametrize("kind", sorted(SHOWN))
 async def test_case_37_old_spellings_of_the_period_are_no_drift(kind: str) -> None:
     """`hourly` means `Hour`. A different period is drift, which the operator corrects with one PUT."""
-    async with running_house(environ={"ARUBA_LISTING_AGE": "10s"}) as house:
-        resource = await kinds.active(house, kind)
-        since = await last_call(house)
+    async with running_system(environ={"ARUBA_LISTING_AGE": "10s"}) as system:
+        resource = await kinds.active(system, kind)
+        since = await last_call(system)
         for word in ("hourly", "Hourly", "HOUR"):
-            await house.admin("POST", f"resources/{resource}", {"properties": SHOWN[kind](word)})
+            await system.admin("POST", f"resources/{resource}", {"properties": SHOWN[kind](word)})
             await asyncio.sleep(30)
-        assert len(await of_collection(house, kind, since)) >= 6
-        assert await house.writes(since) == []
-        assert await house.all_active()
-        await house.admin("POST", f"resources/{resource}", {"properties": SHOWN[kind]("monthly")})
+        assert len(await of_collection(system, kind, since)) >= 6
+        assert await system.writes(since) == []
+        assert await system.all_active()
+        await system.admin("POST", f"resources/{resource}", {"properties": SHOWN[kind]("monthly")})
         await asyncio.sleep(30)
-        [put] = await house.writes(since)
+        [put] = await system.writes(since)
         told_again = put["requestBody"]["properties"]
         assert told_again.get("billingPlan", told_again).items() >= {"billingPeriod": "Hour"}.items()
 
@@ -225,10 +225,10 @@ async def test_case_37_old_spellings_of_the_period_are_no_drift(kind: str) -> No
 @pytest.mark.parametrize("kind", sorted(SHOWN))
 async def test_case_37_a_change_of_another_field_replaces_the_old_spelling(kind: str) -> None:
     """The API no longer accepts `hourly` in a request."""
-    async with running_house() as house:
-        resource = await kinds.active(house, kind)
-        await house.admin("POST", f"resources/{resource}", {"properties": SHOWN[kind]("hourly")})
-        since = await last_call(house)
-        await house.patch(kind, kinds.name(kind), {"spec": {"tags": ["other"]}})
-        await house.until(house.all_active, within=20)
-        assert [(put["method"], put["status"] // 100) for put in await house.writes(since)] == [("PUT", 2)]
+    async with running_system() as system:
+        resource = await kinds.active(system, kind)
+        await system.admin("POST", f"resources/{resource}", {"properties": SHOWN[kind]("hourly")})
+        since = await last_call(system)
+        await system.patch(kind, kinds.name(kind), {"spec": {"tags": ["other"]}})
+        await system.until(system.all_active, within=20)
+        assert [(put["method"], put["status"] // 100) for put in await system.writes(since)] == [("PUT", 2)]

@@ -15,8 +15,8 @@ import pytest
 from hooks.local.kubernetes.registry.store import Change
 from tests.support.apply_and_delete import all_settled, apply_all, ended, order
 from tests.support.checks import owner_tags, settled
-from tests.support.house import HOOKS, House, running_house
 from tests.support.manifests import fixture_set, make, name_of, ref
+from tests.support.system import HOOKS, System, running_system
 
 Object = dict[str, Any]
 STEPS = range(1, 15)
@@ -27,13 +27,13 @@ LABELS = {"app": "shop"}
 class Replacer:
     """Replaces each watched object right after its k-th write, while the operator continues."""
 
-    def __init__(self, house: House) -> None:
-        self.house = house
+    def __init__(self, system: System) -> None:
+        self.system = system
         self.answers: list[int] = []
         self.left: dict[tuple[str, str], tuple[Object, set[int]]] = {}
         self._writes: Counter[tuple[str, str]] = Counter()
         self._tasks: set[asyncio.Task[None]] = set()
-        house.kubernetes._store.observers.append(self._see)
+        system.kubernetes._store.observers.append(self._see)
 
     def watch(self, item: Object, *after: int) -> None:
         self.left[item["kind"], name_of(item)] = (item, set(after))
@@ -51,7 +51,7 @@ class Replacer:
 
     async def _replace(self, item: Object) -> None:
         """Retries after a conflict, as a user does."""
-        while (answer := await self.house.replace(item)) == 409:
+        while (answer := await self.system.replace(item)) == 409:
             pass
         self.answers.append(answer)
 
@@ -65,23 +65,23 @@ class Replacer:
         assert set(self.answers) == {200}
 
 
-async def whole(house: House, items: list[Object]) -> None:
+async def whole(system: System, items: list[Object]) -> None:
     """Checks that every object has exactly one resource, and has its labels and annotations again."""
-    await house.until(lambda: all_settled(house), within=300)
+    await system.until(lambda: all_settled(system), within=300)
     await asyncio.sleep(100)
-    rows = await house.resources()
+    rows = await system.resources()
     for item in items:
-        live = await house.get(item["kind"], name_of(item))
+        live = await system.get(item["kind"], name_of(item))
         assert live is not None
         assert settled(live), live["status"]
         mine = [row for row in rows if row["id"] == live["status"]["resourceID"]]
         assert len(mine) == 1
         assert len([row for row in rows if owner_tags(row) & owner_tags(mine[0])]) == 1
-        await claimed(house, live)
+        await claimed(system, live)
 
 
-async def claimed(house: House, live: Object) -> None:
-    owner = await house.get("Project", "shop")
+async def claimed(system: System, live: Object) -> None:
+    owner = await system.get("Project", "shop")
     assert owner is not None
     labels, annotations = live["metadata"]["labels"], live["metadata"]["annotations"]
     assert labels["arubacloud.com/owner-project"] == owner["metadata"]["uid"]
@@ -100,51 +100,51 @@ def labelled(item: Object) -> Object:
 
 
 async def test_a_vpc_is_replaced_after_each_write_of_its_create() -> None:
-    async with running_house() as house:
-        replacer = Replacer(house)
-        await apply_all(house, fixture_set("Test1"), order(0))
+    async with running_system() as system:
+        replacer = Replacer(system)
+        await apply_all(system, fixture_set("Test1"), order(0))
         spec = {"projectReference": ref("shop"), "tenant": "ARU-000001"}
         vpcs = [labelled(make("VPC", f"net-{k}", spec)) for k in STEPS]
         for k, vpc in zip(STEPS, vpcs, strict=True):
             replacer.watch(vpc, k)
-        await house.apply(*vpcs)
-        await house.until(lambda: all_settled(house), within=300)
+        await system.apply(*vpcs)
+        await system.until(lambda: all_settled(system), within=300)
         await replacer.rest()
-        await whole(house, vpcs)
-        assert len(await house.calls(method="POST")) == 1 + len(vpcs)
-        await house.delete("Project", "shop")
-        await ended(house)
+        await whole(system, vpcs)
+        assert len(await system.calls(method="POST")) == 1 + len(vpcs)
+        await system.delete("Project", "shop")
+        await ended(system)
 
 
 @pytest.mark.parametrize("gap", [2, *(pytest.param(one, marks=pytest.mark.sweep) for one in (1, 3))])
 async def test_a_vpc_is_replaced_twice_during_its_create(gap: int) -> None:
-    async with running_house() as house:
-        replacer = Replacer(house)
-        await apply_all(house, fixture_set("Test1"), order(0))
+    async with running_system() as system:
+        replacer = Replacer(system)
+        await apply_all(system, fixture_set("Test1"), order(0))
         spec = {"projectReference": ref("shop"), "tenant": "ARU-000001"}
         vpcs = [labelled(make("VPC", f"net-{k}", spec)) for k in STEPS]
         for k, vpc in zip(STEPS, vpcs, strict=True):
             replacer.watch(vpc, k, k + gap)
-        await house.apply(*vpcs)
-        await house.until(lambda: all_settled(house), within=300)
+        await system.apply(*vpcs)
+        await system.until(lambda: all_settled(system), within=300)
         await replacer.rest()
-        await whole(house, vpcs)
-        await house.delete("Project", "shop")
-        await ended(house)
+        await whole(system, vpcs)
+        await system.delete("Project", "shop")
+        await ended(system)
 
 
 @pytest.mark.slow
 @pytest.mark.sweep
 async def test_a_server_is_replaced_after_each_write_of_its_create() -> None:
     """Each server has its own boot and data volume. All share one network."""
-    async with running_house() as house:
-        replacer = Replacer(house)
+    async with running_system() as system:
+        replacer = Replacer(system)
         items = fixture_set("Test10")
         template = items.pop()
         assert template["kind"] == "CloudServer"
         volumes = [item for item in items if item["kind"] == "BlockStorage"]
         common = [item for item in items if item["kind"] not in ("BlockStorage", "ElasticIP")]
-        await apply_all(house, common, order(0))
+        await apply_all(system, common, order(0))
         servers = []
         for k in STEPS:
             boot, data = (make("BlockStorage", f"{name_of(v)}-{k}", v["spec"]) for v in volumes)
@@ -152,25 +152,25 @@ async def test_a_server_is_replaced_after_each_write_of_its_create() -> None:
             spec = {key: value for key, value in template["spec"].items() if key != "elasticIPReference"} | references
             servers.append(labelled(make("CloudServer", f"web-{k}", spec)))
             replacer.watch(servers[-1], k)
-            await house.apply(boot, data, servers[-1])
-        await house.until(lambda: all_settled(house), within=300)
+            await system.apply(boot, data, servers[-1])
+        await system.until(lambda: all_settled(system), within=300)
         await replacer.rest()
-        await whole(house, servers)
-        assert len(await house.resources("CloudServer")) == len(servers)
-        await house.delete("Project", "shop")
-        await ended(house, within=600)
+        await whole(system, servers)
+        assert len(await system.resources("CloudServer")) == len(servers)
+        await system.delete("Project", "shop")
+        await ended(system, within=600)
 
 
 async def test_the_project_is_deleted_before_a_replaced_child_has_its_labels_again() -> None:
     """The child has a resource inside the project, so it is deleted with the project even without the label."""
-    async with running_house() as house:
+    async with running_system() as system:
         items = fixture_set("Test2")
-        await apply_all(house, items, order(0))
-        house.net.cut(HOOKS)
-        assert await house.replace(labelled(items[1])) == 200
+        await apply_all(system, items, order(0))
+        system.net.cut(HOOKS)
+        assert await system.replace(labelled(items[1])) == 200
         await asyncio.sleep(1)
-        await house.delete("Project", "shop")
+        await system.delete("Project", "shop")
         await asyncio.sleep(1)
-        replica = house.start_hooks()
-        await ended(house, within=120)
+        replica = system.start_hooks()
+        await ended(system, within=120)
         replica.gate.cut_off()

@@ -10,7 +10,7 @@ from tests.support import kinds
 from tests.support.adoption import annotations_patch
 from tests.support.go_operator import post_of
 from tests.support.kinds import shown
-from tests.support.running_house import running_house
+from tests.support.running_system import running_system
 
 pytestmark = pytest.mark.every_kind
 
@@ -18,15 +18,15 @@ pytestmark = pytest.mark.every_kind
 @pytest.mark.parametrize("kind", kinds.CHILDREN)
 async def test_an_older_mark_is_applied_during_a_create(kind: str) -> None:
     """The manifest was saved before the request was sent. The lists do not show the resource yet."""
-    async with running_house() as house:
-        item = await kinds.prepared(house, kind)
+    async with running_system() as system:
+        item = await kinds.prepared(system, kind)
         await asyncio.sleep(60)  # what the object needs is visible by now
-        await house.faults({"match": post_of(kind), "times": 1, "then": {"drop": "after"}})
-        await house.quirks(listLag=50)
-        await house.apply(item)
-        await house.until(lambda: kinds.posted(house, kind), within=60)
-        await house.until(lambda: kinds.reason_is(house, kind, "CreateOutcomeUnknown"), within=60)
-        uid = (await shown(house, kind))["metadata"]["uid"]
-        await house.patch(kind, kinds.name(kind), annotations_patch(create_pending=f"none {uid}"))
-        await house.until(house.all_active, within=200)
-        assert len(await kinds.ever(house, kind)) == 1
+        await system.faults({"match": post_of(kind), "times": 1, "then": {"drop": "after"}})
+        await system.quirks(listLag=50)
+        await system.apply(item)
+        await system.until(lambda: kinds.posted(system, kind), within=60)
+        await system.until(lambda: kinds.reason_is(system, kind, "CreateOutcomeUnknown"), within=60)
+        uid = (await shown(system, kind))["metadata"]["uid"]
+        await system.patch(kind, kinds.name(kind), annotations_patch(create_pending=f"none {uid}"))
+        await system.until(system.all_active, within=200)
+        assert len(await kinds.ever(system, kind)) == 1

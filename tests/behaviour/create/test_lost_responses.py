@@ -14,45 +14,45 @@ from hooks.simulator import FAST, Timings
 from hooks.simulator.transitions import AfterSeconds
 from tests.behaviour.create.test_concurrent_calls import CHANGED
 from tests.behaviour.errors.test_recovery import told
-from tests.behaviour.status.test_while_waiting import Film, Sample
+from tests.behaviour.status.test_while_waiting import History, Sample
 from tests.support import kinds
 from tests.support.checks import condition
-from tests.support.house import CLOUD, House
 from tests.support.kinds import absent, shown
 from tests.support.manual_calls import Caller
-from tests.support.running_house import running_house
+from tests.support.running_system import running_system
+from tests.support.system import CLOUD, System
 
 pytestmark = pytest.mark.every_kind
 
 Object = dict[str, Any]
 
 
-async def cut(house: House, kind: str, side: str) -> None:
+async def cut(system: System, kind: str, side: str) -> None:
     """Applies the subject. Its POSTs lose their responses: all after the work was done, or one before."""
-    item = await kinds.prepared(house, kind)
+    item = await kinds.prepared(system, kind)
     times = {"times": 1} if side == "before" else {}
     match = {"method": "POST", "path": kinds.collection(kind)}
-    await house.faults({"match": match, **times, "then": {"delay": 0.5, "drop": side}})
-    await house.apply(item)
+    await system.faults({"match": match, **times, "then": {"delay": 0.5, "drop": side}})
+    await system.apply(item)
 
 
 @pytest.mark.parametrize("kind", kinds.ALL)
 async def test_case_41_the_response_to_the_post_is_lost(kind: str) -> None:
     """The operator finds the resource by its owner tag within seconds and sends no second POST."""
-    async with running_house() as house:
-        await cut(house, kind, "after")
-        await house.until(house.all_active, within=20)
-        assert len(await kinds.posts(house, kind)) == 1
-        [made] = await kinds.ever(house, kind)
-        assert (await shown(house, kind))["status"]["resourceID"] == made["id"]
+    async with running_system() as system:
+        await cut(system, kind, "after")
+        await system.until(system.all_active, within=20)
+        assert len(await kinds.posts(system, kind)) == 1
+        [made] = await kinds.ever(system, kind)
+        assert (await shown(system, kind))["status"]["resourceID"] == made["id"]
 
 
 class Torn:
     """Breaks the connection in the middle of every response to a create."""
 
-    def __init__(self, house: House) -> None:
-        self._cloud = house.net.hosts[CLOUD]
-        house.net.hosts[CLOUD] = self
+    def __init__(self, system: System) -> None:
+        self._cloud = system.net.hosts[CLOUD]
+        system.net.hosts[CLOUD] = self
 
     async def __call__(self, scope: Any, receive: Any, send: Any) -> None:
         async def half(message: Any) -> None:
@@ -67,37 +67,37 @@ class Torn:
 @pytest.mark.parametrize("kind", kinds.CHILDREN)
 async def test_case_41_the_response_to_the_post_is_incomplete(kind: str) -> None:
     """The operator does not use the half response. It finds the resource by its owner tag."""
-    async with running_house() as house:
-        item = await kinds.prepared(house, kind)
-        Torn(house)
-        await house.apply(item)
-        await house.until(house.all_active, within=20)
-        assert len(await kinds.posts(house, kind)) == 1
-        [made] = await kinds.ever(house, kind)
-        assert (await shown(house, kind))["status"]["resourceID"] == made["id"]
+    async with running_system() as system:
+        item = await kinds.prepared(system, kind)
+        Torn(system)
+        await system.apply(item)
+        await system.until(system.all_active, within=20)
+        assert len(await kinds.posts(system, kind)) == 1
+        [made] = await kinds.ever(system, kind)
+        assert (await shown(system, kind))["status"]["resourceID"] == made["id"]
 
 
 @pytest.mark.parametrize("kind", kinds.ALL)
 async def test_case_41_the_post_never_arrives(kind: str) -> None:
     """Nothing was created. The operator searches for the whole propagation window before it sends one more POST."""
-    async with running_house() as house:
-        await cut(house, kind, "before")
-        await house.until(house.all_active, within=120)
-        first, second = (datetime.fromisoformat(row["time"]) for row in await kinds.posts(house, kind))
+    async with running_system() as system:
+        await cut(system, kind, "before")
+        await system.until(system.all_active, within=120)
+        first, second = (datetime.fromisoformat(row["time"]) for row in await kinds.posts(system, kind))
         assert 60 <= (second - first).total_seconds() < 80
-        looks = await house.calls((await kinds.posts(house, kind))[0]["n"], method="GET")
+        looks = await system.calls((await kinds.posts(system, kind))[0]["n"], method="GET")
         assert len([row for row in looks if datetime.fromisoformat(row["time"]) < second]) >= 3
-        assert len(await kinds.ever(house, kind)) == 1
+        assert len(await kinds.ever(system, kind)) == 1
 
 
 class Unplugged:
     """Refuses a number of connections for POSTs to a collection."""
 
-    def __init__(self, house: House, kind: str, times: int) -> None:
+    def __init__(self, system: System, kind: str, times: int) -> None:
         self.left = times
         self._segment = f"/{kinds.KINDS[kind].collection.name}"
-        self._pass_on = house.net.handle_async_request
-        house.net.handle_async_request = self  # type: ignore[method-assign]
+        self._pass_on = system.net.handle_async_request
+        system.net.handle_async_request = self  # type: ignore[method-assign]
 
     async def __call__(self, request: Request) -> Response:
         ours = request.url.host == CLOUD and request.method == "POST" and request.url.path.endswith(self._segment)
@@ -110,19 +110,19 @@ class Unplugged:
 @pytest.mark.parametrize("kind", kinds.ALL)
 async def test_case_41_no_connection_to_the_cloud(kind: str) -> None:
     """A refused connection proves that no POST was sent. The operator retries with pauses, without the window."""
-    async with running_house() as house:
-        item = await kinds.prepared(house, kind)
-        plug = Unplugged(house, kind, times=5)
-        began = house.clock.monotonic()
-        await house.apply(item)
-        await house.until(lambda: _left(plug, 1), within=30)
+    async with running_system() as system:
+        item = await kinds.prepared(system, kind)
+        plug = Unplugged(system, kind, times=5)
+        began = system.clock.monotonic()
+        await system.apply(item)
+        await system.until(lambda: _left(plug, 1), within=30)
         await asyncio.sleep(0.5)
-        assert Caller.mark(await shown(house, kind)).startswith("none ")
-        assert (await told(house, kind))[:2] == ("Creating", "ApiUnreachable")
-        await house.until(house.all_active, within=40)
-        assert house.clock.monotonic() - began < 45
+        assert Caller.mark(await shown(system, kind)).startswith("none ")
+        assert (await told(system, kind))[:2] == ("Creating", "ApiUnreachable")
+        await system.until(system.all_active, within=40)
+        assert system.clock.monotonic() - began < 45
         assert plug.left == 0
-        assert [row["status"] for row in await kinds.posts(house, kind)] == [201]
+        assert [row["status"] for row in await kinds.posts(system, kind)] == [201]
 
 
 async def _left(plug: Unplugged, number: int) -> bool:
@@ -133,32 +133,32 @@ async def _left(plug: Unplugged, number: int) -> bool:
 async def test_case_41_responses_to_updates_and_deletes_are_lost(kind: str) -> None:
     """The cloud performs each PUT, action and DELETE. The operator reads the result and does not repeat the request."""
     lost = {"delay": 0.5, "drop": "after"}
-    async with running_house() as house:
-        resource = await kinds.active(house, kind)
+    async with running_system() as system:
+        resource = await kinds.active(system, kind)
         for verb in ("PUT", "POST", "DELETE"):
-            await house.faults({"match": {"method": verb, "path": f"/{resource}(/|$)"}, "then": lost})
-        since = (await house.calls())[-1]["n"]
-        await house.patch(kind, kinds.name(kind), {"spec": CHANGED.get(kind, {})})
+            await system.faults({"match": {"method": verb, "path": f"/{resource}(/|$)"}, "then": lost})
+        since = (await system.calls())[-1]["n"]
+        await system.patch(kind, kinds.name(kind), {"spec": CHANGED.get(kind, {})})
         await asyncio.sleep(60)
-        assert (await told(house, kind))[:2] == ("Active", "Available")
-        assert len(await house.writes(since)) == (1 if kind in CHANGED else 0)
-        await house.delete(kind, kinds.name(kind))
-        await house.until(lambda: absent(house, kind), within=200)
-        assert len(await kinds.deletes(house)) == 1
+        assert (await told(system, kind))[:2] == ("Active", "Available")
+        assert len(await system.writes(since)) == (1 if kind in CHANGED else 0)
+        await system.delete(kind, kinds.name(kind))
+        await system.until(lambda: absent(system, kind), within=200)
+        assert len(await kinds.deletes(system)) == 1
 
 
 @pytest.mark.parametrize("thin", ["noUri", "noStatus", "noBody", "204"])
 @pytest.mark.parametrize("kind", kinds.ALL)
 async def test_case_43_the_response_to_the_post_lacks_fields(kind: str, thin: str) -> None:
     """The response has no URI, no state or no body. The operator sends one POST and reads the rest."""
-    async with running_house() as house:
-        item = await kinds.prepared(house, kind)
-        await house.quirks(thinCreate=thin)
-        await house.apply(item)
-        await house.until(house.all_active, within=20)
-        assert len(await kinds.posts(house, kind)) == 1
-        [made] = await kinds.ever(house, kind)
-        status = (await shown(house, kind))["status"]
+    async with running_system() as system:
+        item = await kinds.prepared(system, kind)
+        await system.quirks(thinCreate=thin)
+        await system.apply(item)
+        await system.until(system.all_active, within=20)
+        assert len(await kinds.posts(system, kind)) == 1
+        [made] = await kinds.ever(system, kind)
+        status = (await shown(system, kind))["status"]
         assert status["resourceID"] == made["id"]
         assert kind != "ElasticIP" or status["address"].startswith("203.0.113.")
 
@@ -172,10 +172,10 @@ class Liar:
 
     LIE = "198.51.100.66"
 
-    def __init__(self, house: House, state: str | None) -> None:
+    def __init__(self, system: System, state: str | None) -> None:
         self.state, self.told = state, 0
-        self._cloud = house.net.hosts[CLOUD]
-        house.net.hosts[CLOUD] = self
+        self._cloud = system.net.hosts[CLOUD]
+        system.net.hosts[CLOUD] = self
 
     async def __call__(self, scope: Any, receive: Any, send: Any) -> None:
         sent: list[Any] = []
@@ -206,19 +206,19 @@ async def test_case_43_the_response_to_the_post_has_wrong_values(kind: str, stat
     """
     late = {operation: AfterSeconds(8) for operation in ("create", "createBootable")}
     slow = FAST if kind in BARE else Timings({**FAST.paces, kind: {**FAST.paces[kind], **late}})
-    film = Film(kind)
-    async with running_house(delivery=film, timings=slow) as house:
-        item = await kinds.prepared(house, kind)
-        film.house, liar = house, Liar(house, state)
-        await house.apply(item)
-        await house.until(house.all_active, within=60)
+    history = History(kind)
+    async with running_system(delivery=history, timings=slow) as system:
+        item = await kinds.prepared(system, kind)
+        history.system, liar = system, Liar(system, state)
+        await system.apply(item)
+        await system.until(system.all_active, within=60)
     assert liar.told == 1
-    assert [sample.item for sample in film.samples if _ready(sample) and not sample.settled] == []
-    early = [sample for sample in film.samples if (sample.item.get("status") or {}).get("resourceID")]
+    assert [sample.item for sample in history.samples if _ready(sample) and not sample.settled] == []
+    early = [sample for sample in history.samples if (sample.item.get("status") or {}).get("resourceID")]
     assert len(early) > 1
     assert early[0].settled == (kind in BARE)
-    assert _ready(film.samples[-1])
-    assert [sample.item for sample in film.samples if Liar.LIE in str(sample.item)] == []
+    assert _ready(history.samples[-1])
+    assert [sample.item for sample in history.samples if Liar.LIE in str(sample.item)] == []
 
 
 def _ready(sample: Sample) -> bool:

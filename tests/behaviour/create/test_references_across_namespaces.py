@@ -11,10 +11,10 @@ import pytest
 from hooks.simulator import FAST, Timings
 from hooks.simulator.transitions import AfterSeconds
 from tests.support import kinds
-from tests.support.film import Film, filming
-from tests.support.house import House
+from tests.support.history import History, recording
 from tests.support.manifests import TARGETS, name_of, references
-from tests.support.running_house import running_house
+from tests.support.running_system import running_system
+from tests.support.system import System
 
 pytestmark = pytest.mark.every_kind
 
@@ -52,10 +52,10 @@ def direct(kind: str) -> list[str]:
     ]
 
 
-async def ids(house: House, kind: str, namespace: str) -> set[str]:
+async def ids(system: System, kind: str, namespace: str) -> set[str]:
     """Returns the IDs of the subject's references in this Namespace."""
     found = [(TARGETS[field], target["name"]) for field, target in references(kinds.subject(kind))]
-    return {str((await house.status(target, name, namespace))["resourceID"]) for target, name in found}
+    return {str((await system.status(target, name, namespace))["resourceID"]) for target, name in found}
 
 
 @pytest.mark.parametrize("kind", kinds.CHILDREN)
@@ -64,31 +64,31 @@ async def test_case_101_an_object_of_the_same_name_in_the_own_namespace_is_not_u
 
     It is created within seconds after the last one is Active, not at the next periodic reconcile.
     """
-    async with running_house(timings=SLOW) as house:
-        await kinds.prepared(house, kind)
-        await house.apply(referring(kinds.subject(kind)))
+    async with running_system(timings=SLOW) as system:
+        await kinds.prepared(system, kind)
+        await system.apply(referring(kinds.subject(kind)))
         await asyncio.sleep(100)
-        status = await house.status(kind, kinds.name(kind))
+        status = await system.status(kind, kinds.name(kind))
         assert status["phase"] == "Pending"
         assert [what for what in direct(kind) if f"{what} does not exist" not in status["message"]] == []
-        assert await kinds.posts(house, kind) == []
-        async with filming(house) as film:
-            await house.apply(*targets(kind))
-            await house.until(house.all_active)
-        [post] = await kinds.posts(house, kind)
+        assert await kinds.posts(system, kind) == []
+        async with recording(system) as history:
+            await system.apply(*targets(kind))
+            await system.until(system.all_active)
+        [post] = await kinds.posts(system, kind)
         sent = f"{post['path']} {post['requestBody']}"
-        there, here = await ids(house, kind, ELSEWHERE), await ids(house, kind, "default")
+        there, here = await ids(system, kind, ELSEWHERE), await ids(system, kind, "default")
         assert [one for one in there if one not in sent] == []
         assert [one for one in here if one in sent] == []
-        waited = datetime.fromisoformat(post["time"]) - last_active(film, kind)
+        waited = datetime.fromisoformat(post["time"]) - last_active(history, kind)
         assert 0 <= waited.total_seconds() < 2
 
 
-def last_active(film: Film, kind: str) -> datetime:
+def last_active(history: History, kind: str) -> datetime:
     """Returns the time at which the last of the subject's references became Active."""
     names = {(item["kind"], name_of(item)) for item in kinds.needs(kind)}
     first: dict[tuple[str, str], datetime] = {}
-    for frame in film.frames:
+    for frame in history.frames:
         key = (frame.kind, frame.name)
         if frame.meta["namespace"] == ELSEWHERE and key in names and frame.phase == "Active":
             first.setdefault(key, frame.at)
@@ -102,34 +102,34 @@ async def test_case_101_only_changes_in_the_referenced_namespace_trigger_a_recon
 
     A change of an object with the same name in the own Namespace triggers nothing. Unknown annotations have no effect.
     """
-    async with running_house() as house:
-        await kinds.prepared(house, kind)
-        await house.apply(referring(kinds.subject(kind)))
+    async with running_system() as system:
+        await kinds.prepared(system, kind)
+        await system.apply(referring(kinds.subject(kind)))
         await asyncio.sleep(40)
-        before = await house.status(kind, kinds.name(kind))
-        passes = await passes_of(house, kind)
-        await house.patch("Project", "shop", {"metadata": {"labels": {"touched": "yes"}}})
+        before = await system.status(kind, kinds.name(kind))
+        passes = await passes_of(system, kind)
+        await system.patch("Project", "shop", {"metadata": {"labels": {"touched": "yes"}}})
         await asyncio.sleep(1)
-        assert await passes_of(house, kind) == passes
-        await house.patch(
+        assert await passes_of(system, kind) == passes
+        await system.patch(
             kind, kinds.name(kind), {"metadata": {"annotations": {"example.com/project": "default/shop"}}}
         )
         await asyncio.sleep(1)
-        assert await house.status(kind, kinds.name(kind)) == before
-        await house.quirks(neverSettle="VPC")
+        assert await system.status(kind, kinds.name(kind)) == before
+        await system.quirks(neverSettle="VPC")
         project = next(item for item in targets(kind) if item["kind"] == "Project")
         project["spec"]["tags"] = ["not fit"]
-        await house.apply(project)
+        await system.apply(project)
         await asyncio.sleep(1)
-        message = (await house.status(kind, kinds.name(kind)))["message"]
+        message = (await system.status(kind, kinds.name(kind)))["message"]
         assert f"Project {ELSEWHERE}/shop has failed" in message
-        await house.patch("Project", "shop", {"spec": {"tags": []}}, ELSEWHERE)
+        await system.patch("Project", "shop", {"spec": {"tags": []}}, ELSEWHERE)
         await asyncio.sleep(2)
-        message = (await house.status(kind, kinds.name(kind))).get("message", "")
+        message = (await system.status(kind, kinds.name(kind))).get("message", "")
         assert f"Project {ELSEWHERE}/shop" not in message
 
 
-async def passes_of(house: House, kind: str) -> int:
+async def passes_of(system: System, kind: str) -> int:
     """Returns how often the subject was reconciled, according to the log."""
-    uid = (await house.get(kind, kinds.name(kind)) or {})["metadata"]["uid"]
-    return sum('"message": "pass"' in line and uid in line for line in house.log.getvalue().splitlines())
+    uid = (await system.get(kind, kinds.name(kind)) or {})["metadata"]["uid"]
+    return sum('"message": "pass"' in line and uid in line for line in system.log.getvalue().splitlines())

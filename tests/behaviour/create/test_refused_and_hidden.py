@@ -5,17 +5,17 @@ from __future__ import annotations
 import asyncio
 
 from tests.support import kinds
-from tests.support.running_house import running_house
+from tests.support.running_system import running_system
 
 
 async def test_the_operator_looks_again_long_before_its_next_attempt() -> None:
-    async with running_house() as house:
-        item = await kinds.prepared(house, "VPC")
+    async with running_system() as system:
+        item = await kinds.prepared(system, "VPC")
         refusal = {"status": 422, "work": True, "body": {"title": "No", "status": 422}}
-        await house.faults({"match": {"method": "POST", "path": "vpcs$"}, "times": 1, "then": refusal})
-        await house.quirks(listLag=40)
-        await house.apply(item)
+        await system.faults({"match": {"method": "POST", "path": "vpcs$"}, "times": 1, "then": refusal})
+        await system.quirks(listLag=40)
+        await system.apply(item)
         await asyncio.sleep(45)
-        assert (await house.status("VPC", kinds.name("VPC")))["phase"] == "Failed"
-        await house.until(house.all_active, within=620, every=5)
-        assert len(await house.resources("VPC")) == 1
+        assert (await system.status("VPC", kinds.name("VPC")))["phase"] == "Failed"
+        await system.until(system.all_active, within=620, every=5)
+        assert len(await system.resources("VPC")) == 1

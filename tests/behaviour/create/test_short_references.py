@@ -11,7 +11,7 @@ from hooks.aruba.manifests.samples import shortened
 from tests.support import kinds
 from tests.support.checks import no_leftovers, no_refusals
 from tests.support.manifests import make, ref
-from tests.support.running_house import running_house
+from tests.support.running_system import running_system
 from tests.support.tenants import MERGE, OTHER, OWN, moved, say, two_tenants, until_ready
 
 Object = dict[str, Any]
@@ -31,89 +31,89 @@ def rule(group: str, target: str) -> Object:
 
 
 async def test_a_short_stack_has_the_tenant_of_its_project_and_goes_with_it() -> None:
-    async with two_tenants(ARUBA_TENANT_POLICY="namespace", ARUBA_REFERENCE_POLICY="same-tenant") as house:
-        await say(house, "team", tenants=OWN)
-        await house.apply(moved(short(kinds.subject("CloudServer")), "team"))
-        await until_ready(house, "CloudServer", "WaitingForReferences", "team")
-        await house.apply(*(moved(short(item), "team") for item in kinds.needs("CloudServer")))
-        await house.until(house.all_active)
-        (server,) = await house.list("CloudServer")
+    async with two_tenants(ARUBA_TENANT_POLICY="namespace", ARUBA_REFERENCE_POLICY="same-tenant") as system:
+        await say(system, "team", tenants=OWN)
+        await system.apply(moved(short(kinds.subject("CloudServer")), "team"))
+        await until_ready(system, "CloudServer", "WaitingForReferences", "team")
+        await system.apply(*(moved(short(item), "team") for item in kinds.needs("CloudServer")))
+        await system.until(system.all_active)
+        (server,) = await system.list("CloudServer")
         assert "projectReference" not in server["spec"]
         assert server["status"]["projectReference"] == {"name": "shop", "namespace": "team"}
         for edit in ({"projectReference": {"name": "other"}}, {"vpcReference": {"namespace": "other"}}):
-            path = f"{house.path(server)}/{kinds.name('CloudServer')}"
-            assert (await house.kube.patch(path, json={"spec": edit}, headers=MERGE)).status_code == 422
-        await house.delete("KeyPair", kinds.name("KeyPair"), "team")
-        await until_ready(house, "KeyPair", "InUse", "team")
-        await house.delete("Project", "shop", "team")
-        await house.until(house.all_gone, within=300)
-        await no_leftovers(house)
-        await no_refusals(house)
-        assert [event["message"] for event in await house.events() if "validation" in event["message"]] == []
+            path = f"{system.path(server)}/{kinds.name('CloudServer')}"
+            assert (await system.kube.patch(path, json={"spec": edit}, headers=MERGE)).status_code == 422
+        await system.delete("KeyPair", kinds.name("KeyPair"), "team")
+        await until_ready(system, "KeyPair", "InUse", "team")
+        await system.delete("Project", "shop", "team")
+        await system.until(system.all_gone, within=300)
+        await no_leftovers(system)
+        await no_refusals(system)
+        assert [event["message"] for event in await system.events() if "validation" in event["message"]] == []
 
 
 @pytest.mark.parametrize(
     ("tenant", "granted", "reason"), [(OWN, "net", "ReferenceNotPermitted"), (OTHER, "*", "TenantNotAllowed")]
 )
 async def test_an_inherited_project_needs_the_same_permissions(tenant: str, granted: str, reason: str) -> None:
-    async with two_tenants(ARUBA_TENANT_POLICY="namespace", ARUBA_REFERENCE_POLICY="granted") as house:
-        await say(house, "default", tenants=OWN, allow_references_from=granted)
-        await say(house, "net", tenants=OWN, allow_references_from="app")
-        await say(house, "app", tenants=tenant)
-        await house.apply(kinds.subject("Project"), moved(kinds.subject("VPC"), "net"))
-        await house.until(house.all_active)
+    async with two_tenants(ARUBA_TENANT_POLICY="namespace", ARUBA_REFERENCE_POLICY="granted") as system:
+        await say(system, "default", tenants=OWN, allow_references_from=granted)
+        await say(system, "net", tenants=OWN, allow_references_from="app")
+        await say(system, "app", tenants=tenant)
+        await system.apply(kinds.subject("Project"), moved(kinds.subject("VPC"), "net"))
+        await system.until(system.all_active)
         subnet = kinds.subject("Subnet", vpcReference={"name": "shop", "namespace": "net"})
-        await house.apply(moved(short(subnet), "app"))
-        assert "projectReference" not in (await until_ready(house, "Subnet", reason, "app"))["status"]
-        assert await kinds.posts(house, "Subnet") == []
-        await say(house, "app", tenants=OWN)
-        await say(house, "default", allow_references_from="*")
-        await house.until(house.all_active)
+        await system.apply(moved(short(subnet), "app"))
+        assert "projectReference" not in (await until_ready(system, "Subnet", reason, "app"))["status"]
+        assert await kinds.posts(system, "Subnet") == []
+        await say(system, "app", tenants=OWN)
+        await say(system, "default", allow_references_from="*")
+        await system.until(system.all_active)
 
 
 async def test_a_server_keeps_its_project_if_another_vpc_takes_the_name() -> None:
-    async with running_house() as house:
-        await house.apply(short(await kinds.prepared(house, "CloudServer")), make("Project", "other", {}))
-        await house.until(house.all_active)
-        await house.patch("VPC", "shop", {"metadata": {"annotations": {"arubacloud.com/delete-policy": "orphan"}}})
-        await house.delete("VPC", "shop")
-        await house.until(lambda: kinds.absent(house, "VPC"))
-        await house.apply(make("VPC", "shop", {"projectReference": {"name": "other"}}))
-        server = await until_ready(house, "CloudServer", "IntentionValidationFailed")
+    async with running_system() as system:
+        await system.apply(short(await kinds.prepared(system, "CloudServer")), make("Project", "other", {}))
+        await system.until(system.all_active)
+        await system.patch("VPC", "shop", {"metadata": {"annotations": {"arubacloud.com/delete-policy": "orphan"}}})
+        await system.delete("VPC", "shop")
+        await system.until(lambda: kinds.absent(system, "VPC"))
+        await system.apply(make("VPC", "shop", {"projectReference": {"name": "other"}}))
+        server = await until_ready(system, "CloudServer", "IntentionValidationFailed")
         assert "spec.projectReference is 'default/shop', but VPC" in server["status"]["message"]
-        await house.delete("Project", "shop")
-        await house.until(lambda: kinds.absent(house, "CloudServer"))
+        await system.delete("Project", "shop")
+        await system.until(lambda: kinds.absent(system, "CloudServer"))
 
 
 async def test_the_owner_label_does_not_make_a_stranger_a_child() -> None:
-    async with running_house(environ={"ARUBA_REFERENCE_POLICY": "granted"}) as house:
-        await kinds.active(house, "Project")
+    async with running_system(environ={"ARUBA_REFERENCE_POLICY": "granted"}) as system:
+        await kinds.active(system, "Project")
         stranger = moved(short(kinds.subject("CloudServer")), "team")
-        uid = (await kinds.shown(house, "Project"))["metadata"]["uid"]
+        uid = (await kinds.shown(system, "Project"))["metadata"]["uid"]
         stranger["metadata"]["labels"] = {"arubacloud.com/owner-project": uid}
-        await house.apply(stranger)
-        await house.delete("Project", "shop")
-        await house.until(lambda: kinds.absent(house, "Project"))
-        assert ["deletionTimestamp" in item["metadata"] for item in await house.objects()] == [False]
+        await system.apply(stranger)
+        await system.delete("Project", "shop")
+        await system.until(lambda: kinds.absent(system, "Project"))
+        assert ["deletionTimestamp" in item["metadata"] for item in await system.objects()] == [False]
 
 
 async def test_a_rule_waits_for_its_target_group_and_holds_its_deletion() -> None:
-    async with running_house() as house:
-        await house.apply(
+    async with running_system() as system:
+        await system.apply(
             *kinds.needs("SecurityRule"), rule("shop", "data"), rule("data", "shop"), rule("shop", "shop")
         )
         await asyncio.sleep(20)
-        assert "correct spec.target.securityG" in (await house.status("SecurityRule", "data-to-shop"))["message"]
-        await house.apply(make("SecurityGroup", "data", {"vpcReference": {"name": "shop"}}))
-        await house.until(house.all_active)
-        group = (await house.status("SecurityGroup", "data"))["resourceID"]
-        sent = {call["requestBody"]["metadata"]["name"]: call["requestBody"] for call in await house.writes()}
+        assert "correct spec.target.securityG" in (await system.status("SecurityRule", "data-to-shop"))["message"]
+        await system.apply(make("SecurityGroup", "data", {"vpcReference": {"name": "shop"}}))
+        await system.until(system.all_active)
+        group = (await system.status("SecurityGroup", "data"))["resourceID"]
+        sent = {call["requestBody"]["metadata"]["name"]: call["requestBody"] for call in await system.writes()}
         assert sent["data-to-shop"]["properties"]["target"]["value"].endswith(f"/securityGroups/{group}")
-        await house.delete("SecurityGroup", "data")
+        await system.delete("SecurityGroup", "data")
         await asyncio.sleep(90)
-        assert "SecurityRule default/data-to-shop" in (await house.status("SecurityGroup", "data"))["message"]
-        assert await kinds.deletes(house, "SecurityGroup") == []
-        await house.delete("Project", "shop")
-        await house.until(house.all_gone, within=300)
-        await no_leftovers(house)
-        await no_refusals(house)
+        assert "SecurityRule default/data-to-shop" in (await system.status("SecurityGroup", "data"))["message"]
+        assert await kinds.deletes(system, "SecurityGroup") == []
+        await system.delete("Project", "shop")
+        await system.until(system.all_gone, within=300)
+        await no_leftovers(system)
+        await no_refusals(system)

@@ -10,8 +10,8 @@ import pytest
 from tests.behaviour.create.test_invalid_values import of_collection, told
 from tests.support import kinds
 from tests.support.checks import condition
-from tests.support.house import House
-from tests.support.running_house import running_house
+from tests.support.running_system import running_system
+from tests.support.system import System
 
 Object = dict[str, Any]
 IMPOSSIBLE = {
@@ -31,26 +31,26 @@ def subnet(name: str, cidr: str) -> Object:
 
 async def test_case_27_an_impossible_range_is_rejected_before_any_call() -> None:
     """The message says what is wrong. The schema already rejects a value that is no IPv4 range."""
-    async with running_house() as house:
-        await kinds.prepared(house, "Subnet")
+    async with running_system() as system:
+        await kinds.prepared(system, "Subnet")
         for cidr in ("fd00::/64", "10.0.0.0", "10.0.0.0/24,10.1.0.0/24"):
-            answer = await house.kube.post(house.path(subnet("sixth", cidr)), json=subnet("sixth", cidr))
+            answer = await system.kube.post(system.path(subnet("sixth", cidr)), json=subnet("sixth", cidr))
             assert (answer.status_code, "spec.cidr" in answer.json()["message"]) == (422, True)
-        await house.apply(*(subnet(name, cidr) for name, (cidr, _) in IMPOSSIBLE.items()))
+        await system.apply(*(subnet(name, cidr) for name, (cidr, _) in IMPOSSIBLE.items()))
         await asyncio.sleep(40)
-        assert await of_collection(house, "Subnet") == []
+        assert await of_collection(system, "Subnet") == []
         for name, (cidr, words) in IMPOSSIBLE.items():
-            message = await told(house, "Subnet", name)
+            message = await told(system, "Subnet", name)
             assert message.startswith(f"validation failed: [CidrMustBeValid] spec.cidr {cidr} ")
             assert words in message
         for number, name in enumerate(IMPOSSIBLE):
-            await house.patch("Subnet", name, {"spec": {"cidr": f"10.0.{number}.0/24"}})
-        await house.until(house.all_active, within=30)
-        assert len(await house.calls(method="POST", path="/subnets")) == len(IMPOSSIBLE)
+            await system.patch("Subnet", name, {"spec": {"cidr": f"10.0.{number}.0/24"}})
+        await system.until(system.all_active, within=30)
+        assert len(await system.calls(method="POST", path="/subnets")) == len(IMPOSSIBLE)
 
 
-async def subnet_phase(house: House, name: str, phase: str) -> bool:
-    return (await house.status("Subnet", name)).get("phase") == phase
+async def subnet_phase(system: System, name: str, phase: str) -> bool:
+    return (await system.status("Subnet", name)).get("phase") == phase
 
 
 @pytest.mark.parametrize("by_hand", [False, True], ids=["of an object", "made by hand"])
@@ -59,42 +59,42 @@ async def test_case_27_a_range_overlaps_another_subnet(by_hand: bool) -> None:
 
     The operator's message names it. The subnet is created automatically when the other one is gone.
     """
-    async with running_house() as house:
-        await kinds.prepared(house, "Subnet")
+    async with running_system() as system:
+        await kinds.prepared(system, "Subnet")
         if by_hand:
-            project = (await house.status("Project", "shop"))["resourceID"]
+            project = (await system.status("Project", "shop"))["resourceID"]
             network = {"type": "Advanced", "network": {"address": "10.7.0.0/16"}}
             body = {"kind": "Subnet", "projectId": project, "name": "first-here", "properties": network}
-            other = (await house.admin("POST", "resources", body))["id"]
+            other = (await system.admin("POST", "resources", body))["id"]
         else:
-            await house.apply(subnet("first-here", "10.7.0.0/16"))
-            await house.until(house.all_active)
-            other = (await house.status("Subnet", "first-here"))["resourceID"]
-        posts = len(await house.calls(method="POST", path="/subnets"))
-        await house.apply(subnet("second-here", "10.7.9.0/24"))
-        await house.until(lambda: subnet_phase(house, "second-here", "Failed"), within=10)
+            await system.apply(subnet("first-here", "10.7.0.0/16"))
+            await system.until(system.all_active)
+            other = (await system.status("Subnet", "first-here"))["resourceID"]
+        posts = len(await system.calls(method="POST", path="/subnets"))
+        await system.apply(subnet("second-here", "10.7.9.0/24"))
+        await system.until(lambda: subnet_phase(system, "second-here", "Failed"), within=10)
         await asyncio.sleep(60)
-        message = await told(house, "Subnet", "second-here")
+        message = await told(system, "Subnet", "second-here")
         assert message.startswith("validation failed: [CidrMustNotOverlap] spec.cidr 10.7.9.0/24 overlaps 10.7.0.0/16 ")
         assert f"of subnet 'first-here' ({other}) in the same VPC" in message
-        assert len(await house.calls(method="POST", path="/subnets")) == posts
-        await (house.admin("DELETE", f"resources/{other}") if by_hand else house.delete("Subnet", "first-here"))
-        await house.until(lambda: subnet_phase(house, "second-here", "Active"), within=60)
-        assert len(await house.calls(method="POST", path="/subnets")) == posts + 1
+        assert len(await system.calls(method="POST", path="/subnets")) == posts
+        await (system.admin("DELETE", f"resources/{other}") if by_hand else system.delete("Subnet", "first-here"))
+        await system.until(lambda: subnet_phase(system, "second-here", "Active"), within=60)
+        assert len(await system.calls(method="POST", path="/subnets")) == posts + 1
 
 
 async def test_case_27_two_overlapping_subnets_are_created_at_the_same_time() -> None:
     """The cloud accepts one. The other shows the cloud's message and is not retried until its spec changes."""
-    async with running_house() as house:
-        await kinds.prepared(house, "Subnet")
-        await house.apply(subnet("one-half", "10.7.0.0/17"), subnet("the-whole", "10.7.0.0/16"))
+    async with running_system() as system:
+        await kinds.prepared(system, "Subnet")
+        await system.apply(subnet("one-half", "10.7.0.0/17"), subnet("the-whole", "10.7.0.0/16"))
         await asyncio.sleep(90)
-        phases = {name: (await house.status("Subnet", name))["phase"] for name in ("one-half", "the-whole")}
+        phases = {name: (await system.status("Subnet", name))["phase"] for name in ("one-half", "the-whole")}
         assert sorted(phases.values()) == ["Active", "Failed"]
         [loser] = [name for name, phase in phases.items() if phase == "Failed"]
-        shown = await house.get("Subnet", loser) or {}
+        shown = await system.get("Subnet", loser) or {}
         assert condition(shown, "Failed")["reason"] == "ValidationFailed"
         assert "Network.Address: subnet.cidr overlaps with an existing subnet" in shown["status"]["message"]
-        assert len(await house.calls(method="POST", path="/subnets")) == 2
-        await house.patch("Subnet", loser, {"spec": {"cidr": "10.8.0.0/24"}})
-        await house.until(house.all_active, within=20)
+        assert len(await system.calls(method="POST", path="/subnets")) == 2
+        await system.patch("Subnet", loser, {"spec": {"cidr": "10.8.0.0/24"}})
+        await system.until(system.all_active, within=20)

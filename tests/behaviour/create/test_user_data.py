@@ -8,17 +8,17 @@ from base64 import b64encode
 from hooks.aruba.engine.act.confidential import SECRET_TYPE
 from hooks.http import Request, Response
 from tests.support import kinds
-from tests.support.house import CLOUD, House
-from tests.support.running_house import running_house
+from tests.support.running_system import running_system
+from tests.support.system import CLOUD, System
 from tests.support.tenants import until_ready
 
 TEXT = "#cloud-config\nruncmd: [echo canary-è-canary]\n"
 ENCODED = b64encode(TEXT.encode()).decode()
 
 
-def listen(house: House, refusal: str = "") -> list[str]:
+def listen(system: System, refusal: str = "") -> list[str]:
     """Collects the user data of the requests, which the simulator's log hides."""
-    sent, pass_on = [], house.net.handle_async_request
+    sent, pass_on = [], system.net.handle_async_request
 
     async def handle(request: Request) -> Response:
         if (request.url.host, request.method) == (CLOUD, "POST") and request.url.path.endswith("/cloudServers"):
@@ -27,42 +27,42 @@ def listen(house: House, refusal: str = "") -> list[str]:
                 return Response(400, json={"title": "Invalid", "errors": [{"field": "userData", "message": refusal}]})
         return await pass_on(request)
 
-    house.net.handle_async_request = handle  # type: ignore[method-assign]
+    system.net.handle_async_request = handle  # type: ignore[method-assign]
     return sent
 
 
-async def nothing_shown(house: House) -> None:
-    shown = f"{(await kinds.shown(house, 'CloudServer'))['status']} {await house.events()} {house.log.getvalue()}"
+async def nothing_shown(system: System) -> None:
+    shown = f"{(await kinds.shown(system, 'CloudServer'))['status']} {await system.events()} {system.log.getvalue()}"
     assert "canary" not in shown
     assert ENCODED[:20] not in shown
 
 
-async def secret(house: House, namespace: str, kind: str) -> None:
+async def secret(system: System, namespace: str, kind: str) -> None:
     body = {"apiVersion": "v1", "kind": "Secret", "metadata": {"name": "init"}, "type": kind, "data": {"text": ENCODED}}
-    assert (await house.kube.post(f"/api/v1/namespaces/{namespace}/secrets", json=body)).status_code == 201
+    assert (await system.kube.post(f"/api/v1/namespaces/{namespace}/secrets", json=body)).status_code == 201
 
 
 async def test_inline_data_is_not_shown_even_if_the_cloud_quotes_it() -> None:
-    async with running_house(environ={"ARUBA_LOG_LEVEL": "debug"}) as house:
-        sent = listen(house, f"cannot use {ENCODED[:30]}")
-        await house.apply(*kinds.needs("CloudServer"), kinds.subject("CloudServer", userData=TEXT))
-        await until_ready(house, "CloudServer", "ValidationFailed")
+    async with running_system(environ={"ARUBA_LOG_LEVEL": "debug"}) as system:
+        sent = listen(system, f"cannot use {ENCODED[:30]}")
+        await system.apply(*kinds.needs("CloudServer"), kinds.subject("CloudServer", userData=TEXT))
+        await until_ready(system, "CloudServer", "ValidationFailed")
         assert sent == [ENCODED]
-        await nothing_shown(house)
+        await nothing_shown(system)
 
 
 async def test_only_a_secret_of_the_type_in_the_own_namespace_is_used() -> None:
-    async with running_house(environ={"ARUBA_LOG_LEVEL": "debug"}) as house:
-        sent = listen(house)
-        await secret(house, "default", "Opaque")
-        await secret(house, "kube-system", SECRET_TYPE)
+    async with running_system(environ={"ARUBA_LOG_LEVEL": "debug"}) as system:
+        sent = listen(system)
+        await secret(system, "default", "Opaque")
+        await secret(system, "kube-system", SECRET_TYPE)
         source = {"secretKeyRef": {"name": "init", "key": "text", "namespace": "kube-system"}}
-        await house.apply(*kinds.needs("CloudServer"), kinds.subject("CloudServer", userDataFrom=source))
-        waiting = await until_ready(house, "CloudServer", "DependencyNotReady")
+        await system.apply(*kinds.needs("CloudServer"), kinds.subject("CloudServer", userDataFrom=source))
+        waiting = await until_ready(system, "CloudServer", "DependencyNotReady")
         assert f"Secret default/init, but there is none with the type {SECRET_TYPE}" in waiting["status"]["message"]
         assert sent == []
-        await house.kube.delete("/api/v1/namespaces/default/secrets/init")
-        await secret(house, "default", SECRET_TYPE)
-        await house.until(house.all_active)
+        await system.kube.delete("/api/v1/namespaces/default/secrets/init")
+        await secret(system, "default", SECRET_TYPE)
+        await system.until(system.all_active)
         assert sent == [ENCODED]
-        await nothing_shown(house)
+        await nothing_shown(system)

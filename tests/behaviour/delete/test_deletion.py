@@ -13,11 +13,11 @@ from hooks.simulator import FAST, Timings
 from hooks.simulator.transitions import AfterReads
 from tests.support import kinds
 from tests.support.checks import condition
-from tests.support.house import House
 from tests.support.kinds import absent
 from tests.support.manifests import fixture_set
 from tests.support.manual_calls import manual_calls
-from tests.support.running_house import running_house
+from tests.support.running_system import running_system
+from tests.support.system import System
 
 pytestmark = pytest.mark.every_kind
 
@@ -32,30 +32,32 @@ def slow_to_go(*names: str) -> Timings:
 
 async def test_case_05_a_parent_is_deleted_after_its_child_is_gone() -> None:
     """Subnet and VPC are deleted together. The operator deletes the VPC only after the subnet is really gone."""
-    async with running_house(timings=slow_to_go("Subnet")) as house:
-        subnet = await kinds.active(house, "Subnet")
-        since = (await house.calls())[-1]["n"]
-        await house.delete("Subnet", "shop")
-        await house.delete("VPC", "shop")
-        await house.until(lambda: absent(house, "VPC"), within=300)
-        calls = [row for row in await house.calls(since) if f"/subnets/{subnet}" in row["path"]]
+    async with running_system(timings=slow_to_go("Subnet")) as system:
+        subnet = await kinds.active(system, "Subnet")
+        since = (await system.calls())[-1]["n"]
+        await system.delete("Subnet", "shop")
+        await system.delete("VPC", "shop")
+        await system.until(lambda: absent(system, "VPC"), within=300)
+        calls = [row for row in await system.calls(since) if f"/subnets/{subnet}" in row["path"]]
         [gone] = [row["n"] for row in calls if row["method"] == "GET" and row["status"] == 404][:1]
-        [vpc_delete] = [row["n"] for row in await house.calls(since, method="DELETE") if "/subnets/" not in row["path"]]
+        [vpc_delete] = [
+            row["n"] for row in await system.calls(since, method="DELETE") if "/subnets/" not in row["path"]
+        ]
         assert gone < vpc_delete
-        assert len(await kinds.deletes(house, "Subnet")) == 1
+        assert len(await kinds.deletes(system, "Subnet")) == 1
 
 
 @pytest.mark.parametrize("kind", kinds.ALL)
 async def test_case_05_the_object_stays_until_its_resource_is_gone(kind: str) -> None:
     """The operator sends one DELETE and keeps the object until a read shows that the resource is gone."""
-    async with running_house(timings=slow_to_go(kind)) as house:
-        await kinds.active(house, kind)
-        before = len(await house.events())
-        await house.delete(kind, kinds.name(kind))
-        await house.until(lambda: absent(house, kind), within=300)
-        assert [row["deletedAt"] is None for row in await kinds.ever(house, kind)] == [False]
-        assert len(await kinds.deletes(house, kind)) == 1
-        assert len(await house.events()) - before <= 5
+    async with running_system(timings=slow_to_go(kind)) as system:
+        await kinds.active(system, kind)
+        before = len(await system.events())
+        await system.delete(kind, kinds.name(kind))
+        await system.until(lambda: absent(system, kind), within=300)
+        assert [row["deletedAt"] is None for row in await kinds.ever(system, kind)] == [False]
+        assert len(await kinds.deletes(system, kind)) == 1
+        assert len(await system.events()) - before <= 5
 
 
 PROBLEM = {"title": "Not Found", "status": 404, "type": "https://tools.ietf.org/html/rfc7231#section-6.5.4"}
@@ -77,90 +79,90 @@ PAIRS = [("202", "problem"), ("204", "empty"), ("404", "Deleted"), ("400", "empt
 @pytest.mark.parametrize("kind", kinds.ALL)
 async def test_case_06_every_way_to_report_a_deleted_resource(kind: str) -> None:
     """The operator understands each response to the DELETE and the next GET. It reads before it judges a 400."""
-    async with running_house() as house:
-        item = await kinds.prepared(house, kind)
+    async with running_system() as system:
+        item = await kinds.prepared(system, kind)
         seen = {}
         for deleted, ended in PAIRS:
-            await house.apply(item)
-            await house.until(house.all_active)
+            await system.apply(item)
+            await system.until(system.all_active)
             await asyncio.sleep(70)  # a 404 for a new resource proves nothing
-            seen[deleted, ended] = await _ending(house, kind, deleted, ended)
+            seen[deleted, ended] = await _ending(system, kind, deleted, ended)
         for pair, (end, calls) in seen.items():  # an unexpected 404 is read again after the project has answered
             assert (end, calls) in (("gone", ["DELETE", "GET"]), ("gone", ["DELETE", "GET", "GET"])), pair
 
 
-async def _ending(house: House, kind: str, deleted: str, ended: str) -> tuple[str, list[str]]:
+async def _ending(system: System, kind: str, deleted: str, ended: str) -> tuple[str, list[str]]:
     """Deletes the object. Returns whether it is gone after 20 s, and the calls to its resource."""
-    resource = (await house.status(kind, kinds.name(kind)))["resourceID"]
+    resource = (await system.status(kind, kinds.name(kind)))["resourceID"]
     shown = {"metadata": {"id": resource, "name": kinds.name(kind), "tags": []}, "properties": {}}
     item = {"path": f"/{resource}$"}
-    await house.faults(
+    await system.faults(
         {"match": {"method": "DELETE", **item}, "then": {**ANSWERS[deleted], "work": True}},
         {"match": {"method": "GET", **item}, "then": ENDED[ended](shown)},
     )
-    since = (await house.calls())[-1]["n"]
-    await house.delete(kind, kinds.name(kind))
+    since = (await system.calls())[-1]["n"]
+    await system.delete(kind, kinds.name(kind))
     await asyncio.sleep(20)
-    outcome = "gone" if await absent(house, kind) else "stuck"
-    methods = [row["method"] for row in await house.calls(since) if row["path"].endswith(f"/{resource}")]
-    await house.admin("DELETE", "faults")
-    await house.until(lambda: absent(house, kind), within=400, every=5)
+    outcome = "gone" if await absent(system, kind) else "stuck"
+    methods = [row["method"] for row in await system.calls(since) if row["path"].endswith(f"/{resource}")]
+    await system.admin("DELETE", "faults")
+    await system.until(lambda: absent(system, kind), within=400, every=5)
     return outcome, methods
 
 
 @pytest.mark.parametrize("kind", kinds.STATEFUL)
 async def test_case_06_state_deleting_is_not_gone(kind: str) -> None:
     """As long as a GET shows the state `Deleting`, the object stays."""
-    async with running_house() as house:
-        await kinds.active(house, kind)
-        await house.quirks(neverSettle=kind)
-        await house.delete(kind, kinds.name(kind))
+    async with running_system() as system:
+        await kinds.active(system, kind)
+        await system.quirks(neverSettle=kind)
+        await system.delete(kind, kinds.name(kind))
         await asyncio.sleep(120)
-        assert (await house.status(kind, kinds.name(kind)))["phase"] == "Deleting"
-        assert len(await kinds.deletes(house, kind)) == 1
-        await house.quirks(neverSettle=None)
-        await house.until(lambda: absent(house, kind), within=40)
+        assert (await system.status(kind, kinds.name(kind)))["phase"] == "Deleting"
+        assert len(await kinds.deletes(system, kind)) == 1
+        await system.quirks(neverSettle=None)
+        await system.until(lambda: absent(system, kind), within=40)
 
 
 @pytest.mark.parametrize("kind", kinds.ALL)
 async def test_case_06_a_delete_answered_with_405_deletes_nothing(kind: str) -> None:
     """The object stays and shows the cloud's message."""
-    async with running_house() as house:
-        resource = await kinds.active(house, kind)
-        await house.faults(
+    async with running_system() as system:
+        resource = await kinds.active(system, kind)
+        await system.faults(
             {"match": {"method": "DELETE"}, "then": {"status": 405, "body": {"title": "No such method"}}}
         )
-        await house.delete(kind, kinds.name(kind))
+        await system.delete(kind, kinds.name(kind))
         await asyncio.sleep(60)
-        shown = await house.get(kind, kinds.name(kind)) or {}
+        shown = await system.get(kind, kinds.name(kind)) or {}
         assert shown["status"]["resourceID"] == resource
         assert condition(shown, "Ready")["reason"] == "DeleteRefused"
         assert condition(shown, "Stalled")["status"] == "True"
         assert "No such method" in shown["status"]["message"]
-        await house.admin("DELETE", "faults")
-        await house.until(lambda: absent(house, kind), within=400, every=5)
+        await system.admin("DELETE", "faults")
+        await system.until(lambda: absent(system, kind), within=400, every=5)
 
 
 @pytest.mark.parametrize("kind", kinds.ALL)
 async def test_case_09_an_object_without_a_resource_sends_no_delete(kind: str) -> None:
     """Every create was rejected, so nothing exists. The object is deleted without a DELETE."""
     refusal = {"title": "Bad Request", "status": 400, "errors": [{"field": "Name", "message": "is not liked"}]}
-    async with running_house() as house:
-        item = await kinds.prepared(house, kind)
-        await house.faults(
+    async with running_system() as system:
+        item = await kinds.prepared(system, kind)
+        await system.faults(
             {"match": {"method": "POST", "path": kinds.collection(kind)}, "then": {"status": 400, "body": refusal}}
         )
-        await house.apply(item)
-        await house.until(lambda: _failed(house, kind))
-        since = (await house.calls())[-1]["n"]
-        await house.delete(kind, kinds.name(kind))
-        await house.until(lambda: absent(house, kind), within=30)
-        assert await kinds.deletes(house) == []
-        assert len(await house.calls(since)) <= 2  # the project, and then the empty collection again
+        await system.apply(item)
+        await system.until(lambda: _failed(system, kind))
+        since = (await system.calls())[-1]["n"]
+        await system.delete(kind, kinds.name(kind))
+        await system.until(lambda: absent(system, kind), within=30)
+        assert await kinds.deletes(system) == []
+        assert len(await system.calls(since)) <= 2  # the project, and then the empty collection again
 
 
-async def _failed(house: House, kind: str) -> bool:
-    return (await house.status(kind, kinds.name(kind))).get("phase") == "Failed"
+async def _failed(system: System, kind: str) -> bool:
+    return (await system.status(kind, kinds.name(kind))).get("phase") == "Failed"
 
 
 BAD = ["", ".", "..", "a/b", "../x", "a b", "%2e%2e", "a?b", "a#b", "\n"]
@@ -171,14 +173,14 @@ async def test_case_09_an_invalid_id_in_the_status_causes_no_wrong_delete(kind: 
     """The status has an ID that cannot name a resource. Finalize must not send a DELETE to another path."""
     async with manual_calls(kind, settled=True) as hand:
         parent = await hand.parent()
-        await hand.house.delete(kind, kinds.name(kind))
+        await hand.system.delete(kind, kinds.name(kind))
         deleting = await hand.parent()
         for bad in BAD:
             status = {**parent["status"], "resourceID": bad}
             answer = await hand.call("finalize", {**deleting, "status": status})
             assert answer.code != 200 or not answer.body["finalized"]
         resource = parent["status"]["resourceID"]
-        assert {path for path in await kinds.deletes(hand.house) if not path.endswith(f"/{resource}")} == set()
+        assert {path for path in await kinds.deletes(hand.system) if not path.endswith(f"/{resource}")} == set()
 
 
 @pytest.mark.parametrize("bad", BAD)
@@ -195,14 +197,14 @@ def test_case_09_paths_with_invalid_segments_are_rejected(bad: str) -> None:
 async def test_case_11_finalize_without_a_deletion_timestamp_releases_the_object(kind: str) -> None:
     """The labels no longer match. The operator releases the object without a call and keeps its status."""
     async with manual_calls(kind, settled=True) as hand:
-        since = (await hand.house.calls())[-1]["n"]
+        since = (await hand.system.calls())[-1]["n"]
         parent = await hand.parent()
         answer = await hand.call("finalize", parent)
         assert (answer.code, answer.body["finalized"]) == (200, True)
         assert answer.status == parent["status"]
-        assert await hand.house.calls(since) == []
+        assert await hand.system.calls(since) == []
         await asyncio.sleep(5)
-        told = [event for event in await hand.house.events() if event["reason"] == "Released"]
+        told = [event for event in await hand.system.events() if event["reason"] == "Released"]
         assert [event["involvedObject"]["uid"] for event in told] == [parent["metadata"]["uid"]]
 
 
@@ -210,10 +212,10 @@ async def test_case_11_finalize_without_a_deletion_timestamp_releases_the_object
 async def test_case_11_finalize_with_a_deletion_timestamp_deletes_the_resource(kind: str) -> None:
     """The same call with a deletionTimestamp sends the DELETE."""
     async with manual_calls(kind, settled=True) as hand:
-        await hand.house.delete(kind, kinds.name(kind))
+        await hand.system.delete(kind, kinds.name(kind))
         answer = await hand.call("finalize", await hand.parent())
         assert (answer.code, answer.body["finalized"]) == (200, False)
-        assert len(await kinds.deletes(hand.house, kind)) == 1
+        assert len(await kinds.deletes(hand.system, kind)) == 1
 
 
 def across_namespaces() -> list[Object]:
@@ -228,16 +230,16 @@ def across_namespaces() -> list[Object]:
 @pytest.mark.sweep
 async def test_case_18_all_objects_are_deleted_at_once() -> None:
     """The operator deletes the children first. A waiting parent shows `ChildrenExist` and names its children."""
-    async with running_house() as house:
+    async with running_system() as system:
         objects = across_namespaces()
-        await house.apply(*objects)
-        await house.until(house.all_active)
+        await system.apply(*objects)
+        await system.until(system.all_active)
         for item in objects:
-            await house.delete(item["kind"], item["metadata"]["name"], item["metadata"]["namespace"])
-        await house.until(lambda: _waits_for_children(house))
-        await house.until(house.all_gone, within=300)
-        assert await house.resources() == []
-        rows = await house.calls(method="DELETE")
+            await system.delete(item["kind"], item["metadata"]["name"], item["metadata"]["namespace"])
+        await system.until(lambda: _waits_for_children(system))
+        await system.until(system.all_gone, within=300)
+        assert await system.resources() == []
+        rows = await system.calls(method="DELETE")
         assert [row["status"] for row in rows if row["status"] >= 400] == []
         order = [row["path"].split("/")[-2].lower() for row in rows]
         assert len(order) == len(objects)
@@ -247,8 +249,8 @@ async def test_case_18_all_objects_are_deleted_at_once() -> None:
         assert order.index("securitygroups") > max(at for at, one in enumerate(order) if one == "securityrules")
 
 
-async def _waits_for_children(house: House) -> bool:
-    shown = await house.get("Project", "shop") or {}
+async def _waits_for_children(system: System) -> bool:
+    shown = await system.get("Project", "shop") or {}
     ready = condition(shown, "Ready")
     if ready.get("reason") != "ChildrenExist":
         return False
@@ -261,26 +263,26 @@ async def _waits_for_children(house: House) -> bool:
 @pytest.mark.parametrize("kind", [kind for kind in kinds.CHILDREN if kind != "CloudServer"])
 async def test_case_18_the_parent_objects_are_already_gone(kind: str) -> None:
     """Somebody removed the parents' finalizers. The child is deleted with the IDs in its own status."""
-    async with running_house() as house:
-        await kinds.active(house, kind)
+    async with running_system() as system:
+        await kinds.active(system, kind)
         for item in reversed(kinds.needs(kind)):
-            await _remove_by_force(house, item["kind"], item["metadata"]["name"])
-        await house.delete(kind, kinds.name(kind))
-        await house.until(lambda: absent(house, kind), within=60)
-        assert [row["deletedAt"] is None for row in await kinds.ever(house, kind)] == [False]
+            await _remove_by_force(system, item["kind"], item["metadata"]["name"])
+        await system.delete(kind, kinds.name(kind))
+        await system.until(lambda: absent(system, kind), within=60)
+        assert [row["deletedAt"] is None for row in await kinds.ever(system, kind)] == [False]
 
 
-async def _remove_by_force(house: House, kind: str, name: str) -> None:
+async def _remove_by_force(system: System, kind: str, name: str) -> None:
     """Removes the finalizers by hand while the webhooks are down."""
-    house.net.hosts.pop("hooks.test", None)
-    await house.delete(kind, name)
-    await house.patch(kind, name, {"metadata": {"finalizers": None}})
-    await house.until(lambda: _gone(house, kind, name))
-    house.net.hosts["hooks.test"] = house.operator.app
+    system.net.hosts.pop("hooks.test", None)
+    await system.delete(kind, name)
+    await system.patch(kind, name, {"metadata": {"finalizers": None}})
+    await system.until(lambda: _gone(system, kind, name))
+    system.net.hosts["hooks.test"] = system.operator.app
 
 
-async def _gone(house: House, kind: str, name: str) -> bool:
-    return await house.get(kind, name) is None
+async def _gone(system: System, kind: str, name: str) -> bool:
+    return await system.get(kind, name) is None
 
 
 KEPT = {"BlockStorage", "CloudServer", "ElasticIP", *kinds.COPIES}
@@ -293,44 +295,44 @@ async def test_case_57_a_resource_is_deleted_outside_of_kubernetes(kind: str) ->
 
     When it is gone, the annotation on-external-delete decides.
     """
-    async with running_house(environ={"ARUBA_LISTING_AGE": "10s"}) as house:
-        resource = await kinds.active(house, kind)
-        since = (await house.calls())[-1]["n"]
-        await house.admin("POST", f"resources/{resource}", {"state": "Deleting"})
-        await house.until(lambda: _ready_is(house, kind, "False"), within=30)
+    async with running_system(environ={"ARUBA_LISTING_AGE": "10s"}) as system:
+        resource = await kinds.active(system, kind)
+        since = (await system.calls())[-1]["n"]
+        await system.admin("POST", f"resources/{resource}", {"state": "Deleting"})
+        await system.until(lambda: _ready_is(system, kind, "False"), within=30)
         await asyncio.sleep(40)
-        assert (await house.status(kind, kinds.name(kind)))["resourceID"] == resource
-        await house.admin("POST", f"resources/{resource}", {"state": kinds.rest(kind)})
-        await house.until(lambda: _ready_is(house, kind, "True"), within=40)
-        await house.admin("POST", f"resources/{resource}", {"state": "Deleting"})
-        await house.until(lambda: _ready_is(house, kind, "False"), within=30)
-        assert await house.writes(since) == []
-        await house.admin("DELETE", f"resources/{resource}")
+        assert (await system.status(kind, kinds.name(kind)))["resourceID"] == resource
+        await system.admin("POST", f"resources/{resource}", {"state": kinds.rest(kind)})
+        await system.until(lambda: _ready_is(system, kind, "True"), within=40)
+        await system.admin("POST", f"resources/{resource}", {"state": "Deleting"})
+        await system.until(lambda: _ready_is(system, kind, "False"), within=30)
+        assert await system.writes(since) == []
+        await system.admin("DELETE", f"resources/{resource}")
         if kind in KEPT:
-            await house.until(lambda: _failed(house, kind), within=60)
-            shown = await house.get(kind, kinds.name(kind)) or {}
+            await system.until(lambda: _failed(system, kind), within=60)
+            shown = await system.get(kind, kinds.name(kind)) or {}
             assert condition(shown, "Ready")["reason"] == "ExternallyDeleted"
-            assert await house.writes(since) == []
+            assert await system.writes(since) == []
         else:
-            await house.until(lambda: _ready_is(house, kind, "True"), within=200)
-            assert len(await kinds.posts(house, kind)) == 2
-            assert (await house.status(kind, kinds.name(kind)))["resourceID"] != resource
+            await system.until(lambda: _ready_is(system, kind, "True"), within=200)
+            assert len(await kinds.posts(system, kind)) == 2
+            assert (await system.status(kind, kinds.name(kind)))["resourceID"] != resource
 
 
-async def _ready_is(house: House, kind: str, status: str) -> bool:
-    return condition(await house.get(kind, kinds.name(kind)) or {}, "Ready").get("status") == status
+async def _ready_is(system: System, kind: str, status: str) -> bool:
+    return condition(await system.get(kind, kinds.name(kind)) or {}, "Ready").get("status") == status
 
 
 async def test_a_new_resource_is_not_given_up_after_its_mark_was_lost() -> None:
     """A listing has shown the resource, but later reads do not yet. Only the status still says how young it is."""
-    async with running_house() as house:
-        item = await kinds.prepared(house, "ElasticIP")
+    async with running_system() as system:
+        item = await kinds.prepared(system, "ElasticIP")
         await asyncio.sleep(30)  # all reads show the project
-        await house.apply(item)
-        await house.until(house.all_active)
-        assert await house.replace(kinds.subject("ElasticIP")) == 200
+        await system.apply(item)
+        await system.until(system.all_active)
+        assert await system.replace(kinds.subject("ElasticIP")) == 200
         await asyncio.sleep(2)
-        await house.quirks(listLag=20, readLag=20)
-        await house.delete("ElasticIP", kinds.name("ElasticIP"))
-        await house.until(lambda: kinds.absent(house, "ElasticIP"))
-        assert await house.resources("ElasticIP") == []
+        await system.quirks(listLag=20, readLag=20)
+        await system.delete("ElasticIP", kinds.name("ElasticIP"))
+        await system.until(lambda: kinds.absent(system, "ElasticIP"))
+        assert await system.resources("ElasticIP") == []

@@ -9,9 +9,9 @@ import pytest
 
 from tests.support.apply_and_delete import all_settled, ended
 from tests.support.checks import condition, no_duplicates, no_refusals, settled
-from tests.support.house import House, running_house
 from tests.support.manifests import name_of
 from tests.support.samples import BOOT, KINDS, NAMES, with_needs
+from tests.support.system import System, running_system
 
 pytestmark = pytest.mark.every_kind
 
@@ -32,91 +32,91 @@ IN_USE = {
 """The objects that a server needs, and the object that their message must name."""
 
 
-async def remove(house: House, kind: str) -> str:
+async def remove(system: System, kind: str) -> str:
     """Deletes the resource of the sample object in the cloud. Returns its ID."""
-    gone = (await house.status(kind, NAMES[kind]))["resourceID"]
-    await house.admin("DELETE", f"resources/{gone}")
+    gone = (await system.status(kind, NAMES[kind]))["resourceID"]
+    await system.admin("DELETE", f"resources/{gone}")
     return str(gone)
 
 
-async def up(house: House, kind: str, policy: str = "") -> None:
+async def up(system: System, kind: str, policy: str = "") -> None:
     items = with_needs(kind)
     if policy:
         items[-1]["metadata"]["annotations"] = {POLICY: policy}
-    await house.apply(*items)
-    await house.until(lambda: all_settled(house))
+    await system.apply(*items)
+    await system.until(lambda: all_settled(system))
 
 
-async def another(house: House, kind: str, than: str) -> bool:
-    live = await house.get(kind, NAMES[kind])
+async def another(system: System, kind: str, than: str) -> bool:
+    live = await system.get(kind, NAMES[kind])
     return live is not None and settled(live) and live["status"]["resourceID"] != than
 
 
-async def loss_is_reported(house: House, kind: str) -> bool:
-    live = await house.get(kind, NAMES[kind])
+async def loss_is_reported(system: System, kind: str) -> bool:
+    live = await system.get(kind, NAMES[kind])
     return live is not None and condition(live, "Ready").get("reason") == "ExternallyDeleted"
 
 
 @pytest.mark.parametrize("kind", KINDS)
 async def test_a_lost_resource_is_recreated(kind: str) -> None:
     """This is the default if no data is lost with the resource. For other kinds the annotation asks for it."""
-    async with running_house(environ=SOON) as house:
-        await up(house, kind, policy="" if kind in RECREATED else "recreate")
-        gone = await remove(house, kind)
-        await house.until(lambda: another(house, kind, gone), within=120)
-        assert len(await house.resources(kind)) == len([i for i in with_needs(kind) if i["kind"] == kind])
-        await no_duplicates(house)
+    async with running_system(environ=SOON) as system:
+        await up(system, kind, policy="" if kind in RECREATED else "recreate")
+        gone = await remove(system, kind)
+        await system.until(lambda: another(system, kind, gone), within=120)
+        assert len(await system.resources(kind)) == len([i for i in with_needs(kind) if i["kind"] == kind])
+        await no_duplicates(system)
 
 
 @pytest.mark.parametrize("kind", KINDS)
 async def test_a_lost_resource_is_reported(kind: str) -> None:
     """The message has the lost ID and nothing is created. With the annotation, the operator creates a new resource."""
-    async with running_house(environ=SOON) as house:
-        await up(house, kind, policy="" if kind in REPORTED else "report")
-        writes = len(await house.writes())
-        gone = await remove(house, kind)
-        await house.until(lambda: loss_is_reported(house, kind))
+    async with running_system(environ=SOON) as system:
+        await up(system, kind, policy="" if kind in REPORTED else "report")
+        writes = len(await system.writes())
+        gone = await remove(system, kind)
+        await system.until(lambda: loss_is_reported(system, kind))
         await asyncio.sleep(90)
-        live = await house.get(kind, NAMES[kind])
+        live = await system.get(kind, NAMES[kind])
         assert live is not None
         assert (live["status"]["phase"], live["status"]["resourceID"]) == ("Failed", gone)
         assert condition(live, "Stalled")["status"] == "True"
         assert gone in live["status"]["message"]
-        assert len(await house.writes()) == writes
-        await house.patch(kind, NAMES[kind], {"metadata": {"annotations": {POLICY: "recreate"}}})
-        await house.until(lambda: another(house, kind, gone), within=120)
+        assert len(await system.writes()) == writes
+        await system.patch(kind, NAMES[kind], {"metadata": {"annotations": {POLICY: "recreate"}}})
+        await system.until(lambda: another(system, kind, gone), within=120)
 
 
 @pytest.mark.parametrize("kind", KINDS)
 async def test_an_object_whose_resource_is_lost_can_be_deleted(kind: str) -> None:
     """The missing resource does not block the deletion."""
-    async with running_house() as house:
-        await up(house, kind, policy="report")
-        await remove(house, kind)
-        await house.delete("Project", NAMES["Project"])
-        await ended(house)
+    async with running_system() as system:
+        await up(system, kind, policy="report")
+        await remove(system, kind)
+        await system.delete("Project", NAMES["Project"])
+        await ended(system)
 
 
 async def test_deletions_wait_for_the_server_that_needs_the_resources() -> None:
     """Each object names the server. Nothing is sent to the cloud until the server is deleted."""
-    async with running_house() as house:
+    async with running_system() as system:
         items = with_needs("CloudServer")
-        await house.apply(*items)
-        await house.until(lambda: all_settled(house))
-        writes, resources = len(await house.writes()), len(await house.resources())
+        await system.apply(*items)
+        await system.until(lambda: all_settled(system))
+        writes, resources = len(await system.writes()), len(await system.resources())
         for kind, name in IN_USE:
-            await house.delete(kind, name)
+            await system.delete(kind, name)
         await asyncio.sleep(40)
         for (kind, name), blocker in IN_USE.items():
-            status = await house.status(kind, name)
+            status = await system.status(kind, name)
             assert status["phase"] == "Deleting", (kind, status)
             assert blocker in status["message"], (kind, status["message"])
-        assert (len(await house.writes()), len(await house.resources())) == (writes, resources)
-        await house.delete("CloudServer", NAMES["CloudServer"])
-        await house.until(lambda: only_project(house), within=60)
-        assert [row["kind"] for row in await house.resources()] == ["Project"]
-        await no_refusals(house)
+        assert (len(await system.writes()), len(await system.resources())) == (writes, resources)
+        await system.delete("CloudServer", NAMES["CloudServer"])
+        await system.until(lambda: only_project(system), within=60)
+        assert [row["kind"] for row in await system.resources()] == ["Project"]
+        await no_refusals(system)
 
 
-async def only_project(house: House) -> bool:
-    return [(item["kind"], name_of(item)) for item in await house.objects()] == [("Project", NAMES["Project"])]
+async def only_project(system: System) -> bool:
+    return [(item["kind"], name_of(item)) for item in await system.objects()] == [("Project", NAMES["Project"])]

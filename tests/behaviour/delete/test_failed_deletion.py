@@ -10,9 +10,9 @@ import pytest
 
 from tests.support import kinds
 from tests.support.checks import condition
-from tests.support.house import House
 from tests.support.kinds import absent, shown
-from tests.support.running_house import running_house
+from tests.support.running_system import running_system
+from tests.support.system import System
 
 pytestmark = pytest.mark.every_kind
 
@@ -20,51 +20,51 @@ KINDS = [kind for kind in kinds.STATEFUL if kind != "SecurityRule"]
 WHY = "the storage node does not respond"
 
 
-async def fails(house: House, resource: str) -> None:
+async def fails(system: System, resource: str) -> None:
     """Lets the deletion fail whenever it is under way."""
     while True:
         await asyncio.sleep(4)
-        rows = {row["id"]: row["state"] for row in await house.resources()}
+        rows = {row["id"]: row["state"] for row in await system.resources()}
         if rows.get(resource) == "Deleting":
-            await house.admin("POST", f"resources/{resource}", {"state": "Failed", "failureReason": WHY})
+            await system.admin("POST", f"resources/{resource}", {"state": "Failed", "failureReason": WHY})
 
 
 @pytest.mark.parametrize("kind", KINDS)
 async def test_a_deletion_that_fails_is_stalled_and_repeated_slowly(kind: str) -> None:
     """The pauses grow from one minute to about five. The deletion finishes when the provider has repaired the cause."""
-    async with running_house() as house:
-        resource = await kinds.active(house, kind)
-        await house.quirks(neverSettle=kind)
-        failing = asyncio.ensure_future(fails(house, resource))
-        await house.delete(kind, kinds.name(kind))
-        await house.until(lambda: _stalled(house, kind), within=15)
-        status = (await shown(house, kind))["status"]
+    async with running_system() as system:
+        resource = await kinds.active(system, kind)
+        await system.quirks(neverSettle=kind)
+        failing = asyncio.ensure_future(fails(system, resource))
+        await system.delete(kind, kinds.name(kind))
+        await system.until(lambda: _stalled(system, kind), within=15)
+        status = (await shown(system, kind))["status"]
         assert (status["phase"], WHY in status["message"]) == ("Deleting", True)
         assert status["message"].endswith(f"The operator retries at {status['nextAttemptTime']}")
         await asyncio.sleep(1800)
-        assert await _stalled(house, kind)
-        times = [datetime.fromisoformat(row["time"]).timestamp() for row in await house.calls(method="DELETE")]
+        assert await _stalled(system, kind)
+        times = [datetime.fromisoformat(row["time"]).timestamp() for row in await system.calls(method="DELETE")]
         pauses = [later - earlier for earlier, later in pairwise(times)]
         assert min(pauses) >= 60
         assert 240 <= max(pauses) <= 430
         failing.cancel()
-        await house.quirks(neverSettle=None)
-        await house.until(lambda: absent(house, kind), within=400, every=2)
+        await system.quirks(neverSettle=None)
+        await system.until(lambda: absent(system, kind), within=400, every=2)
 
 
-async def _stalled(house: House, kind: str) -> bool:
-    item = await shown(house, kind)
+async def _stalled(system: System, kind: str) -> bool:
+    item = await shown(system, kind)
     return (condition(item, "Ready")["reason"], condition(item, "Stalled")["status"]) == ("CloudFailed", "True")
 
 
 async def test_an_unknown_state_during_a_deletion_causes_no_further_deletes() -> None:
     """The cloud shows a state that the operator does not know. The DELETE is repeated once a minute at most."""
-    async with running_house() as house:
-        resource = await kinds.active(house, "VPC")
-        await house.quirks(neverSettle="VPC")
-        await house.delete("VPC", "shop")
+    async with running_system() as system:
+        resource = await kinds.active(system, "VPC")
+        await system.quirks(neverSettle="VPC")
+        await system.delete("VPC", "shop")
         await asyncio.sleep(1)
         for _ in range(10):
-            await house.admin("POST", f"resources/{resource}", {"state": "Dismantling"})
+            await system.admin("POST", f"resources/{resource}", {"state": "Dismantling"})
             await asyncio.sleep(5)
-        assert len(await house.calls(method="DELETE")) == 1
+        assert len(await system.calls(method="DELETE")) == 1

@@ -11,9 +11,9 @@ from hooks.aruba.model.annotations import USED_BY
 from tests.support.adoption import annotations_patch, with_resource_id
 from tests.support.checks import condition, no_leftovers, settled
 from tests.support.console import last_call
-from tests.support.house import House
 from tests.support.manifests import fixture_set, ref
-from tests.support.running_house import running_house
+from tests.support.running_system import running_system
+from tests.support.system import System
 
 Object = dict[str, Any]
 SERVER = "CloudServer default/shop"
@@ -31,24 +31,24 @@ LOOSE = {"dataVolumeReferences": ("BlockStorage", "shop-data"), "elasticIPRefere
 """What a server can let go, by the field of its spec."""
 
 
-async def up(house: House) -> int:
+async def up(system: System) -> int:
     """Creates Test10. Returns the number of the last call to the cloud."""
-    await house.apply(*fixture_set("Test10"))
-    await house.until(house.all_active)
+    await system.apply(*fixture_set("Test10"))
+    await system.until(system.all_active)
     await asyncio.sleep(20)
-    return await last_call(house)
+    return await last_call(system)
 
 
-async def gone(house: House, kind: str, name: str) -> bool:
-    return await house.get(kind, name) is None
+async def gone(system: System, kind: str, name: str) -> bool:
+    return await system.get(kind, name) is None
 
 
-async def waits(house: House, kind: str, name: str) -> bool:
-    return condition(await house.get(kind, name) or {}, "Ready").get("reason") == "InUse"
+async def waits(system: System, kind: str, name: str) -> bool:
+    return condition(await system.get(kind, name) or {}, "Ready").get("reason") == "InUse"
 
 
-async def used_by(house: House, kind: str, name: str) -> str | None:
-    item = await house.get(kind, name) or {"metadata": {}}
+async def used_by(system: System, kind: str, name: str) -> str | None:
+    item = await system.get(kind, name) or {"metadata": {}}
     found: str | None = item["metadata"].get("annotations", {}).get(USED_BY)
     return found
 
@@ -57,23 +57,23 @@ async def used_by(house: House, kind: str, name: str) -> str | None:
 @pytest.mark.parametrize(("kind", "name"), USED)
 async def test_a_resource_in_use_stays(kind: str, name: str) -> None:
     """Its deletion names the server and waits. The server does not change. When it is gone, the deletion goes on."""
-    async with running_house() as house:
-        since = await up(house)
-        await house.delete(kind, name)
-        await house.until(lambda: waits(house, kind, name), within=5)
+    async with running_system() as system:
+        since = await up(system)
+        await system.delete(kind, name)
+        await system.until(lambda: waits(system, kind, name), within=5)
         await asyncio.sleep(700)
-        message = (await house.status(kind, name))["message"]
+        message = (await system.status(kind, name))["message"]
         assert message == f"Still used by {SERVER}. Delete it first, or remove the reference from its spec"
-        assert settled(await house.get("CloudServer", "shop") or {})
-        assert await house.writes(since) == []
-        await house.delete("CloudServer", "shop")
+        assert settled(await system.get("CloudServer", "shop") or {})
+        assert await system.writes(since) == []
+        await system.delete("CloudServer", "shop")
 
         async def asks_for_nothing() -> bool:
-            return bool((await house.status(kind, name))["message"] == f"Still used by {SERVER}")
+            return bool((await system.status(kind, name))["message"] == f"Still used by {SERVER}")
 
-        await house.until(asks_for_nothing, within=5)
-        await house.until(lambda: gone(house, "CloudServer", "shop"), within=30)
-        await house.until(lambda: gone(house, kind, name), within=30)
+        await system.until(asks_for_nothing, within=5)
+        await system.until(lambda: gone(system, "CloudServer", "shop"), within=30)
+        await system.until(lambda: gone(system, kind, name), within=30)
 
 
 @pytest.mark.sweep
@@ -82,18 +82,18 @@ async def test_a_resource_in_use_stays(kind: str, name: str) -> None:
 async def test_a_deletion_goes_on_when_the_server_lets_go(field: str, first: str) -> None:
     """The server detaches the resource, and then it is deleted; also if edit and deletion arrive together."""
     kind, name = LOOSE[field]
-    async with running_house() as house:
-        since = await up(house)
+    async with running_system() as system:
+        since = await up(system)
         if first == "deletion":
-            await house.delete(kind, name)
+            await system.delete(kind, name)
             await asyncio.sleep(30)
-        await house.patch("CloudServer", "shop", {"spec": {field: None}})
+        await system.patch("CloudServer", "shop", {"spec": {field: None}})
         if first == "edit":
-            await house.delete(kind, name)
-        await house.until(lambda: gone(house, kind, name), within=15)
-        detach, delete = await house.writes(since)
+            await system.delete(kind, name)
+        await system.until(lambda: gone(system, kind, name), within=15)
+        detach, delete = await system.writes(since)
         assert (detach["method"], detach["status"], delete["method"], delete["status"]) == ("POST", 202, "DELETE", 202)
-        await house.until(house.all_active)
+        await system.until(system.all_active)
 
 
 @pytest.mark.sweep
@@ -101,174 +101,174 @@ async def test_a_deletion_goes_on_when_the_server_lets_go(field: str, first: str
 async def test_a_resource_in_deletion_is_not_attached(field: str) -> None:
     """An edit names an address or volume that is being deleted. The server says so and keeps running."""
     kind, name = LOOSE[field]
-    async with running_house() as house:
+    async with running_system() as system:
         items = fixture_set("Test10")
         [server] = [item for item in items if item["kind"] == "CloudServer"]
         wish = server["spec"].pop(field)
-        await house.apply(*items)
-        await house.until(house.all_active)
-        await house.patch(kind, name, annotations_patch(deletion_protection="true"))
-        since = await last_call(house)
-        await house.delete(kind, name)
-        await house.patch("CloudServer", "shop", {"spec": {field: wish}})
+        await system.apply(*items)
+        await system.until(system.all_active)
+        await system.patch(kind, name, annotations_patch(deletion_protection="true"))
+        since = await last_call(system)
+        await system.delete(kind, name)
+        await system.patch("CloudServer", "shop", {"spec": {field: wish}})
         await asyncio.sleep(60)
-        item = await house.get("CloudServer", "shop") or {}
+        item = await system.get("CloudServer", "shop") or {}
         assert (item["status"]["phase"], condition(item, "Ready")["status"]) == ("Active", "False")
         assert item["status"]["message"] == (
             f"Waiting: {kind} default/{name} is being deleted. Name another object in spec.{field}, or create this one "
             "again when it is gone"
         )
-        assert await house.writes(since) == []
+        assert await system.writes(since) == []
 
 
 async def test_an_address_is_not_replaced_by_one_in_deletion() -> None:
     """The server keeps its address until the new one can be attached."""
-    async with running_house() as house:
-        await up(house)
+    async with running_system() as system:
+        await up(system)
         [address] = [item for item in fixture_set("Test10") if item["kind"] == "ElasticIP"]
-        await house.apply({**address, "metadata": {"name": "next", "namespace": "default"}})
-        await house.until(house.all_active)
-        since = await last_call(house)
-        await house.patch("ElasticIP", "next", annotations_patch(deletion_protection="true"))
-        await house.delete("ElasticIP", "next")
-        await house.patch("CloudServer", "shop", {"spec": {"elasticIPReference": ref("next")}})
+        await system.apply({**address, "metadata": {"name": "next", "namespace": "default"}})
+        await system.until(system.all_active)
+        since = await last_call(system)
+        await system.patch("ElasticIP", "next", annotations_patch(deletion_protection="true"))
+        await system.delete("ElasticIP", "next")
+        await system.patch("CloudServer", "shop", {"spec": {"elasticIPReference": ref("next")}})
         await asyncio.sleep(60)
-        assert await house.writes(since) == []
-        assert "ElasticIP default/next is being deleted" in (await house.status("CloudServer", "shop"))["message"]
+        assert await system.writes(since) == []
+        assert "ElasticIP default/next is being deleted" in (await system.status("CloudServer", "shop"))["message"]
 
 
 @pytest.mark.sweep
 @pytest.mark.parametrize("order", [1, -1])
 async def test_server_and_resources_are_deleted_together(order: int) -> None:
     """In any order, nothing is detached first and nothing is left."""
-    async with running_house() as house:
-        since = await up(house)
+    async with running_system() as system:
+        since = await up(system)
         for kind, name in [("CloudServer", "shop"), *USED][::order]:
-            await house.delete(kind, name)
-        await house.delete("Project", "shop")
-        await house.until(house.all_gone, within=60)
-        assert {row["method"] for row in await house.writes(since)} == {"DELETE"}
-        await no_leftovers(house)
+            await system.delete(kind, name)
+        await system.delete("Project", "shop")
+        await system.until(system.all_gone, within=60)
+        assert {row["method"] for row in await system.writes(since)} == {"DELETE"}
+        await no_leftovers(system)
 
 
 @pytest.mark.sweep
 @pytest.mark.parametrize("deleted", [False, True])
 async def test_a_protected_server_protects_what_it_uses(deleted: bool) -> None:
     """Also while the server itself is in deletion and its protection holds it."""
-    async with running_house() as house:
-        since = await up(house)
-        await house.patch("CloudServer", "shop", annotations_patch(deletion_protection="true"))
+    async with running_system() as system:
+        since = await up(system)
+        await system.patch("CloudServer", "shop", annotations_patch(deletion_protection="true"))
         if deleted:
-            await house.delete("CloudServer", "shop")
+            await system.delete("CloudServer", "shop")
         for kind, name in USED:
-            await house.delete(kind, name)
+            await system.delete(kind, name)
         await asyncio.sleep(300)
         for kind, name in USED:
-            assert await waits(house, kind, name) or kind in ("Subnet", "SecurityGroup"), f"{kind} {name}"
-        assert await house.writes(since) == []
-        await house.patch("CloudServer", "shop", annotations_patch(deletion_protection=None))
+            assert await waits(system, kind, name) or kind in ("Subnet", "SecurityGroup"), f"{kind} {name}"
+        assert await system.writes(since) == []
+        await system.patch("CloudServer", "shop", annotations_patch(deletion_protection=None))
         if deleted:
-            await house.until(lambda: gone(house, "CloudServer", "shop"), within=60)
-            await house.until(lambda: gone(house, "BlockStorage", "shop-data"), within=60)
+            await system.until(lambda: gone(system, "CloudServer", "shop"), within=60)
+            await system.until(lambda: gone(system, "BlockStorage", "shop-data"), within=60)
 
 
 async def test_volumes_and_addresses_name_their_users() -> None:
     """The annotation is there when the server is Active, and disappears when its deletion starts."""
-    async with running_house() as house:
-        await up(house)
-        for item in await house.objects():
+    async with running_system() as system:
+        await up(system)
+        for item in await system.objects():
             named = SERVER if item["kind"] in ("BlockStorage", "ElasticIP") else None
-            assert await used_by(house, item["kind"], item["metadata"]["name"]) == named, item["kind"]
-        await house.patch("CloudServer", "shop", annotations_patch(deletion_protection="true"))
-        await house.delete("CloudServer", "shop")
+            assert await used_by(system, item["kind"], item["metadata"]["name"]) == named, item["kind"]
+        await system.patch("CloudServer", "shop", annotations_patch(deletion_protection="true"))
+        await system.delete("CloudServer", "shop")
         await asyncio.sleep(1)
-        assert {await used_by(house, item["kind"], item["metadata"]["name"]) for item in await house.objects()} == {
+        assert {await used_by(system, item["kind"], item["metadata"]["name"]) for item in await system.objects()} == {
             None
         }
 
 
 async def test_a_volume_names_all_servers_that_want_it() -> None:
     """The second server waits for the volume, which would otherwise be deleted before it gets it."""
-    async with running_house() as house:
+    async with running_system() as system:
         items = fixture_set("Test10")
-        await house.apply(*items)
-        await house.until(house.all_active)
+        await system.apply(*items)
+        await system.until(system.all_active)
         [server] = [item for item in items if item["kind"] == "CloudServer"]
         [boot, _] = [item for item in items if item["kind"] == "BlockStorage"]
         spec = {**server["spec"], "bootVolumeReference": ref("second")}
         spec.pop("elasticIPReference")
-        await house.apply({**boot, "metadata": {"name": "second", "namespace": "default"}})
-        await house.apply({**server, "metadata": {"name": "second", "namespace": "default"}, "spec": spec})
+        await system.apply({**boot, "metadata": {"name": "second", "namespace": "default"}})
+        await system.apply({**server, "metadata": {"name": "second", "namespace": "default"}, "spec": spec})
         await asyncio.sleep(60)
         assert (
-            await used_by(house, "BlockStorage", "shop-data") == "CloudServer default/second, CloudServer default/shop"
+            await used_by(system, "BlockStorage", "shop-data") == "CloudServer default/second, CloudServer default/shop"
         )
 
 
 async def test_state_and_user_are_shown_within_seconds() -> None:
     """`kubectl get -o wide` shows who uses a volume or address, and that nobody does when the server let go."""
-    async with running_house() as house:
-        await house.apply(*fixture_set("Test10"))
-        await house.until(house.all_active)
+    async with running_system() as system:
+        await system.apply(*fixture_set("Test10"))
+        await system.until(system.all_active)
         await asyncio.sleep(3)
-        shown = {one: await _use(house, *one) for one in (*LOOSE.values(), ("BlockStorage", "shop"))}
+        shown = {one: await _use(system, *one) for one in (*LOOSE.values(), ("BlockStorage", "shop"))}
         assert set(shown.values()) == {("Used", "default/shop")}, shown
-        await house.patch("CloudServer", "shop", {"spec": dict.fromkeys(LOOSE)})
-        await house.until(lambda: _lets_go(house), within=20)
+        await system.patch("CloudServer", "shop", {"spec": dict.fromkeys(LOOSE)})
+        await system.until(lambda: _lets_go(system), within=20)
         await asyncio.sleep(3)
-        assert {await _use(house, *one) for one in LOOSE.values()} == {("NotUsed", None)}
-        await house.delete("CloudServer", "shop")
-        await house.until(lambda: gone(house, "CloudServer", "shop"), within=30)
+        assert {await _use(system, *one) for one in LOOSE.values()} == {("NotUsed", None)}
+        await system.delete("CloudServer", "shop")
+        await system.until(lambda: gone(system, "CloudServer", "shop"), within=30)
         await asyncio.sleep(3)
-        assert await _use(house, "BlockStorage", "shop") == ("NotUsed", None)
+        assert await _use(system, "BlockStorage", "shop") == ("NotUsed", None)
 
 
-async def _use(house: House, kind: str, name: str) -> tuple[str, str | None]:
-    status = await house.status(kind, name)
+async def _use(system: System, kind: str, name: str) -> tuple[str, str | None]:
+    status = await system.status(kind, name)
     return status["cloudState"], status.get("usedBy")
 
 
-async def _lets_go(house: House) -> bool:
-    status = await house.status("CloudServer", "shop")
-    return settled(await house.get("CloudServer", "shop") or {}) and not status.get("dataVolumeIDs")
+async def _lets_go(system: System) -> bool:
+    status = await system.status("CloudServer", "shop")
+    return settled(await system.get("CloudServer", "shop") or {}) and not status.get("dataVolumeIDs")
 
 
 async def test_a_set_in_use_comes_to_rest() -> None:
     """Used objects and their users wake each other. After a change, no call follows until the next resync."""
-    async with running_house() as house:
-        await up(house)
-        calls = house.metacontroller.calls.total()
-        await house.patch("CloudServer", "shop", {"metadata": {"labels": {"team": "shop"}}})
+    async with running_system() as system:
+        await up(system)
+        calls = system.metacontroller.calls.total()
+        await system.patch("CloudServer", "shop", {"metadata": {"labels": {"team": "shop"}}})
         await asyncio.sleep(20)
-        assert house.metacontroller.calls.total() - calls < 40
+        assert system.metacontroller.calls.total() - calls < 40
 
 
 async def test_the_deletion_of_a_volume_in_use_can_be_taken_back() -> None:
     """As docs/how-to/operate.md says. The server runs on, and nothing is sent to the cloud."""
-    async with running_house() as house:
-        since = await up(house)
+    async with running_system() as system:
+        since = await up(system)
         [volume] = [item for item in fixture_set("Test10") if item["metadata"]["name"] == "shop-data"]
-        resource = (await house.status("BlockStorage", "shop-data"))["resourceID"]
-        await house.delete("BlockStorage", "shop-data")
-        await house.until(lambda: waits(house, "BlockStorage", "shop-data"), within=5)
-        await house.patch("BlockStorage", "shop-data", annotations_patch(delete_policy="orphan"))
-        await house.until(lambda: gone(house, "BlockStorage", "shop-data"), within=5)
-        await house.apply(with_resource_id(volume, resource, adoption_policy="always", delete_policy="delete"))
-        await house.until(house.all_active, within=30)
+        resource = (await system.status("BlockStorage", "shop-data"))["resourceID"]
+        await system.delete("BlockStorage", "shop-data")
+        await system.until(lambda: waits(system, "BlockStorage", "shop-data"), within=5)
+        await system.patch("BlockStorage", "shop-data", annotations_patch(delete_policy="orphan"))
+        await system.until(lambda: gone(system, "BlockStorage", "shop-data"), within=5)
+        await system.apply(with_resource_id(volume, resource, adoption_policy="always", delete_policy="delete"))
+        await system.until(system.all_active, within=30)
         await asyncio.sleep(60)
-        assert settled(await house.get("CloudServer", "shop") or {})
-        assert await house.writes(since) == []
-        assert await used_by(house, "BlockStorage", "shop-data") == SERVER
+        assert settled(await system.get("CloudServer", "shop") or {})
+        assert await system.writes(since) == []
+        assert await used_by(system, "BlockStorage", "shop-data") == SERVER
 
 
 async def test_a_namespace_is_deleted_with_everything_in_it() -> None:
     """Server, volumes and network are deleted at the same moment. Nothing is detached, and nothing is left."""
-    async with running_house() as house:
-        await house.apply(*fixture_set("Test10", namespace="shop"))
-        await house.until(house.all_active)
-        since = await last_call(house)
-        answer = await house.kube.delete("/api/v1/namespaces/shop")
+    async with running_system() as system:
+        await system.apply(*fixture_set("Test10", namespace="shop"))
+        await system.until(system.all_active)
+        since = await last_call(system)
+        answer = await system.kube.delete("/api/v1/namespaces/shop")
         assert answer.status_code == 200
-        await house.until(house.all_gone, within=120)
-        assert {row["method"] for row in await house.writes(since)} == {"DELETE"}
-        await no_leftovers(house)
+        await system.until(system.all_gone, within=120)
+        assert {row["method"] for row in await system.writes(since)} == {"DELETE"}
+        await no_leftovers(system)

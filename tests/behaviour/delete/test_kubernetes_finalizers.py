@@ -12,10 +12,10 @@ from tests.behaviour.create.test_concurrent_calls import Lagging
 from tests.support import kinds
 from tests.support.checks import no_leftovers
 from tests.support.console import last_call
-from tests.support.house import House
 from tests.support.kinds import absent, shown
 from tests.support.manual_calls import HAND, Caller
-from tests.support.running_house import running_house
+from tests.support.running_system import running_system
+from tests.support.system import System
 
 pytestmark = pytest.mark.every_kind
 
@@ -23,9 +23,9 @@ Object = dict[str, Any]
 CHILD = "/api/v1/namespaces/default/secrets"
 
 
-async def with_a_child(house: House, kind: str) -> None:
+async def with_a_child(system: System, kind: str) -> None:
     """Creates a Secret that the object owns in the sense of Kubernetes."""
-    owner = await shown(house, kind)
+    owner = await shown(system, kind)
     reference = {
         "apiVersion": owner["apiVersion"],
         "kind": kind,
@@ -34,7 +34,7 @@ async def with_a_child(house: House, kind: str) -> None:
         "blockOwnerDeletion": True,
     }
     body = {"apiVersion": "v1", "kind": "Secret", "metadata": {"name": "child", "ownerReferences": [reference]}}
-    answer = await house.kube.post(CHILD, json=body)
+    answer = await system.kube.post(CHILD, json=body)
     assert answer.status_code == 201, answer.text
 
 
@@ -42,17 +42,17 @@ async def with_a_child(house: House, kind: str) -> None:
 @pytest.mark.parametrize("kind", kinds.ALL)
 async def test_case_60_the_cascade_option_affects_only_kubernetes_objects(kind: str, policy: str) -> None:
     """With `--cascade=foreground` and `=orphan` the cloud resource is deleted once. Only the owned Secret differs."""
-    async with running_house() as house:
-        resource = await kinds.active(house, kind)
-        await with_a_child(house, kind)
-        url = f"{house.path(await shown(house, kind))}/{kinds.name(kind)}"
-        answer = await house.kube.request("DELETE", url, json={"propagationPolicy": policy})
+    async with running_system() as system:
+        resource = await kinds.active(system, kind)
+        await with_a_child(system, kind)
+        url = f"{system.path(await shown(system, kind))}/{kinds.name(kind)}"
+        answer = await system.kube.request("DELETE", url, json={"propagationPolicy": policy})
         assert answer.status_code == 200, answer.text
-        await house.until(lambda: absent(house, kind), within=30)
+        await system.until(lambda: absent(system, kind), within=30)
         await asyncio.sleep(60)
-        assert [path.rpartition("/")[2] for path in await kinds.deletes(house)] == [resource]
-        assert len(await kinds.posts(house, kind)) == 1
-        child = await house.kube.get(f"{CHILD}/child")
+        assert [path.rpartition("/")[2] for path in await kinds.deletes(system)] == [resource]
+        assert len(await kinds.posts(system, kind)) == 1
+        child = await system.kube.get(f"{CHILD}/child")
         assert child.status_code == (200 if policy == "Orphan" else 404)
         assert "ownerReferences" not in child.json().get("metadata", {})
 
@@ -63,36 +63,36 @@ async def test_case_60_another_finalizer_keeps_the_object_for_an_hour(kind: str)
 
     Every later finalize call, also of a new replica, returns `finalized: true` after at most one GET.
     """
-    async with running_house() as house:
-        item = await kinds.prepared(house, kind)
+    async with running_system() as system:
+        item = await kinds.prepared(system, kind)
         item["metadata"]["finalizers"] = ["example.com/hold"]
-        await house.apply(item)
-        await house.until(house.all_active)
-        await house.delete(kind, kinds.name(kind))
-        await house.until(lambda: _ours_is_off(house, kind), within=60)
-        since = await last_call(house)
+        await system.apply(item)
+        await system.until(system.all_active)
+        await system.delete(kind, kinds.name(kind))
+        await system.until(lambda: _ours_is_off(system, kind), within=60)
+        since = await last_call(system)
         for minute in range(60):
             await asyncio.sleep(60)
             if minute % 10 == 5:
                 labels = {"touched": str(minute)}
-                await house.patch(kind, kinds.name(kind), {"metadata": {"labels": labels}})
-        calls = _finalizes(house, kind)
+                await system.patch(kind, kinds.name(kind), {"metadata": {"labels": labels}})
+        calls = _finalizes(system, kind)
         assert len(calls) >= 6
-        assert await house.writes(since) == []
-        assert len([row for row in await house.calls(since) if _about(row, kind)]) <= len(calls)
-        await _finalize_again(house, kind)
-        assert len(await kinds.deletes(house)) == 1
-        assert len(await kinds.posts(house, kind)) == 1
-        await house.patch(kind, kinds.name(kind), {"metadata": {"finalizers": None}})
-        await house.until(lambda: absent(house, kind), within=5)
+        assert await system.writes(since) == []
+        assert len([row for row in await system.calls(since) if _about(row, kind)]) <= len(calls)
+        await _finalize_again(system, kind)
+        assert len(await kinds.deletes(system)) == 1
+        assert len(await kinds.posts(system, kind)) == 1
+        await system.patch(kind, kinds.name(kind), {"metadata": {"finalizers": None}})
+        await system.until(lambda: absent(system, kind), within=5)
 
 
-async def _ours_is_off(house: House, kind: str) -> bool:
-    return (await shown(house, kind))["metadata"]["finalizers"] == ["example.com/hold"]
+async def _ours_is_off(system: System, kind: str) -> bool:
+    return (await shown(system, kind))["metadata"]["finalizers"] == ["example.com/hold"]
 
 
-def _finalizes(house: House, kind: str) -> list[Object]:
-    lines = [json.loads(line) for line in house.log.getvalue().splitlines()]
+def _finalizes(system: System, kind: str) -> list[Object]:
+    lines = [json.loads(line) for line in system.log.getvalue().splitlines()]
     return [
         line for line in lines if line.get("finalizing") and (line["kind"], line["name"]) == (kind, kinds.name(kind))
     ]
@@ -102,41 +102,41 @@ def _about(row: Object, kind: str) -> bool:
     return kinds.KINDS[kind].collection.name in row["path"].split("/")[-2:]
 
 
-async def _finalize_again(house: House, kind: str) -> None:
+async def _finalize_again(system: System, kind: str) -> None:
     """Sends finalize calls to a new replica."""
-    house.start_hooks(HAND)
-    hand = Caller(house, kind, kinds.name(kind))
+    system.start_hooks(HAND)
+    hand = Caller(system, kind, kinds.name(kind))
     parent = await hand.parent()
     for _ in range(3):
-        since = await last_call(house)
+        since = await last_call(system)
         answer = await hand.call("finalize", parent)
         assert (answer.code, answer.body["finalized"]) == (200, True)
-        assert len(await house.calls(since)) <= 1
+        assert len(await system.calls(since)) <= 1
 
 
 @pytest.mark.parametrize("kind", kinds.CHILDREN)
 async def test_a_child_without_a_finalizer_is_not_deleted_yet(kind: str) -> None:
     """`kubectl replace` removed it, and the operator sees that late. Nothing is left behind."""
-    async with running_house(delivery=Lagging(kind, 3)) as house:
-        await kinds.active(house, kind)
+    async with running_system(delivery=Lagging(kind, 3)) as system:
+        await kinds.active(system, kind)
         await asyncio.sleep(10)
-        await house.patch(kind, kinds.name(kind), {"metadata": {"finalizers": None}})
-        await house.delete("Project", "shop")
-        await house.until(house.all_gone, within=200)
-        await no_leftovers(house)
+        await system.patch(kind, kinds.name(kind), {"metadata": {"finalizers": None}})
+        await system.delete("Project", "shop")
+        await system.until(system.all_gone, within=200)
+        await no_leftovers(system)
 
 
 async def test_the_finalizer_of_another_metacontroller_controller_is_not_ours() -> None:
     """That controller may let the child go at once, and its resource would stay."""
     theirs, name = "metacontroller.io/decoratorcontroller-backup", kinds.name("VPC")
-    async with running_house(delivery=Lagging("VPC", 3)) as house:
-        await kinds.active(house, "VPC")
+    async with running_system(delivery=Lagging("VPC", 3)) as system:
+        await kinds.active(system, "VPC")
         await asyncio.sleep(10)
-        await house.patch("VPC", name, {"metadata": {"finalizers": [theirs]}})
-        await house.delete("Project", "shop")
+        await system.patch("VPC", name, {"metadata": {"finalizers": [theirs]}})
+        await system.delete("Project", "shop")
         await asyncio.sleep(2)
-        assert "deletionTimestamp" not in (await house.get("VPC", name))["metadata"]
+        assert "deletionTimestamp" not in (await system.get("VPC", name))["metadata"]
         await asyncio.sleep(60)
-        await house.patch("VPC", name, {"metadata": {"finalizers": None}})
-        await house.until(house.all_gone, within=200)
-        await no_leftovers(house)
+        await system.patch("VPC", name, {"metadata": {"finalizers": None}})
+        await system.until(system.all_gone, within=200)
+        await no_leftovers(system)

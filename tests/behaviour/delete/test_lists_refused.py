@@ -7,20 +7,20 @@ from typing import Any
 
 from hooks.simulator import REALISTIC
 from tests.support.checks import condition
-from tests.support.house import KUBE, running_house
 from tests.support.kubernetes_faults import is_selection, refuse
 from tests.support.manifests import project, vpc
+from tests.support.system import KUBE, running_system
 
 
 async def test_a_deletion_waits_while_kubernetes_denies_its_lists() -> None:
-    async with running_house(timings=REALISTIC) as house:
-        await house.apply(project(), vpc())
+    async with running_system(timings=REALISTIC) as system:
+        await system.apply(project(), vpc())
         await asyncio.sleep(5.2)  # the resource is ready in the cloud, but the object does not show it yet
-        assert (await house.status("VPC", "net-a"))["phase"] == "Provisioning"
-        api = refuse(house, is_selection)
-        await house.delete("VPC", "net-a")
+        assert (await system.status("VPC", "net-a"))["phase"] == "Provisioning"
+        api = refuse(system, is_selection)
+        await system.delete("VPC", "net-a")
         await asyncio.sleep(90)
-        item = await house.get("VPC", "net-a")
+        item = await system.get("VPC", "net-a")
         assert item is not None
         assert condition(item, "Deleting")["reason"] == "ShallSynchronize"
         assert (condition(item, "Ready")["reason"], condition(item, "Stalled")["status"]) == (
@@ -28,12 +28,12 @@ async def test_a_deletion_waits_while_kubernetes_denies_its_lists() -> None:
             "True",
         )
         assert "may not" in item["status"]["message"]
-        assert not await house.calls(method="DELETE")
+        assert not await system.calls(method="DELETE")
 
-        house.net.hosts[KUBE] = api
-        await house.until(lambda: _gone(house), within=60)
-        assert len(await house.calls(method="DELETE")) == 1
+        system.net.hosts[KUBE] = api
+        await system.until(lambda: _gone(system), within=60)
+        assert len(await system.calls(method="DELETE")) == 1
 
 
-async def _gone(house: Any) -> bool:
-    return await house.get("VPC", "net-a") is None
+async def _gone(system: Any) -> bool:
+    return await system.get("VPC", "net-a") is None

@@ -10,9 +10,9 @@ import pytest
 from tests.support import kinds
 from tests.support.checks import condition
 from tests.support.console import last_call
-from tests.support.house import House
 from tests.support.kinds import absent, reason_is, shown
-from tests.support.running_house import running_house
+from tests.support.running_system import running_system
+from tests.support.system import System
 
 pytestmark = pytest.mark.every_kind
 
@@ -24,22 +24,22 @@ RELEASE = "arubacloud.com/delete-policy: orphan"
 """The way out that the message must name."""
 
 
-async def ready(house: House, kind: str) -> Object:
-    return condition(await shown(house, kind), "Ready")
+async def ready(system: System, kind: str) -> Object:
+    return condition(await shown(system, kind), "Ready")
 
 
-async def lose_the_project(house: House, company: bool) -> str:
+async def lose_the_project(system: System, company: bool) -> str:
     """Deletes the project and its contents in the console. With `company`, another project remains."""
-    lost = str((await house.status("Project", kinds.name("Project")))["resourceID"])
+    lost = str((await system.status("Project", kinds.name("Project")))["resourceID"])
     if company:
-        await house.admin("POST", "resources", {"kind": "Project", "name": "other"})
-    await house.admin("DELETE", f"resources/{lost}")
+        await system.admin("POST", "resources", {"kind": "Project", "name": "other"})
+    await system.admin("DELETE", f"resources/{lost}")
     return lost
 
 
-async def has_deleted_event(house: House, uid: str) -> None:
+async def has_deleted_event(system: System, uid: str) -> None:
     await asyncio.sleep(5)
-    events = [event["reason"] for event in await house.events() if event["involvedObject"]["uid"] == uid]
+    events = [event["reason"] for event in await system.events() if event["involvedObject"]["uid"] == uid]
     assert events.count("Deleted") == 1
 
 
@@ -53,87 +53,89 @@ async def test_case_55_the_project_was_deleted_in_the_console(kind: str, company
 
     The key or the gateway could be wrong for a moment (cases 14), whether other projects are visible or not.
     """
-    async with running_house() as house:
-        await kinds.active(house, kind)
-        uid = (await shown(house, kind))["metadata"]["uid"]
+    async with running_system() as system:
+        await kinds.active(system, kind)
+        uid = (await shown(system, kind))["metadata"]["uid"]
         await asyncio.sleep(120)
-        lost, since = await lose_the_project(house, company), await last_call(house)
-        await house.delete(kind, kinds.name(kind))
+        lost, since = await lose_the_project(system, company), await last_call(system)
+        await system.delete(kind, kinds.name(kind))
         await asyncio.sleep(2 * WINDOW - 5)
-        item = await shown(house, kind)
+        item = await shown(system, kind)
         assert (item["status"]["phase"], item["metadata"]["uid"]) == ("Deleting", uid)
         assert condition(item, "Ready")["reason"] == "TenantUnreadable"
-        await house.until(lambda: absent(house, kind), within=100, every=1)
-        assert [row["status"] for row in await house.writes(since)] in ([], [404])
-        await has_deleted_event(house, uid)
-        looks = [row for row in await house.calls(since) if row["path"] == f"/projects/{lost}" and row["status"] == 404]
+        await system.until(lambda: absent(system, kind), within=100, every=1)
+        assert [row["status"] for row in await system.writes(since)] in ([], [404])
+        await has_deleted_event(system, uid)
+        looks = [
+            row for row in await system.calls(since) if row["path"] == f"/projects/{lost}" and row["status"] == 404
+        ]
         assert len(looks) >= 2
 
 
 async def test_case_55_the_only_project_of_an_account_was_deleted() -> None:
     """An empty account looks like a wrong API key, so the operator waits before it removes the object."""
-    async with running_house() as house:
-        await kinds.active(house, "Project")
-        uid = (await shown(house, "Project"))["metadata"]["uid"]
-        await lose_the_project(house, company=False)
-        await house.delete("Project", kinds.name("Project"))
-        await house.until(lambda: absent(house, "Project"), within=200)
-        await has_deleted_event(house, uid)
+    async with running_system() as system:
+        await kinds.active(system, "Project")
+        uid = (await shown(system, "Project"))["metadata"]["uid"]
+        await lose_the_project(system, company=False)
+        await system.delete("Project", kinds.name("Project"))
+        await system.until(lambda: absent(system, "Project"), within=200)
+        await has_deleted_event(system, uid)
 
 
 @pytest.mark.parametrize("kind", kinds.CHILDREN)
 async def test_case_55_the_project_answers_403_and_the_resource_404(kind: str) -> None:
     """This does not prove that the resource is gone. The object stays and its message names the way out."""
-    async with running_house() as house:
-        await kinds.active(house, kind)
+    async with running_system() as system:
+        await kinds.active(system, kind)
         await asyncio.sleep(120)
-        lost = await lose_the_project(house, company=True)
-        await house.faults({"match": {"path": f"/projects/{lost}$"}, "then": FORBIDDEN})
-        await house.delete(kind, kinds.name(kind))
-        await house.until(lambda: reason_is(house, kind, "Forbidden"), within=60)
-        since = await last_call(house)
+        lost = await lose_the_project(system, company=True)
+        await system.faults({"match": {"path": f"/projects/{lost}$"}, "then": FORBIDDEN})
+        await system.delete(kind, kinds.name(kind))
+        await system.until(lambda: reason_is(system, kind, "Forbidden"), within=60)
+        since = await last_call(system)
         await asyncio.sleep(300)
-        assert await reason_is(house, kind, "Forbidden")
+        assert await reason_is(system, kind, "Forbidden")
         await asyncio.sleep(600)
-        item = await shown(house, kind)
+        item = await shown(system, kind)
         assert item["status"]["resourceID"]
         assert RELEASE in item["status"]["message"]
-        looks = [row for row in await house.calls(since) if kinds.KINDS[kind].collection.name in row["path"]]
+        looks = [row for row in await system.calls(since) if kinds.KINDS[kind].collection.name in row["path"]]
         assert 3 <= len(looks) <= 65
-        assert await house.writes(since) == []
-        await house.admin("DELETE", "faults")
-        await house.until(lambda: absent(house, kind), within=400, every=5)
+        assert await system.writes(since) == []
+        await system.admin("DELETE", "faults")
+        await system.until(lambda: absent(system, kind), within=400, every=5)
 
 
 @pytest.mark.parametrize("kind", kinds.CHILDREN)
 async def test_case_55_everything_in_the_project_answers_403(kind: str) -> None:
     """The resource still exists. The object stays, and the resource is deleted when access is back."""
-    async with running_house() as house:
-        resource = await kinds.active(house, kind)
+    async with running_system() as system:
+        resource = await kinds.active(system, kind)
         await asyncio.sleep(120)
-        place = (await house.status("Project", kinds.name("Project")))["resourceID"]
-        await house.faults({"match": {"path": f"/projects/{place}"}, "then": FORBIDDEN})
-        await house.delete(kind, kinds.name(kind))
+        place = (await system.status("Project", kinds.name("Project")))["resourceID"]
+        await system.faults({"match": {"path": f"/projects/{place}"}, "then": FORBIDDEN})
+        await system.delete(kind, kinds.name(kind))
         await asyncio.sleep(400)
-        item = await shown(house, kind)
+        item = await shown(system, kind)
         assert (condition(item, "Ready")["reason"], item["status"]["resourceID"]) == ("Forbidden", resource)
-        assert [row["deletedAt"] for row in await kinds.ever(house, kind)] == [None]
-        await house.admin("DELETE", "faults")
-        await house.until(lambda: absent(house, kind), within=400, every=5)
-        assert [row["deletedAt"] is None for row in await kinds.ever(house, kind)] == [False]
+        assert [row["deletedAt"] for row in await kinds.ever(system, kind)] == [None]
+        await system.admin("DELETE", "faults")
+        await system.until(lambda: absent(system, kind), within=400, every=5)
+        assert [row["deletedAt"] is None for row in await kinds.ever(system, kind)] == [False]
 
 
-async def deleted_and_hidden(house: House, kind: str) -> str:
+async def deleted_and_hidden(system: System, kind: str) -> str:
     """The DELETE succeeds, but every later GET gets a 403."""
-    resource = await kinds.active(house, kind)
-    await house.delete(kind, kinds.name(kind))
-    await house.until(lambda: _asked(house, kind), every=0.05)
-    await house.faults({"match": {"method": "GET", "path": f"/{resource}$"}, "then": FORBIDDEN})
+    resource = await kinds.active(system, kind)
+    await system.delete(kind, kinds.name(kind))
+    await system.until(lambda: _asked(system, kind), every=0.05)
+    await system.faults({"match": {"method": "GET", "path": f"/{resource}$"}, "then": FORBIDDEN})
     return resource
 
 
-async def _asked(house: House, kind: str) -> bool:
-    return bool(await kinds.deletes(house, kind))
+async def _asked(system: System, kind: str) -> bool:
+    return bool(await kinds.deletes(system, kind))
 
 
 @pytest.mark.parametrize("kind", kinds.STATEFUL)
@@ -142,26 +144,26 @@ async def test_case_56_a_403_follows_the_successful_delete(kind: str) -> None:
 
     Projects and key pairs are gone immediately, so there is nothing to test.
     """
-    async with running_house() as house:
-        await deleted_and_hidden(house, kind)
+    async with running_system() as system:
+        await deleted_and_hidden(system, kind)
         await asyncio.sleep(180)
-        assert await reason_is(house, kind, "Forbidden")
-        assert (await shown(house, kind))["status"]["phase"] == "Deleting"
-        await house.admin("DELETE", "faults")
-        await house.until(lambda: absent(house, kind), within=40)
-        assert len(await kinds.deletes(house)) == 1
+        assert await reason_is(system, kind, "Forbidden")
+        assert (await shown(system, kind))["status"]["phase"] == "Deleting"
+        await system.admin("DELETE", "faults")
+        await system.until(lambda: absent(system, kind), within=40)
+        assert len(await kinds.deletes(system)) == 1
 
 
 @pytest.mark.parametrize("kind", kinds.STATEFUL)
 async def test_case_56_the_403_after_the_delete_never_ends(kind: str) -> None:
     """The message names the annotation that releases the object. It works at once and without a call."""
-    async with running_house() as house:
-        await deleted_and_hidden(house, kind)
+    async with running_system() as system:
+        await deleted_and_hidden(system, kind)
         await asyncio.sleep(1200)
-        assert RELEASE in (await shown(house, kind))["status"]["message"]
-        assert len(await kinds.deletes(house)) == 1
-        since = await last_call(house)
+        assert RELEASE in (await shown(system, kind))["status"]["message"]
+        assert len(await kinds.deletes(system)) == 1
+        since = await last_call(system)
         name, _, value = RELEASE.partition(": ")
-        await house.patch(kind, kinds.name(kind), {"metadata": {"annotations": {name: value}}})
-        await house.until(lambda: absent(house, kind), within=5)
-        assert await house.calls(since) == []
+        await system.patch(kind, kinds.name(kind), {"metadata": {"annotations": {name: value}}})
+        await system.until(lambda: absent(system, kind), within=5)
+        assert await system.calls(since) == []

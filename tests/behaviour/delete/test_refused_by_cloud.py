@@ -12,9 +12,9 @@ import pytest
 from tests.support import kinds
 from tests.support.checks import condition
 from tests.support.console import last_call
-from tests.support.house import House
 from tests.support.kinds import absent, shown
-from tests.support.running_house import running_house
+from tests.support.running_system import running_system
+from tests.support.system import System
 
 pytestmark = pytest.mark.every_kind
 
@@ -28,28 +28,28 @@ PARENTS = {
 INSIDE = "because no Kubernetes object manages them: "
 
 
-async def by_somebody(house: House, parent: str, kind: str, name: str) -> str:
+async def by_somebody(system: System, parent: str, kind: str, name: str) -> str:
     """Creates a resource without an object inside the subject. Returns its ID."""
-    project = (await house.status("Project", "shop"))["resourceID"]
+    project = (await system.status("Project", "shop"))["resourceID"]
     body = {"kind": kind, "projectId": project, "name": name}
     if parent != "Project":
-        body["parentId"] = (await house.status(parent, "shop"))["resourceID"]
-    return str((await house.admin("POST", "resources", body))["id"])
+        body["parentId"] = (await system.status(parent, "shop"))["resourceID"]
+    return str((await system.admin("POST", "resources", body))["id"])
 
 
-async def refused(house: House, kind: str) -> bool:
-    return condition(await shown(house, kind), "Ready").get("reason") == "DeleteRefused"
+async def refused(system: System, kind: str) -> bool:
+    return condition(await shown(system, kind), "Ready").get("reason") == "DeleteRefused"
 
 
-async def tries(house: House, since: int) -> list[float]:
+async def tries(system: System, since: int) -> list[float]:
     """Returns the time of each DELETE."""
-    rows = await house.calls(since, method="DELETE")
+    rows = await system.calls(since, method="DELETE")
     return [datetime.fromisoformat(row["time"]).timestamp() for row in rows]
 
 
-async def at_growing_intervals(house: House, since: int) -> None:
+async def at_growing_intervals(system: System, since: int) -> None:
     """Checks that the pauses grow to about five minutes, with a jitter of a fifth and times in whole seconds."""
-    times = await tries(house, since)
+    times = await tries(system, since)
     pauses = [later - earlier for earlier, later in pairwise(times)]
     assert len(pauses) >= 4
     assert all(later >= earlier * 0.8 / 1.2 - 1 for earlier, later in pairwise(pauses)), str(pauses)
@@ -60,13 +60,13 @@ async def at_growing_intervals(house: House, since: int) -> None:
 @pytest.mark.parametrize("kind", sorted(PARENTS))
 async def test_case_28_resources_without_an_object_are_named(kind: str) -> None:
     """The operator never deletes them. When a person has, the deletion finishes automatically."""
-    async with running_house() as house:
-        await kinds.active(house, kind)
-        left = {(one, name): await by_somebody(house, kind, one, name) for one, name in PARENTS[kind]}
-        since = await last_call(house)
-        await house.delete(kind, kinds.name(kind))
-        await house.until(lambda: refused(house, kind), within=5)
-        item = await shown(house, kind)
+    async with running_system() as system:
+        await kinds.active(system, kind)
+        left = {(one, name): await by_somebody(system, kind, one, name) for one, name in PARENTS[kind]}
+        since = await last_call(system)
+        await system.delete(kind, kinds.name(kind))
+        await system.until(lambda: refused(system, kind), within=5)
+        item = await shown(system, kind)
         named = item["status"]["message"].partition(INSIDE)[2]
         assert sorted(named.partition(". ")[0].split(", ")) == sorted(
             f"{one} {name!r} ({resource})" for (one, name), resource in left.items()
@@ -74,37 +74,37 @@ async def test_case_28_resources_without_an_object_are_named(kind: str) -> None:
         assert condition(item, "Stalled")["status"] == "True"
         assert item["status"]["phase"] == "Deleting"
         await asyncio.sleep(200)
-        assert {row["path"].rpartition("/")[2] for row in await house.calls(since, method="DELETE")} == {
+        assert {row["path"].rpartition("/")[2] for row in await system.calls(since, method="DELETE")} == {
             item["status"]["resourceID"]
         }
-        assert {row["id"] for row in await house.resources()} >= set(left.values())
+        assert {row["id"] for row in await system.resources()} >= set(left.values())
         for resource in left.values():
-            await house.admin("DELETE", f"resources/{resource}")
-        await house.until(lambda: absent(house, kind), within=400, every=2)
+            await system.admin("DELETE", f"resources/{resource}")
+        await system.until(lambda: absent(system, kind), within=400, every=2)
 
 
 async def test_case_28_at_most_five_resources_are_named() -> None:
     """Resources that have an object are deleted with their parent and not named."""
-    async with running_house() as house:
-        await kinds.active(house, "Subnet")
-        left = [await by_somebody(house, "VPC", "SecurityGroup", f"left-{number}") for number in range(7)]
-        await house.delete("VPC", "shop")
-        await house.until(lambda: refused(house, "VPC"), within=30)
-        message = (await house.status("VPC", "shop"))["message"]
+    async with running_system() as system:
+        await kinds.active(system, "Subnet")
+        left = [await by_somebody(system, "VPC", "SecurityGroup", f"left-{number}") for number in range(7)]
+        await system.delete("VPC", "shop")
+        await system.until(lambda: refused(system, "VPC"), within=30)
+        message = (await system.status("VPC", "shop"))["message"]
         assert sum(resource in message for resource in left) == 5
         assert ", and more" in message
-        assert await house.get("Subnet", "shop") is None
+        assert await system.get("Subnet", "shop") is None
 
 
 DEFAULTS = {"VPC": "VPC", "Subnet": "subnet", "SecurityGroup": "securityGroup"}
 """Kinds that can have a default, with the cloud's name for them."""
 
 
-async def default(house: House, kind: str) -> str:
+async def default(system: System, kind: str) -> str:
     """Makes the subject the default of its kind and creates another resource beside it. Returns the other's ID."""
-    resource = await kinds.active(house, kind)
-    sibling = await by_somebody(house, "Project" if kind == "VPC" else "VPC", kind, "the-other-one")
-    await house.admin("POST", f"resources/{resource}", {"properties": {"default": True}})
+    resource = await kinds.active(system, kind)
+    sibling = await by_somebody(system, "Project" if kind == "VPC" else "VPC", kind, "the-other-one")
+    await system.admin("POST", f"resources/{resource}", {"properties": {"default": True}})
     return sibling
 
 
@@ -114,22 +114,22 @@ async def test_case_29_the_default_resource_cannot_be_deleted(kind: str) -> None
 
     The deletion finishes when somebody has chosen another default in the console.
     """
-    async with running_house() as house:
-        sibling = await default(house, kind)
-        since = await last_call(house)
-        await house.delete(kind, kinds.name(kind))
-        await house.until(lambda: refused(house, kind), within=5)
-        assert len(await tries(house, since)) == 1
-        item = await shown(house, kind)
+    async with running_system() as system:
+        sibling = await default(system, kind)
+        since = await last_call(system)
+        await system.delete(kind, kinds.name(kind))
+        await system.until(lambda: refused(system, kind), within=5)
+        assert len(await tries(system, since)) == 1
+        item = await shown(system, kind)
         assert f"cannot delete default {DEFAULTS[kind]}" in item["status"]["message"]
         assert (item["status"]["phase"], condition(item, "Ready")["status"]) == ("Deleting", "False")
         await asyncio.sleep(1500)
-        item = await shown(house, kind)
+        item = await shown(system, kind)
         assert f"cannot delete default {DEFAULTS[kind]}" in item["status"]["message"]
-        await at_growing_intervals(house, since)
-        await house.admin("POST", f"resources/{item['status']['resourceID']}", {"properties": {"default": False}})
-        await house.admin("POST", f"resources/{sibling}", {"properties": {"default": True}})
-        await house.until(lambda: absent(house, kind), within=400, every=2)
+        await at_growing_intervals(system, since)
+        await system.admin("POST", f"resources/{item['status']['resourceID']}", {"properties": {"default": False}})
+        await system.admin("POST", f"resources/{sibling}", {"properties": {"default": True}})
+        await system.until(lambda: absent(system, kind), within=400, every=2)
 
 
 LISTED = {
@@ -144,22 +144,22 @@ LISTED = {
 @pytest.mark.parametrize("kind", kinds.ALL)
 async def test_case_29_a_rejected_delete_with_field_errors(kind: str) -> None:
     """The message has field and text at once. The operator retries at growing intervals until the DELETE succeeds."""
-    async with running_house() as house:
-        resource = await kinds.active(house, kind)
-        since = await last_call(house)
+    async with running_system() as system:
+        resource = await kinds.active(system, kind)
+        since = await last_call(system)
         match = {"method": "DELETE", "path": f"/{resource}$"}
-        await house.faults({"match": match, "then": {"status": 400, "body": LISTED}})
-        await house.delete(kind, kinds.name(kind))
-        await house.until(lambda: refused(house, kind), within=5)
-        assert len(await tries(house, since)) == 1
-        item = await shown(house, kind)
+        await system.faults({"match": match, "then": {"status": 400, "body": LISTED}})
+        await system.delete(kind, kinds.name(kind))
+        await system.until(lambda: refused(system, kind), within=5)
+        assert len(await tries(system, since)) == 1
+        item = await shown(system, kind)
         words = "Bad Request: Validation: Default: must indicate a new default vpc (HTTP 400, trace 00-aa-bb-00)"
         assert words in item["status"]["message"]
         assert condition(item, "Stalled")["status"] == "True"
-        told = [event["type"] for event in await house.events() if event["reason"] == "DeleteRefused"]
+        told = [event["type"] for event in await system.events() if event["reason"] == "DeleteRefused"]
         assert told == ["Warning"]
         await asyncio.sleep(1500)
-        await at_growing_intervals(house, since)
-        assert (await shown(house, kind))["status"]["resourceID"] == resource
-        await house.admin("DELETE", "faults")
-        await house.until(lambda: absent(house, kind), within=400, every=2)
+        await at_growing_intervals(system, since)
+        assert (await shown(system, kind))["status"]["resourceID"] == resource
+        await system.admin("DELETE", "faults")
+        await system.until(lambda: absent(system, kind), within=400, every=2)

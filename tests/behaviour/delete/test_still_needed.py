@@ -12,9 +12,9 @@ from tests.support import kinds
 from tests.support.checks import condition
 from tests.support.console import last_call
 from tests.support.edits import spares, up_to_date
-from tests.support.house import House
 from tests.support.manifests import ref
-from tests.support.running_house import running_house
+from tests.support.running_system import running_system
+from tests.support.system import System
 
 Object = dict[str, Any]
 SECOND = "second-server"
@@ -55,29 +55,29 @@ def everything(field: str) -> list[Object]:
     return [*kinds.needs("CloudServer"), boot, *more]
 
 
-async def first_has_it(house: House, field: str) -> tuple[Object, str]:
+async def first_has_it(system: System, field: str) -> tuple[Object, str]:
     """Creates everything but the second server. Returns the second server and the ID of the first."""
     first, second = servers(field)
-    await house.apply(*everything(field), first)
-    await house.until(house.all_active)
-    return second, str((await house.status("CloudServer", "shop"))["resourceID"])
+    await system.apply(*everything(field), first)
+    await system.until(system.all_active)
+    return second, str((await system.status("CloudServer", "shop"))["resourceID"])
 
 
-async def ready_reason(house: House, name: str) -> str:
-    return str(condition(await house.get("CloudServer", name) or {}, "Ready").get("reason"))
+async def ready_reason(system: System, name: str) -> str:
+    return str(condition(await system.get("CloudServer", name) or {}, "Ready").get("reason"))
 
 
-async def in_use(house: House, name: str) -> bool:
-    return await ready_reason(house, name) == "DependencyInUse"
+async def in_use(system: System, name: str) -> bool:
+    return await ready_reason(system, name) == "DependencyInUse"
 
 
-async def says_who(house: House, field: str, holder: str) -> None:
+async def says_who(system: System, field: str, holder: str) -> None:
     """Checks that the object shows `DependencyInUse` and names the other server, and that nobody must act."""
-    await house.until(lambda: in_use(house, SECOND), within=20)
+    await system.until(lambda: in_use(system, SECOND), within=20)
     await asyncio.sleep(100)
-    shown = await house.get("CloudServer", SECOND) or {}
+    shown = await system.get("CloudServer", SECOND) or {}
     stalled = condition(shown, "Stalled")["status"]
-    assert (condition(shown, "Ready")["status"], await ready_reason(house, SECOND), stalled) == (
+    assert (condition(shown, "Ready")["status"], await ready_reason(system, SECOND), stalled) == (
         "False",
         "DependencyInUse",
         "False",
@@ -86,25 +86,25 @@ async def says_who(house: House, field: str, holder: str) -> None:
     assert told in shown["status"]["message"]
 
 
-async def freed(house: House, field: str) -> bool:
-    resource = (await house.status(KINDS[field], contested(field)))["resourceID"]
-    return {row["id"]: row["state"] for row in await house.resources(KINDS[field])}[resource] == "NotUsed"
+async def freed(system: System, field: str) -> bool:
+    resource = (await system.status(KINDS[field], contested(field)))["resourceID"]
+    return {row["id"]: row["state"] for row in await system.resources(KINDS[field])}[resource] == "NotUsed"
 
 
-async def called(house: House, since: int) -> bool:
-    return any(row["method"] == "POST" for row in await house.writes(since))
+async def called(system: System, since: int) -> bool:
+    return any(row["method"] == "POST" for row in await system.writes(since))
 
 
-async def second_is_up(house: House) -> bool:
-    return condition(await house.get("CloudServer", SECOND) or {}, "Ready").get("status") == "True"
+async def second_is_up(system: System) -> bool:
+    return condition(await system.get("CloudServer", SECOND) or {}, "Ready").get("status") == "True"
 
 
-async def continues_when_free(house: House, field: str, since: int) -> None:
+async def continues_when_free(system: System, field: str, since: int) -> None:
     """Checks that the operator sends one successful call within half a minute after the resource is free."""
-    await house.until(lambda: freed(house, field), within=60, every=0.1)
-    await house.until(lambda: called(house, since), within=30)
-    await house.until(lambda: second_is_up(house), within=30)
-    assert [row["status"] // 100 for row in await house.writes(since) if row["method"] == "POST"] == [2]
+    await system.until(lambda: freed(system, field), within=60, every=0.1)
+    await system.until(lambda: called(system, since), within=30)
+    await system.until(lambda: second_is_up(system), within=30)
+    assert [row["status"] // 100 for row in await system.writes(since) if row["method"] == "POST"] == [2]
 
 
 @pytest.mark.sweep
@@ -114,74 +114,74 @@ async def test_case_45_another_server_uses_the_referenced_resource(field: str) -
 
     Data volumes are attached to an existing server.
     """
-    async with running_house() as house:
-        second, holder = await first_has_it(house, field)
+    async with running_system() as system:
+        second, holder = await first_has_it(system, field)
         await asyncio.sleep(20)
         if field == "dataVolumeReferences":
             bare = deepcopy(second)
             bare["spec"].pop(field)
-            await house.apply(bare)
-            await house.until(house.all_active)
-            since = await last_call(house)
-            await house.patch("CloudServer", SECOND, {"spec": {field: second["spec"][field]}})
+            await system.apply(bare)
+            await system.until(system.all_active)
+            since = await last_call(system)
+            await system.patch("CloudServer", SECOND, {"spec": {field: second["spec"][field]}})
         else:
-            since = await last_call(house)
-            await house.apply(second)
-        await says_who(house, field, holder)
-        assert await house.writes(since) == []
-        await house.delete("CloudServer", "shop")
-        await continues_when_free(house, field, since)
+            since = await last_call(system)
+            await system.apply(second)
+        await says_who(system, field, holder)
+        assert await system.writes(since) == []
+        await system.delete("CloudServer", "shop")
+        await continues_when_free(system, field, since)
 
 
 async def test_case_45_another_server_uses_the_data_volume_of_a_new_server() -> None:
     """The server is created and shows `WaitingCondition` until the volume is free."""
     field = "dataVolumeReferences"
-    async with running_house() as house:
-        second, holder = await first_has_it(house, field)
+    async with running_system() as system:
+        second, holder = await first_has_it(system, field)
         await asyncio.sleep(20)
-        await house.apply(second)
-        await says_who(house, field, holder)
-        assert (await house.status("CloudServer", SECOND))["phase"] == "WaitingCondition"
-        since = await last_call(house)
-        await house.delete("CloudServer", "shop")
-        await continues_when_free(house, field, since)
+        await system.apply(second)
+        await says_who(system, field, holder)
+        assert (await system.status("CloudServer", SECOND))["phase"] == "WaitingCondition"
+        since = await last_call(system)
+        await system.delete("CloudServer", "shop")
+        await continues_when_free(system, field, since)
 
 
 async def test_case_45_another_server_uses_the_elastic_ip_that_an_edit_adds() -> None:
     """The operator sends no request. When an edit of the first server releases the address, the second gets it."""
     field = "elasticIPReference"
-    async with running_house() as house:
-        second, holder = await first_has_it(house, field)
+    async with running_system() as system:
+        second, holder = await first_has_it(system, field)
         second["spec"].pop(field)
-        await house.apply(second)
-        await house.until(house.all_active)
+        await system.apply(second)
+        await system.until(system.all_active)
         await asyncio.sleep(20)
-        since = await last_call(house)
-        await house.patch("CloudServer", SECOND, {"spec": {field: ref("next")}})
-        await says_who(house, field, holder)
-        assert await house.writes(since) == []
-        await house.patch("CloudServer", "shop", {"spec": {field: None}})
-        await house.until(lambda: called(house, since), within=5)
-        await continues_when_free(house, field, await last_call(house))
-        assert await up_to_date(house, "CloudServer")
+        since = await last_call(system)
+        await system.patch("CloudServer", SECOND, {"spec": {field: ref("next")}})
+        await says_who(system, field, holder)
+        assert await system.writes(since) == []
+        await system.patch("CloudServer", "shop", {"spec": {field: None}})
+        await system.until(lambda: called(system, since), within=5)
+        await continues_when_free(system, field, await last_call(system))
+        assert await up_to_date(system, "CloudServer")
 
 
 async def test_case_45_two_new_servers_want_one_elastic_ip() -> None:
     """The cloud gives it to one of them. The other names the holder and does not repeat the request."""
-    async with running_house() as house:
+    async with running_system() as system:
         first, second = servers("elasticIPReference")
-        await house.apply(*everything("elasticIPReference"))
-        await house.until(house.all_active)
-        await house.apply(first, second)
+        await system.apply(*everything("elasticIPReference"))
+        await system.until(system.all_active)
+        await system.apply(first, second)
         await asyncio.sleep(120)
-        reasons = {await ready_reason(house, "shop"), await ready_reason(house, SECOND)}
+        reasons = {await ready_reason(system, "shop"), await ready_reason(system, SECOND)}
         assert reasons == {"Available", "DependencyInUse"}
-        refused = [row for row in await house.calls(method="POST", path="/cloudServers") if row["status"] >= 400]
+        refused = [row for row in await system.calls(method="POST", path="/cloudServers") if row["status"] >= 400]
         assert len(refused) <= 1
-        [holder] = [name for name in ("shop", SECOND) if await ready_reason(house, name) == "Available"]
-        await house.delete("CloudServer", holder)
-        await house.until(lambda: left_alone(house), within=60)
+        [holder] = [name for name in ("shop", SECOND) if await ready_reason(system, name) == "Available"]
+        await system.delete("CloudServer", holder)
+        await system.until(lambda: left_alone(system), within=60)
 
 
-async def left_alone(house: House) -> bool:
-    return len(await house.list("CloudServer")) == 1 and await house.all_active()
+async def left_alone(system: System) -> bool:
+    return len(await system.list("CloudServer")) == 1 and await system.all_active()

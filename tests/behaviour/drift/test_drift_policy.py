@@ -11,9 +11,9 @@ from tests.support import kinds
 from tests.support.checks import condition, settled
 from tests.support.console import last_call, set_to
 from tests.support.edits import EDITS, cloud_has, edit, in_cloud_words, present, up, up_to_date
-from tests.support.house import House
 from tests.support.kinds import shown
-from tests.support.running_house import running_house
+from tests.support.running_system import running_system
+from tests.support.system import System
 
 pytestmark = pytest.mark.every_kind
 
@@ -48,45 +48,45 @@ def edited(kind: str, field: str) -> Any:
     return ["from-owner"] if field == "tags" else EDITED[kind, field]
 
 
-async def annotate(house: House, kind: str, policy: str | None) -> None:
-    await house.patch(kind, kinds.name(kind), {"metadata": {"annotations": {POLICY: policy}}})
+async def annotate(system: System, kind: str, policy: str | None) -> None:
+    await system.patch(kind, kinds.name(kind), {"metadata": {"annotations": {POLICY: policy}}})
 
 
-async def events(house: House, kind: str) -> list[str]:
+async def events(system: System, kind: str) -> list[str]:
     """Returns the reasons of the subject's Events about changes."""
     about = ("DriftCorrected", "Drifted", "Changing", "Updated", "ChangeRefused")
-    found = [e for e in await house.events() if e["involvedObject"]["kind"] == kind and e["reason"] in about]
+    found = [e for e in await system.events() if e["involvedObject"]["kind"] == kind and e["reason"] in about]
     return sorted(e["reason"] for e in found)
 
 
-async def drifted(house: House, kind: str) -> bool:
-    return condition(await shown(house, kind), "Ready").get("reason") == "Drifted"
+async def drifted(system: System, kind: str) -> bool:
+    return condition(await shown(system, kind), "Ready").get("reason") == "Drifted"
 
 
-async def sent(house: House, since: int) -> list[tuple[str, int]]:
-    return [(row["method"], row["status"] // 100) for row in await house.writes(since)]
+async def sent(system: System, since: int) -> list[tuple[str, int]]:
+    return [(row["method"], row["status"] // 100) for row in await system.writes(since)]
 
 
 @pytest.mark.parametrize(("kind", "field", "policy"), PUT_BACK)
 async def test_drift_is_corrected(kind: str, field: str, policy: str | None) -> None:
     """By default, and with the policy `correct`, one PUT restores the value of the spec."""
-    async with running_house(environ=SOON) as house:
-        resource = await up(house, kind, field)
-        await annotate(house, kind, policy)
+    async with running_system(environ=SOON) as system:
+        resource = await up(system, kind, field)
+        await annotate(system, kind, policy)
         await asyncio.sleep(20)
-        since = await last_call(house)
-        wanted = await in_cloud_words(house, field, present(kind, field))
-        await set_to(house, kind, field, elsewhere(kind, field))
-        assert cloud_has(house, kind, resource, field) != wanted
-        await house.until(lambda: has(house, kind, resource, field, wanted), within=15)
-        await house.until(lambda: up_to_date(house, kind), within=15)
+        since = await last_call(system)
+        wanted = await in_cloud_words(system, field, present(kind, field))
+        await set_to(system, kind, field, elsewhere(kind, field))
+        assert cloud_has(system, kind, resource, field) != wanted
+        await system.until(lambda: has(system, kind, resource, field, wanted), within=15)
+        await system.until(lambda: up_to_date(system, kind), within=15)
         await asyncio.sleep(30)
-        assert (await up_to_date(house, kind), await sent(house, since)) == (True, [("PUT", 2)])
-        assert await events(house, kind) == ["DriftCorrected", "Updated"]
+        assert (await up_to_date(system, kind), await sent(system, since)) == (True, [("PUT", 2)])
+        assert await events(system, kind) == ["DriftCorrected", "Updated"]
 
 
-async def has(house: House, kind: str, resource: str, field: str, wanted: Any) -> bool:
-    return cloud_has(house, kind, resource, field) == wanted
+async def has(system: System, kind: str, resource: str, field: str, wanted: Any) -> bool:
+    return cloud_has(system, kind, resource, field) == wanted
 
 
 def told(kind: str, field: str, value: Any) -> str:
@@ -100,60 +100,60 @@ async def test_drift_is_only_reported(kind: str, field: str, policy: str) -> Non
 
     The object stays Active but is not Ready. An edit of the spec is still applied.
     """
-    async with running_house(environ=SOON) as house:
-        resource = await up(house, kind, field)
-        await annotate(house, kind, policy)
+    async with running_system(environ=SOON) as system:
+        resource = await up(system, kind, field)
+        await annotate(system, kind, policy)
         await asyncio.sleep(20)
-        since = await last_call(house)
-        await set_to(house, kind, field, elsewhere(kind, field))
-        await house.until(lambda: drifted(house, kind), within=15)
+        since = await last_call(system)
+        await set_to(system, kind, field, elsewhere(kind, field))
+        await system.until(lambda: drifted(system, kind), within=15)
         await asyncio.sleep(90)
-        item = await shown(house, kind)
+        item = await shown(system, kind)
         ready, stalled = condition(item, "Ready"), condition(item, "Stalled")
         assert (item["status"]["phase"], ready["status"], ready["reason"]) == ("Active", "False", "Drifted")
         assert stalled["status"] == "False"
         want, has_now = told(kind, field, present(kind, field)), told(kind, field, elsewhere(kind, field))
         assert f"spec.{field} is {want}, the cloud has {has_now}" in item["status"]["message"]
         assert POLICY in item["status"]["message"]
-        assert (await sent(house, since), await events(house, kind)) == ([], ["Drifted"])
-        await edit(house, kind, field, edited(kind, field))
-        await house.until(lambda: up_to_date(house, kind), within=15)
-        new = await in_cloud_words(house, field, edited(kind, field))
-        assert cloud_has(house, kind, resource, field) == new
+        assert (await sent(system, since), await events(system, kind)) == ([], ["Drifted"])
+        await edit(system, kind, field, edited(kind, field))
+        await system.until(lambda: up_to_date(system, kind), within=15)
+        new = await in_cloud_words(system, field, edited(kind, field))
+        assert cloud_has(system, kind, resource, field) == new
         calls = [] if edited(kind, field) == elsewhere(kind, field) else [("PUT", 2)]
-        assert await sent(house, since) == calls
+        assert await sent(system, since) == calls
 
 
 @pytest.mark.parametrize(("kind", "field"), FIRST)
 async def test_reported_drift_is_corrected_when_the_policy_changes(kind: str, field: str) -> None:
     """The annotation is removed. One PUT restores the value."""
-    async with running_house(environ=SOON) as house:
-        await up(house, kind, field)
-        await annotate(house, kind, "report")
-        await set_to(house, kind, field, elsewhere(kind, field))
-        await house.until(lambda: drifted(house, kind), within=30)
-        since = await last_call(house)
-        await annotate(house, kind, None)
-        await house.until(lambda: up_to_date(house, kind), within=15)
-        assert await sent(house, since) == [("PUT", 2)]
+    async with running_system(environ=SOON) as system:
+        await up(system, kind, field)
+        await annotate(system, kind, "report")
+        await set_to(system, kind, field, elsewhere(kind, field))
+        await system.until(lambda: drifted(system, kind), within=30)
+        since = await last_call(system)
+        await annotate(system, kind, None)
+        await system.until(lambda: up_to_date(system, kind), within=15)
+        assert await sent(system, since) == [("PUT", 2)]
 
 
 @pytest.mark.parametrize(("kind", "field"), FIRST)
 async def test_reported_drift_ends_when_the_value_is_restored_in_the_cloud(kind: str, field: str) -> None:
     """The object is Ready again and nothing is sent."""
-    async with running_house(environ=SOON) as house:
-        await up(house, kind, field)
-        await annotate(house, kind, "report")
-        await set_to(house, kind, field, elsewhere(kind, field))
-        await house.until(lambda: drifted(house, kind), within=30)
-        since = await last_call(house)
-        await set_to(house, kind, field, present(kind, field))
-        await house.until(lambda: _settled(house, kind), within=20)
-        assert await sent(house, since) == []
+    async with running_system(environ=SOON) as system:
+        await up(system, kind, field)
+        await annotate(system, kind, "report")
+        await set_to(system, kind, field, elsewhere(kind, field))
+        await system.until(lambda: drifted(system, kind), within=30)
+        since = await last_call(system)
+        await set_to(system, kind, field, present(kind, field))
+        await system.until(lambda: _settled(system, kind), within=20)
+        assert await sent(system, since) == []
 
 
-async def _settled(house: House, kind: str) -> bool:
-    return settled(await shown(house, kind))
+async def _settled(system: System, kind: str) -> bool:
+    return settled(await shown(system, kind))
 
 
 NEITHER = ["KeyPair"]
@@ -163,10 +163,10 @@ NEITHER = ["KeyPair"]
 @pytest.mark.parametrize("kind", NEITHER)
 async def test_an_additional_tag_is_no_drift_if_tags_cannot_change(kind: str) -> None:
     """No request could remove the tag."""
-    async with running_house(environ=SOON) as house:
-        await kinds.active(house, kind)
-        since = await last_call(house)
+    async with running_system(environ=SOON) as system:
+        await kinds.active(system, kind)
+        since = await last_call(system)
         wanted = present(kind, "tags") or []
-        await set_to(house, kind, "tags", [*wanted, "from-console"])
+        await set_to(system, kind, "tags", [*wanted, "from-console"])
         await asyncio.sleep(40)
-        assert (await _settled(house, kind), await sent(house, since)) == (True, [])
+        assert (await _settled(system, kind), await sent(system, since)) == (True, [])

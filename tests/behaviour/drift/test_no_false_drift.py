@@ -10,7 +10,7 @@ import pytest
 from tests.support import kinds
 from tests.support.checks import OWNER_TAG, condition, settled
 from tests.support.manual_calls import Caller, manual_calls
-from tests.support.running_house import running_house
+from tests.support.running_system import running_system
 from tests.support.samples import NAMES, with_needs
 
 pytestmark = pytest.mark.every_kind
@@ -60,8 +60,8 @@ async def resource(hand: Caller) -> str:
 
 async def turned_round(hand: Caller) -> Object:
     """Returns the resource's tags in reverse order."""
-    house, made = hand.house, await resource(hand)
-    [row] = [row for row in await house.resources(hand.kind) if row["id"] == made]
+    system, made = hand.system, await resource(hand)
+    [row] = [row for row in await system.resources(hand.kind) if row["id"] == made]
     return {"tags": list(reversed(row["tags"]))}
 
 
@@ -82,22 +82,22 @@ async def synced(hand: Caller, times: int) -> Object:
 async def test_case_15_another_spelling_is_no_drift(kind: str) -> None:
     """After 100 reads the operator has written nothing and the spec is unchanged. A real difference is still found."""
     async with manual_calls(kind, settled=True, environ={"ARUBA_LISTING_AGE": "1s"}) as hand:
-        house, made, spec = hand.house, await resource(hand), (await hand.parent())["spec"]
-        await house.quirks(uriCasing=True)
+        system, made, spec = hand.system, await resource(hand), (await hand.parent())["spec"]
+        await system.quirks(uriCasing=True)
         spelled = {"properties": {}, "metadata": {}, **SPELLED[kind]}
         spelled["metadata"] = {**spelled["metadata"], **await turned_round(hand)}
-        await house.admin("POST", f"resources/{made}", spelled)
-        since = (await house.calls())[-1]["n"]
+        await system.admin("POST", f"resources/{made}", spelled)
+        since = (await system.calls())[-1]["n"]
         status = await synced(hand, SYNCS)
-        assert len(await house.calls(since)) >= SYNCS / 2
-        assert await house.writes(since) == []
+        assert len(await system.calls(since)) >= SYNCS / 2
+        assert await system.writes(since) == []
         assert settled({"status": status})
         assert (await hand.parent())["spec"] == spec
 
         change, seen_by = REALLY[kind]
-        await house.admin("POST", f"resources/{made}", change)
+        await system.admin("POST", f"resources/{made}", change)
         status = await synced(hand, 3)
-        writes = [call["method"] for call in await house.writes(since)]
+        writes = [call["method"] for call in await system.writes(since)]
         if seen_by == "PUT":
             assert writes == ["PUT"]
         else:
@@ -149,17 +149,17 @@ async def test_case_16_a_field_that_the_cloud_does_not_show(kind: str, change: O
 
     Tags and descriptions are not tested, since null means that there are none.
     """
-    async with running_house(environ=SOON) as house:
-        made = await kinds.active(house, kind)
-        since = (await house.calls())[-1]["n"]
-        await house.admin("POST", f"resources/{made}", change)
+    async with running_system(environ=SOON) as system:
+        made = await kinds.active(system, kind)
+        since = (await system.calls())[-1]["n"]
+        await system.admin("POST", f"resources/{made}", change)
         await asyncio.sleep(35)
-        assert await house.writes(since) == []
-        assert settled(await house.get(kind, kinds.name(kind)) or {})
-        await house.faults({"match": {"method": "PUT"}, "times": 1, "then": {"status": 202, "body": {}}})
-        await house.patch(kind, kinds.name(kind), {"spec": {"tags": ["new-tag"]}})
+        assert await system.writes(since) == []
+        assert settled(await system.get(kind, kinds.name(kind)) or {})
+        await system.faults({"match": {"method": "PUT"}, "times": 1, "then": {"status": 202, "body": {}}})
+        await system.patch(kind, kinds.name(kind), {"spec": {"tags": ["new-tag"]}})
         await asyncio.sleep(3)
-        [put] = await house.writes(since)
+        [put] = await system.writes(since)
         body = put["requestBody"]
         assert holes(body) == []
         assert set(body.get("properties", {})) == set(REQUIRED[kind])
@@ -177,15 +177,15 @@ SHOWN = {
 @pytest.mark.parametrize("kind", sorted(SHOWN))
 async def test_case_16_a_field_that_the_cloud_does_not_show_for_kinds_without_put(kind: str) -> None:
     """The operator sends nothing, and the status keeps all IDs."""
-    async with running_house(environ=SOON) as house:
-        made = await kinds.active(house, kind)
-        before = await house.status(kind, kinds.name(kind))
-        since = (await house.calls())[-1]["n"]
+    async with running_system(environ=SOON) as system:
+        made = await kinds.active(system, kind)
+        before = await system.status(kind, kinds.name(kind))
+        since = (await system.calls())[-1]["n"]
         for name in SHOWN[kind]:
-            await house.admin("POST", f"resources/{made}", {"properties": {name: None}})
+            await system.admin("POST", f"resources/{made}", {"properties": {name: None}})
             await asyncio.sleep(12)
-            assert await house.writes(since) == []
-            item = await house.get(kind, kinds.name(kind)) or {}
+            assert await system.writes(since) == []
+            item = await system.get(kind, kinds.name(kind)) or {}
             assert settled(item)
             ids = {key: value for key, value in before.items() if key.endswith(("ID", "IDs"))}
             assert {key: item["status"].get(key) for key in ids} == ids
@@ -202,17 +202,17 @@ CHOSEN: dict[str, Object] = {
 @pytest.mark.parametrize("kind", kinds.ALL)
 async def test_case_63_values_that_the_platform_chose(kind: str) -> None:
     """The operator neither copies these values into the spec nor changes them in the cloud."""
-    async with running_house(environ=SOON) as house:
+    async with running_system(environ=SOON) as system:
         items = with_needs(kind)
-        await house.apply(*items)
-        await house.until(house.all_active)
-        item = await house.get(kind, NAMES[kind]) or {}
-        since = (await house.calls())[-1]["n"]
+        await system.apply(*items)
+        await system.until(system.all_active)
+        item = await system.get(kind, NAMES[kind]) or {}
+        since = (await system.calls())[-1]["n"]
         chosen = CHOSEN.get(kind, {})
-        await house.admin("POST", f"resources/{item['status']['resourceID']}", {"properties": chosen})
+        await system.admin("POST", f"resources/{item['status']['resourceID']}", {"properties": chosen})
         await asyncio.sleep(25)
-        assert await house.writes(since) == []
-        again = await house.get(kind, NAMES[kind]) or {}
+        assert await system.writes(since) == []
+        again = await system.get(kind, NAMES[kind]) or {}
         assert settled(again)
         assert (again["spec"], again["metadata"]["generation"]) == (item["spec"], 1)
         assert not set(item["spec"]) & set(chosen) - {"dhcp"}
@@ -220,13 +220,13 @@ async def test_case_63_values_that_the_platform_chose(kind: str) -> None:
 
 async def test_case_65_power_state_is_no_drift() -> None:
     """A server is stopped or started in the console. It stays Ready, and status.cloudState shows the new state."""
-    async with running_house(environ=SOON) as house:
-        made = await kinds.active(house, "CloudServer")
-        since = (await house.calls())[-1]["n"]
+    async with running_system(environ=SOON) as system:
+        made = await kinds.active(system, "CloudServer")
+        since = (await system.calls())[-1]["n"]
         for state in ("Stopped", "Running", "PoweredOff", "Shutdown", "stopped"):
-            await house.admin("POST", f"resources/{made}", {"state": state})
+            await system.admin("POST", f"resources/{made}", {"state": state})
             await asyncio.sleep(12)
-            item = await house.get("CloudServer", "shop") or {}
+            item = await system.get("CloudServer", "shop") or {}
             assert settled(item)
             assert item["status"]["cloudState"] == state
-        assert await house.writes(since) == []
+        assert await system.writes(since) == []

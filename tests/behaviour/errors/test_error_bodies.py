@@ -12,9 +12,9 @@ import pytest
 from tests.behaviour.errors.test_every_refusal import NAME, entries
 from tests.support import kinds
 from tests.support.checks import condition
-from tests.support.house import House
-from tests.support.running_house import running_house
+from tests.support.running_system import running_system
 from tests.support.stubbed_cloud import ObjectPerResponse, StubbedCloud
+from tests.support.system import System
 
 pytestmark = pytest.mark.every_kind("BlockStorage")
 
@@ -98,12 +98,12 @@ def readable(name: str, status: Object) -> None:
     assert len(json.dumps(status).encode()) < 32 * 1024, name
 
 
-async def told_cleanly(house: House) -> None:
+async def told_cleanly(system: System) -> None:
     """Checks that Events keep Kubernetes' size limit and that every log line is a JSON object."""
-    events = [event["message"] for event in await house.events()]
+    events = [event["message"] for event in await system.events()]
     assert events != []
     assert [text for text in events if len(text) > 1024 or not text.isprintable()] == []
-    assert all(isinstance(json.loads(line), dict) for line in house.log.getvalue().splitlines())
+    assert all(isinstance(json.loads(line), dict) for line in system.log.getvalue().splitlines())
 
 
 MOMENTS = [("VPC", "create"), ("BlockStorage", "change"), ("ElasticIP", "delete")]
@@ -113,14 +113,14 @@ MOMENTS = [("VPC", "create"), ("BlockStorage", "change"), ("ElasticIP", "delete"
 @pytest.mark.parametrize(("kind", "moment"), MOMENTS)
 async def test_case_35_error_bodies_of_rejected_writes(kind: str, moment: str) -> None:
     """The message has field, text and trace ID if there are any. The HTTP status counts, not the one in the body."""
-    async with running_house() as house:
-        crowd = ObjectPerResponse(house, kind, answers())
+    async with running_system() as system:
+        crowd = ObjectPerResponse(system, kind, answers())
         if moment == "create":
             await crowd.meet(by_id=False)
             await crowd.apply()
         else:
             await crowd.apply()
-            await house.until(house.all_active)
+            await system.until(system.all_active)
             await crowd.meet(by_id=True)
             for name in crowd.names:
                 await (crowd.edit(name) if moment == "change" else crowd.delete(name))
@@ -132,28 +132,28 @@ async def test_case_35_error_bodies_of_rejected_writes(kind: str, moment: str) -
                 readable(name, status)
             reason = (await crowd.ready(name))["reason"]
             assert (reason in ("ValidationFailed", "DeleteRefused")) == (name in BODIES), (name, reason)
-        await told_cleanly(house)
+        await told_cleanly(system)
 
 
 async def test_case_35_error_bodies_of_failed_reads() -> None:
     """An Active object shows the same message and keeps its ID."""
-    async with running_house(environ={"ARUBA_LISTING_AGE": "10s"}) as house:
-        resource = await kinds.active(house, "VPC")
-        front = StubbedCloud(house)
+    async with running_system(environ={"ARUBA_LISTING_AGE": "10s"}) as system:
+        resource = await kinds.active(system, "VPC")
+        front = StubbedCloud(system)
         for name, then in answers().items():
             front.reads = then
             await asyncio.sleep(12)
-            shown = await house.get("VPC", kinds.name("VPC")) or {}
+            shown = await system.get("VPC", kinds.name("VPC")) or {}
             readable(name, shown["status"])
             assert (shown["status"]["phase"], shown["status"]["resourceID"]) == ("Active", resource), name
             front.reads = None
-            await house.until(lambda: _available(house), within=30, every=1)
-        assert await house.writes((await house.calls())[-1]["n"]) == []
-        await told_cleanly(house)
+            await system.until(lambda: _available(system), within=30, every=1)
+        assert await system.writes((await system.calls())[-1]["n"]) == []
+        await told_cleanly(system)
 
 
-async def _available(house: House) -> bool:
-    shown = await house.get("VPC", kinds.name("VPC")) or {}
+async def _available(system: System) -> bool:
+    shown = await system.get("VPC", kinds.name("VPC")) or {}
     ready = condition(shown, "Ready")
     return (ready["status"], ready["message"]) == ("True", "Active Synchronized - OK")
 
@@ -168,8 +168,8 @@ async def test_case_36_the_account_blocks_a_create(kind: str) -> None:
     If the spec is invalid too, the object shows that instead.
     """
     bodies = {"order": entries(ORDER), "order and spec": entries(ORDER, NAME)}
-    async with running_house() as house:
-        crowd = ObjectPerResponse(house, kind, {name: {"status": 400, "body": body} for name, body in bodies.items()})
+    async with running_system() as system:
+        crowd = ObjectPerResponse(system, kind, {name: {"status": 400, "body": body} for name, body in bodies.items()})
         await crowd.meet(by_id=False)
         await crowd.apply()
         await asyncio.sleep(500)
@@ -187,7 +187,7 @@ async def test_case_36_the_account_blocks_a_create(kind: str) -> None:
         assert [pair for pair in pairwise(grown) if pair[1] < 0.6 * pair[0]] == []
         assert 230 <= pauses[-1] <= 370
         crowd.front.answers.clear()
-        await house.until(lambda: _active(crowd), within=370, every=5)
+        await system.until(lambda: _active(crowd), within=370, every=5)
 
 
 async def nobody_needed(crowd: ObjectPerResponse) -> None:
@@ -203,10 +203,10 @@ async def _active(crowd: ObjectPerResponse) -> bool:
 @pytest.mark.parametrize("kind", ["BlockStorage", "ElasticIP", "Project"])
 async def test_case_36_the_account_blocks_an_update(kind: str) -> None:
     """The resource stays unchanged until the account is fixed."""
-    async with running_house() as house:
-        crowd = ObjectPerResponse(house, kind, {"order": {"status": 400, "body": entries(ORDER)}})
+    async with running_system() as system:
+        crowd = ObjectPerResponse(system, kind, {"order": {"status": 400, "body": entries(ORDER)}})
         await crowd.apply()
-        await house.until(house.all_active)
+        await system.until(system.all_active)
         await crowd.meet(by_id=True)
         resource = await crowd.id("order")
         await crowd.edit("order")
@@ -217,4 +217,4 @@ async def test_case_36_the_account_blocks_an_update(kind: str) -> None:
         assert (shown["status"]["phase"], shown["status"]["resourceID"]) == ("Updating", resource)
         assert 8 <= len(await crowd.tries("order")) <= 20
         crowd.front.answers.clear()
-        await house.until(lambda: _active(crowd), within=370, every=5)
+        await system.until(lambda: _active(crowd), within=370, every=5)

@@ -13,9 +13,9 @@ from hooks.http import AsyncClient
 from hooks.simulator import token_path
 from tests.support.apply_and_delete import all_settled, apply_all, delete_all, order
 from tests.support.checks import condition, no_duplicates
-from tests.support.house import CLOUD, HOOKS, House, running_house
 from tests.support.manifests import fixture_set, name_of, project
 from tests.support.samples import KINDS, NAMES, with_needs
+from tests.support.system import CLOUD, HOOKS, System, running_system
 
 pytestmark = pytest.mark.every_kind
 
@@ -25,16 +25,16 @@ CLIENT, SECRET = "aruba-local", "aruba-local-secret"
 RETRY_AFTER = 7
 
 
-async def ready_reason(house: House, kind: str, name: str) -> str:
-    live = await house.get(kind, name) or {}
+async def ready_reason(system: System, kind: str, name: str) -> str:
+    live = await system.get(kind, name) or {}
     return str(condition(live, "Ready").get("reason"))
 
 
-async def needs_up(house: House, kind: str) -> Object:
+async def needs_up(system: System, kind: str) -> Object:
     """Creates everything that the kind's sample needs. Returns the sample, not yet applied."""
     *needs, item = with_needs(kind)
-    await house.apply(*needs)
-    await house.until(lambda: all_settled(house))
+    await system.apply(*needs)
+    await system.until(lambda: all_settled(system))
     return item
 
 
@@ -45,38 +45,38 @@ def at(call: Object) -> float:
 @pytest.mark.parametrize("kind", KINDS)
 async def test_a_429_pauses_the_requests(kind: str) -> None:
     """The operator sends nothing until the time in `Retry-After` is over, and then continues."""
-    async with running_house() as house:
-        item = await needs_up(house, kind)
+    async with running_system() as system:
+        item = await needs_up(system, kind)
         answer = {"status": 429, "headers": {"Retry-After": str(RETRY_AFTER)}}
         place = f"/{COLLECTIONS[kind]}$"
-        await house.faults({"match": {"method": "POST", "path": place}, "times": 1, "then": answer})
-        await house.apply(item)
-        await house.until(lambda: throttled(house), within=20)
-        refused = next(c for c in await house.calls() if c["status"] == 429)
-        status = await house.status(kind, NAMES[kind])
-        assert (status["phase"], await ready_reason(house, kind, NAMES[kind])) == ("Creating", "Throttled")
+        await system.faults({"match": {"method": "POST", "path": place}, "times": 1, "then": answer})
+        await system.apply(item)
+        await system.until(lambda: throttled(system), within=20)
+        refused = next(c for c in await system.calls() if c["status"] == 429)
+        status = await system.status(kind, NAMES[kind])
+        assert (status["phase"], await ready_reason(system, kind, NAMES[kind])) == ("Creating", "Throttled")
         assert condition({"status": status}, "Stalled")["status"] == "False"
-        await house.until(lambda: all_settled(house), within=40)
-        later = [at(call) for call in await house.calls(since=refused["n"])]
+        await system.until(lambda: all_settled(system), within=40)
+        later = [at(call) for call in await system.calls(since=refused["n"])]
         assert min(later) - at(refused) >= RETRY_AFTER
         assert min(later) - at(refused) <= 2 * RETRY_AFTER
-        await no_duplicates(house)
+        await no_duplicates(system)
 
 
-async def throttled(house: House) -> bool:
-    return any(call["status"] == 429 for call in await house.calls())
+async def throttled(system: System) -> bool:
+    return any(call["status"] == 429 for call in await system.calls())
 
 
 @pytest.mark.sweep
 async def test_tokens_are_revoked_during_creates_and_deletes() -> None:
     """A revoked token costs one 401 and one new token. No object shows an error."""
-    async with running_house() as house:
-        await apply_all(house, fixture_set("Test1"), order(0))
-        revoked = asyncio.create_task(keep_revoking(house))
-        await apply_all(house, [i for i in fixture_set("Test9") if i["kind"] != "Project"], order(1))
-        await delete_all(house, order(2))
+    async with running_system() as system:
+        await apply_all(system, fixture_set("Test1"), order(0))
+        revoked = asyncio.create_task(keep_revoking(system))
+        await apply_all(system, [i for i in fixture_set("Test9") if i["kind"] != "Project"], order(1))
+        await delete_all(system, order(2))
         revoked.cancel()
-        calls = await house.admin("GET", "calls")
+        calls = await system.admin("GET", "calls")
         tokens = [call for call in calls if call["path"] == token_path()]
         refused = [call for call in calls if call["status"] == 401]
         assert len(refused) >= 5
@@ -89,10 +89,10 @@ def same(one: Object, other: Object) -> bool:
     return (one["method"], one["path"]) == (other["method"], other["path"]) and other["status"] != 401
 
 
-async def keep_revoking(house: House) -> None:
+async def keep_revoking(system: System) -> None:
     while True:
         await asyncio.sleep(0.7)
-        await house.admin("POST", "tokens", {"revoke": "all"})
+        await system.admin("POST", "tokens", {"revoke": "all"})
 
 
 @pytest.mark.parametrize("kind", KINDS)
@@ -103,98 +103,98 @@ async def test_a_rejected_request_is_corrected(kind: str) -> None:
         "status": 400,
         "errors": [{"fieldName": "Tag", "errorMessage": "length must be at least 4"}],
     }
-    async with running_house() as house:
-        item = await needs_up(house, kind)
+    async with running_system() as system:
+        item = await needs_up(system, kind)
         match = {"method": "POST", "path": f"/{COLLECTIONS[kind]}$"}
-        await house.faults({"match": match, "times": 1, "then": {"status": 400, "body": body}})
-        await house.apply(item)
-        await house.until(lambda: failed(house, kind), within=20)
-        status = await house.status(kind, NAMES[kind])
+        await system.faults({"match": match, "times": 1, "then": {"status": 400, "body": body}})
+        await system.apply(item)
+        await system.until(lambda: failed(system, kind), within=20)
+        status = await system.status(kind, NAMES[kind])
         [told] = [c for c in status["conditions"] if c["type"] == "Failed"]
         assert (told["status"], told["reason"]) == ("True", "ValidationFailed")
         assert "Tag: length must be at least 4" in told["message"]
         assert told["message"].startswith("Failed ValidationFailed - ERROR [semantic]: ")
         assert condition({"status": status}, "Stalled")["status"] == "True"
-        posts = len(await house.calls(method="POST"))
+        posts = len(await system.calls(method="POST"))
         await asyncio.sleep(600)
-        assert len(await house.calls(method="POST")) == posts
-        await house.patch(kind, NAMES[kind], {"spec": {"tags": ["shop-front"]}})
-        await house.until(lambda: all_settled(house), within=20)
-        [row] = [r for r in await house.resources(kind) if r["name"] == name_of(item)]
+        assert len(await system.calls(method="POST")) == posts
+        await system.patch(kind, NAMES[kind], {"spec": {"tags": ["shop-front"]}})
+        await system.until(lambda: all_settled(system), within=20)
+        [row] = [r for r in await system.resources(kind) if r["name"] == name_of(item)]
         assert "shop-front" in row["tags"]
 
 
-async def failed(house: House, kind: str) -> bool:
-    return (await house.status(kind, NAMES[kind])).get("phase") == "Failed"
+async def failed(system: System, kind: str) -> bool:
+    return (await system.status(kind, NAMES[kind])).get("phase") == "Failed"
 
 
 @pytest.mark.parametrize("kind", KINDS)
 async def test_wrong_credentials_are_corrected(kind: str) -> None:
     """The object shows `CredentialsUnavailable` and becomes Active when the credentials are correct."""
-    async with running_house() as house:
-        item = await needs_up(house, kind)
-        await house.admin("POST", "tokens", {"clients": {CLIENT: "another"}, "revoke": "all"})
-        await house.apply(item)
-        await house.until(lambda: reason_is(house, kind, "CredentialsUnavailable"), within=30)
+    async with running_system() as system:
+        item = await needs_up(system, kind)
+        await system.admin("POST", "tokens", {"clients": {CLIENT: "another"}, "revoke": "all"})
+        await system.apply(item)
+        await system.until(lambda: reason_is(system, kind, "CredentialsUnavailable"), within=30)
         await asyncio.sleep(60)
-        assert await reason_is(house, kind, "CredentialsUnavailable")
-        status = await house.status(kind, NAMES[kind])
+        assert await reason_is(system, kind, "CredentialsUnavailable")
+        status = await system.status(kind, NAMES[kind])
         assert SECRET not in str(status)
-        await house.admin("POST", "tokens", {"clients": {CLIENT: SECRET}})
-        await house.until(lambda: all_settled(house), within=180)
-        await no_duplicates(house)
+        await system.admin("POST", "tokens", {"clients": {CLIENT: SECRET}})
+        await system.until(lambda: all_settled(system), within=180)
+        await no_duplicates(system)
 
 
-async def reason_is(house: House, kind: str, wanted: str) -> bool:
-    return await ready_reason(house, kind, NAMES[kind]) == wanted
+async def reason_is(system: System, kind: str, wanted: str) -> bool:
+    return await ready_reason(system, kind, NAMES[kind]) == wanted
 
 
 @pytest.mark.parametrize("kind", KINDS)
 async def test_the_cloud_is_unreachable_during_a_create(kind: str) -> None:
     """The object shows `ApiUnreachable` and becomes Active about a minute after the cloud is back."""
-    async with running_house() as house:
-        item = await needs_up(house, kind)
-        house.net.cut(CLOUD)
-        await house.apply(item)
-        await house.until(lambda: reason_is(house, kind, "ApiUnreachable"), within=60)
+    async with running_system() as system:
+        item = await needs_up(system, kind)
+        system.net.cut(CLOUD)
+        await system.apply(item)
+        await system.until(lambda: reason_is(system, kind, "ApiUnreachable"), within=60)
         await asyncio.sleep(60)
-        status = await house.status(kind, NAMES[kind])
+        status = await system.status(kind, NAMES[kind])
         assert (status["phase"], status.get("resourceID")) == ("Creating", None)
-        house.net.hosts[CLOUD] = house.simulator.app
-        await house.until(lambda: all_settled(house), within=75)
-        posts = [c for c in await house.calls(method="POST") if c["path"].endswith(f"/{COLLECTIONS[kind]}")]
+        system.net.hosts[CLOUD] = system.simulator.app
+        await system.until(lambda: all_settled(system), within=75)
+        posts = [c for c in await system.calls(method="POST") if c["path"].endswith(f"/{COLLECTIONS[kind]}")]
         assert len([c for c in posts if c["requestBody"]["metadata"]["name"] == name_of(item)]) == 1
 
 
 async def test_the_cloud_is_unreachable_while_all_objects_are_active() -> None:
     """The phase stays Active. Ready is Unknown until the cloud is back."""
-    async with running_house(environ={"ARUBA_LISTING_AGE": "30s"}) as house:
-        await apply_all(house, fixture_set("Test9"), order(3))
-        house.net.cut(CLOUD)
+    async with running_system(environ={"ARUBA_LISTING_AGE": "30s"}) as system:
+        await apply_all(system, fixture_set("Test9"), order(3))
+        system.net.cut(CLOUD)
         await asyncio.sleep(60)
-        for item in await house.objects():
+        for item in await system.objects():
             assert item["status"]["phase"] == "Active"
             ready = condition(item, "Ready")
             assert (ready["status"], ready["reason"]) == ("Unknown", "ApiUnreachable"), item["kind"]
-        house.net.hosts[CLOUD] = house.simulator.app
-        await house.until(lambda: all_settled(house), within=60)
+        system.net.hosts[CLOUD] = system.simulator.app
+        await system.until(lambda: all_settled(system), within=60)
 
 
 async def test_readyz_shows_rejected_credentials() -> None:
     """`/readyz` still answers 200, with the reason."""
-    async with running_house() as house:
-        hooks = AsyncClient(transport=house.net, base_url=f"http://{HOOKS}")
+    async with running_system() as system:
+        hooks = AsyncClient(transport=system.net, base_url=f"http://{HOOKS}")
 
         async def peer() -> Object:
             answer = await hooks.get("/readyz")
             assert answer.status_code == 200
             return dict(answer.json()["peers"]["token endpoint"])
 
-        await house.faults({"match": {"path": "openid-connect/token"}, "then": {"status": 401, "body": {}}})
-        await house.apply(project())
+        await system.faults({"match": {"path": "openid-connect/token"}, "then": {"status": 401, "body": {}}})
+        await system.apply(project())
         await asyncio.sleep(20)
         shown = await peer()
         assert (shown["state"], shown["detail"]) == ("failing", "refused the credentials (401)")
-        await house.admin("DELETE", "faults")
-        await house.until(house.all_active, within=120)
+        await system.admin("DELETE", "faults")
+        await system.until(system.all_active, within=120)
         assert (await peer())["state"] == "ok"

@@ -10,9 +10,9 @@ import pytest
 
 from tests.support import kinds
 from tests.support.checks import condition, no_duplicates
-from tests.support.house import House
-from tests.support.running_house import running_house
+from tests.support.running_system import running_system
 from tests.support.stubbed_cloud import ObjectPerResponse
+from tests.support.system import System
 
 pytestmark = pytest.mark.every_kind("BlockStorage")
 
@@ -87,17 +87,17 @@ LOOK_ON = 70
 class Trial(ObjectPerResponse):
     """Checks status, retries and recovery for each response."""
 
-    def __init__(self, house: House, kind: str, moment: str, table: dict[str, Meaning]) -> None:
+    def __init__(self, system: System, kind: str, moment: str, table: dict[str, Meaning]) -> None:
         self.moment = moment
         self.meanings = table if kind == WHOLE[moment] else {answer: table[answer] for answer in ONE_OF_EACH}
-        super().__init__(house, kind, {answer: ANSWERS[answer] for answer in self.meanings})
+        super().__init__(system, kind, {answer: ANSWERS[answer] for answer in self.meanings})
 
     async def shows_reason(self, kept: bool) -> None:
         """Checks that each object shows its reason while the response comes. With `kept`, it also keeps its ID."""
         ids = {answer: await self.id(answer) for answer in self.meanings}
-        await self.house.until(self.all_show_reason, within=30)
+        await self.system.until(self.all_show_reason, within=30)
         await asyncio.sleep(LOOK_ON)
-        assert await self.all_show_reason(), await self.house.told()
+        assert await self.all_show_reason(), await self.system.told()
         for answer, meaning in self.meanings.items():
             shown = await self.shown(answer)
             stalled = condition(shown, "Stalled")["status"] == "True"
@@ -132,9 +132,9 @@ class Trial(ObjectPerResponse):
         invalid = [answer for answer, meaning in self.meanings.items() if meaning is INVALID]
         for answer in invalid:
             await (self.delete(answer) if answer == DELETED_AFTER_REJECTION else self.edit(answer, edit))
-        await self.house.until(lambda: self.settled(invalid), within=12)
-        await self.house.until(lambda: self.settled([*self.meanings]), within=200, every=2)
-        await no_duplicates(self.house)
+        await self.system.until(lambda: self.settled(invalid), within=12)
+        await self.system.until(lambda: self.settled([*self.meanings]), within=200, every=2)
+        await no_duplicates(self.system)
 
     async def settled(self, answers: list[str]) -> bool:
         return all([await self._settled(answer) for answer in answers])
@@ -156,8 +156,8 @@ async def test_case_07_error_responses_to_a_create(kind: str) -> None:
 
     If the result is unknown, the operator searches for the resource before it retries (protocol §6).
     """
-    async with running_house() as house:
-        crowd = Trial(house, kind, "creating", CREATING)
+    async with running_system() as system:
+        crowd = Trial(system, kind, "creating", CREATING)
         await crowd.meet(by_id=False)
         await crowd.apply()
         await crowd.shows_reason(kept=False)
@@ -165,16 +165,16 @@ async def test_case_07_error_responses_to_a_create(kind: str) -> None:
         first, second = (await crowd.tries("503"))[:2]
         assert second - first >= 60
         await crowd.recovers("first")
-        assert await kinds.deletes(house) == []
+        assert await kinds.deletes(system) == []
 
 
 @pytest.mark.parametrize("kind", [kind for kind in kinds.ALL if kind != "KeyPair"])
 async def test_case_07_error_responses_to_an_update(kind: str) -> None:
     """The same rules apply to PUTs and to a server's actions, but no object fails. Key pairs have no updates."""
-    async with running_house() as house:
-        crowd = Trial(house, kind, "changing", WRITING)
+    async with running_system() as system:
+        crowd = Trial(system, kind, "changing", WRITING)
         await crowd.apply()
-        await house.until(house.all_active)
+        await system.until(system.all_active)
         await crowd.meet(by_id=True)
         for answer in crowd.names:
             await crowd.edit(answer)
@@ -182,16 +182,16 @@ async def test_case_07_error_responses_to_an_update(kind: str) -> None:
         await crowd.retries_are_paced(terminal=True)
         gone = await crowd.id(DELETED_AFTER_REJECTION)
         await crowd.recovers("second")
-        assert [path.rpartition("/")[2] for path in await kinds.deletes(house)] == [gone]
+        assert [path.rpartition("/")[2] for path in await kinds.deletes(system)] == [gone]
 
 
 @pytest.mark.parametrize("kind", kinds.ALL)
 async def test_case_07_error_responses_to_a_delete(kind: str) -> None:
     """The operator always retries. A resource that the API still shows contradicts a 404, and the object says so."""
-    async with running_house() as house:
-        crowd = Trial(house, kind, "deleting", DELETING)
+    async with running_system() as system:
+        crowd = Trial(system, kind, "deleting", DELETING)
         await crowd.apply()
-        await house.until(house.all_active)
+        await system.until(system.all_active)
         await asyncio.sleep(LOOK_ON)  # a 404 for a new resource says that it is not known everywhere yet
         await crowd.meet(by_id=True)
         for answer in crowd.names:
@@ -200,5 +200,5 @@ async def test_case_07_error_responses_to_a_delete(kind: str) -> None:
         await crowd.retries_are_paced(terminal=False)
         ids = [await crowd.id(answer) for answer in crowd.meanings]
         crowd.front.answers.clear()
-        await house.until(crowd.gone, within=400, every=2)
-        assert sorted(path.rpartition("/")[2] for path in await kinds.deletes(house, kind)) == sorted(ids)
+        await system.until(crowd.gone, within=400, every=2)
+        assert sorted(path.rpartition("/")[2] for path in await kinds.deletes(system, kind)) == sorted(ids)

@@ -10,9 +10,9 @@ import pytest
 from tests.support import kinds
 from tests.support.adoption import annotations_patch
 from tests.support.go_operator import post_of
-from tests.support.house import House
 from tests.support.kinds import absent, shown
-from tests.support.running_house import running_house
+from tests.support.running_system import running_system
+from tests.support.system import System
 
 Object = dict[str, Any]
 FAR = "9999-12-31T23:59:59Z"
@@ -31,39 +31,39 @@ VALUES: dict[str, str] = {
 }
 
 
-def errors(house: House) -> list[str]:
-    return [line for line in house.log.getvalue().splitlines() if json.loads(line)["level"] == "ERROR"]
+def errors(system: System) -> list[str]:
+    return [line for line in system.log.getvalue().splitlines() if json.loads(line)["level"] == "ERROR"]
 
 
 @pytest.mark.parametrize("name", VALUES)
 async def test_any_value_of_an_annotation_leaves_the_object_manageable(name: str) -> None:
-    async with running_house() as house:
-        await kinds.active(house, "VPC")
-        uid = (await shown(house, "VPC"))["metadata"]["uid"]
+    async with running_system() as system:
+        await kinds.active(system, "VPC")
+        uid = (await shown(system, "VPC"))["metadata"]["uid"]
         value = VALUES[name].replace("{uid}", uid)
-        await house.patch("VPC", "shop", {"metadata": {"annotations": {f"arubacloud.com/{name}": value}}})
-        await house.until(lambda: _noticed(house), within=60)
-        await house.delete("Project", "shop")
-        await house.patch("VPC", "shop", annotations_patch(installation="this", delete_policy="orphan"))
-        await house.patch("Project", "shop", annotations_patch(delete_policy="orphan"))
-        await house.until(lambda: absent(house, "Project"), within=700, every=2)
-        assert errors(house) == []
+        await system.patch("VPC", "shop", {"metadata": {"annotations": {f"arubacloud.com/{name}": value}}})
+        await system.until(lambda: _noticed(system), within=60)
+        await system.delete("Project", "shop")
+        await system.patch("VPC", "shop", annotations_patch(installation="this", delete_policy="orphan"))
+        await system.patch("Project", "shop", annotations_patch(delete_policy="orphan"))
+        await system.until(lambda: absent(system, "Project"), within=700, every=2)
+        assert errors(system) == []
 
 
-async def _noticed(house: House) -> bool:
+async def _noticed(system: System) -> bool:
     """Whether a pass has seen the present version of the object."""
-    version = (await shown(house, "VPC"))["metadata"]["resourceVersion"]
-    return f'"resourceVersion": "{version}"' in house.log.getvalue()
+    version = (await shown(system, "VPC"))["metadata"]["resourceVersion"]
+    return f'"resourceVersion": "{version}"' in system.log.getvalue()
 
 
 async def test_a_create_mark_from_the_future_counts_as_lost() -> None:
     """The clock was an hour ahead and was corrected. The object waits for one window, not for an hour."""
-    async with running_house() as house:
-        item = await kinds.prepared(house, "VPC")
-        await house.faults({"match": post_of("VPC"), "times": 1, "then": {"drop": "before"}})
-        await house.apply(item)
-        await house.until(lambda: kinds.posted(house, "VPC"), within=20)
-        uid = (await shown(house, "VPC"))["metadata"]["uid"]
-        await house.patch("VPC", "shop", annotations_patch(create_pending=f"2026-07-01T09:00:10Z {uid}"))
-        await house.until(house.all_active, within=200)
-        assert len(await kinds.ever(house, "VPC")) == 1
+    async with running_system() as system:
+        item = await kinds.prepared(system, "VPC")
+        await system.faults({"match": post_of("VPC"), "times": 1, "then": {"drop": "before"}})
+        await system.apply(item)
+        await system.until(lambda: kinds.posted(system, "VPC"), within=20)
+        uid = (await shown(system, "VPC"))["metadata"]["uid"]
+        await system.patch("VPC", "shop", annotations_patch(create_pending=f"2026-07-01T09:00:10Z {uid}"))
+        await system.until(system.all_active, within=200)
+        assert len(await kinds.ever(system, "VPC")) == 1

@@ -16,14 +16,14 @@ from typing import Any
 import pytest
 
 from hooks.kube import lists
-from tests.support import house as world_house
 from tests.support import kubernetes_faults as trouble
+from tests.support import system as world_system
 from tests.support.apply_and_delete import all_settled, apply_all, ended, order
 from tests.support.checks import condition, no_duplicates, settled
 from tests.support.console import last_call
-from tests.support.house import House, running_house
 from tests.support.kubernetes_faults import READS, WRITES, FaultyKubernetes, Trouble, refused
 from tests.support.manifests import fixture_set, make, name_of, project, ref
+from tests.support.system import System, running_system
 
 Object = dict[str, Any]
 FULL = "etcdserver: mvcc: database space exceeded"
@@ -68,37 +68,37 @@ def most(objects: int) -> int:
     return objects * PER_OBJECT + CACHES * PER_CACHE
 
 
-async def bring_to(house: House, moment: str, items: list[Object]) -> None:
+async def bring_to(system: System, moment: str, items: list[Object]) -> None:
     """Brings the set to the moment of the failure."""
     if moment == "create":
-        await house.apply(*items)
+        await system.apply(*items)
         await asyncio.sleep(3.0)
         return
-    await apply_all(house, items, order(1))
+    await apply_all(system, items, order(1))
     await asyncio.sleep(REST)
     if moment == "delete":
-        for item in await house.objects():
-            await house.delete(item["kind"], name_of(item))
+        for item in await system.objects():
+            await system.delete(item["kind"], name_of(item))
         await asyncio.sleep(2.5)
 
 
-async def matches_the_cloud(house: House) -> None:
+async def matches_the_cloud(system: System) -> None:
     """Checks that each object has exactly one resource, which its status names."""
-    rows = await house.resources(everything=True)
-    items = await house.objects()
+    rows = await system.resources(everything=True)
+    items = await system.objects()
     assert all(settled(item) for item in items)
     assert sorted(item["status"]["resourceID"] for item in items) == sorted(row["id"] for row in rows)
     assert [row for row in rows if row["deletedAt"]] == []
 
 
-async def finishes(house: House, moment: str) -> None:
+async def finishes(system: System, moment: str) -> None:
     """Checks that everything finishes as without the failure."""
     if moment == "delete":
-        await ended(house, 400)
+        await ended(system, 400)
         return
-    await house.until(lambda: all_settled(house), 400)
-    await no_duplicates(house)
-    await matches_the_cloud(house)
+    await system.until(lambda: all_settled(system), 400)
+    await no_duplicates(system)
+    await matches_the_cloud(system)
 
 
 @pytest.mark.sweep
@@ -106,37 +106,37 @@ async def finishes(house: House, moment: str) -> None:
 @pytest.mark.parametrize("kind", ALL)
 async def test_the_kubernetes_api_fails(kind: str, moment: str) -> None:
     """During the failure nothing unverified is written. Afterwards everything finishes."""
-    async with running_house() as house:
-        front, items = FaultyKubernetes(house), fixture_set("Test10")
-        await bring_to(house, moment, items)
-        before = await house.objects()
+    async with running_system() as system:
+        front, items = FaultyKubernetes(system), fixture_set("Test10")
+        await bring_to(system, moment, items)
+        before = await system.objects()
         front.begin(ALL[kind])
-        began = house.clock.monotonic()
+        began = system.clock.monotonic()
         await asyncio.sleep(UNDER_WAY)
-        since = await last_call(house)
+        since = await last_call(system)
         await asyncio.sleep(LASTING - UNDER_WAY)
         if kind in BLINDING:
-            assert await house.writes(since) == []
+            assert await system.writes(since) == []
         if moment == "rest":
-            assert await house.writes() == [row for row in await house.writes() if row["method"] == "POST"]
-            assert [item["status"] for item in await house.objects()] == [item["status"] for item in before]
+            assert await system.writes() == [row for row in await system.writes() if row["method"] == "POST"]
+            assert [item["status"] for item in await system.objects()] == [item["status"] for item in before]
         assert front.busiest(began) <= most(len(items))
         front.end()
-        await finishes(house, moment)
+        await finishes(system, moment)
 
 
 @pytest.mark.parametrize("moment", ["create", pytest.param("delete", marks=pytest.mark.sweep)])
 async def test_the_kubernetes_api_fails_repeatedly(moment: str) -> None:
     """Short failures follow each other, so that different requests succeed in between."""
-    async with running_house() as house:
-        front = FaultyKubernetes(house)
-        await bring_to(house, moment, fixture_set("Test10"))
+    async with running_system() as system:
+        front = FaultyKubernetes(system)
+        await bring_to(system, moment, fixture_set("Test10"))
         for turn in range(40):
             front.begin([trouble.lost, trouble.done_and_lost][turn % 2])
             await asyncio.sleep(0.7)
             front.end()
             await asyncio.sleep(0.9)
-        await finishes(house, moment)
+        await finishes(system, moment)
 
 
 # only the webhooks are disconnected; Metacontroller reads and writes as usual
@@ -146,11 +146,11 @@ async def test_the_kubernetes_api_fails_repeatedly(moment: str) -> None:
 def apart(monkeypatch: pytest.MonkeyPatch) -> Any:
     """Gives the webhooks their own host name for the API, so that only they see a failure."""
 
-    def separate(house: House) -> FaultyKubernetes:
-        monkeypatch.setattr(world_house, "KUBE", trouble.OF_HOOKS)
-        house.operator = house.start_hooks()
+    def separate(system: System) -> FaultyKubernetes:
+        monkeypatch.setattr(world_system, "KUBE", trouble.OF_HOOKS)
+        system.operator = system.start_hooks()
         monkeypatch.undo()
-        return FaultyKubernetes(house, trouble.OF_HOOKS)
+        return FaultyKubernetes(system, trouble.OF_HOOKS)
 
     return separate
 
@@ -160,24 +160,24 @@ def apart(monkeypatch: pytest.MonkeyPatch) -> Any:
 @pytest.mark.parametrize("kind", ["away", "too many requests", "errors"])
 async def test_only_the_webhooks_cannot_reach_the_kubernetes_api(kind: str, moment: str, apart: Any) -> None:
     """A network policy can cause this. Nothing is written to the cloud, and the status claims nothing new."""
-    async with running_house() as house:
-        front, items = apart(house), fixture_set("Test10")
-        await bring_to(house, moment, items)
+    async with running_system() as system:
+        front, items = apart(system), fixture_set("Test10")
+        await bring_to(system, moment, items)
         front.begin(ALL[kind])
-        began = house.clock.monotonic()
+        began = system.clock.monotonic()
         await asyncio.sleep(UNDER_WAY)
-        since = await last_call(house)
+        since = await last_call(system)
         await asyncio.sleep(LASTING - UNDER_WAY)
-        assert await house.writes(since) == []
+        assert await system.writes(since) == []
         assert front.busiest(began) <= len(items) * 40
         if kind == "too many requests":
             assert _shortest_wait(front, began + UNDER_WAY) >= 3
-        claimed = [item["status"].get("resourceID") for item in await house.objects() if "status" in item]
-        there = {row["id"] for row in await house.resources(everything=True)}
+        claimed = [item["status"].get("resourceID") for item in await system.objects() if "status" in item]
+        there = {row["id"] for row in await system.resources(everything=True)}
         assert {claim for claim in claimed if claim} <= there
         front.end()
-        await (ended(house, 400) if moment == "delete" else house.until(lambda: all_settled(house), 400))
-        await no_duplicates(house)
+        await (ended(system, 400) if moment == "delete" else system.until(lambda: all_settled(system), 400))
+        await no_duplicates(system)
 
 
 def _shortest_wait(front: FaultyKubernetes, since: float) -> float:
@@ -200,30 +200,30 @@ async def test_an_incomplete_list_of_children_blocks_a_deletion(how: str, monkey
     Afterwards the protection blocks the deletion, and its message names the child.
     """
     monkeypatch.setattr(lists, "PAGE", 2)
-    async with running_house() as house:
-        front = FaultyKubernetes(house)
+    async with running_system() as system:
+        front = FaultyKubernetes(system)
         names = [f"ip-{n}" for n in range(5)]
         spec = {"tenant": "t-100", "projectReference": ref("prj-a")}
-        await house.apply(project(), *(make("ElasticIP", name, spec) for name in names))
-        await house.until(house.all_active)
+        await system.apply(project(), *(make("ElasticIP", name, spec) for name in names))
+        await system.until(system.all_active)
         protection = "arubacloud.com/deletion-protection"
-        await house.patch("ElasticIP", names[-1], {"metadata": {"annotations": {protection: "true"}}})
+        await system.patch("ElasticIP", names[-1], {"metadata": {"annotations": {protection: "true"}}})
         await asyncio.sleep(5)
-        since = await last_call(house)
+        since = await last_call(system)
         front.begin(trouble.expired if how == "expired" else trouble.no_more_pages)
-        await house.delete("Project", "prj-a")
+        await system.delete("Project", "prj-a")
         await asyncio.sleep(300)
-        assert await house.writes(since) == []
-        assert len(await house.list("ElasticIP")) == 5
-        assert not [item for item in await house.list("ElasticIP") if "deletionTimestamp" in item["metadata"]]
+        assert await system.writes(since) == []
+        assert len(await system.list("ElasticIP")) == 5
+        assert not [item for item in await system.list("ElasticIP") if "deletionTimestamp" in item["metadata"]]
         assert [asked for asked in front.asked if asked.further], "no listing had a second page"
         front.end()
-        await house.until(lambda: _names(house, names[-1]), 60)
-        assert await house.writes(since) == []
-        await house.patch("ElasticIP", names[-1], {"metadata": {"annotations": {protection: None}}})
-        await ended(house, 120)
+        await system.until(lambda: _names(system, names[-1]), 60)
+        assert await system.writes(since) == []
+        await system.patch("ElasticIP", names[-1], {"metadata": {"annotations": {protection: None}}})
+        await ended(system, 120)
 
 
-async def _names(house: House, name: str) -> bool:
-    found = await house.get("Project", "prj-a") or {}
+async def _names(system: System, name: str) -> bool:
+    found = await system.get("Project", "prj-a") or {}
     return name in found["status"].get("message", "") and condition(found, "Stalled").get("status") == "True"

@@ -9,7 +9,7 @@ import pytest
 from tests.support import kinds
 from tests.support.checks import settled
 from tests.support.kinds import shown
-from tests.support.running_house import running_house
+from tests.support.running_system import running_system
 
 pytestmark = pytest.mark.every_kind
 
@@ -17,13 +17,13 @@ pytestmark = pytest.mark.every_kind
 @pytest.mark.parametrize("kind", kinds.ALL)
 async def test_an_object_stays_ready_and_can_be_deleted(kind: str) -> None:
     """Only the lookup before a create needs a list."""
-    async with running_house(environ={"ARUBA_LISTING_AGE": "10s"}) as house:
-        await kinds.active(house, kind)
+    async with running_system(environ={"ARUBA_LISTING_AGE": "10s"}) as system:
+        await kinds.active(system, kind)
         broken = {"match": {"method": "GET", "path": f"(?i){kinds.collection(kind)}"}, "then": {"status": 500}}
-        await house.faults(broken)
+        await system.faults(broken)
         for _ in range(6):
             await asyncio.sleep(10)
-            assert settled(await shown(house, kind)), (await shown(house, kind))["status"]
-        await house.delete(kind, kinds.name(kind))
-        await house.until(lambda: kinds.absent(house, kind), within=60)
-        assert len(await kinds.deletes(house, kind)) == 1
+            assert settled(await shown(system, kind)), (await shown(system, kind))["status"]
+        await system.delete(kind, kinds.name(kind))
+        await system.until(lambda: kinds.absent(system, kind), within=60)
+        assert len(await kinds.deletes(system, kind)) == 1

@@ -13,69 +13,69 @@ from tests.support import kinds
 from tests.support.checks import no_duplicates
 from tests.support.console import last_call
 from tests.support.empty_tenant import another_project, only_this_project
-from tests.support.house import House
 from tests.support.kinds import absent, reason_is, shown
-from tests.support.running_house import running_house
+from tests.support.running_system import running_system
+from tests.support.system import System
 
 pytestmark = pytest.mark.every_kind
 
 OTHER = {"ARUBA_CLIENT_ID": "other-account", "ARUBA_CLIENT_SECRET": "other-secret"}
 
 
-def restart(house: House, environ: dict[str, str]) -> None:
+def restart(system: System, environ: dict[str, str]) -> None:
     """Replaces the webhooks by ones with other settings."""
-    house.operator.gate.cut_off()
-    house.environ = environ
-    house.operator = house.start_hooks()
+    system.operator.gate.cut_off()
+    system.environ = environ
+    system.operator = system.start_hooks()
 
 
 @pytest.mark.parametrize("kind", kinds.CHILDREN)
 async def test_a_resource_outlives_a_minute_with_a_wrong_key(kind: str) -> None:
     """The project is invisible and another one is listed. The deletion waits, and finishes with the right key."""
-    async with running_house() as house:
-        await house.apply(another_project())
-        resource = await kinds.active(house, kind)
-        await house.faults(*await only_this_project(house))
-        await house.delete(kind, kinds.name(kind))
+    async with running_system() as system:
+        await system.apply(another_project())
+        resource = await kinds.active(system, kind)
+        await system.faults(*await only_this_project(system))
+        await system.delete(kind, kinds.name(kind))
         await asyncio.sleep(70)
-        assert await reason_is(house, kind, "TenantUnreadable")
-        await house.admin("DELETE", "faults")
-        await house.until(lambda: absent(house, kind), within=100)
-        assert resource not in {row["id"] for row in await house.resources()}
+        assert await reason_is(system, kind, "TenantUnreadable")
+        await system.admin("DELETE", "faults")
+        await system.until(lambda: absent(system, kind), within=100)
+        assert resource not in {row["id"] for row in await system.resources()}
 
 
 @pytest.mark.parametrize("kind", kinds.CHILDREN)
 async def test_a_wanted_resource_keeps_its_id_with_a_wrong_key(kind: str) -> None:
-    async with running_house(environ={"ARUBA_LISTING_AGE": "20s"}) as house:
-        await house.apply(another_project())
-        resource = await kinds.active(house, kind)
-        since = await last_call(house)
-        await house.faults(*await only_this_project(house))
-        await house.until(lambda: reason_is(house, kind, "TenantUnreadable"), within=100)
+    async with running_system(environ={"ARUBA_LISTING_AGE": "20s"}) as system:
+        await system.apply(another_project())
+        resource = await kinds.active(system, kind)
+        since = await last_call(system)
+        await system.faults(*await only_this_project(system))
+        await system.until(lambda: reason_is(system, kind, "TenantUnreadable"), within=100)
         await asyncio.sleep(100)
-        assert (await shown(house, kind))["status"]["resourceID"] == resource
-        await house.admin("DELETE", "faults")
-        await house.until(house.all_active, within=100)
-        assert await house.writes(since) == []
-        await no_duplicates(house)
+        assert (await shown(system, kind))["status"]["resourceID"] == resource
+        await system.admin("DELETE", "faults")
+        await system.until(system.all_active, within=100)
+        assert await system.writes(since) == []
+        await no_duplicates(system)
 
 
 @pytest.mark.parametrize("kind", kinds.ALL)
 async def test_the_key_of_another_account_never_proves_that_a_resource_is_gone(kind: str) -> None:
     """However long it is in use. The deletion finishes when the right key is back."""
-    async with running_house() as house:
-        resource = await kinds.active(house, kind)
+    async with running_system() as system:
+        resource = await kinds.active(system, kind)
         clients = {"other-account": "other-secret"}
-        await house.admin("POST", "tokens", {"clients": clients})
-        await house.admin("POST", "resources", {"kind": "Project", "name": "theirs"})
-        await house.faults(*await only_this_project(house))
-        right = dict(house.environ)
-        restart(house, right | OTHER)
-        await house.delete(kind, kinds.name(kind))
+        await system.admin("POST", "tokens", {"clients": clients})
+        await system.admin("POST", "resources", {"kind": "Project", "name": "theirs"})
+        await system.faults(*await only_this_project(system))
+        right = dict(system.environ)
+        restart(system, right | OTHER)
+        await system.delete(kind, kinds.name(kind))
         await asyncio.sleep(600)
-        assert not await absent(house, kind)
-        assert "until it has that API key again" in (await shown(house, kind))["status"]["message"]
-        await house.admin("DELETE", "faults")
-        restart(house, right)
-        await house.until(lambda: absent(house, kind), within=100)
-        assert resource not in {row["id"] for row in await house.resources()}
+        assert not await absent(system, kind)
+        assert "until it has that API key again" in (await shown(system, kind))["status"]["message"]
+        await system.admin("DELETE", "faults")
+        restart(system, right)
+        await system.until(lambda: absent(system, kind), within=100)
+        assert resource not in {row["id"] for row in await system.resources()}

@@ -5,16 +5,16 @@ from __future__ import annotations
 import pytest
 
 from tests.support import kinds
-from tests.support.running_house import running_house
+from tests.support.running_system import running_system
 from tests.support.tenants import until_ready
 
 
 @pytest.mark.parametrize("tags", [[], ["blue"]])
 async def test_the_message_names_the_owner_tag(tags: list[str]) -> None:
-    async with running_house() as house:
-        await kinds.prepared(house, "VPC")
-        await house.quirks(rejectTags=True)
-        await house.apply(kinds.subject("VPC", tags=tags))
-        message = (await until_ready(house, "VPC", "ValidationFailed"))["status"]["message"]
+    async with running_system() as system:
+        await kinds.prepared(system, "VPC")
+        await system.quirks(rejectTags=True)
+        await system.apply(kinds.subject("VPC", tags=tags))
+        message = (await until_ready(system, "VPC", "ValidationFailed"))["status"]["message"]
         assert "owner tag" in message
         assert ("Correct the spec" in message) == bool(tags)

@@ -13,10 +13,10 @@ from tests.support.apply_and_delete import all_settled, ended
 from tests.support.checks import owner_tags
 from tests.support.console import last_call
 from tests.support.edits import attempt, up_to_date
-from tests.support.film import filming, walk
+from tests.support.history import recording, walk
 from tests.support.kinds import shown
 from tests.support.manifests import fixture_set, name_of, spread
-from tests.support.running_house import running_house
+from tests.support.running_system import running_system
 
 pytestmark = pytest.mark.every_kind
 
@@ -27,17 +27,17 @@ TAGGED = [kind for kind in kinds.ALL if "tags" in kinds.KINDS[kind].mutable]
 @pytest.mark.parametrize("kind", TAGGED)
 async def test_s16_tags_edited(kind: str) -> None:
     """One PUT sends the new tags, also of a SecurityRule (W14) and if the last tag is removed (W19)."""
-    async with running_house() as house:
-        made = await kinds.active(house, kind)
+    async with running_system() as system:
+        made = await kinds.active(system, kind)
         for tags in (["other-tag", "more-tags"], []):
-            since = await last_call(house)
-            async with filming(house) as film:
-                await house.patch(kind, kinds.name(kind), {"spec": {"tags": tags}})
-                await house.until(lambda: up_to_date(house, kind), within=20)
-            assert walk(film.of(kind, kinds.name(kind)))[-2:] == ["Updating", "Active"]
-            [put] = await house.writes(since)
+            since = await last_call(system)
+            async with recording(system) as history:
+                await system.patch(kind, kinds.name(kind), {"spec": {"tags": tags}})
+                await system.until(lambda: up_to_date(system, kind), within=20)
+            assert walk(history.of(kind, kinds.name(kind)))[-2:] == ["Updating", "Active"]
+            [put] = await system.writes(since)
             assert (put["method"], put["path"].rsplit("/", 1)[1]) == ("PUT", made)
-            [row] = [row for row in await house.resources(kind) if row["id"] == made]
+            [row] = [row for row in await system.resources(kind) if row["id"] == made]
             assert set(row["tags"]) - owner_tags(row) == set(tags)
             assert len(owner_tags(row)) == 1
 
@@ -49,46 +49,46 @@ FIXED = {"KeyPair": {"value": "ssh-ed25519 AAAAC3other ops"}, "SecurityRule": {"
 async def test_s17_an_immutable_field_is_edited(kind: str) -> None:
     """The API server rejects the edit and names the field. The Go operator rolls the spec back instead (W14)."""
     [field] = FIXED[kind]
-    async with running_house() as house:
-        await kinds.active(house, kind)
-        before, since = await shown(house, kind), await last_call(house)
-        answer = await attempt(house, kind, FIXED[kind])
+    async with running_system() as system:
+        await kinds.active(system, kind)
+        before, since = await shown(system, kind), await last_call(system)
+        answer = await attempt(system, kind, FIXED[kind])
         assert answer.status_code == 422
         assert f"spec.{field}" in answer.json()["message"]
         await asyncio.sleep(60)
-        assert await shown(house, kind) == before
-        assert await house.writes(since) == []
+        assert await shown(system, kind) == before
+        assert await system.writes(since) == []
 
 
 @pytest.mark.parametrize("kind", kinds.CHILDREN)
 async def test_s18_the_region_is_edited(kind: str) -> None:
     """The API server rejects the edit and names the field. With the Go operator it is silently ignored (W2)."""
-    async with running_house() as house:
-        await kinds.active(house, kind)
-        since = await last_call(house)
-        answer = await attempt(house, kind, {"region": "ITBG-Other"})
+    async with running_system() as system:
+        await kinds.active(system, kind)
+        since = await last_call(system)
+        answer = await attempt(system, kind, {"region": "ITBG-Other"})
         assert answer.status_code == 422
         assert "spec.region" in answer.json()["message"]
         await asyncio.sleep(60)
-        assert await up_to_date(house, kind)
-        assert await house.writes(since) == []
+        assert await up_to_date(system, kind)
+        assert await system.writes(since) == []
 
 
 async def test_s19_a_volume_can_grow_and_not_shrink() -> None:
     """One PUT changes 40 GB to 80. The API server rejects the change back to 40 and names the field (W2)."""
-    async with running_house() as house:
-        await kinds.active(house, "BlockStorage")
-        since = await last_call(house)
-        await house.patch("BlockStorage", "shop", {"spec": {"sizeGB": 80}})
-        await house.until(lambda: up_to_date(house, "BlockStorage"), within=20)
-        [put] = await house.writes(since)
+    async with running_system() as system:
+        await kinds.active(system, "BlockStorage")
+        since = await last_call(system)
+        await system.patch("BlockStorage", "shop", {"spec": {"sizeGB": 80}})
+        await system.until(lambda: up_to_date(system, "BlockStorage"), within=20)
+        [put] = await system.writes(since)
         assert (put["method"], put["requestBody"]["properties"]["sizeGb"]) == ("PUT", 80)
-        answer = await attempt(house, "BlockStorage", {"sizeGB": 40})
+        answer = await attempt(system, "BlockStorage", {"sizeGB": 40})
         assert answer.status_code == 422
         assert "spec.sizeGB" in answer.json()["message"]
         await asyncio.sleep(60)
-        assert await up_to_date(house, "BlockStorage")
-        assert len(await house.writes(since)) == 1
+        assert await up_to_date(system, "BlockStorage")
+        assert len(await system.writes(since)) == 1
 
 
 @pytest.mark.parametrize("kind", kinds.ALL)
@@ -96,19 +96,19 @@ async def test_s20_a_new_generation_without_a_difference(kind: str) -> None:
     """The edit only writes down a value that already applies. Only observedGeneration changes; no PUT is sent."""
     added = {"description": ""} if kind == "Project" else {"tenant": "ARU-000001"}
     [field] = added
-    async with running_house() as house:
-        item = await kinds.prepared(house, kind)
+    async with running_system() as system:
+        item = await kinds.prepared(system, kind)
         del item["spec"][field]
-        await house.apply(item)
-        await house.until(house.all_active)
-        since = await last_call(house)
-        async with filming(house) as film:
-            await house.patch(kind, kinds.name(kind), {"spec": added})
-            await house.until(lambda: up_to_date(house, kind), within=5)
+        await system.apply(item)
+        await system.until(system.all_active)
+        since = await last_call(system)
+        async with recording(system) as history:
+            await system.patch(kind, kinds.name(kind), {"spec": added})
+            await system.until(lambda: up_to_date(system, kind), within=5)
             await asyncio.sleep(30)
-        assert (await shown(house, kind))["status"]["observedGeneration"] == 2
-        assert walk(film.of(kind, kinds.name(kind))) == ["Active"]
-        assert await house.writes(since) == []
+        assert (await shown(system, kind))["status"]["observedGeneration"] == 2
+        assert walk(history.of(kind, kinds.name(kind))) == ["Active"]
+        assert await system.writes(since) == []
 
 
 @pytest.mark.sweep
@@ -116,20 +116,20 @@ async def test_s20_a_new_generation_without_a_difference(kind: str) -> None:
 async def test_s21_a_project_with_children_in_two_namespaces_is_deleted() -> None:
     """The operator deletes all children before their parent, in an order in which the cloud rejects nothing."""
     items = spread(fixture_set("Test10"), ["team-blue", "team-green"])
-    async with running_house(timings=REALISTIC) as house:
-        await house.apply(*items)
-        await house.until(lambda: all_settled(house))
+    async with running_system(timings=REALISTIC) as system:
+        await system.apply(*items)
+        await system.until(lambda: all_settled(system))
         project = next(item for item in items if item["kind"] == "Project")
-        async with filming(house) as film:
-            await house.delete("Project", name_of(project), project["metadata"]["namespace"])
-            await ended(house)
-    deletes = film.sent("DELETE")
+        async with recording(system) as history:
+            await system.delete("Project", name_of(project), project["metadata"]["namespace"])
+            await ended(system)
+    deletes = history.sent("DELETE")
     assert {call["status"] for call in deletes} <= {202, 204}
     assert len(deletes) == len(items)
-    ended_at = {row["id"]: row["deletedAt"] for row in film.resources}
+    ended_at = {row["id"]: row["deletedAt"] for row in history.resources}
     asked_at = {call["path"].rsplit("/", 1)[1]: call["time"] for call in deletes}
     for call in deletes:
-        inside = [row["id"] for row in film.resources if row["uri"].startswith(f"{call['path']}/")]
+        inside = [row["id"] for row in history.resources if row["uri"].startswith(f"{call['path']}/")]
         assert all(ended_at[one] <= asked_at[call["path"].rsplit("/", 1)[1]] for one in inside), call["path"]
     assert deletes[0]["path"].split("/")[-2] == "cloudServers"
     assert deletes[-1]["path"].split("/")[-2] == "projects"

@@ -11,11 +11,11 @@ from hooks.simulator import REALISTIC
 from tests.support import kinds
 from tests.support.checks import condition, phases
 from tests.support.console import last_call
-from tests.support.film import filming, first, steps, when
 from tests.support.go_operator import SOON, creates, post_of, refused_create, standing, until_standing
-from tests.support.house import PLURALS
+from tests.support.history import first, recording, steps, when
 from tests.support.kinds import shown
-from tests.support.running_house import running_house
+from tests.support.running_system import running_system
+from tests.support.system import PLURALS
 
 pytestmark = pytest.mark.every_kind
 
@@ -26,12 +26,12 @@ AT_ONCE = ("Project", "KeyPair", "SecurityRule", "Subnet", "SecurityGroup")
 @pytest.mark.parametrize("kind", kinds.ALL)
 async def test_s01_a_new_object_passes_the_phases_to_active(kind: str) -> None:
     """Each phase has the message OK. A Project waits for nothing and starts in Creating."""
-    async with running_house(timings=REALISTIC) as house:
-        item = await kinds.prepared(house, kind)
-        async with filming(house) as film:
-            await house.apply(item)
-            await house.until(house.all_active)
-    frames = film.of(kind, kinds.name(kind))
+    async with running_system(timings=REALISTIC) as system:
+        item = await kinds.prepared(system, kind)
+        async with recording(system) as history:
+            await system.apply(item)
+            await system.until(system.all_active)
+    frames = history.of(kind, kinds.name(kind))
     pending = [] if kind == "Project" else ["Pending/Synchronized"]
     making = [] if kind in AT_ONCE else ["Provisioning/Synchronizing"]
     creating = ["Creating/ShallSynchronize", "Creating/Synchronizing"]
@@ -47,18 +47,18 @@ async def test_s01_a_new_object_passes_the_phases_to_active(kind: str) -> None:
 async def test_s02_a_child_waits_until_its_parent_is_ready(kind: str) -> None:
     """The child is Pending without a POST. An event of the parent triggers the create (W34)."""
     parent = kinds.KINDS[kind].owner.to.kind
-    async with running_house() as house:
-        await house.faults({"match": post_of(parent), "then": {"delay": 12}})
-        async with filming(house) as film:
-            await house.apply(kinds.subject(kind), *kinds.needs(kind))
-            await house.until(lambda: kinds.posts(house, parent))
+    async with running_system() as system:
+        await system.faults({"match": post_of(parent), "then": {"delay": 12}})
+        async with recording(system) as history:
+            await system.apply(kinds.subject(kind), *kinds.needs(kind))
+            await system.until(lambda: kinds.posts(system, parent))
             await asyncio.sleep(8)
-            assert await standing(house, kind) == "Pending/Synchronized"
-            assert f"{parent} default/{kinds.name(parent)}" in (await shown(house, kind))["status"]["message"]
-            await house.until(house.all_active)
+            assert await standing(system, kind) == "Pending/Synchronized"
+            assert f"{parent} default/{kinds.name(parent)}" in (await shown(system, kind))["status"]["message"]
+            await system.until(system.all_active)
     needed = {item["kind"] for item in kinds.needs(kind)}
-    ready = max(first(film.of(target, kinds.name(target)), "Active").at for target in needed)
-    [post] = [call for call in film.calls if creates(call, kind)]
+    ready = max(first(history.of(target, kinds.name(target)), "Active").at for target in needed)
+    [post] = [call for call in history.calls if creates(call, kind)]
     assert 0 < (when(post) - ready).total_seconds() < 3
 
 
@@ -66,72 +66,72 @@ async def test_s02_a_child_waits_until_its_parent_is_ready(kind: str) -> None:
 async def test_s03_the_create_is_rejected_with_field_errors(kind: str) -> None:
     """The message is that of the Go operator. The same request is repeated after an hour (protocol §12.2)."""
     told = "One or more validation errors occurred. (status: 400, detail: Validation: Tag: length must be at least 4)"
-    async with running_house() as house:
-        await refused_create(house, kind)
-        item = await shown(house, kind)
+    async with running_system() as system:
+        await refused_create(system, kind)
+        item = await shown(system, kind)
         assert condition(item, "Failed")["message"] == f"Failed ValidationFailed - ERROR [semantic]: {told}"
         assert condition(item, "Ready")["reason"] == "ValidationFailed"
         assert condition(item, "Stalled")["status"] == "True"
         await asyncio.sleep(3000)
-        assert len(await kinds.posts(house, kind)) == 1
-        await house.until(house.all_active, within=1000, every=5)
-        assert len(await kinds.posts(house, kind)) == 2
+        assert len(await kinds.posts(system, kind)) == 1
+        await system.until(system.all_active, within=1000, every=5)
+        assert len(await kinds.posts(system, kind)) == 2
 
 
 @pytest.mark.parametrize("kind", kinds.ALL)
 async def test_s04_the_spec_is_corrected_after_a_rejected_create(kind: str) -> None:
     """The operator sends the next POST at once and the object becomes Active."""
-    async with running_house() as house:
-        await refused_create(house, kind)
+    async with running_system() as system:
+        await refused_create(system, kind)
         await asyncio.sleep(60)
-        async with filming(house) as film:
-            await house.patch(kind, kinds.name(kind), {"spec": {"tags": ["longer-tag"]}})
-            took = await house.until(house.all_active, within=10)
+        async with recording(system) as history:
+            await system.patch(kind, kinds.name(kind), {"spec": {"tags": ["longer-tag"]}})
+            took = await system.until(system.all_active, within=10)
         assert took < 8
-        refused, accepted = await kinds.posts(house, kind)
+        refused, accepted = await kinds.posts(system, kind)
         assert (refused["status"], accepted["status"]) == (400, 201)
         assert "longer-tag" in accepted["requestBody"]["metadata"]["tags"]
-        walked = steps(film.of(kind, kinds.name(kind)))
+        walked = steps(history.of(kind, kinds.name(kind)))
         assert walked[0] == "Failed/ValidationFailed"
         assert walked[-2:] == ["Creating/Synchronizing", "Active/Synchronized"]
-        assert len(await kinds.ever(house, kind)) == 1
+        assert len(await kinds.ever(system, kind)) == 1
 
 
 @pytest.mark.parametrize("kind", kinds.ALL)
 async def test_s05_the_create_is_rejected_without_field_errors(kind: str) -> None:
     """The object stays in Creating with the cloud's message. The operator retries when lists have caught up (W5)."""
-    async with running_house() as house:
-        item = await kinds.prepared(house, kind)
+    async with running_system() as system:
+        item = await kinds.prepared(system, kind)
         body = {"title": "Conflict", "status": 409, "detail": "not now"}
-        await house.faults({"match": post_of(kind), "times": 2, "then": {"status": 409, "body": body}})
-        async with filming(house) as film:
-            await house.apply(item)
-            await house.until(house.all_active)
-    frames = film.of(kind, kinds.name(kind))
+        await system.faults({"match": post_of(kind), "times": 2, "then": {"status": 409, "body": body}})
+        async with recording(system) as history:
+            await system.apply(item)
+            await system.until(system.all_active)
+    frames = history.of(kind, kinds.name(kind))
     told = {condition(f.object, "Creating")["message"] for f in frames if f.step == "Creating/ShallSynchronize"}
     assert "Creating ShallSynchronize - ERROR [transient]: Conflict (status: 409, detail: not now)" in told
     assert "Failed" not in {frame.phase for frame in frames}
-    times = [when(call) for call in film.calls if creates(call, kind)]
+    times = [when(call) for call in history.calls if creates(call, kind)]
     assert [15 <= (later - before).total_seconds() < 30 for before, later in pairwise(times)] == [True, True]
 
 
 @pytest.mark.parametrize("kind", kinds.ALL)
 async def test_s06_the_create_is_answered_with_503(kind: str) -> None:
     """The resource may exist, so the operator searches for it before it sends another POST (protocol §6)."""
-    async with running_house() as house:
-        item = await kinds.prepared(house, kind)
+    async with running_system() as system:
+        item = await kinds.prepared(system, kind)
         body = {"title": "Service Unavailable", "status": 503, "detail": "try later"}
-        await house.faults({"match": post_of(kind), "times": 1, "then": {"status": 503, "body": body}})
-        async with filming(house) as film:
-            await house.apply(item)
-            await house.until(house.all_active)
-        assert [row["deletedAt"] for row in await kinds.ever(house, kind)] == [None]
-    frames = film.of(kind, kinds.name(kind))
+        await system.faults({"match": post_of(kind), "times": 1, "then": {"status": 503, "body": body}})
+        async with recording(system) as history:
+            await system.apply(item)
+            await system.until(system.all_active)
+        assert [row["deletedAt"] for row in await kinds.ever(system, kind)] == [None]
+    frames = history.of(kind, kinds.name(kind))
     told = {condition(frame.object, "Creating").get("message") for frame in frames}
     ending = "ERROR [technical]: Service Unavailable (status: 503, detail: try later)"
     assert f"Creating Synchronizing - {ending}" in told
     assert "Failed" not in {frame.phase for frame in frames}
-    once, again = [when(call) for call in film.calls if creates(call, kind)]
+    once, again = [when(call) for call in history.calls if creates(call, kind)]
     assert 60 <= (again - once).total_seconds() < 75
 
 
@@ -141,41 +141,41 @@ async def test_s07_the_create_takes_longer_than_ten_minutes(kind: str) -> None:
 
     When the cloud answers again, it becomes Active (W6).
     """
-    async with running_house() as house:
-        item = await kinds.prepared(house, kind)
-        await house.faults({"match": post_of(kind), "then": {"status": 503}})
-        await house.apply(item)
-        await until_standing(house, kind, "Creating/Synchronizing")
+    async with running_system() as system:
+        item = await kinds.prepared(system, kind)
+        await system.faults({"match": post_of(kind), "then": {"status": 503}})
+        await system.apply(item)
+        await until_standing(system, kind, "Creating/Synchronizing")
         await asyncio.sleep(590)
-        assert await standing(house, kind) == "Creating/Synchronizing"
-        await until_standing(house, kind, "Failed/Failed")
-        item = await shown(house, kind)
+        assert await standing(system, kind) == "Creating/Synchronizing"
+        await until_standing(system, kind, "Failed/Failed")
+        item = await shown(system, kind)
         message = "Creating Failed - phase timeout exceeded (10m0s)"
         assert condition(item, "Failed")["message"] == message
         creating = condition(item, "Creating")
         assert (creating["status"], creating["reason"], creating["message"]) == ("False", "Failed", message)
         assert condition(item, "Ready")["reason"] == "Timeout"
         assert condition(item, "Stalled")["status"] == "False"
-        await house.admin("DELETE", "faults")
-        await house.until(house.all_active, within=120)
-        assert len(await kinds.ever(house, kind)) == 1
+        await system.admin("DELETE", "faults")
+        await system.until(system.all_active, within=120)
+        assert len(await kinds.ever(system, kind)) == 1
 
 
 @pytest.mark.parametrize("kind", [kind for kind in kinds.ALL if kind != "Project"])
 async def test_s08_the_cloud_reports_a_failed_resource(kind: str) -> None:
     """The object shows the platform's reason, also if it was Active (W4), and recovers with the resource (W6)."""
-    async with running_house(environ=SOON) as house:
-        made = await kinds.active(house, kind)
-        since = await last_call(house)
+    async with running_system(environ=SOON) as system:
+        made = await kinds.active(system, kind)
+        since = await last_call(system)
         for state in ("Failed", "Error", "Disabled"):
-            await house.admin("POST", f"resources/{made}", {"state": state, "failureReason": "disk on fire"})
-            await until_standing(house, kind, "Failed/Synchronized")
-            item = await shown(house, kind)
+            await system.admin("POST", f"resources/{made}", {"state": state, "failureReason": "disk on fire"})
+            await until_standing(system, kind, "Failed/Synchronized")
+            item = await shown(system, kind)
             assert condition(item, "Failed")["message"] == "Failed Synchronized - OK"
             assert condition(item, "Ready")["reason"] == "CloudFailed"
             assert condition(item, "Stalled")["status"] == "True"
             assert f"{state}: disk on fire" in item["status"]["message"]
-            await house.admin("POST", f"resources/{made}", {"state": kinds.rest(kind), "failureReason": None})
-            await until_standing(house, kind, "Active/Synchronized")
-            assert (await shown(house, kind))["status"]["resourceID"] == made
-        assert await house.writes(since) == []
+            await system.admin("POST", f"resources/{made}", {"state": kinds.rest(kind), "failureReason": None})
+            await until_standing(system, kind, "Active/Synchronized")
+            assert (await shown(system, kind))["status"]["resourceID"] == made
+        assert await system.writes(since) == []

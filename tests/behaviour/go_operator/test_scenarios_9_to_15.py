@@ -12,12 +12,12 @@ from hooks.simulator import REALISTIC
 from tests.support import kinds
 from tests.support.checks import condition
 from tests.support.console import last_call
-from tests.support.film import filming, first, steps
 from tests.support.go_operator import SOON, item_of, refused_create, standing, until_standing
-from tests.support.house import House
+from tests.support.history import first, recording, steps
 from tests.support.kinds import absent, shown
 from tests.support.manifests import ref
-from tests.support.running_house import running_house
+from tests.support.running_system import running_system
+from tests.support.system import System
 
 pytestmark = pytest.mark.every_kind
 
@@ -26,27 +26,27 @@ OTHER = "ARU-000002"
 PROJECT_RULE = f"[TenantMustMatchProject] spec.tenant is '{OTHER}', but Project default/shop "
 
 
-async def message(house: House, kind: str) -> str:
-    return str((await shown(house, kind))["status"]["message"])
+async def message(system: System, kind: str) -> str:
+    return str((await shown(system, kind))["status"]["message"])
 
 
 @pytest.mark.parametrize("kind", kinds.CHILDREN)
 async def test_s09_an_object_is_deleted_while_pending(kind: str) -> None:
     """A reference is missing, so nothing was created. The object is removed at once without a DELETE."""
-    async with running_house() as house:
+    async with running_system() as system:
         item = kinds.subject(kind)
         if len(kinds.needs(kind)) == 1:
             item["spec"]["projectReference"] = ref("not-yet-made")
-        await house.apply(*(one for one in kinds.needs(kind) if one["kind"] == "Project"))
-        await house.until(house.all_active)
-        await house.apply(item)
-        await until_standing(house, kind, "Pending/Synchronized")
+        await system.apply(*(one for one in kinds.needs(kind) if one["kind"] == "Project"))
+        await system.until(system.all_active)
+        await system.apply(item)
+        await until_standing(system, kind, "Pending/Synchronized")
         await asyncio.sleep(20)
-        since = await last_call(house)
-        await house.delete(kind, kinds.name(kind))
-        await house.until(lambda: absent(house, kind), within=10)
-        assert await house.writes(since) == []
-        assert [row["kind"] for row in await house.resources(everything=True)] == ["Project"]
+        since = await last_call(system)
+        await system.delete(kind, kinds.name(kind))
+        await system.until(lambda: absent(system, kind), within=10)
+        assert await system.writes(since) == []
+        assert [row["kind"] for row in await system.resources(everything=True)] == ["Project"]
 
 
 @pytest.mark.parametrize("kind", kinds.ALL)
@@ -55,29 +55,29 @@ async def test_s10_an_object_is_deleted_while_active(kind: str) -> None:
 
     A 404 to the DELETE does not prove it, for a new resource least of all.
     """
-    async with running_house(timings=REALISTIC) as house:
-        made = await kinds.active(house, kind)
+    async with running_system(timings=REALISTIC) as system:
+        made = await kinds.active(system, kind)
         answer = {"status": 404, "work": True, "body": {"title": "Not Found", "status": 404}}
-        await house.faults({"match": item_of(kind, "DELETE"), "times": 1, "then": answer})
-        async with filming(house) as film:
-            await house.delete(kind, kinds.name(kind))
-            await house.until(lambda: absent(house, kind), within=200)
-    assert [call["path"].rsplit("/", 1)[1] for call in film.sent("DELETE")] == [made]
-    [row] = [row for row in film.resources if row["id"] == made]
-    frames = film.of(kind, kinds.name(kind))
+        await system.faults({"match": item_of(kind, "DELETE"), "times": 1, "then": answer})
+        async with recording(system) as history:
+            await system.delete(kind, kinds.name(kind))
+            await system.until(lambda: absent(system, kind), within=200)
+    assert [call["path"].rsplit("/", 1)[1] for call in history.sent("DELETE")] == [made]
+    [row] = [row for row in history.resources if row["id"] == made]
+    frames = history.of(kind, kinds.name(kind))
     assert steps(frames)[-1] == "Deleted/Synchronized"
     assert row["deletedAt"].replace("Z", "+00:00") < first(frames, "Deleted").at.isoformat()
 
 
-async def fail_intention(house: House, kind: str) -> None:
+async def fail_intention(system: System, kind: str) -> None:
     wrong = {"tags": ["no spaces, please"]} if kind == "Project" else {"tenant": OTHER}
-    await kinds.prepared(house, kind)
-    await house.apply(kinds.subject(kind, **wrong))
+    await kinds.prepared(system, kind)
+    await system.apply(kinds.subject(kind, **wrong))
 
 
-async def fail_post_validation(house: House, kind: str) -> None:
-    made = await kinds.active(house, kind)
-    await house.admin("POST", f"resources/{made}", {"metadata": {"project": {"id": "0" * 24}}})
+async def fail_post_validation(system: System, kind: str) -> None:
+    made = await kinds.active(system, kind)
+    await system.admin("POST", f"resources/{made}", {"metadata": {"project": {"id": "0" * 24}}})
 
 
 FAILURES = {
@@ -93,34 +93,34 @@ FAILED = [(kind, reason) for kind in kinds.ALL for reason in FAILURES if (kind, 
 async def test_s11_an_object_is_deleted_after_a_failed_validation(kind: str, reason: str) -> None:
     """The operator sends a DELETE only if there is a resource."""
     fail, deletes = FAILURES[reason]
-    async with running_house(environ=SOON) as house:
-        await fail(house, kind)
-        await until_standing(house, kind, f"Failed/{reason}")
-        await house.delete(kind, kinds.name(kind))
-        await house.until(lambda: absent(house, kind), within=30)
-        assert len(await kinds.deletes(house, kind)) == deletes
-        assert [row for row in await house.resources(kind) if row["name"] == kinds.name(kind)] == []
+    async with running_system(environ=SOON) as system:
+        await fail(system, kind)
+        await until_standing(system, kind, f"Failed/{reason}")
+        await system.delete(kind, kinds.name(kind))
+        await system.until(lambda: absent(system, kind), within=30)
+        assert len(await kinds.deletes(system, kind)) == deletes
+        assert [row for row in await system.resources(kind) if row["name"] == kinds.name(kind)] == []
 
 
 @pytest.mark.parametrize("kind", kinds.ALL)
 async def test_s12_the_delete_is_rejected_twice(kind: str) -> None:
     """The object shows the cloud's message and `DeleteRefused`. The operator retries after a pause (cases 29)."""
     body = {"title": "Bad Request", "status": 400, "errors": [{"field": "Children", "message": "still inside"}]}
-    async with running_house() as house:
-        made = await kinds.active(house, kind)
-        await house.faults({"match": item_of(kind, "DELETE"), "times": 2, "then": {"status": 400, "body": body}})
-        await house.delete(kind, kinds.name(kind))
-        await house.until(lambda: kinds.deletes(house, kind), within=5)
+    async with running_system() as system:
+        made = await kinds.active(system, kind)
+        await system.faults({"match": item_of(kind, "DELETE"), "times": 2, "then": {"status": 400, "body": body}})
+        await system.delete(kind, kinds.name(kind))
+        await system.until(lambda: kinds.deletes(system, kind), within=5)
         await asyncio.sleep(1)
-        assert await standing(house, kind) == "Deleting/ShallSynchronize"
-        item = await shown(house, kind)
+        assert await standing(system, kind) == "Deleting/ShallSynchronize"
+        item = await shown(system, kind)
         told = "Deleting ShallSynchronize - ERROR [semantic]: Bad Request (status: 400, detail: Validation: Children: "
         assert condition(item, "Deleting")["message"] == f"{told}still inside)"
         assert condition(item, "Ready")["reason"] == "DeleteRefused"
         assert "Children: still inside" in item["status"]["message"]
-        await house.until(lambda: absent(house, kind), within=600, every=1)
-        assert [path.rsplit("/", 1)[1] for path in await kinds.deletes(house, kind)] == [made] * 3
-        assert [row for row in await house.resources() if row["id"] == made] == []
+        await system.until(lambda: absent(system, kind), within=600, every=1)
+        assert [path.rsplit("/", 1)[1] for path in await kinds.deletes(system, kind)] == [made] * 3
+        assert [row for row in await system.resources() if row["id"] == made] == []
 
 
 @pytest.mark.parametrize("kind", kinds.CHILDREN)
@@ -130,35 +130,35 @@ async def test_s13_the_tenant_differs_from_the_parents(kind: str) -> None:
 
     The same edit of an existing object also sends nothing, and the object stays Active.
     """
-    async with running_house() as house:
-        await kinds.prepared(house, kind)
-        await house.apply(kinds.subject(kind, tenant=OTHER))
-        await until_standing(house, kind, "Failed/IntentionValidationFailed")
-        told = condition(await shown(house, kind), "Failed")["message"]
+    async with running_system() as system:
+        await kinds.prepared(system, kind)
+        await system.apply(kinds.subject(kind, tenant=OTHER))
+        await until_standing(system, kind, "Failed/IntentionValidationFailed")
+        told = condition(await shown(system, kind), "Failed")["message"]
         assert told.startswith("Failed IntentionValidationFailed - ERROR: validation failed: [TenantMustMatch")
         assert PROJECT_RULE in told
         await asyncio.sleep(60)
-        assert await kinds.posts(house, kind) == []
-        await house.patch(kind, kinds.name(kind), {"spec": {"tenant": "ARU-000001"}})
-        await house.until(house.all_active, within=20)
-        [row] = await kinds.ever(house, kind)
-        since = await last_call(house)
-        await house.patch(kind, kinds.name(kind), {"spec": {"tenant": OTHER}})
-        await until_standing(house, kind, "Active/IntentionValidationFailed")
-        await house.patch(kind, kinds.name(kind), {"spec": {"tenant": "ARU-000001"}})
-        await until_standing(house, kind, "Active/Synchronized")
-        assert (await shown(house, kind))["status"]["resourceID"] == row["id"]
-        assert await house.writes(since) == []
+        assert await kinds.posts(system, kind) == []
+        await system.patch(kind, kinds.name(kind), {"spec": {"tenant": "ARU-000001"}})
+        await system.until(system.all_active, within=20)
+        [row] = await kinds.ever(system, kind)
+        since = await last_call(system)
+        await system.patch(kind, kinds.name(kind), {"spec": {"tenant": OTHER}})
+        await until_standing(system, kind, "Active/IntentionValidationFailed")
+        await system.patch(kind, kinds.name(kind), {"spec": {"tenant": "ARU-000001"}})
+        await until_standing(system, kind, "Active/Synchronized")
+        assert (await shown(system, kind))["status"]["resourceID"] == row["id"]
+        assert await system.writes(since) == []
 
 
 @pytest.mark.parametrize("kind", kinds.CHILDREN)
 async def test_s14_all_mistakes_are_listed_once(kind: str) -> None:
     """They are separated by `; `. The wrong tenant is one mistake, although it differs from every reference's."""
-    async with running_house() as house:
-        await kinds.prepared(house, kind)
-        await house.apply(kinds.subject(kind, tenant=OTHER, tags=["abc"]))
-        await until_standing(house, kind, "Failed/IntentionValidationFailed")
-        told = await message(house, kind)
+    async with running_system() as system:
+        await kinds.prepared(system, kind)
+        await system.apply(kinds.subject(kind, tenant=OTHER, tags=["abc"]))
+        await until_standing(system, kind, "Failed/IntentionValidationFailed")
+        told = await message(system, kind)
         assert told.startswith("validation failed: [")
         assert "; [" in told
         rules = re.findall(r"\[(\w+)\] ", told)
@@ -168,14 +168,14 @@ async def test_s14_all_mistakes_are_listed_once(kind: str) -> None:
 @pytest.mark.parametrize("kind", kinds.CHILDREN)
 async def test_s15_a_child_without_a_tenant_does_not_fail(kind: str) -> None:
     """A missing tenant is no contradiction, before or after the create (W16)."""
-    async with running_house(environ=SOON) as house:
-        await kinds.prepared(house, kind)
+    async with running_system(environ=SOON) as system:
+        await kinds.prepared(system, kind)
         item = kinds.subject(kind)
         del item["spec"]["tenant"]
-        async with filming(house) as film:
-            await house.apply(item)
-            await house.until(house.all_active)
+        async with recording(system) as history:
+            await system.apply(item)
+            await system.until(system.all_active)
             await asyncio.sleep(30)
-    assert {frame.phase for frame in film.of(kind, kinds.name(kind))} & {"Failed"} == set()
-    assert steps(film.of(kind, kinds.name(kind)))[-1] == "Active/Synchronized"
-    assert condition(film.of(kind, kinds.name(kind))[-1].object, "Ready")["status"] == "True"
+    assert {frame.phase for frame in history.of(kind, kinds.name(kind))} & {"Failed"} == set()
+    assert steps(history.of(kind, kinds.name(kind)))[-1] == "Active/Synchronized"
+    assert condition(history.of(kind, kinds.name(kind))[-1].object, "Ready")["status"] == "True"

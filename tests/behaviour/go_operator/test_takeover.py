@@ -15,8 +15,8 @@ import pytest
 from tests.support import kinds
 from tests.support.adoption import annotations_patch, foreign_resource, key, orphaned_resources
 from tests.support.checks import condition
-from tests.support.house import API, HOOKS, PLURALS, House, running_house
 from tests.support.kinds import absent, reason_is, shown
+from tests.support.system import API, HOOKS, PLURALS, System, running_system
 
 pytestmark = pytest.mark.every_kind("SecurityRule")
 Object = dict[str, Any]
@@ -84,14 +84,14 @@ def status_of(left: Left, item: Object, ids: dict[tuple[str, str], str]) -> Obje
     return {"phase": left.phase, "observedGeneration": 1, "conditions": conditions, **known, **parents}
 
 
-async def leave(house: House, left: Left, item: Object, ids: dict[tuple[str, str], str]) -> None:
+async def leave(system: System, left: Left, item: Object, ids: dict[tuple[str, str], str]) -> None:
     """Creates the object as the Go operator left it."""
     kind = item["kind"]
     item["metadata"]["finalizers"] = [theirs(kind)]
-    await house.apply(item)
+    await system.apply(item)
     url = f"{API}/namespaces/default/{PLURALS[kind]}/{item['metadata']['name']}"
-    live = (await house.kube.get(url)).json()
-    answer = await house.kube.put(f"{url}/status", json={**live, "status": status_of(left, item, ids)})
+    live = (await system.kube.get(url)).json()
+    answer = await system.kube.put(f"{url}/status", json={**live, "status": status_of(left, item, ids)})
     assert answer.status_code == 200, answer.text
 
 
@@ -100,103 +100,103 @@ def theirs(kind: str) -> str:
 
 
 @asynccontextmanager
-async def left_by_go(kind: str, left: Left, **spec: Any) -> AsyncIterator[tuple[House, str, int]]:
+async def left_by_go(kind: str, left: Left, **spec: Any) -> AsyncIterator[tuple[System, str, int]]:
     """Creates the subject as it was left, and everything it needs as Active.
 
     Yields the system, the ID of the resource and the number of calls so far. The webhooks are not running yet.
     """
-    async with running_house() as house:
+    async with running_system() as system:
         items = [*kinds.needs(kind), kinds.subject(kind)]
-        ids = await orphaned_resources(house, *items)
+        ids = await orphaned_resources(system, *items)
         if not left.there:
-            await house.admin("DELETE", f"resources/{ids[kind, kinds.name(kind)]}")
-        house.net.cut(HOOKS)
+            await system.admin("DELETE", f"resources/{ids[kind, kinds.name(kind)]}")
+        system.net.cut(HOOKS)
         for item in kinds.needs(kind):
-            await leave(house, ACTIVE, item, ids)
-        await leave(house, left, kinds.subject(kind, **spec), ids)
-        since = int((await house.calls())[-1]["n"])
-        yield house, ids[kind, kinds.name(kind)], since
+            await leave(system, ACTIVE, item, ids)
+        await leave(system, left, kinds.subject(kind, **spec), ids)
+        since = int((await system.calls())[-1]["n"])
+        yield system, ids[kind, kinds.name(kind)], since
 
 
-def begin(house: House) -> None:
-    house.operator = house.start_hooks()
+def begin(system: System) -> None:
+    system.operator = system.start_hooks()
 
 
 @pytest.mark.parametrize("left", GOING_ON)
 @pytest.mark.parametrize("kind", kinds.ALL)
 async def test_an_object_with_an_id_is_taken_over(kind: str, left: str) -> None:
-    async with left_by_go(kind, GOING_ON[left]) as (house, resource, since):
-        begin(house)
-        await house.until(house.all_active)
+    async with left_by_go(kind, GOING_ON[left]) as (system, resource, since):
+        begin(system)
+        await system.until(system.all_active)
         await asyncio.sleep(400)
-        item = await shown(house, kind)
+        item = await shown(system, kind)
         assert condition(item, "Ready")["status"] == "True", item["status"]["message"]
         assert (item["status"]["resourceID"], item["status"]["origin"]) == (resource, "TakenOver")
-        assert await house.writes(since) == []
+        assert await system.writes(since) == []
 
 
 @pytest.mark.parametrize("left", FOUND)
 @pytest.mark.parametrize("kind", kinds.ALL)
 async def test_an_object_without_an_id_gets_the_resource_of_its_name(kind: str, left: str) -> None:
-    async with left_by_go(kind, FOUND[left]) as (house, resource, since):
-        begin(house)
-        await house.until(house.all_active, within=30)
-        item = await shown(house, kind)
+    async with left_by_go(kind, FOUND[left]) as (system, resource, since):
+        begin(system)
+        await system.until(system.all_active, within=30)
+        item = await shown(system, kind)
         assert (item["status"]["resourceID"], item["status"]["origin"]) == (resource, "TakenOver")
-        assert await house.writes(since) == []
+        assert await system.writes(since) == []
 
 
 @pytest.mark.parametrize("kind", kinds.ALL)
 async def test_an_object_without_an_id_and_two_resources_of_its_name(kind: str) -> None:
-    async with left_by_go(kind, FOUND["creating, Synchronizing"]) as (house, resource, since):
-        begin(house)
-        house.net.cut(HOOKS)
-        twin = await foreign_resource(house, kind, [])
-        begin(house)
+    async with left_by_go(kind, FOUND["creating, Synchronizing"]) as (system, resource, since):
+        begin(system)
+        system.net.cut(HOOKS)
+        twin = await foreign_resource(system, kind, [])
+        begin(system)
         await asyncio.sleep(60)
-        status = (await shown(house, kind))["status"]
+        status = (await shown(system, kind))["status"]
         assert (status["phase"], status.get("resourceID")) == ("Failed", None)
         assert resource in status["message"]
         assert twin in status["message"]
-        assert await house.writes(since) == []
+        assert await system.writes(since) == []
 
 
 @pytest.mark.parametrize("kind", kinds.ALL)
 async def test_an_object_without_a_resource_creates_one(kind: str) -> None:
     """The Go operator may have sent a POST just before it stopped, so the webhooks wait for one propagation window."""
     async with left_by_go(kind, Left((("Pending", "Synchronized"), ("Creating", "Synchronizing")), False, False)) as (
-        house,
+        system,
         _,
         since,
     ):
-        begin(house)
+        begin(system)
         await asyncio.sleep(50)
-        assert await house.writes(since) == []
-        await house.until(house.all_active, within=120)
-        assert [row["method"] for row in await house.writes(since)] == ["POST"]
+        assert await system.writes(since) == []
+        await system.until(system.all_active, within=120)
+        assert [row["method"] for row in await system.writes(since)] == ["POST"]
 
 
 @pytest.mark.parametrize("kind", kinds.TAGGED)
 async def test_drift_from_the_go_operator_is_reported_and_edits_are_applied(kind: str) -> None:
     """The operator does not correct this drift by default. The user's next edit is sent as usual."""
-    async with left_by_go(kind, ACTIVE, tags=["left", "over"]) as (house, _, since):
-        begin(house)
-        await house.until(lambda: reason_is(house, kind, "Drifted"))
+    async with left_by_go(kind, ACTIVE, tags=["left", "over"]) as (system, _, since):
+        begin(system)
+        await system.until(lambda: reason_is(system, kind, "Drifted"))
         await asyncio.sleep(400)
-        assert await house.writes(since) == []
-        await house.patch(kind, kinds.name(kind), {"spec": {"tags": ["edited"]}})
-        await house.until(lambda: reason_is(house, kind, "Available"))
-        assert [row["method"] for row in await house.writes(since)] == ["PUT"]
+        assert await system.writes(since) == []
+        await system.patch(kind, kinds.name(kind), {"spec": {"tags": ["edited"]}})
+        await system.until(lambda: reason_is(system, kind, "Available"))
+        assert [row["method"] for row in await system.writes(since)] == ["PUT"]
 
 
 @pytest.mark.parametrize("kind", ["Project", "VPC", "BlockStorage"])
 async def test_drift_from_the_go_operator_is_corrected_if_the_policy_says_so(kind: str) -> None:
-    async with left_by_go(kind, ACTIVE, tags=["left", "over"]) as (house, _, since):
-        begin(house)
-        await house.until(lambda: reason_is(house, kind, "Drifted"))
-        await house.patch(kind, kinds.name(kind), annotations_patch(drift_policy="correct"))
-        await house.until(lambda: reason_is(house, kind, "Available"))
-        assert [row["method"] for row in await house.writes(since)] == ["PUT"]
+    async with left_by_go(kind, ACTIVE, tags=["left", "over"]) as (system, _, since):
+        begin(system)
+        await system.until(lambda: reason_is(system, kind, "Drifted"))
+        await system.patch(kind, kinds.name(kind), annotations_patch(drift_policy="correct"))
+        await system.until(lambda: reason_is(system, kind, "Available"))
+        assert [row["method"] for row in await system.writes(since)] == ["PUT"]
 
 
 GOING = {
@@ -213,12 +213,12 @@ GOING = {
 @pytest.mark.parametrize("left", GOING)
 @pytest.mark.parametrize("kind", kinds.ALL)
 async def test_an_object_in_deletion_is_removed_with_its_resource(kind: str, left: str) -> None:
-    async with left_by_go(kind, GOING[left]) as (house, resource, since):
-        await house.delete(kind, kinds.name(kind))
-        begin(house)
-        await house.until(lambda: absent(house, kind), within=400)
-        assert [row["path"].rpartition("/")[2] for row in await house.writes(since)] == [resource]
-        assert resource not in {row["id"] for row in await house.resources()}
+    async with left_by_go(kind, GOING[left]) as (system, resource, since):
+        await system.delete(kind, kinds.name(kind))
+        begin(system)
+        await system.until(lambda: absent(system, kind), within=400)
+        assert [row["path"].rpartition("/")[2] for row in await system.writes(since)] == [resource]
+        assert resource not in {row["id"] for row in await system.resources()}
 
 
 @pytest.mark.parametrize("kind", kinds.ALL)
@@ -227,53 +227,53 @@ async def test_an_object_in_deletion_without_a_resource_is_removed(kind: str) ->
         Left((("Pending", "Synchronized"),), False, False),
         Left((*MADE, ("Deleted", "Synchronized")), True, False),
     ):
-        async with left_by_go(kind, left) as (house, _, since):
-            await house.delete(kind, kinds.name(kind))
-            begin(house)
-            await house.until(lambda house=house: absent(house, kind), within=200)  # type: ignore[misc]
-            assert await house.writes(since) == []
+        async with left_by_go(kind, left) as (system, _, since):
+            await system.delete(kind, kinds.name(kind))
+            begin(system)
+            await system.until(lambda system=system: absent(system, kind), within=200)  # type: ignore[misc]
+            assert await system.writes(since) == []
 
 
 async def test_two_objects_share_one_resource_of_the_go_operator() -> None:
     """The second object never had an ID (W10). The first keeps the resource, and the second names the first."""
-    async with left_by_go("VPC", ACTIVE) as (house, resource, since):
-        ids = {("Project", "shop"): (await house.status("Project", "shop"))["resourceID"]}
+    async with left_by_go("VPC", ACTIVE) as (system, resource, since):
+        ids = {("Project", "shop"): (await system.status("Project", "shop"))["resourceID"]}
         second = kinds.subject("VPC")
         second["metadata"]["namespace"] = "team-b"
         second["metadata"]["finalizers"] = [theirs("VPC")]
-        await house.apply(second)
+        await system.apply(second)
         url = f"{API}/namespaces/team-b/vpcs/{kinds.name('VPC')}"
-        live = (await house.kube.get(url)).json()
+        live = (await system.kube.get(url)).json()
         status = status_of(FOUND["creating, Synchronizing"], second, ids)
-        assert (await house.kube.put(f"{url}/status", json={**live, "status": status})).status_code == 200
-        begin(house)
+        assert (await system.kube.put(f"{url}/status", json={**live, "status": status})).status_code == 200
+        begin(system)
         await asyncio.sleep(60)
-        status = await house.status("VPC", kinds.name("VPC"), "team-b")
+        status = await system.status("VPC", kinds.name("VPC"), "team-b")
         assert status["phase"] == "Failed"
         assert f"The resource {resource} belongs to VPC default/{kinds.name('VPC')}" in status["message"]
-        await house.delete("VPC", kinds.name("VPC"), "team-b")
+        await system.delete("VPC", kinds.name("VPC"), "team-b")
         await asyncio.sleep(120)
-        assert await house.get("VPC", kinds.name("VPC"), "team-b") is None
-        assert (await house.status("VPC", kinds.name("VPC")))["resourceID"] == resource
-        assert await house.writes(since) == []
+        assert await system.get("VPC", kinds.name("VPC"), "team-b") is None
+        assert (await system.status("VPC", kinds.name("VPC")))["resourceID"] == resource
+        assert await system.writes(since) == []
 
 
 async def test_a_deletion_waits_for_another_object_that_is_adopting_the_resource() -> None:
     """The message names the other object. When its claim is removed, the resource is deleted."""
-    async with left_by_go("VPC", FOUND["creating, Synchronizing"]) as (house, resource, _):
+    async with left_by_go("VPC", FOUND["creating, Synchronizing"]) as (system, resource, _):
         await asyncio.sleep(2)
         younger = kinds.subject("VPC")
         younger["metadata"] = {"name": "younger", "namespace": "default"}
         younger["metadata"]["annotations"] = annotations_patch(suspend="true")["metadata"]["annotations"]
-        await house.apply(younger)
-        uid = (await house.get("VPC", "younger") or {})["metadata"]["uid"]
-        await house.patch("VPC", "younger", annotations_patch(adopting=f"{resource} {uid}"))
-        await house.delete("VPC", kinds.name("VPC"))
-        begin(house)
+        await system.apply(younger)
+        uid = (await system.get("VPC", "younger") or {})["metadata"]["uid"]
+        await system.patch("VPC", "younger", annotations_patch(adopting=f"{resource} {uid}"))
+        await system.delete("VPC", kinds.name("VPC"))
+        begin(system)
         await asyncio.sleep(60)
-        message = (await shown(house, "VPC"))["status"]["message"]
+        message = (await shown(system, "VPC"))["status"]["message"]
         assert message.startswith("VPC default/younger also wants this resource, but is younger and withdraws")
-        assert resource in {row["id"] for row in await house.resources()}
-        await house.patch("VPC", "younger", annotations_patch(adopting=None))
-        await house.until(lambda: absent(house, "VPC"), within=60)
-        assert resource not in {row["id"] for row in await house.resources()}
+        assert resource in {row["id"] for row in await system.resources()}
+        await system.patch("VPC", "younger", annotations_patch(adopting=None))
+        await system.until(lambda: absent(system, "VPC"), within=60)
+        assert resource not in {row["id"] for row in await system.resources()}

@@ -10,10 +10,10 @@ import pytest
 from hooks.aruba.model.annotations import owner_tag
 from tests.support import kinds
 from tests.support.adoption import foreign_resource, with_resource_id
-from tests.support.house import API, KUBE
 from tests.support.kubernetes_faults import is_watch, refuse
 from tests.support.manifests import project
-from tests.support.running_house import running_house
+from tests.support.running_system import running_system
+from tests.support.system import API, KUBE
 from tests.support.tenants import until_ready
 
 TEAMS = ("team-a", "team-b", "team-c")
@@ -26,28 +26,28 @@ def lists_projects(scope: Any) -> bool:
 @pytest.mark.parametrize("by_id", [False, True])
 @pytest.mark.parametrize("owned_here", [False, True])
 async def test_waiting_objects_list_nothing(by_id: bool, owned_here: bool) -> None:
-    async with running_house() as house:
+    async with running_system() as system:
         taken = await (
-            kinds.active(house, "Project") if owned_here else foreign_resource(house, "Project", [owner_tag("x")])
+            kinds.active(system, "Project") if owned_here else foreign_resource(system, "Project", [owner_tag("x")])
         )
         for team in TEAMS:
-            await house.apply(with_resource_id(project("shop", team), taken) if by_id else project("shop", team))
-        before = [await until_ready(house, "Project", "AlreadyExists", team) for team in TEAMS]
+            await system.apply(with_resource_id(project("shop", team), taken) if by_id else project("shop", team))
+        before = [await until_ready(system, "Project", "AlreadyExists", team) for team in TEAMS]
         requests: list[Any] = []
-        refuse(house, lambda scope: bool(requests.append(scope)))
+        refuse(system, lambda scope: bool(requests.append(scope)))
         await asyncio.sleep(125)
         assert sum(map(lists_projects, requests)) == 0
         # A pass reads object, owner and Namespace, and Metacontroller the object.
         assert len(requests) <= len(TEAMS) * 5 * 4
-        assert [await house.get("Project", "shop", team) for team in TEAMS] == before
+        assert [await system.get("Project", "shop", team) for team in TEAMS] == before
 
 
 async def test_a_failed_list_is_repeated() -> None:
-    async with running_house() as house:
-        await kinds.active(house, "Project")
-        api = refuse(house, lists_projects)
-        await house.apply(project("shop", "team-a"))
-        await until_ready(house, "Project", "AlreadyExists", "team-a")
-        house.net.hosts[KUBE] = api
+    async with running_system() as system:
+        await kinds.active(system, "Project")
+        api = refuse(system, lists_projects)
+        await system.apply(project("shop", "team-a"))
+        await until_ready(system, "Project", "AlreadyExists", "team-a")
+        system.net.hosts[KUBE] = api
         await asyncio.sleep(35)
-        assert "belongs to Project default/shop" in (await house.status("Project", "shop", "team-a"))["message"]
+        assert "belongs to Project default/shop" in (await system.status("Project", "shop", "team-a"))["message"]

@@ -13,8 +13,8 @@ from hooks.simulator import REALISTIC
 from tests.support import shortest_time
 from tests.support.apply_and_delete import apply_all, delete_all, order
 from tests.support.checks import no_refusals
-from tests.support.house import running_house
 from tests.support.manifests import fixture_set
+from tests.support.system import running_system
 
 WRITES = {"POST": 12, "DELETE": 11}
 """Eleven creates and one attach, eleven deletes."""
@@ -30,12 +30,12 @@ def test_shortest_possible_time_of_the_set() -> None:
 @pytest.mark.parametrize("seed", [1, *(pytest.param(seed, marks=pytest.mark.sweep) for seed in (2, 3, 4))])
 async def test_a_set_is_created_and_deleted_within_its_limits(seed: int) -> None:
     chance, items = order(seed), fixture_set("Test10")
-    async with running_house(timings=REALISTIC, seed=seed) as house:
-        created = await apply_all(house, items, chance)
-        gone = await delete_all(house, chance)
+    async with running_system(timings=REALISTIC, seed=seed) as system:
+        created = await apply_all(system, items, chance)
+        gone = await delete_all(system, chance)
         assert created <= 1.1 * shortest_time.to_active(items, REALISTIC)
         assert gone <= 1.1 * shortest_time.to_gone(items, REALISTIC)
-        everything = await house.admin("GET", "calls")
+        everything = await system.admin("GET", "calls")
         assert len(everything) <= 80, Counter((c["method"], c["path"].rpartition("/")[2]) for c in everything)
-        assert Counter(c["method"] for c in await house.writes()) == WRITES
-        await no_refusals(house)
+        assert Counter(c["method"] for c in await system.writes()) == WRITES
+        await no_refusals(system)

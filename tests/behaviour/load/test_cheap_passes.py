@@ -8,15 +8,15 @@ from itertools import pairwise
 from hooks.aruba.engine.report.progress import QUIET
 from hooks.simulator import FAST, REALISTIC
 from tests.support.apply_and_delete import apply_all, delete_all, order
-from tests.support.house import House, running_house
 from tests.support.kubernetes_faults import FaultyKubernetes, late, straight
 from tests.support.manifests import fixture_set, make, project, ref, vpc
+from tests.support.system import System, running_system
 from tests.support.watch_events import watching
 
 
-def reads(house: House) -> float:
+def reads(system: System) -> float:
     """Returns how often the hooks have read the Kubernetes API."""
-    lines = house.operator.telemetry.metrics.page().decode().splitlines()
+    lines = system.operator.telemetry.metrics.page().decode().splitlines()
     return sum(
         float(one.split()[-1])
         for one in lines
@@ -26,20 +26,20 @@ def reads(house: House) -> float:
 
 async def test_a_quick_stack_needs_few_seconds_passes_and_reads() -> None:
     chance, items = order(1), fixture_set("Test10")
-    async with running_house() as house:
-        assert await apply_all(house, items, chance) <= 3.5
-        assert await delete_all(house, chance) <= 3.25
-        passes = sum(count for (_, hook), count in house.metacontroller.calls.items() if hook != "customize")
+    async with running_system() as system:
+        assert await apply_all(system, items, chance) <= 3.5
+        assert await delete_all(system, chance) <= 3.25
+        passes = sum(count for (_, hook), count in system.metacontroller.calls.items() if hook != "customize")
         assert passes <= 20 * len(items)
-        assert len(items) < reads(house) <= 11 * len(items)
+        assert len(items) < reads(system) <= 11 * len(items)
 
 
 async def test_waiting_objects_are_written_once_and_a_phase_starts_once() -> None:
-    async with running_house(timings=REALISTIC) as house, watching(house) as seen:
-        await house.apply(*fixture_set("Test10"))
-        await house.until(house.all_active)
-        await house.delete("Project", "shop")
-        await house.until(house.all_gone)
+    async with running_system(timings=REALISTIC) as system, watching(system) as seen:
+        await system.apply(*fixture_set("Test10"))
+        await system.until(system.all_active)
+        await system.delete("Project", "shop")
+        await system.until(system.all_gone)
     for key in {event.key for event in seen}:
         statuses = [event.item["status"] for event in seen if event.key == key and event.phase]
         for before, after in pairwise(statuses):
@@ -50,33 +50,33 @@ async def test_waiting_objects_are_written_once_and_a_phase_starts_once() -> Non
 
 
 async def test_a_long_wait_names_only_what_is_left_and_reads_nothing() -> None:
-    async with running_house() as house:
-        await house.quirks(neverSettle="Subnet")
-        await house.apply(*fixture_set("Test10"))
+    async with running_system() as system:
+        await system.quirks(neverSettle="Subnet")
+        await system.apply(*fixture_set("Test10"))
         await asyncio.sleep(QUIET.total_seconds() + 35)
-        message = (await house.status("CloudServer", "shop"))["message"]
+        message = (await system.status("CloudServer", "shop"))["message"]
         assert message == "Waiting until Subnet default/shop is Active. No action is needed"
-        before = reads(house)
+        before = reads(system)
         await asyncio.sleep(120)
-        assert reads(house) == before
+        assert reads(system) == before
 
 
-async def lookups(house: House, name: str) -> tuple[int, float]:
+async def lookups(system: System, name: str) -> tuple[int, float]:
     """Creates a VPC. Returns the lookups after the request, and the seconds until it was Active."""
-    await house.apply(vpc(name))
-    took = await house.until(house.all_active, every=0.1)
-    sent = (await house.calls(method="POST"))[-1]["n"]
-    return len(await house.calls(sent, "GET", "vpcs")), took
+    await system.apply(vpc(name))
+    took = await system.until(system.all_active, every=0.1)
+    sent = (await system.calls(method="POST"))[-1]["n"]
+    return len(await system.calls(sent, "GET", "vpcs")), took
 
 
 async def test_lookups_follow_the_speed_of_the_cloud_in_both_directions() -> None:
-    async with running_house(timings=REALISTIC) as house:
-        await house.apply(project())
-        slow = [await lookups(house, f"slow-{number}") for number in range(6)]
+    async with running_system(timings=REALISTIC) as system:
+        await system.apply(project())
+        slow = [await lookups(system, f"slow-{number}") for number in range(6)]
         assert slow[0][0] == 5
         assert all(count <= 2 and took < 6 for count, took in slow[1:]), slow
-        house.simulator.world.timings = FAST
-        quick = [await lookups(house, f"quick-{number}") for number in range(14)]
+        system.simulator.world.timings = FAST
+        quick = [await lookups(system, f"quick-{number}") for number in range(14)]
         assert quick[-1][1] < 1.1, quick
 
 
@@ -84,13 +84,13 @@ async def test_more_children_than_one_pass_can_delete_are_reported_and_deleted()
     async def slow_deletes(app, scope, receive, send) -> None:
         await (late(4) if scope["method"] == "DELETE" else straight)(app, scope, receive, send)
 
-    async with running_house() as house:
-        await house.faults({"match": {"method": "POST"}, "times": None, "then": {"status": 429}})
+    async with running_system() as system:
+        await system.faults({"match": {"method": "POST"}, "times": None, "then": {"status": 429}})
         spec = {"tenant": "t-100", "projectReference": ref("prj-a")}
-        await house.apply(project(), *(make("ElasticIP", f"ip-{number}", spec) for number in range(60)))
+        await system.apply(project(), *(make("ElasticIP", f"ip-{number}", spec) for number in range(60)))
         await asyncio.sleep(10)
-        FaultyKubernetes(house).begin(slow_deletes)
-        await house.delete("Project", "prj-a")
+        FaultyKubernetes(system).begin(slow_deletes)
+        await system.delete("Project", "prj-a")
         await asyncio.sleep(21)
-        assert (await house.status("Project", "prj-a"))["message"].startswith("Waiting until these are deleted")
-        await house.until(house.all_gone)
+        assert (await system.status("Project", "prj-a"))["message"].startswith("Waiting until these are deleted")
+        await system.until(system.all_gone)

@@ -8,7 +8,7 @@ import pytest
 
 from tests.support.checks import no_duplicates
 from tests.support.crowding import CROWD, OTHER, Crowding
-from tests.support.house import running_house
+from tests.support.system import running_system
 
 LOW_RATE = {"ARUBA_RATE_LIMIT": "30"}
 SWEEP = pytest.mark.sweep
@@ -23,8 +23,8 @@ SWEEP = pytest.mark.sweep
     ],
 )
 async def test_a_crowd_does_not_delay_another_user(failing: bool, projects: int, namespace: str, project: str) -> None:
-    async with running_house(environ=LOW_RATE) as house:
-        crowd = Crowding(house, failing=failing)
+    async with running_system(environ=LOW_RATE) as system:
+        crowd = Crowding(system, failing=failing)
         usual = await crowd.prepare(projects)
         await crowd.arrive(70)
         for _ in range(2):
@@ -34,8 +34,8 @@ async def test_a_crowd_does_not_delay_another_user(failing: bool, projects: int,
 
 @SWEEP
 async def test_failing_objects_leave_half_of_the_rate_and_recover() -> None:
-    async with running_house(environ={"ARUBA_RATE_LIMIT": "2"}) as house:
-        crowd = Crowding(house)
+    async with running_system(environ={"ARUBA_RATE_LIMIT": "2"}) as system:
+        crowd = Crowding(system)
         await crowd.prepare(12)
         await crowd.arrive(24)
         await asyncio.sleep(40)
@@ -43,18 +43,18 @@ async def test_failing_objects_leave_half_of_the_rate_and_recover() -> None:
         await asyncio.sleep(60)
         assert 10 <= crowd.requests - before <= 60
         crowd.failing = False
-        await house.until(house.all_active, within=300)
-        await no_duplicates(house)
+        await system.until(system.all_active, within=300)
+        await no_duplicates(system)
 
 
 @pytest.mark.parametrize("hanging", ["reads", "creates"])
 async def test_case_52_a_hanging_project_holds_the_workers_only_once(hanging: str) -> None:
-    async with running_house() as house:
-        crowd = Crowding(house, delay=8)
+    async with running_system() as system:
+        crowd = Crowding(system, delay=8)
         usual = await crowd.prepare()
         if hanging == "reads":
-            stuck = (await house.status("Project", "prj-0"))["resourceID"]
-            await house.faults({"match": {"path": stuck}, "then": {"delay": 1e6}})
+            stuck = (await system.status("Project", "prj-0"))["resourceID"]
+            await system.faults({"match": {"path": stuck}, "then": {"delay": 1e6}})
         await crowd.arrive(20)
         await asyncio.sleep(10 if hanging == "reads" else 16)
         for _ in range(6):
@@ -63,14 +63,14 @@ async def test_case_52_a_hanging_project_holds_the_workers_only_once(hanging: st
 
 
 async def test_case_89_a_throttled_project_does_not_pause_another() -> None:
-    async with running_house() as house:
-        crowd = Crowding(house, failing=False)
+    async with running_system() as system:
+        crowd = Crowding(system, failing=False)
         usual = await crowd.prepare()
-        limited = (await house.status("Project", "prj-0"))["resourceID"]
+        limited = (await system.status("Project", "prj-0"))["resourceID"]
         then = {"status": 429, "body": {}, "headers": {"Retry-After": "60"}}
-        await house.faults({"match": {"path": limited}, "then": then})
+        await system.faults({"match": {"path": limited}, "then": then})
         await crowd.arrive(2)
         await asyncio.sleep(1)
         assert await crowd.time_to_active() <= 2 * usual
         await asyncio.sleep(50)
-        assert [row["status"] for row in await house.calls(path=f"{limited}/")] == [429]
+        assert [row["status"] for row in await system.calls(path=f"{limited}/")] == [429]

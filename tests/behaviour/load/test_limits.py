@@ -22,13 +22,13 @@ from hooks.simulator import token_path
 from hooks.telemetry import Telemetry
 from hooks.telemetry.log import logger
 from hooks.telemetry.metrics import Metrics
-from tests.support import house as whole
 from tests.support import kinds
+from tests.support import system as whole
 from tests.support.checks import condition, no_duplicates
-from tests.support.house import KUBE, House
 from tests.support.manifests import make, ref
 from tests.support.manual_calls import HAND, manual_calls
-from tests.support.running_house import running_house
+from tests.support.running_system import running_system
+from tests.support.system import KUBE, System
 from tests.support.tenants import OTHER, OWN, everything_since, last, two_tenants
 from tests.support.vault import FakeVault, of_vault
 
@@ -40,8 +40,8 @@ PAUSES = [("7", 7, 7), (SOON, 0, 60), (None, 1, 30), ("100000", 600, 600)]
 """`Retry-After` with the shortest and longest allowed pause in seconds."""
 
 
-async def token_calls(house: House, since: int = 0) -> list[Object]:
-    return [row for row in await everything_since(house, since) if row["path"] == token_path()]
+async def token_calls(system: System, since: int = 0) -> list[Object]:
+    return [row for row in await everything_since(system, since) if row["path"] == token_path()]
 
 
 @pytest.mark.parametrize(("told", "least", "most"), PAUSES)
@@ -50,79 +50,79 @@ async def test_case_89_a_throttled_create_waits_as_long_as_the_cloud_asks(
     kind: str, told: str | None, least: int, most: int
 ) -> None:
     """The object shows `Throttled` and continues afterwards, also if `Retry-After` is missing or huge."""
-    async with running_house(environ={"ARUBA_PHASE_TIMEOUT": "1h"}) as house:
-        item = await kinds.prepared(house, kind)
+    async with running_system(environ={"ARUBA_PHASE_TIMEOUT": "1h"}) as system:
+        item = await kinds.prepared(system, kind)
         headers = {} if told is None else {"Retry-After": told}
         match = {"method": "POST", "path": kinds.collection(kind)}
-        await house.faults({"match": match, "times": 1, "then": {"status": 429, "body": {}, "headers": headers}})
-        await house.apply(item)
-        await house.until(lambda: struck(house, kind))
-        since, at = await last(house), house.clock.monotonic()
+        await system.faults({"match": match, "times": 1, "then": {"status": 429, "body": {}, "headers": headers}})
+        await system.apply(item)
+        await system.until(lambda: struck(system, kind))
+        since, at = await last(system), system.clock.monotonic()
         await asyncio.sleep(3)
-        shown = await house.get(kind, kinds.name(kind)) or {}
+        shown = await system.get(kind, kinds.name(kind)) or {}
         assert shown["status"]["phase"] == "Creating"
         assert condition(shown, "Stalled")["status"] == "False"
         assert condition(shown, "Ready")["reason"] == "Throttled"
-        await house.until(house.all_active, within=most + 100)
-        assert house.clock.monotonic() - at >= least
-        assert [row for row in await house.calls(since) if row["status"] == 429] == []
-        assert len(await kinds.ever(house, kind)) == 1
+        await system.until(system.all_active, within=most + 100)
+        assert system.clock.monotonic() - at >= least
+        assert [row for row in await system.calls(since) if row["status"] == 429] == []
+        assert len(await kinds.ever(system, kind)) == 1
 
 
-async def struck(house: House, kind: str) -> bool:
-    return any(row["status"] == 429 for row in await house.calls(path=kinds.KINDS[kind].collection.name))
+async def struck(system: System, kind: str) -> bool:
+    return any(row["status"] == 429 for row in await system.calls(path=kinds.KINDS[kind].collection.name))
 
 
 async def test_case_89_a_pause_applies_to_one_tenant() -> None:
     """The objects of the throttled collection wait. Objects of other tenants continue."""
-    async with two_tenants(ARUBA_LISTING_AGE="5s") as house:
+    async with two_tenants(ARUBA_LISTING_AGE="5s") as system:
         for name, tenant in (("ours", OWN), ("theirs", OTHER)):
             spec = {**kinds.subject("VPC")["spec"], "tenant": tenant, "projectReference": ref(name)}
-            await house.apply(make("Project", name, {"tenant": tenant}), make("VPC", name, spec))
-        await house.until(house.all_active)
-        ours = (await house.status("Project", "ours"))["resourceID"]
+            await system.apply(make("Project", name, {"tenant": tenant}), make("VPC", name, spec))
+        await system.until(system.all_active)
+        ours = (await system.status("Project", "ours"))["resourceID"]
         then = {"status": 429, "body": {}, "headers": {"Retry-After": "60"}}
-        await house.faults({"match": {"method": "GET", "path": ours}, "times": 1, "then": then})
-        await house.until(lambda: throttled(house))
-        since = await last(house)
-        await house.patch("VPC", "ours", {"spec": {"tags": ["changed-ours"]}})
-        await house.patch("VPC", "theirs", {"spec": {"tags": ["changed-theirs"]}})
+        await system.faults({"match": {"method": "GET", "path": ours}, "times": 1, "then": then})
+        await system.until(lambda: throttled(system))
+        since = await last(system)
+        await system.patch("VPC", "ours", {"spec": {"tags": ["changed-ours"]}})
+        await system.patch("VPC", "theirs", {"spec": {"tags": ["changed-theirs"]}})
         await asyncio.sleep(50)
-        assert {row["clientId"] for row in await house.calls(since, path="/vpcs")} == {"two"}
-        assert len([row for row in await house.writes(since) if row["clientId"] == "two"]) == 1
+        assert {row["clientId"] for row in await system.calls(since, path="/vpcs")} == {"two"}
+        assert len([row for row in await system.writes(since) if row["clientId"] == "two"]) == 1
         await asyncio.sleep(60)
-        assert len([row for row in await house.writes(since) if row["clientId"] == "one"]) == 1
-        await house.until(house.all_active)
+        assert len([row for row in await system.writes(since) if row["clientId"] == "one"]) == 1
+        await system.until(system.all_active)
 
 
-async def throttled(house: House) -> bool:
-    return any(row["status"] == 429 for row in await house.calls())
+async def throttled(system: System) -> bool:
+    return any(row["status"] == 429 for row in await system.calls())
 
 
 @pytest.mark.sweep
 async def test_case_89_creates_and_deletes_have_priority_over_periodic_reads() -> None:
     """With one request per second and forty idle objects, a create and a delete do not wait for them."""
-    async with running_house(environ={"ARUBA_RATE_LIMIT": "1", "ARUBA_LISTING_AGE": "10s"}) as house:
-        await house.apply(kinds.subject("Project"))
+    async with running_system(environ={"ARUBA_RATE_LIMIT": "1", "ARUBA_LISTING_AGE": "10s"}) as system:
+        await system.apply(kinds.subject("Project"))
         for number in range(40):
             item = kinds.subject("VPC")
             item["metadata"]["name"] = f"net-{number:02}"
-            await house.apply(item)
-        await house.until(house.all_active, within=1200)
+            await system.apply(item)
+        await system.until(system.all_active, within=1200)
         await asyncio.sleep(60)
-        await house.apply(kinds.subject("VPC"))
-        await house.delete("VPC", "net-00")
-        assert await house.until(lambda: has(house, "DELETE"), within=40) < 40
-        assert await house.until(lambda: has(house, "POST", "shop"), within=40) < 40
-        assert all(condition(item, "Ready")["status"] == "True" for item in await house.list("VPC") if waits(item))
+        await system.apply(kinds.subject("VPC"))
+        await system.delete("VPC", "net-00")
+        assert await system.until(lambda: has(system, "DELETE"), within=40) < 40
+        assert await system.until(lambda: has(system, "POST", "shop"), within=40) < 40
+        assert all(condition(item, "Ready")["status"] == "True" for item in await system.list("VPC") if waits(item))
 
 
 def waits(item: Object) -> bool:
     return item["metadata"]["name"] not in ("shop", "net-00")
 
 
-async def has(house: House, method: str, name: str = "") -> bool:
-    rows = await house.calls(method=method, path="/vpcs")
+async def has(system: System, method: str, name: str = "") -> bool:
+    rows = await system.calls(method=method, path="/vpcs")
     return any(name in ("", (row["requestBody"] or {}).get("metadata", {}).get("name")) for row in rows)
 
 
@@ -132,76 +132,76 @@ async def test_case_76_tokens_with_a_short_lifetime(lifetime: int) -> None:
 
     A token that lives less than five seconds may cause a 401, which no object shows.
     """
-    async with running_house(environ={"ARUBA_LISTING_AGE": "5s"}) as house:
-        await house.admin("POST", "tokens", {"lifetime": lifetime})
-        await house.apply(*kinds.needs("Subnet"), kinds.subject("Subnet"))
-        await house.until(house.all_active)
-        began = house.clock.monotonic()
+    async with running_system(environ={"ARUBA_LISTING_AGE": "5s"}) as system:
+        await system.admin("POST", "tokens", {"lifetime": lifetime})
+        await system.apply(*kinds.needs("Subnet"), kinds.subject("Subnet"))
+        await system.until(system.all_active)
+        began = system.clock.monotonic()
         await asyncio.sleep(300)
-        assert lifetime < 5 or [row for row in await house.calls() if row["status"] == 401] == []
-        assert all(condition(item, "Ready")["status"] == "True" for item in await house.objects())
-        spent = house.clock.monotonic() - began
-        assert len(await token_calls(house)) <= spent / max(lifetime / 2, 1) + 10
+        assert lifetime < 5 or [row for row in await system.calls() if row["status"] == 401] == []
+        assert all(condition(item, "Ready")["status"] == "True" for item in await system.objects())
+        spent = system.clock.monotonic() - began
+        assert len(await token_calls(system)) <= spent / max(lifetime / 2, 1) + 10
 
 
 @pytest.mark.sweep
 async def test_case_77_all_tokens_are_revoked() -> None:
     """A hundred objects need only one new token, and none of them shows an error."""
-    async with whole.running_house() as house:
-        await house.apply(kinds.subject("Project"))
+    async with whole.running_system() as system:
+        await system.apply(kinds.subject("Project"))
         for number in range(100):
             item = kinds.subject("KeyPair")
             item["metadata"]["name"] = f"key-{number:03}"
-            await house.apply(item)
-        await house.until(house.all_active)
-        since = await last(house)
-        await house.admin("POST", "tokens", {"revoke": "all"})
-        for item in await house.list("KeyPair"):
-            await house.delete("KeyPair", item["metadata"]["name"])
+            await system.apply(item)
+        await system.until(system.all_active)
+        since = await last(system)
+        await system.admin("POST", "tokens", {"revoke": "all"})
+        for item in await system.list("KeyPair"):
+            await system.delete("KeyPair", item["metadata"]["name"])
         await asyncio.sleep(60)
-        assert len(await token_calls(house, since)) == 1
-        assert await house.list("KeyPair") == []
+        assert len(await token_calls(system, since)) == 1
+        assert await system.list("KeyPair") == []
 
 
 @pytest.mark.parametrize("kind", kinds.ALL)
 async def test_case_77_the_cloud_answers_401_to_every_token(kind: str) -> None:
     """The object shows `CredentialsUnavailable`. The operator retries at growing intervals."""
-    async with running_house() as house:
-        await kinds.active(house, kind)
-        await house.faults({"match": {"path": "^/projects"}, "times": None, "then": {"status": 401, "body": {}}})
-        since = await last(house)
-        await house.delete(kind, kinds.name(kind))
+    async with running_system() as system:
+        await kinds.active(system, kind)
+        await system.faults({"match": {"path": "^/projects"}, "times": None, "then": {"status": 401, "body": {}}})
+        since = await last(system)
+        await system.delete(kind, kinds.name(kind))
         await asyncio.sleep(600)
-        item = await house.get(kind, kinds.name(kind)) or {}
+        item = await system.get(kind, kinds.name(kind)) or {}
         assert condition(item, "Ready")["reason"] == "CredentialsUnavailable"
-        assert len(await token_calls(house, since)) <= 25
-        assert len(await house.calls(since)) <= 40 + 40 * len(await house.objects())  # with the reads of the owner
+        assert len(await token_calls(system, since)) <= 25
+        assert len(await system.calls(since)) <= 40 + 40 * len(await system.objects())  # with the reads of the owner
 
 
 @pytest.mark.parametrize("kind", kinds.ALL)
 async def test_case_88_metacontroller_cancels_hundreds_of_calls(kind: str) -> None:
     """Calls are cancelled at every moment. The operator finishes what it sent and repeats nothing."""
     async with manual_calls(kind) as hand:
-        house = hand.house
-        house.net.latency = 0.005
+        system = hand.system
+        system.net.latency = 0.005
         for turn in range(500 if kind == "Project" else 60):
             one = asyncio.ensure_future(hand.sync())
             await asyncio.sleep((turn % 20) * 0.004)
             one.cancel()
             await asyncio.gather(one, return_exceptions=True)
         await asyncio.sleep(70)
-        began = house.clock.monotonic()
+        began = system.clock.monotonic()
         answers = await asyncio.gather(*(hand.sync() for _ in range(10)))
         assert {answer.code for answer in answers} <= {200, 429}
-        assert house.clock.monotonic() - began < 2
+        assert system.clock.monotonic() - began < 2
         for _ in range(12):
             answer = await hand.sync(HAND)
             if answer.code == 200:
                 await hand.keep(answer.status)
             await asyncio.sleep(10)
         assert (await hand.parent())["status"]["phase"] == "Active"
-        assert len(await kinds.ever(house, kind)) == 1
-        await no_duplicates(house)
+        assert len(await kinds.ever(system, kind)) == 1
+        await no_duplicates(system)
 
 
 class Slow(FakeVault):
@@ -224,20 +224,20 @@ async def test_case_93_a_slow_vault_does_not_block_other_calls() -> None:
     """Fifty calls wait for Vault. Health checks and calls that need no Vault are still answered within 100 ms."""
     names = [f"slow-{number}" for number in range(50)]
     vault = Slow(**dict.fromkeys(names, ("aruba-local", "aruba-local-secret")))
-    house = House(**of_vault(vault))
-    await house.prepare()
-    house.clock = SystemClock()  # type: ignore[assignment]
-    operator = served(house, vault)
+    system = System(**of_vault(vault))
+    await system.prepare()
+    system.clock = SystemClock()  # type: ignore[assignment]
+    operator = served(system, vault)
     server = Server(operator.app)
     await server.start()
     try:
         async with AsyncClient(base_url=server.url, timeout=60) as client:
-            bodies = [await first_call(house, name) for name in names]
+            bodies = [await first_call(system, name) for name in names]
             waiting = [asyncio.ensure_future(client.post("/v2/projects/sync", json=body)) for body in bodies]
             for _ in range(THREADS):
                 await asyncio.to_thread(vault.busy.acquire)
-            spent = [await timed(house.clock, client.get("/healthz")) for _ in range(30)]
-            spent.append(await timed(house.clock, client.post("/v2/projects/customize", json=bodies[0])))
+            spent = [await timed(system.clock, client.get("/healthz")) for _ in range(30)]
+            spent.append(await timed(system.clock, client.post("/v2/projects/customize", json=bodies[0])))
             assert sorted(spent)[len(spent) // 2] < 0.1, spent
             assert max(spent) < 2, (
                 spent
@@ -250,33 +250,33 @@ async def test_case_93_a_slow_vault_does_not_block_other_calls() -> None:
         vault.go.set()
         await server.stop()
         operator.gate.cut_off()
-        await house.kubernetes.aclose()
+        await system.kubernetes.aclose()
 
 
-def served(house: House, vault: FakeVault) -> stack.Operator:
+def served(system: System, vault: FakeVault) -> stack.Operator:
     """Builds the webhooks as in production: Vault is read in worker threads, in real time."""
-    settings = Settings.load({}, {}, house.environ).settings
+    settings = Settings.load({}, {}, system.environ).settings
     assert settings is not None
-    kube = AsyncClient(transport=house.net, base_url=f"http://{KUBE}")
-    telemetry = Telemetry(logger(house.log, "info", house.clock.now), Metrics("aruba"))
+    kube = AsyncClient(transport=system.net, base_url=f"http://{KUBE}")
+    telemetry = Telemetry(logger(system.log, "info", system.clock.now), Metrics("aruba"))
     return assemble(
         settings,
         kube=kube,
-        http=AsyncClient(transport=house.net),
-        clock=house.clock,
+        http=AsyncClient(transport=system.net),
+        clock=system.clock,
         chance=seeded(1),
         telemetry=telemetry,
         vault=VaultPort(vault, Threads()),
     )
 
 
-async def first_call(house: House, tenant: str) -> Object:
+async def first_call(system: System, tenant: str) -> Object:
     """Creates a Project and returns its first call, which needs credentials."""
     item = make("Project", f"prj-{tenant}", {"tenant": tenant})
-    await house.apply(item)
-    url = f"{house.path(item)}/prj-{tenant}"
+    await system.apply(item)
+    url = f"{system.path(item)}/prj-{tenant}"
     body: Object = {"controller": {}, "children": {}, "related": {}, "finalizing": False}
-    return {**body, "parent": (await house.kube.get(url)).json()}
+    return {**body, "parent": (await system.kube.get(url)).json()}
 
 
 async def timed(clock: Any, call: Any) -> float:
@@ -289,22 +289,22 @@ async def timed(clock: Any, call: Any) -> float:
 @pytest.mark.sweep
 async def test_case_95_a_list_with_thousands_of_resources() -> None:
     """The operator reads the whole list once for all objects and keeps only a few fields per resource."""
-    async with running_house() as house:
-        await house.apply(*kinds.needs("VPC"))
-        await house.until(house.all_active)
-        project = (await house.status("Project", "shop"))["resourceID"]
+    async with running_system() as system:
+        await system.apply(*kinds.needs("VPC"))
+        await system.until(system.all_active)
+        project = (await system.status("Project", "shop"))["resourceID"]
         for number in range(3000):
             row = {"kind": "VPC", "projectId": project, "name": f"net-{number}", "tags": ["x" * 30] * 30}
-            await house.admin("POST", "resources", row)
+            await system.admin("POST", "resources", row)
         tracemalloc.start()
         try:
-            await house.apply(kinds.subject("VPC"))
-            took = await house.until(house.all_active, within=60)
+            await system.apply(kinds.subject("VPC"))
+            took = await system.until(system.all_active, within=60)
             _, peak = tracemalloc.get_traced_memory()
         finally:
             tracemalloc.stop()
         assert took < 20
         assert peak < 64 * 2**20
-        pages = [row["query"] for row in await house.calls(method="GET", path="/vpcs") if "limit" in row["query"]]
+        pages = [row["query"] for row in await system.calls(method="GET", path="/vpcs") if "limit" in row["query"]]
         assert pages
         assert all(int(query["limit"]) <= 200 for query in pages)

@@ -14,19 +14,19 @@ import pytest
 from hooks.local.metacontroller.api import Resource
 from hooks.manifests.controllers import HOOK_TIMEOUT
 from tests.behaviour.errors.test_every_refusal import ANSWERS
-from tests.support import house as whole
+from tests.support import system as whole
 from tests.support.apply_and_delete import all_settled
 from tests.support.checks import condition, no_duplicates
-from tests.support.house import House
 from tests.support.manifests import make, project, ref, vpc
 from tests.support.manual_calls import kill_operator, restart_operator
-from tests.support.running_house import running_house
+from tests.support.running_system import running_system
 from tests.support.stubbed_cloud import ObjectPerResponse
+from tests.support.system import System
 
 pytestmark = pytest.mark.every_kind
 
 Object = dict[str, Any]
-# Tests that trigger very many calls at one moment use `running_house` of house.py, which has no limit.
+# Tests that trigger very many calls at one moment use `running_system` of system.py, which has no limit.
 SPECS: dict[str, Object] = {
     "VPC": {},
     "ElasticIP": {"billingPeriod": "Hour"},
@@ -42,50 +42,50 @@ def many(kind: str, number: int, project_name: str = "prj-a", stem: str = "item"
     return [make(kind, f"{stem}-{at:03}", dict(spec)) for at in range(number)]
 
 
-async def of(house: House, project_name: str) -> list[Object]:
+async def of(system: System, project_name: str) -> list[Object]:
     """Returns all objects in a project."""
-    items = [item for item in await house.objects() if item["kind"] != "Project"]
+    items = [item for item in await system.objects() if item["kind"] != "Project"]
     return [item for item in items if item["spec"]["projectReference"]["name"] == project_name]
 
 
-async def settled(house: House, project_name: str) -> bool:
-    return {condition(item, "Ready").get("status") for item in await of(house, project_name)} <= {"True"}
+async def settled(system: System, project_name: str) -> bool:
+    return {condition(item, "Ready").get("status") for item in await of(system, project_name)} <= {"True"}
 
 
-async def hang(house: House) -> None:
+async def hang(system: System) -> None:
     """Creates two projects with contents. The cloud accepts all calls for the first one but never answers."""
-    await house.apply(project("prj-one"), project("prj-two"))
+    await system.apply(project("prj-one"), project("prj-two"))
     for name in ("prj-one", "prj-two"):
-        await house.apply(*many("VPC", 12, name, f"net-{name}"), *many("KeyPair", 3, name, f"key-{name}"))
-    await house.until(lambda: all_settled(house))
+        await system.apply(*many("VPC", 12, name, f"net-{name}"), *many("KeyPair", 3, name, f"key-{name}"))
+    await system.until(lambda: all_settled(system))
     await asyncio.sleep(20)
-    stuck = (await house.status("Project", "prj-one"))["resourceID"]
-    await house.faults({"match": {"path": f"/projects/{stuck}"}, "then": {"delay": 1e6}})
+    stuck = (await system.status("Project", "prj-one"))["resourceID"]
+    await system.faults({"match": {"path": f"/projects/{stuck}"}, "then": {"delay": 1e6}})
 
 
-async def create_edit_and_delete_a_vpc(house: House, name: str) -> None:
+async def create_edit_and_delete_a_vpc(system: System, name: str) -> None:
     """Creates, edits and deletes a VPC in the other project. Each step normally takes two or three seconds."""
-    await house.apply(vpc(name, projectReference=ref("prj-two")))
-    await house.until(lambda: _is(house, name, "True", 1), within=SOON)
-    await house.patch("VPC", name, {"spec": {"tags": ["edited"]}})
-    await house.until(lambda: _is(house, name, "True", 2), within=SOON)
-    await house.delete("VPC", name)
-    await house.until(lambda: _gone(house, name), within=SOON)
+    await system.apply(vpc(name, projectReference=ref("prj-two")))
+    await system.until(lambda: _is(system, name, "True", 1), within=SOON)
+    await system.patch("VPC", name, {"spec": {"tags": ["edited"]}})
+    await system.until(lambda: _is(system, name, "True", 2), within=SOON)
+    await system.delete("VPC", name)
+    await system.until(lambda: _gone(system, name), within=SOON)
 
 
-async def _is(house: House, name: str, status: str, generation: int) -> bool:
-    ready = condition(await house.get("VPC", name) or {}, "Ready")
+async def _is(system: System, name: str, status: str, generation: int) -> bool:
+    ready = condition(await system.get("VPC", name) or {}, "Ready")
     return (ready.get("status"), ready.get("observedGeneration")) == (status, generation)
 
 
-async def _gone(house: House, name: str) -> bool:
-    return await house.get("VPC", name) is None
+async def _gone(system: System, name: str) -> bool:
+    return await system.get("VPC", name) is None
 
 
-async def hung_in_time(house: House) -> None:
+async def hung_in_time(system: System) -> None:
     """Checks that some calls got no answer and that no webhook call exceeded Metacontroller's timeout."""
-    assert None in {row["status"] for row in await house.calls()}
-    spent = [json.loads(line).get("ms", 0) for line in house.log.getvalue().splitlines()]
+    assert None in {row["status"] for row in await system.calls()}
+    spent = [json.loads(line).get("ms", 0) for line in system.log.getvalue().splitlines()]
     assert max(spent) < 1000 * HOOK_TIMEOUT
 
 
@@ -93,26 +93,26 @@ async def hung_in_time(house: House) -> None:
 @pytest.mark.parametrize("busy", [False, pytest.param(True, marks=pytest.mark.sweep)], ids=["at rest", "busy"])
 async def test_case_52_the_cloud_does_not_answer_for_one_project(busy: bool) -> None:
     """Its objects show `ApiUnreachable`. Objects of the other project are created, changed and deleted as usual."""
-    async with whole.running_house(environ={"ARUBA_LISTING_AGE": "20s"}) as house:
-        await hang(house)
+    async with whole.running_system(environ={"ARUBA_LISTING_AGE": "20s"}) as system:
+        await hang(system)
         if busy:
-            await house.apply(*many("VPC", 5, "prj-one", "new"), *many("ElasticIP", 5, "prj-one", "new"))
+            await system.apply(*many("VPC", 5, "prj-one", "new"), *many("ElasticIP", 5, "prj-one", "new"))
             for at in range(3):
-                await house.patch("VPC", f"net-prj-one-{at:03}", {"spec": {"tags": ["edited"]}})
-                await house.delete("VPC", f"net-prj-one-{9 + at:03}")
+                await system.patch("VPC", f"net-prj-one-{at:03}", {"spec": {"tags": ["edited"]}})
+                await system.delete("VPC", f"net-prj-one-{9 + at:03}")
         for at in range(4):
             await asyncio.sleep(15)
-            await create_edit_and_delete_a_vpc(house, f"lives-{at}")
-            assert await settled(house, "prj-two")
-        await hung_in_time(house)
-        for item in await of(house, "prj-one"):
+            await create_edit_and_delete_a_vpc(system, f"lives-{at}")
+            assert await settled(system, "prj-two")
+        await hung_in_time(system)
+        for item in await of(system, "prj-one"):
             told = item["status"]["phase"], condition(item, "Ready")["status"], condition(item, "Ready")["reason"]
             resting = item["metadata"]["generation"] == 1 and not item["metadata"]["name"].startswith("new-")
             assert told[1:] == ("Unknown" if resting else "False", "ApiUnreachable"), (item["metadata"]["name"], told)
             assert not resting or told[0] == "Active"
-        await house.admin("DELETE", "faults")
-        await house.until(lambda: settled(house, "prj-one"), within=120)
-        await no_duplicates(house)
+        await system.admin("DELETE", "faults")
+        await system.until(lambda: settled(system, "prj-one"), within=120)
+        await no_duplicates(system)
 
 
 class Watch:
@@ -136,29 +136,29 @@ async def test_case_91_webhooks_and_metacontroller_restart() -> None:
     Nothing is written to the cloud, and all objects stay Ready.
     """
     watch = Watch()
-    async with whole.running_house(delivery=watch) as house:
-        await house.apply(project(), *(item for kind in SPECS for item in many(kind, 60 if kind == "VPC" else 30)))
-        await house.until(lambda: all_settled(house), every=1)
+    async with whole.running_system(delivery=watch) as system:
+        await system.apply(project(), *(item for kind in SPECS for item in many(kind, 60 if kind == "VPC" else 30)))
+        await system.until(lambda: all_settled(system), every=1)
         await asyncio.sleep(400)
         watch.seen.clear()
-        await _wave(house)
-        kill_operator(house)
-        restart_operator(house)
-        running = asyncio.ensure_future(house.new_metacontroller().run())
-        await _wave(house)
+        await _wave(system)
+        kill_operator(system)
+        restart_operator(system)
+        running = asyncio.ensure_future(system.new_metacontroller().run())
+        await _wave(system)
         running.cancel()
         await asyncio.gather(running, return_exceptions=True)
         assert watch.seen == []
 
 
-async def _wave(house: House) -> None:
+async def _wave(system: System) -> None:
     """Restarts the webhooks and checks their calls until every object was reconciled twice."""
-    kill_operator(house)
-    restart_operator(house)
-    since = (await house.calls())[-1]["n"]
+    kill_operator(system)
+    restart_operator(system)
+    since = (await system.calls())[-1]["n"]
     await asyncio.sleep(600)
-    rows = await house.calls(since)
-    assert await house.writes(since) == []
+    rows = await system.calls(since)
+    assert await system.writes(since) == []
     reads = Counter(row["path"].rpartition("/")[2] for row in rows)
     assert len(reads) == len(SPECS) + 1
     assert set(reads.values()) <= {2, 3}, reads
@@ -174,14 +174,14 @@ REFUSALS = {"with errors": ("invalid", 200), "without": ("not ready", 6)}
 async def test_case_92_the_cloud_rejects_every_create_for_an_hour(refusal: str) -> None:
     """An invalid request is sent once. Other requests are repeated with pauses that grow to five minutes."""
     answer, number = REFUSALS[refusal]
-    async with whole.running_house() as house:
-        await house.apply(project())
-        await house.until(house.all_active)
-        await house.faults({"match": {"method": "POST", "path": "/keyPairs$"}, "then": ANSWERS[answer]})
-        since = (await house.calls())[-1]["n"]
-        await house.apply(*many("KeyPair", number))
+    async with whole.running_system() as system:
+        await system.apply(project())
+        await system.until(system.all_active)
+        await system.faults({"match": {"method": "POST", "path": "/keyPairs$"}, "then": ANSWERS[answer]})
+        since = (await system.calls())[-1]["n"]
+        await system.apply(*many("KeyPair", number))
         await asyncio.sleep(3550)
-        rows = await house.calls(since)
+        rows = await system.calls(since)
         tries: dict[str, list[float]] = {}
         for row in rows:
             if row["method"] == "POST":
@@ -204,21 +204,21 @@ async def test_case_92_the_cloud_rejects_every_create_for_an_hour(refusal: str) 
 @pytest.mark.parametrize("refusal", sorted(REFUSALS))
 async def test_case_92_an_edit_resets_the_pause(refusal: str, moment: str) -> None:
     """The spec is edited after twenty minutes of errors. The operator sends it at once and uses short pauses again."""
-    async with running_house() as house:
-        crowd = ObjectPerResponse(house, "VPC", {"it": ANSWERS[REFUSALS[refusal][0]]})
+    async with running_system() as system:
+        crowd = ObjectPerResponse(system, "VPC", {"it": ANSWERS[REFUSALS[refusal][0]]})
         if moment == "create":
             await crowd.meet(by_id=False)
             await crowd.apply()
         else:
             await crowd.apply()
-            await house.until(house.all_active)
+            await system.until(system.all_active)
             await crowd.meet(by_id=True)
             await crowd.edit("it", "first")
         await asyncio.sleep(1200)
         [key] = crowd.front.answers
         crowd.front.answers[key] = ANSWERS["not ready"]
         before = len(await crowd.tries("it"))
-        edited = house.clock.monotonic()
+        edited = system.clock.monotonic()
         await crowd.edit("it", "second")
         await asyncio.sleep(20)
         tries = (await crowd.tries("it"))[before:]
@@ -226,4 +226,4 @@ async def test_case_92_an_edit_resets_the_pause(refusal: str, moment: str) -> No
         assert tries[1] - tries[0] < (16 if moment == "create" else 10)  # a create waits 15 s for the lists
         assert (await crowd.ready("it"))["reason"] == "DependencyNotReady"
         crowd.front.answers.clear()
-        await house.until(house.all_active, within=40)
+        await system.until(system.all_active, within=40)

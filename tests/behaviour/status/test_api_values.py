@@ -14,10 +14,10 @@ from hooks.simulator.resource import unlink
 from hooks.simulator.transitions import AfterSeconds
 from tests.support import kinds
 from tests.support.checks import condition
-from tests.support.house import House
 from tests.support.manifests import fixture_set, make, ref
 from tests.support.manual_calls import kill_operator, restart_operator
-from tests.support.running_house import running_house
+from tests.support.running_system import running_system
+from tests.support.system import System
 
 pytestmark = pytest.mark.every_kind
 
@@ -46,22 +46,22 @@ async def test_case_24_protocol_all_is_sent_as_any_without_a_port() -> None:
 
     The value that the cloud shows is no drift.
     """
-    async with running_house(environ={"ARUBA_LISTING_AGE": "20s"}) as house:
-        await kinds.prepared(house, "SecurityRule")
-        await house.apply(*(item for item, _, _ in SENT.values()))
-        await house.until(house.all_active)
+    async with running_system(environ={"ARUBA_LISTING_AGE": "20s"}) as system:
+        await kinds.prepared(system, "SecurityRule")
+        await system.apply(*(item for item, _, _ in SENT.values()))
+        await system.until(system.all_active)
         bodies = {
             row["requestBody"]["metadata"]["name"]: row["requestBody"]["properties"]
-            for row in await house.calls(method="POST", path="/securityRules")
+            for row in await system.calls(method="POST", path="/securityRules")
         }
         sent = {name: (body["protocol"], body.get("port")) for name, body in bodies.items()}
         assert sent == {name: (protocol, port) for name, (_, protocol, port) in SENT.items()}
         assert ["port" in bodies[name] for name in ("everything", "any-bare", "ping", "ping-all")] == [False] * 4
-        since = (await house.calls())[-1]["n"]
+        since = (await system.calls())[-1]["n"]
         await asyncio.sleep(60)
-        assert await house.all_active()
-        assert len(await house.calls(since)) > 0
-        assert await house.writes(since) == []
+        assert await system.all_active()
+        assert len(await system.calls(since)) > 0
+        assert await system.writes(since) == []
 
 
 REFUSED = [
@@ -77,17 +77,17 @@ REFUSED = [
 
 async def test_case_24_impossible_ports_are_rejected_before_any_call() -> None:
     """The schema accepts them, as the Go operator's did. The operator's own validation rejects them (protocol §14)."""
-    async with running_house() as house:
-        await kinds.prepared(house, "SecurityRule")
+    async with running_system() as system:
+        await kinds.prepared(system, "SecurityRule")
         wrong = {f"rule-{at}": rule(f"rule-{at}", *pair) for at, pair in enumerate(REFUSED)}
-        await house.apply(*wrong.values())
+        await system.apply(*wrong.values())
         await asyncio.sleep(5)
         for name, item in wrong.items():
-            shown = await house.get("SecurityRule", name) or {}
+            shown = await system.get("SecurityRule", name) or {}
             assert shown["status"]["phase"] == "Failed", item["spec"]
             assert condition(shown, "Failed")["reason"] == "IntentionValidationFailed"
             assert f"spec.port {item['spec']['port']!r}" in shown["status"]["message"]
-        assert await house.calls(path="/securityRules") == []
+        assert await system.calls(path="/securityRules") == []
 
 
 MISSING = {"title": "Not Found", "status": 404, "detail": "volume not found"}
@@ -98,84 +98,84 @@ UNREADY = {"title": "CloudServer.Create.InvalidStatus", "status": 400, "detail":
 @pytest.mark.parametrize("body", [MISSING, UNREADY], ids=["404", "400"])
 async def test_case_32_a_new_volume_is_not_visible_to_another_service(body: Object) -> None:
     """The compute service answers "not found" for 90 s. The operator retries with growing pauses."""
-    async with running_house() as house:
-        item = await kinds.prepared(house, "CloudServer")
-        await house.faults(
+    async with running_system() as system:
+        item = await kinds.prepared(system, "CloudServer")
+        await system.faults(
             {"match": {"method": "POST", "path": "cloudServers$"}, "then": {"status": body["status"], "body": body}}
         )
-        await house.apply(item)
+        await system.apply(item)
         await asyncio.sleep(90)
-        shown = await house.get("CloudServer", kinds.name("CloudServer")) or {}
+        shown = await system.get("CloudServer", kinds.name("CloudServer")) or {}
         assert condition(shown, "Ready")["reason"] == "DependencyNotReady"
         assert condition(shown, "Stalled")["status"] == "False"
         assert body["detail"] in shown["status"]["message"]
-        attempts = await kinds.posts(house, "CloudServer")
+        attempts = await kinds.posts(system, "CloudServer")
         assert 4 <= len(attempts) <= 15
-        await house.admin("DELETE", "faults")
-        await house.until(house.all_active, within=60)
-        assert len(await kinds.ever(house, "CloudServer")) == 1
+        await system.admin("DELETE", "faults")
+        await system.until(system.all_active, within=60)
+        assert len(await kinds.ever(system, "CloudServer")) == 1
 
 
 @pytest.mark.parametrize("kind", kinds.ALL)
 async def test_case_32_the_created_resource_is_not_visible_yet(kind: str) -> None:
     """After the 201, reads and lists miss the resource for 30 s. The operator sends no second POST."""
-    async with running_house() as house:
-        item = await kinds.prepared(house, kind)
+    async with running_system() as system:
+        item = await kinds.prepared(system, kind)
         await asyncio.sleep(40)
-        await house.quirks(readLag=30, listLag=30)
-        await house.apply(item)
-        await house.until(house.all_active, within=60)
-        assert len(await kinds.posts(house, kind)) == 1
-        assert [row["deletedAt"] for row in await kinds.ever(house, kind)] == [None]
+        await system.quirks(readLag=30, listLag=30)
+        await system.apply(item)
+        await system.until(system.all_active, within=60)
+        assert len(await kinds.posts(system, kind)) == 1
+        assert [row["deletedAt"] for row in await kinds.ever(system, kind)] == [None]
 
 
-async def posted_and_lost(house: House, kind: str) -> None:
+async def posted_and_lost(system: System, kind: str) -> None:
     """Creates the subject's resource and kills the operator before it gets the response."""
-    await house.faults({"match": {"method": "POST", "path": kinds.collection(kind)}, "times": 1, "then": {"delay": 1}})
-    await house.apply(kinds.subject(kind))
-    await house.until(lambda: kinds.posts(house, kind))
-    kill_operator(house)
+    await system.faults({"match": {"method": "POST", "path": kinds.collection(kind)}, "times": 1, "then": {"delay": 1}})
+    await system.apply(kinds.subject(kind))
+    await system.until(lambda: kinds.posts(system, kind))
+    kill_operator(system)
     await asyncio.sleep(3)
 
 
-async def create_other_resources(house: House, kind: str, number: int) -> None:
+async def create_other_resources(system: System, kind: str, number: int) -> None:
     """Creates resources without objects."""
-    project = (await house.status("Project", "shop"))["resourceID"]
+    project = (await system.status("Project", "shop"))["resourceID"]
     for at in range(number):
-        await house.admin("POST", "resources", {"kind": kind, "projectId": project, "name": f"other-{at:03}"})
+        await system.admin("POST", "resources", {"kind": kind, "projectId": project, "name": f"other-{at:03}"})
 
 
 @pytest.mark.parametrize(("number", "limit"), [(250, 100), (25, 10)], ids=["our pages", "pages cut by the cloud"])
 async def test_case_39_the_resource_is_on_the_last_page_of_the_list(number: int, limit: int) -> None:
     """The operator finds its resource by the owner tag behind 250 others, with few requests."""
-    async with running_house() as house:
-        await kinds.prepared(house, "VPC")
-        await create_other_resources(house, "VPC", number)
-        await house.quirks(pageLimit=limit)
-        await posted_and_lost(house, "VPC")
-        since = (await house.calls())[-1]["n"]
-        restart_operator(house)
-        await house.until(house.all_active)
-        assert len(await kinds.posts(house, "VPC")) == 1
-        offsets = [int(row["query"]["offset"]) for row in await house.calls(since, method="GET", path="/vpcs")]
+    async with running_system() as system:
+        await kinds.prepared(system, "VPC")
+        await create_other_resources(system, "VPC", number)
+        await system.quirks(pageLimit=limit)
+        await posted_and_lost(system, "VPC")
+        since = (await system.calls())[-1]["n"]
+        restart_operator(system)
+        await system.until(system.all_active)
+        assert len(await kinds.posts(system, "VPC")) == 1
+        offsets = [int(row["query"]["offset"]) for row in await system.calls(since, method="GET", path="/vpcs")]
         assert max(offsets) == number // limit * limit
         assert len(offsets) <= 4 * (number // limit + 1)
 
 
 async def test_case_39_the_list_changes_between_its_pages() -> None:
     """The resource moves to another page while the operator reads. It sends no second POST until two reads agree."""
-    async with running_house() as house:
-        await kinds.prepared(house, "VPC")
-        await create_other_resources(house, "VPC", 10)
-        await house.quirks(pageLimit=10, skipOnPaging=True)
-        await posted_and_lost(house, "VPC")
-        restart_operator(house)
+    async with running_system() as system:
+        await kinds.prepared(system, "VPC")
+        await create_other_resources(system, "VPC", 10)
+        await system.quirks(pageLimit=10, skipOnPaging=True)
+        await posted_and_lost(system, "VPC")
+        restart_operator(system)
         await asyncio.sleep(200)
-        assert len(await kinds.posts(house, "VPC")) == 1
-        assert "resourceID" not in await house.status("VPC", "shop")
-        await house.quirks(skipOnPaging=False)
-        await house.until(house.all_active, within=60)
-        assert len(await kinds.posts(house, "VPC")) == 1
+        assert len(await kinds.posts(system, "VPC")) == 1
+        assert "resourceID" not in await system.status("VPC", "shop")
+        await system.quirks(skipOnPaging=False)
+        await system.until(system.all_active, within=60)
+        assert len(await kinds.posts(system, "VPC")) == 1
 
 
 LINKS = {
@@ -197,17 +197,17 @@ async def test_case_39_links_to_the_next_page_are_not_followed(link: str, total:
     async def elsewhere(scope: Any, receive: Any, send: Any) -> None:
         strangers.append(scope["path"])
 
-    async with running_house() as house:
-        house.net.hosts["elsewhere.test"] = elsewhere
-        await kinds.prepared(house, "VPC")
+    async with running_system() as system:
+        system.net.hosts["elsewhere.test"] = elsewhere
+        await kinds.prepared(system, "VPC")
         rows = [{"metadata": {"id": f"{at:024}", "name": f"other-{at}", "tags": []}} for at in range(2)]
         page = {"values": rows, "next": LINKS[link]} | ({} if total is None else {"total": total})
-        await house.faults({"match": {"method": "GET", "path": "/vpcs$"}, "then": {"status": 200, "body": page}})
-        await house.apply(kinds.subject("VPC"))
+        await system.faults({"match": {"method": "GET", "path": "/vpcs$"}, "then": {"status": 200, "body": page}})
+        await system.apply(kinds.subject("VPC"))
         await asyncio.sleep(30)
         assert strangers == []
-        assert 1 <= len(await house.calls(method="GET", path="/vpcs")) <= 50
-        assert await kinds.posts(house, "VPC") == []
+        assert 1 <= len(await system.calls(method="GET", path="/vpcs")) <= 50
+        assert await kinds.posts(system, "VPC") == []
 
 
 SPELLINGS = ["elasticIPs", "elasticIps", "ELASTICIPS"]
@@ -238,21 +238,21 @@ def test_case_40_an_empty_uri_refers_to_nothing() -> None:
 
 async def test_case_40_another_spelling_of_uris_is_no_drift() -> None:
     """The operator sends no change, and always uses the same spelling in its requests."""
-    async with running_house(environ={"ARUBA_LISTING_AGE": "20s"}) as house:
-        await house.quirks(uriCasing=True)
-        await house.apply(*fixture_set("Test10"))
-        await house.until(house.all_active)
-        [create] = await kinds.posts(house, "CloudServer")
-        [attach] = await house.calls(method="POST", path="/attachDetachDataVolumes")
+    async with running_system(environ={"ARUBA_LISTING_AGE": "20s"}) as system:
+        await system.quirks(uriCasing=True)
+        await system.apply(*fixture_set("Test10"))
+        await system.until(system.all_active)
+        [create] = await kinds.posts(system, "CloudServer")
+        [attach] = await system.calls(method="POST", path="/attachDetachDataVolumes")
         sent = str(create["requestBody"]) + str(attach["requestBody"])
         for part in ("/elasticIps/", "Aruba.Storage/blockStorages/", "/securityGroups/", "Aruba.Compute/keyPairs/"):
             assert part in sent
         assert not any(other in sent for other in ("elasticIPs", "blockstorages", "securitygroups"))
-        since = (await house.calls())[-1]["n"]
+        since = (await system.calls())[-1]["n"]
         await asyncio.sleep(60)
-        assert len(await house.calls(since)) > 0
-        assert await house.writes(since) == []
-        assert await house.all_active()
+        assert len(await system.calls(since)) > 0
+        assert await system.writes(since) == []
+        assert await system.all_active()
 
 
 def two_volumes() -> list[Object]:
@@ -269,86 +269,86 @@ SLOW_ATTACH = Timings({**FAST.paces, "CloudServer": {**FAST.paces["CloudServer"]
 ATTACH = "/attachDetachDataVolumes"
 
 
-async def _attaching(house: House) -> bool:
-    return bool(await house.calls(method="POST", path=ATTACH))
+async def _attaching(system: System) -> bool:
+    return bool(await system.calls(method="POST", path=ATTACH))
 
 
 async def test_case_44_an_accepted_attach_has_no_effect() -> None:
     """The status never shows the volumes as attached. The operator retries when the server is no longer `Updating`."""
-    async with running_house(timings=SLOW_ATTACH) as house:
-        await house.apply(*two_volumes())
-        await house.until(lambda: _attaching(house))
+    async with running_system(timings=SLOW_ATTACH) as system:
+        await system.apply(*two_volumes())
+        await system.until(lambda: _attaching(system))
         await asyncio.sleep(3)
-        status = await house.status("CloudServer", "shop")
+        status = await system.status("CloudServer", "shop")
         assert (status["phase"], status.get("dataVolumeIDs")) == ("WaitingCondition", None)
-        assert len(await house.calls(method="POST", path=ATTACH)) == 1
+        assert len(await system.calls(method="POST", path=ATTACH)) == 1
         for kind, name, state in (
             ("CloudServer", "shop", "Active"),
             ("BlockStorage", "vol-a", "NotUsed"),
             ("BlockStorage", "vol-b", "NotUsed"),
         ):
-            await house.admin("POST", f"resources/{(await house.status(kind, name))['resourceID']}", {"state": state})
-        await house.until(house.all_active)
-        first, second = await house.calls(method="POST", path=ATTACH)
+            await system.admin("POST", f"resources/{(await system.status(kind, name))['resourceID']}", {"state": state})
+        await system.until(system.all_active)
+        first, second = await system.calls(method="POST", path=ATTACH)
         assert (first["status"], second["status"]) == (202, 202)
-        volumes = {(await house.status("BlockStorage", name))["resourceID"] for name in ("vol-a", "vol-b")}
-        assert set((await house.status("CloudServer", "shop"))["dataVolumeIDs"]) == volumes
+        volumes = {(await system.status("BlockStorage", name))["resourceID"] for name in ("vol-a", "vol-b")}
+        assert set((await system.status("CloudServer", "shop"))["dataVolumeIDs"]) == volumes
 
 
 async def test_case_44_one_of_two_volumes_is_detached_in_the_cloud() -> None:
     """The status lists only the attached volume, and the operator attaches only the other one."""
-    async with running_house(environ={"ARUBA_LISTING_AGE": "10s"}) as house:
-        await house.apply(*two_volumes())
-        await house.until(house.all_active)
-        ids = {name: (await house.status("BlockStorage", name))["resourceID"] for name in ("vol-a", "vol-b")}
-        server = (await house.status("CloudServer", "shop"))["resourceID"]
-        await _fall_off(house, server, ids["vol-b"])
-        await house.until(lambda: _attached_are(house, [ids["vol-a"]]), within=60)
-        await house.admin("POST", f"resources/{server}", {"state": "Active"})
-        await house.until(lambda: _attached_are(house, sorted(ids.values())), within=90)
+    async with running_system(environ={"ARUBA_LISTING_AGE": "10s"}) as system:
+        await system.apply(*two_volumes())
+        await system.until(system.all_active)
+        ids = {name: (await system.status("BlockStorage", name))["resourceID"] for name in ("vol-a", "vol-b")}
+        server = (await system.status("CloudServer", "shop"))["resourceID"]
+        await _fall_off(system, server, ids["vol-b"])
+        await system.until(lambda: _attached_are(system, [ids["vol-a"]]), within=60)
+        await system.admin("POST", f"resources/{server}", {"state": "Active"})
+        await system.until(lambda: _attached_are(system, sorted(ids.values())), within=90)
         _, again = [
-            row for row in await house.calls(method="POST", path=ATTACH) if row["requestBody"]["volumesToAttach"]
+            row for row in await system.calls(method="POST", path=ATTACH) if row["requestBody"]["volumesToAttach"]
         ]
         assert [last_segment(volume["uri"]) for volume in again["requestBody"]["volumesToAttach"]] == [ids["vol-b"]]
 
 
-async def _attached_are(house: House, wanted: list[str]) -> bool:
-    return sorted((await house.status("CloudServer", "shop")).get("dataVolumeIDs") or []) == wanted
+async def _attached_are(system: System, wanted: list[str]) -> bool:
+    return sorted((await system.status("CloudServer", "shop")).get("dataVolumeIDs") or []) == wanted
 
 
-async def _fall_off(house: House, server_id: str, volume_id: str) -> None:
+async def _fall_off(system: System, server_id: str, volume_id: str) -> None:
     """Detaches the volume in the cloud. The server is `Updating` for a while."""
-    store = house.simulator.world.store
+    store = system.simulator.world.store
     server, volume = store.find(server_id), store.find(volume_id)
     assert server is not None
     assert volume is not None
     unlink(server, volume)
-    await house.admin("POST", f"resources/{volume_id}", {"state": "NotUsed"})
-    await house.admin("POST", f"resources/{server_id}", {"state": "Updating"})
+    await system.admin("POST", f"resources/{volume_id}", {"state": "NotUsed"})
+    await system.admin("POST", f"resources/{server_id}", {"state": "Updating"})
 
 
 async def test_case_44_an_attached_volume_is_deleted() -> None:
     """The volume stays while the spec of its server names it. Then the operator detaches it and deletes it."""
-    async with running_house() as house:
-        await house.apply(*two_volumes())
-        await house.until(house.all_active)
-        volume = (await house.status("BlockStorage", "vol-b"))["resourceID"]
-        since = (await house.calls())[-1]["n"]
-        await house.delete("BlockStorage", "vol-b")
+    async with running_system() as system:
+        await system.apply(*two_volumes())
+        await system.until(system.all_active)
+        volume = (await system.status("BlockStorage", "vol-b"))["resourceID"]
+        since = (await system.calls())[-1]["n"]
+        await system.delete("BlockStorage", "vol-b")
         await asyncio.sleep(60)
-        assert await house.writes(since) == []
-        await house.patch("CloudServer", "shop", {"spec": {"dataVolumeReferences": [ref("vol-a")]}})
-        await house.until(lambda: _gone(house, "BlockStorage", "vol-b"), within=20)
-        detach, delete = await house.writes(since)
+        assert await system.writes(since) == []
+        await system.patch("CloudServer", "shop", {"spec": {"dataVolumeReferences": [ref("vol-a")]}})
+        await system.until(lambda: _gone(system, "BlockStorage", "vol-b"), within=20)
+        detach, delete = await system.writes(since)
         assert (detach["path"].endswith(ATTACH), detach["status"]) == (True, 202)
         assert [last_segment(one["uri"]) for one in detach["requestBody"]["volumesToDetach"]] == [volume]
         assert (delete["method"], delete["status"]) == ("DELETE", 202)
         assert delete["path"].endswith(f"/{volume}")
-        assert len((await house.status("CloudServer", "shop"))["dataVolumeIDs"]) == 1
+        assert len((await system.status("CloudServer", "shop"))["dataVolumeIDs"]) == 1
 
 
-async def _gone(house: House, kind: str, name: str) -> bool:
-    return await house.get(kind, name) is None
+async def _gone(system: System, kind: str, name: str) -> bool:
+    return await system.get(kind, name) is None
 
 
 PARENTS = {
@@ -363,23 +363,23 @@ PARENTS = {
 async def test_case_47_a_parent_exists_but_is_not_ready(kind: str) -> None:
     """The child stays Pending and continues when the parent is Active. If the parent fails, the child says so."""
     parent = PARENTS[kind]
-    async with running_house() as house:
-        await house.quirks(neverSettle=parent)
-        await house.apply(*kinds.needs(kind), kinds.subject(kind))
+    async with running_system() as system:
+        await system.quirks(neverSettle=parent)
+        await system.apply(*kinds.needs(kind), kinds.subject(kind))
         await asyncio.sleep(60)
-        assert await kinds.posts(house, kind) == []
-        shown = await house.get(kind, kinds.name(kind)) or {}
+        assert await kinds.posts(system, kind) == []
+        shown = await system.get(kind, kinds.name(kind)) or {}
         assert (shown["status"]["phase"], condition(shown, "Ready")["reason"]) == ("Pending", "WaitingForReferences")
         assert f"{parent} default/{kinds.name(parent)}" in shown["status"]["message"]
-        resource = (await house.status(parent, kinds.name(parent)))["resourceID"]
-        await house.admin("POST", f"resources/{resource}", {"state": "Failed"})
-        await house.until(lambda: _ready_reason(house, kind, "DependencyFailed"), within=20)
-        assert await kinds.posts(house, kind) == []
-        await house.quirks(neverSettle=None)
-        await house.admin("POST", f"resources/{resource}", {"state": kinds.rest(parent)})
-        await house.until(house.all_active, within=40)
-        assert [row["status"] for row in await house.writes() if row["status"] >= 400] == []
+        resource = (await system.status(parent, kinds.name(parent)))["resourceID"]
+        await system.admin("POST", f"resources/{resource}", {"state": "Failed"})
+        await system.until(lambda: _ready_reason(system, kind, "DependencyFailed"), within=20)
+        assert await kinds.posts(system, kind) == []
+        await system.quirks(neverSettle=None)
+        await system.admin("POST", f"resources/{resource}", {"state": kinds.rest(parent)})
+        await system.until(system.all_active, within=40)
+        assert [row["status"] for row in await system.writes() if row["status"] >= 400] == []
 
 
-async def _ready_reason(house: House, kind: str, reason: str) -> bool:
-    return condition(await house.get(kind, kinds.name(kind)) or {}, "Ready").get("reason") == reason
+async def _ready_reason(system: System, kind: str, reason: str) -> bool:
+    return condition(await system.get(kind, kinds.name(kind)) or {}, "Ready").get("reason") == reason

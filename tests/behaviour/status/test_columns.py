@@ -16,7 +16,7 @@ from hooks.aruba.manifests import crds
 from tests.fakes.kubernetes.real_kubectl import Kubectl, kubectl
 from tests.support import kinds
 from tests.support.pages import TOP
-from tests.support.running_house import running_house
+from tests.support.running_system import running_system
 from tests.support.time import virtual_loop
 
 Object = dict[str, Any]
@@ -31,10 +31,10 @@ def ready() -> dict[str, Object]:
 
 
 async def _life() -> dict[str, Object]:
-    async with running_house(environ={"ARUBA_LISTING_AGE": "10s"}) as house:
-        await kinds.active(house, "CloudServer")
+    async with running_system(environ={"ARUBA_LISTING_AGE": "10s"}) as system:
+        await kinds.active(system, "CloudServer")
         await asyncio.sleep(30)
-        return {kind: await house.get(kind, kinds.name(kind)) or {} for kind in SHOWN}
+        return {kind: await system.get(kind, kinds.name(kind)) or {} for kind in SHOWN}
 
 
 async def put(tool: Kubectl, item: Object) -> None:

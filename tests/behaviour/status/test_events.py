@@ -9,28 +9,28 @@ import pytest
 
 from tests.support import kinds
 from tests.support.edits import spares
-from tests.support.house import House
 from tests.support.manifests import ref
-from tests.support.running_house import running_house
+from tests.support.running_system import running_system
+from tests.support.system import System
 
 Object = dict[str, Any]
 
 
-async def events(house: House, kind: str, *reasons: str) -> list[str]:
+async def events(system: System, kind: str, *reasons: str) -> list[str]:
     """Returns the texts of a kind's Events with these reasons, each with the type if it is a Warning."""
-    found = [e for e in await house.events() if e["involvedObject"]["kind"] == kind]
+    found = [e for e in await system.events() if e["involvedObject"]["kind"] == kind]
     found = [e for e in found if not reasons or e["reason"] in reasons]
     return sorted(("Warning: " if e["type"] == "Warning" else "") + e["message"] for e in found)
 
 
 async def test_changes_have_their_values() -> None:
     """Two changes of one field within a few minutes are two Events."""
-    async with running_house() as house:
-        await kinds.active(house, "BlockStorage")
+    async with running_system() as system:
+        await kinds.active(system, "BlockStorage")
         for size in (50, 80):
-            await house.patch("BlockStorage", "shop", {"spec": {"sizeGB": size}})
+            await system.patch("BlockStorage", "shop", {"spec": {"sizeGB": size}})
             await asyncio.sleep(20)
-        assert await events(house, "BlockStorage", "Changing") == [
+        assert await events(system, "BlockStorage", "Changing") == [
             "Sent the request to change spec.sizeGB 40 → 50",
             "Sent the request to change spec.sizeGB 50 → 80",
         ]
@@ -38,55 +38,55 @@ async def test_changes_have_their_values() -> None:
 
 async def test_a_server_reports_what_it_attaches_and_detaches() -> None:
     """It also waits for a volume that grows. None of this is a Warning."""
-    async with running_house() as house:
+    async with running_system() as system:
         server = kinds.subject("CloudServer", dataVolumeReferences=[ref("next")])
-        await house.apply(*kinds.needs("CloudServer"), *spares("CloudServer", "dataVolumeReferences"), server)
-        await house.until(house.all_active)
-        old = (await house.status("BlockStorage", "next"))["resourceID"]
-        await house.patch("BlockStorage", "next", {"spec": {"sizeGB": 80}})
+        await system.apply(*kinds.needs("CloudServer"), *spares("CloudServer", "dataVolumeReferences"), server)
+        await system.until(system.all_active)
+        old = (await system.status("BlockStorage", "next"))["resourceID"]
+        await system.patch("BlockStorage", "next", {"spec": {"sizeGB": 80}})
         await asyncio.sleep(20)
-        await house.patch("CloudServer", "shop", {"spec": {"dataVolumeReferences": [ref("third")]}})
+        await system.patch("CloudServer", "shop", {"spec": {"dataVolumeReferences": [ref("third")]}})
         await asyncio.sleep(20)
-        await house.delete("CloudServer", "shop")
+        await system.delete("CloudServer", "shop")
         await asyncio.sleep(20)
-        assert await events(house, "CloudServer", "Changing") == [
+        assert await events(system, "CloudServer", "Changing") == [
             "Sent the request to attach BlockStorage default/next",
             f"Sent the request to attach BlockStorage default/third and detach BlockStorage {old}",
         ]
-        assert len(await events(house, "CloudServer", "Created", "Deleting", "Deleted")) == 3
-        assert [text for text in await events(house, "CloudServer") if text.startswith("Warning")] == []
+        assert len(await events(system, "CloudServer", "Created", "Deleting", "Deleted")) == 3
+        assert [text for text in await events(system, "CloudServer") if text.startswith("Warning")] == []
 
 
 @pytest.mark.parametrize(("status", "reason"), [(500, "CreateOutcomeUnknown"), (429, "Throttled")])
 async def test_a_create_that_fails_for_minutes_has_one_event(status: int, reason: str) -> None:
-    async with running_house() as house:
-        await kinds.prepared(house, "VPC")
+    async with running_system() as system:
+        await kinds.prepared(system, "VPC")
         match = {"method": "POST", "path": "vpcs$"}
-        await house.faults({"match": match, "times": None, "then": {"status": status}})
-        await house.apply(kinds.subject("VPC"))
+        await system.faults({"match": match, "times": None, "then": {"status": status}})
+        await system.apply(kinds.subject("VPC"))
         await asyncio.sleep(900)
-        assert len([call for call in await house.calls(method="POST") if call["status"] == status]) >= 3
-        [text] = await events(house, "VPC", reason)
+        assert len([call for call in await system.calls(method="POST") if call["status"] == status]) >= 3
+        [text] = await events(system, "VPC", reason)
         assert text.startswith(f"Warning: Create failed: Unknown API error (HTTP {status})")
 
 
 async def test_an_object_that_never_had_a_resource_reports_no_deleted_one() -> None:
-    async with running_house() as house:
-        await house.apply(kinds.subject("VPC"))
+    async with running_system() as system:
+        await system.apply(kinds.subject("VPC"))
         await asyncio.sleep(5)
-        await house.delete("VPC", "shop")
-        await house.until(house.all_gone)
-        assert await events(house, "VPC", "Deleted", "Recovered") == ["There was no resource to delete"]
+        await system.delete("VPC", "shop")
+        await system.until(system.all_gone)
+        assert await events(system, "VPC", "Deleted", "Recovered") == ["There was no resource to delete"]
 
 
 async def test_a_failed_object_that_is_deleted_has_not_recovered() -> None:
     """It failed because its name is invalid."""
-    async with running_house() as house:
-        item = await kinds.prepared(house, "VPC")
+    async with running_system() as system:
+        item = await kinds.prepared(system, "VPC")
         item["metadata"]["name"] = "db"
-        await house.apply(item)
+        await system.apply(item)
         await asyncio.sleep(5)
-        await house.delete("VPC", "db")
+        await system.delete("VPC", "db")
         await asyncio.sleep(10)
-        assert await house.get("VPC", "db") is None
-        assert await events(house, "VPC", "Deleted", "Recovered") == ["There was no resource to delete"]
+        assert await system.get("VPC", "db") is None
+        assert await events(system, "VPC", "Deleted", "Recovered") == ["There was no resource to delete"]

@@ -9,16 +9,16 @@ from typing import Any
 
 import pytest
 
-from tests.behaviour.status.test_while_waiting import filmed, kstatus
+from tests.behaviour.status.test_while_waiting import kstatus, with_history
 from tests.support import kinds
 from tests.support.argo import Health, health
 from tests.support.checks import condition
 from tests.support.console import move, set_to
 from tests.support.edits import spares, up_to_date
-from tests.support.film import Film, filming
-from tests.support.house import CLOUD, House
+from tests.support.history import History, recording
 from tests.support.kinds import absent, shown
-from tests.support.running_house import running_house
+from tests.support.running_system import running_system
+from tests.support.system import CLOUD, System
 
 pytestmark = pytest.mark.every_kind
 
@@ -34,9 +34,9 @@ def judged(item: Object) -> tuple[str, str]:
     return kstatus(item), health(item).status
 
 
-def agree(film: Film, kind: str) -> None:
+def agree(history: History, kind: str) -> None:
     """Checks that kstatus and Argo CD agree after every write, and that Argo CD shows the operator's message."""
-    frames = film.of(kind, kinds.name(kind))
+    frames = history.of(kind, kinds.name(kind))
     assert len(frames) > 2
     for frame in frames:
         found = health(frame.object)
@@ -47,7 +47,7 @@ def agree(film: Film, kind: str) -> None:
 @pytest.mark.parametrize("kind", kinds.ALL)
 async def test_case_99_health_of_a_new_object(kind: str) -> None:
     """It is Progressing from the first write, and Healthy only when the cloud is ready. Sync waves rely on this."""
-    samples = await filmed(kind)
+    samples = await with_history(kind)
     found = [(health(sample.item).status, sample.settled) for sample in samples]
     assert {status for status, settled in found if not settled} == {"Progressing"}
     assert found[0][0] == "Progressing"
@@ -58,123 +58,123 @@ async def test_case_99_health_of_a_new_object(kind: str) -> None:
 @pytest.mark.parametrize("kind", kinds.ALL)
 async def test_case_99_health_of_a_deleted_object(kind: str) -> None:
     """It is Progressing until it is gone, even if the cloud rejects the DELETE."""
-    async with running_house() as house:
-        resource = await kinds.active(house, kind)
+    async with running_system() as system:
+        resource = await kinds.active(system, kind)
         match = {"method": "DELETE", "path": f"/{resource}$"}
-        await house.faults({"match": match, "then": {"status": 400, "body": INVALID}})
-        async with filming(house) as film:
-            await house.delete(kind, kinds.name(kind))
-            await house.until(lambda: reason_is(house, kind, "DeleteRefused"), within=20)
-            stalled = await shown(house, kind)
+        await system.faults({"match": match, "then": {"status": 400, "body": INVALID}})
+        async with recording(system) as history:
+            await system.delete(kind, kinds.name(kind))
+            await system.until(lambda: reason_is(system, kind, "DeleteRefused"), within=20)
+            stalled = await shown(system, kind)
             assert condition(stalled, "Stalled")["status"] == "True"
             assert health(stalled) == Health("Progressing", stalled["status"]["message"])
-            await house.admin("DELETE", "faults")
-            await house.until(lambda: absent(house, kind), within=100)
-        agree(film, kind)
-        last = film.of(kind, kinds.name(kind))[-1]
+            await system.admin("DELETE", "faults")
+            await system.until(lambda: absent(system, kind), within=100)
+        agree(history, kind)
+        last = history.of(kind, kinds.name(kind))[-1]
         assert (last.verb, judged(last.object)) == ("DELETED", ("Terminating", "Progressing"))
 
 
-async def reason_is(house: House, kind: str, reason: str) -> bool:
-    return condition(await shown(house, kind), "Ready").get("reason") == reason
+async def reason_is(system: System, kind: str, reason: str) -> bool:
+    return condition(await shown(system, kind), "Ready").get("reason") == reason
 
 
 @pytest.mark.parametrize("kind", RETAGGED)
 async def test_case_99_health_after_a_rejected_update(kind: str) -> None:
     """An edit is Progressing, Degraded after the rejection, and Healthy after the correction."""
-    async with running_house() as house:
-        resource = await kinds.active(house, kind)
+    async with running_system() as system:
+        resource = await kinds.active(system, kind)
         match = {"method": "PUT", "path": f"/{resource}$"}
-        await house.faults({"match": match, "then": {"status": 400, "body": INVALID}})
-        async with filming(house) as film:
-            await house.patch(kind, kinds.name(kind), {"spec": {"tags": ["from-owner"]}})
-            await house.until(lambda: reason_is(house, kind, "ValidationFailed"), within=20)
-            refused = await shown(house, kind)
+        await system.faults({"match": match, "then": {"status": 400, "body": INVALID}})
+        async with recording(system) as history:
+            await system.patch(kind, kinds.name(kind), {"spec": {"tags": ["from-owner"]}})
+            await system.until(lambda: reason_is(system, kind, "ValidationFailed"), within=20)
+            refused = await shown(system, kind)
             assert (judged(refused), health(refused).message) == (("Failed", "Degraded"), refused["status"]["message"])
-            await house.admin("DELETE", "faults")
-            await house.patch(kind, kinds.name(kind), {"spec": {"tags": ["from-another"]}})
-            assert judged(await shown(house, kind)) == ("InProgress", "Progressing")
-            await house.until(lambda: up_to_date(house, kind), within=20)
-        assert judged(await shown(house, kind)) == ("Current", "Healthy")
-        agree(film, kind)
+            await system.admin("DELETE", "faults")
+            await system.patch(kind, kinds.name(kind), {"spec": {"tags": ["from-another"]}})
+            assert judged(await shown(system, kind)) == ("InProgress", "Progressing")
+            await system.until(lambda: up_to_date(system, kind), within=20)
+        assert judged(await shown(system, kind)) == ("Current", "Healthy")
+        agree(history, kind)
 
 
-Story = Callable[[House], Awaitable[str]]
+Story = Callable[[System], Awaitable[str]]
 """Brings an object into a state and returns its kind."""
 
 
-async def change_refused(house: House) -> str:
+async def change_refused(system: System) -> str:
     """A server has another flavor in the cloud, which no request can change."""
-    await kinds.active(house, "CloudServer")
-    found = (await house.status("CloudServer", "shop"))["resourceID"]
-    await house.admin("POST", f"resources/{found}", {"properties": {"flavorName": "CSO1A2"}})
-    await house.until(lambda: reason_is(house, "CloudServer", "ChangeRefused"), within=30)
+    await kinds.active(system, "CloudServer")
+    found = (await system.status("CloudServer", "shop"))["resourceID"]
+    await system.admin("POST", f"resources/{found}", {"properties": {"flavorName": "CSO1A2"}})
+    await system.until(lambda: reason_is(system, "CloudServer", "ChangeRefused"), within=30)
     return "CloudServer"
 
 
-async def failed_in_the_cloud(house: House) -> str:
-    resource = await kinds.active(house, "VPC")
-    await house.admin("POST", f"resources/{resource}", {"state": "Failed", "failureReason": "no capacity"})
-    await house.until(lambda: reason_is(house, "VPC", "CloudFailed"), within=30)
+async def failed_in_the_cloud(system: System) -> str:
+    resource = await kinds.active(system, "VPC")
+    await system.admin("POST", f"resources/{resource}", {"state": "Failed", "failureReason": "no capacity"})
+    await system.until(lambda: reason_is(system, "VPC", "CloudFailed"), within=30)
     return "VPC"
 
 
-async def wrong_from_the_start(house: House) -> str:
-    await kinds.prepared(house, "Subnet")
-    await house.apply(kinds.subject("Subnet", cidr="8.8.8.0/24"))
-    await house.until(lambda: reason_is(house, "Subnet", "IntentionValidationFailed"), within=30)
+async def wrong_from_the_start(system: System) -> str:
+    await kinds.prepared(system, "Subnet")
+    await system.apply(kinds.subject("Subnet", cidr="8.8.8.0/24"))
+    await system.until(lambda: reason_is(system, "Subnet", "IntentionValidationFailed"), within=30)
     return "Subnet"
 
 
-async def lost_in_the_cloud(house: House) -> str:
-    resource = await kinds.active(house, "BlockStorage")
-    await house.admin("DELETE", f"resources/{resource}")
-    await house.until(lambda: reason_is(house, "BlockStorage", "ExternallyDeleted"), within=60)
+async def lost_in_the_cloud(system: System) -> str:
+    resource = await kinds.active(system, "BlockStorage")
+    await system.admin("DELETE", f"resources/{resource}")
+    await system.until(lambda: reason_is(system, "BlockStorage", "ExternallyDeleted"), within=60)
     return "BlockStorage"
 
 
-async def waits(house: House) -> str:
-    await house.apply(kinds.subject("VPC"))
-    await house.until(lambda: reason_is(house, "VPC", "WaitingForReferences"), within=10)
+async def waits(system: System) -> str:
+    await system.apply(kinds.subject("VPC"))
+    await system.until(lambda: reason_is(system, "VPC", "WaitingForReferences"), within=10)
     return "VPC"
 
 
-async def cannot_be_asked(house: House) -> str:
-    await kinds.active(house, "ElasticIP")
+async def cannot_be_asked(system: System) -> str:
+    await kinds.active(system, "ElasticIP")
     await asyncio.sleep(20)
-    house.net.cut(CLOUD)
-    await house.until(lambda: reason_is(house, "ElasticIP", "ApiUnreachable"), within=60)
+    system.net.cut(CLOUD)
+    await system.until(lambda: reason_is(system, "ElasticIP", "ApiUnreachable"), within=60)
     return "ElasticIP"
 
 
-async def drift_is_only_told(house: House) -> str:
-    await kinds.active(house, "Project")
+async def drift_is_only_told(system: System) -> str:
+    await kinds.active(system, "Project")
     policy = {"arubacloud.com/drift-policy": "report"}
-    await house.patch("Project", "shop", {"metadata": {"annotations": policy}})
-    await set_to(house, "Project", "tags", ["from-console"])
-    await house.until(lambda: reason_is(house, "Project", "Drifted"), within=60)
+    await system.patch("Project", "shop", {"metadata": {"annotations": policy}})
+    await set_to(system, "Project", "tags", ["from-console"])
+    await system.until(lambda: reason_is(system, "Project", "Drifted"), within=60)
     return "Project"
 
 
-async def takes_too_long(house: House) -> str:
-    await kinds.prepared(house, "SecurityGroup")
-    await house.quirks(neverSettle="SecurityGroup")
-    await house.apply(kinds.subject("SecurityGroup"))
-    await house.until(lambda: reason_is(house, "SecurityGroup", "Timeout"), within=700, every=5)
+async def takes_too_long(system: System) -> str:
+    await kinds.prepared(system, "SecurityGroup")
+    await system.quirks(neverSettle="SecurityGroup")
+    await system.apply(kinds.subject("SecurityGroup"))
+    await system.until(lambda: reason_is(system, "SecurityGroup", "Timeout"), within=700, every=5)
     return "SecurityGroup"
 
 
-async def has_something_extra(house: House) -> str:
-    await kinds.active(house, "CloudServer")
-    await house.apply(*spares("CloudServer", "securityGroupReferences"))
-    await house.until(house.all_active)
-    await move(house, "securityGroupReferences", add=("next",))
-    await house.until(lambda: says_so(house), within=30)
+async def has_something_extra(system: System) -> str:
+    await kinds.active(system, "CloudServer")
+    await system.apply(*spares("CloudServer", "securityGroupReferences"))
+    await system.until(system.all_active)
+    await move(system, "securityGroupReferences", add=("next",))
+    await system.until(lambda: says_so(system), within=30)
     return "CloudServer"
 
 
-async def says_so(house: House) -> bool:
-    return "The cloud also has" in (await shown(house, "CloudServer"))["status"].get("message", "")
+async def says_so(system: System) -> bool:
+    return "The cloud also has" in (await shown(system, "CloudServer"))["status"].get("message", "")
 
 
 STATES: list[tuple[Story, str]] = [
@@ -193,20 +193,20 @@ STATES: list[tuple[Story, str]] = [
 @pytest.mark.parametrize(("story", "wanted"), STATES, ids=[story.__name__ for story, _ in STATES])
 async def test_case_99_health_in_every_state(story: Story, wanted: str) -> None:
     """An object is Degraded only if a person must act. kstatus and Argo CD agree."""
-    async with running_house(environ=SOON) as house:
-        async with filming(house) as film:
-            kind = await story(house)
-        item = await shown(house, kind)
+    async with running_system(environ=SOON) as system:
+        async with recording(system) as history:
+            kind = await story(system)
+        item = await shown(system, kind)
         assert health(item) == Health(wanted, item["status"].get("message", ""))
         assert ARGO[kstatus(item)] == wanted
-        agree(film, kind)
+        agree(history, kind)
 
 
 async def test_case_99_health_of_a_suspended_object_and_of_an_outdated_status() -> None:
     """A suspended object is Suspended. A status of an older generation is Progressing."""
-    async with running_house() as house:
-        await kinds.active(house, "VPC")
-        item = await shown(house, "VPC")
+    async with running_system() as system:
+        await kinds.active(system, "VPC")
+        item = await shown(system, "VPC")
     held = deepcopy(item)
     held["status"]["conditions"].append({"type": "Suspended", "status": "True"})
     assert health(held).status == "Suspended"

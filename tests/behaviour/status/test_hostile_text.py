@@ -11,8 +11,8 @@ import pytest
 from hooks.simulator import token_path
 from tests.support import kinds
 from tests.support.checks import condition
-from tests.support.house import House
-from tests.support.running_house import running_house
+from tests.support.running_system import running_system
+from tests.support.system import System
 from tests.support.tenants import OWN, two_tenants
 
 pytestmark = pytest.mark.every_kind("BlockStorage")
@@ -44,27 +44,27 @@ def legible(item: Object) -> None:
         assert TAIL not in text
 
 
-def log_lines(house: House) -> list[Object]:
+def log_lines(system: System) -> list[Object]:
     """Returns the log. Every line must be a JSON object."""
-    return [json.loads(line) for line in house.log.getvalue().splitlines()]
+    return [json.loads(line) for line in system.log.getvalue().splitlines()]
 
 
-async def orderly(house: House) -> None:
+async def orderly(system: System) -> None:
     """Checks conditions, Events and the log."""
-    for item in await house.objects():
+    for item in await system.objects():
         legible(item)
-    for event in await house.events():
+    for event in await system.events():
         assert len(event["message"].encode()) <= LONGEST
         assert event["message"].isprintable()
-    lines = log_lines(house)
+    lines = log_lines(system)
     assert lines
     assert all({"timestamp", "level", "message"} <= set(line) for line in lines)
     assert [line for line in lines if "msg" in line] == []
-    assert max(map(len, house.log.getvalue().splitlines())) < 20_000
+    assert max(map(len, system.log.getvalue().splitlines())) < 20_000
 
 
-async def not_well(house: House, kind: str) -> bool:
-    item = await house.get(kind, kinds.name(kind)) or {}
+async def not_well(system: System, kind: str) -> bool:
+    item = await system.get(kind, kinds.name(kind)) or {}
     return "%s %(x)s {0}" in item.get("status", {}).get("message", "")
 
 
@@ -72,68 +72,68 @@ async def not_well(house: House, kind: str) -> bool:
 @pytest.mark.parametrize("kind", kinds.ALL)
 async def test_case_85_hostile_text_in_a_response_of_the_cloud(kind: str, answer: str) -> None:
     """The message shows the text on one line, shortened. Format strings in it stay unchanged."""
-    async with running_house() as house:
-        item = await kinds.prepared(house, kind)
+    async with running_system() as system:
+        item = await kinds.prepared(system, kind)
         match = {"method": "POST", "path": kinds.collection(kind)}
-        await house.faults({"match": match, "times": None, "then": ANSWERS[answer]})
-        await house.apply(item)
+        await system.faults({"match": match, "times": None, "then": ANSWERS[answer]})
+        await system.apply(item)
         if answer != "too many":
-            await house.until(lambda: not_well(house, kind))
+            await system.until(lambda: not_well(system, kind))
         await asyncio.sleep(30)
-        assert condition(await house.get(kind, kinds.name(kind)) or {}, "Ready")["status"] == "False"
-        await orderly(house)
+        assert condition(await system.get(kind, kinds.name(kind)) or {}, "Ready")["status"] == "False"
+        await orderly(system)
 
 
 @pytest.mark.parametrize("status", [400, 401, 500])
 async def test_case_85_hostile_text_from_the_token_endpoint(status: int) -> None:
     """The OAuth2 error has a description of 100 kB."""
     body = {"error": HOSTILE, "error_description": HOSTILE}
-    async with running_house() as house:
+    async with running_system() as system:
         match = {"method": "POST", "path": token_path()}
-        await house.faults({"match": match, "times": None, "then": {"status": status, "body": body}})
-        await house.apply(kinds.subject("Project"))
+        await system.faults({"match": match, "times": None, "then": {"status": status, "body": body}})
+        await system.apply(kinds.subject("Project"))
         await asyncio.sleep(30)
-        assert condition(await house.get("Project", "shop") or {}, "Ready")["status"] == "False"
-        await orderly(house)
+        assert condition(await system.get("Project", "shop") or {}, "Ready")["status"] == "False"
+        await orderly(system)
 
 
 async def test_case_85_hostile_text_from_vault() -> None:
     """A proxy in front of Vault can return any text."""
-    async with two_tenants() as house:
-        house.vault.down = HOSTILE
-        await house.apply(kinds.subject("Project"))
-        await house.until(lambda: not_well(house, "Project"))
-        await orderly(house)
-        house.vault.down, house.vault.refuses = "", HOSTILE
+    async with two_tenants() as system:
+        system.vault.down = HOSTILE
+        await system.apply(kinds.subject("Project"))
+        await system.until(lambda: not_well(system, "Project"))
+        await orderly(system)
+        system.vault.down, system.vault.refuses = "", HOSTILE
         await asyncio.sleep(30)
-        await house.delete("Project", "shop")
-        await house.until(house.all_gone)
-        assert OWN not in house.vault.asked
-        for event in await house.events():
+        await system.delete("Project", "shop")
+        await system.until(system.all_gone)
+        assert OWN not in system.vault.asked
+        for event in await system.events():
             assert event["message"].isprintable()
-        assert log_lines(house)
+        assert log_lines(system)
 
 
 @pytest.mark.parametrize("annotation", ["resource-id", "resource-name", "adoption-policy", "timeout", "mode"])
 async def test_case_85_hostile_text_in_annotations(annotation: str) -> None:
     """Messages quote annotations, and a user can write any text there."""
-    async with running_house() as house:
+    async with running_system() as system:
         item = kinds.subject("Project")
         item["metadata"]["annotations"] = {f"arubacloud.com/{annotation}": HOSTILE}
-        await house.apply(item)
+        await system.apply(item)
         await asyncio.sleep(30)
-        await orderly(house)
+        await orderly(system)
 
 
 async def test_case_85_hostile_text_in_the_state_of_a_resource() -> None:
     """The platform's reason for a failure appears in the message."""
-    async with running_house() as house:
-        made = await kinds.active(house, "VPC")
-        await house.admin("POST", f"resources/{made}", {"state": "Failed", "failureReason": HOSTILE})
-        await house.patch("VPC", "shop", {"metadata": {"annotations": {"arubacloud.com/reconcile-at": "now"}}})
+    async with running_system() as system:
+        made = await kinds.active(system, "VPC")
+        await system.admin("POST", f"resources/{made}", {"state": "Failed", "failureReason": HOSTILE})
+        await system.patch("VPC", "shop", {"metadata": {"annotations": {"arubacloud.com/reconcile-at": "now"}}})
 
         async def told() -> bool:
-            return (await house.status("VPC", "shop"))["phase"] == "Failed"
+            return (await system.status("VPC", "shop"))["phase"] == "Failed"
 
-        await house.until(told)
-        await orderly(house)
+        await system.until(told)
+        await orderly(system)

@@ -16,9 +16,9 @@ import pytest
 from starlette.responses import JSONResponse
 
 from hooks.simulator import REALISTIC
-from tests.support.house import CLOUD, HOOKS, House, running_house
 from tests.support.manifests import fixture_set, project, vpc
 from tests.support.manual_calls import HAND, Caller, manual_calls
+from tests.support.system import CLOUD, HOOKS, System, running_system
 from tests.support.tenants import last
 
 LATENCY = 0.004
@@ -28,56 +28,56 @@ LATENCY = 0.004
 class Counter:
     """Counts webhook calls. After `most` calls it disconnects the webhooks, so that an endless loop ends."""
 
-    def __init__(self, house: House, most: int) -> None:
+    def __init__(self, system: System, most: int) -> None:
         self.calls = 0
-        self._house, self._most = house, most
-        self._app: Callable[..., Coroutine[Any, Any, None]] = house.net.hosts[HOOKS]
-        house.net.hosts[HOOKS] = self
+        self._system, self._most = system, most
+        self._app: Callable[..., Coroutine[Any, Any, None]] = system.net.hosts[HOOKS]
+        system.net.hosts[HOOKS] = self
 
     async def __call__(self, *exchange: Any) -> None:
         self.calls += 1
         if self.calls > self._most:
-            self._house.net.cut(HOOKS)
+            self._system.net.cut(HOOKS)
             return
         await self._app(*exchange)
 
 
 async def test_a_throttled_create_causes_few_calls() -> None:
     """The first POST gets a 429 while an event of the operator's own PATCH is on its way."""
-    async with running_house() as house:
-        counter = Counter(house, 200)
+    async with running_system() as system:
+        counter = Counter(system, 200)
         then = {"status": 429}
-        await house.faults({"match": {"method": "POST", "path": "projects$"}, "times": None, "then": then})
-        await house.apply(project())
+        await system.faults({"match": {"method": "POST", "path": "projects$"}, "times": None, "then": then})
+        await system.apply(project())
         await asyncio.sleep(30)
         assert counter.calls < 40
 
 
 async def test_a_parent_that_waits_for_its_children_causes_few_calls() -> None:
     """The server needs about twenty seconds to be deleted. Nothing changes in this time, so nothing is written."""
-    async with running_house(timings=REALISTIC) as house:
-        house.net.latency = LATENCY
-        await house.apply(*fixture_set("Test9"))
-        await house.until(house.all_active, every=1)
-        counter = Counter(house, 300)
-        await house.delete("Project", "shop")
+    async with running_system(timings=REALISTIC) as system:
+        system.net.latency = LATENCY
+        await system.apply(*fixture_set("Test9"))
+        await system.until(system.all_active, every=1)
+        counter = Counter(system, 300)
+        await system.delete("Project", "shop")
         await asyncio.sleep(15)
         assert counter.calls < 100
 
 
 async def test_a_create_on_a_slow_network_causes_few_calls() -> None:
-    async with running_house() as house:
-        house.net.latency = LATENCY
-        counter = Counter(house, 200)
-        await house.apply(project(), vpc())
-        await house.until(house.all_active)
+    async with running_system() as system:
+        system.net.latency = LATENCY
+        counter = Counter(system, 200)
+        await system.apply(project(), vpc())
+        await system.until(system.all_active)
         await asyncio.sleep(30)
         assert counter.calls < 40
 
 
-def failing(house: House) -> None:
+def failing(system: System) -> None:
     """Answers 503 to every GET, each time with another trace ID, as real gateways do."""
-    cloud, count = house.net.hosts[CLOUD], itertools.count()
+    cloud, count = system.net.hosts[CLOUD], itertools.count()
 
     async def app(scope: Any, receive: Any, send: Any) -> None:
         if scope["method"] != "GET":
@@ -90,22 +90,22 @@ def failing(house: House) -> None:
         }
         await JSONResponse(problem, 503, media_type="application/problem+json")(scope, receive, send)
 
-    house.net.hosts[CLOUD] = app
+    system.net.hosts[CLOUD] = app
 
 
 async def test_an_outage_with_changing_messages_causes_few_calls() -> None:
-    async with running_house() as house:
-        await house.quirks(neverSettle="VPC")
-        await house.apply(project(), vpc())
-        await house.until(lambda: _phase(house, "Provisioning"))
-        failing(house)
-        counter = Counter(house, 300)
+    async with running_system() as system:
+        await system.quirks(neverSettle="VPC")
+        await system.apply(project(), vpc())
+        await system.until(lambda: _phase(system, "Provisioning"))
+        failing(system)
+        counter = Counter(system, 300)
         await asyncio.sleep(60)
         assert counter.calls < 40
 
 
-async def _phase(house: House, phase: str) -> bool:
-    return (await house.status("VPC", "net-a")).get("phase") == phase
+async def _phase(system: System, phase: str) -> bool:
+    return (await system.status("VPC", "net-a")).get("phase") == phase
 
 
 @pytest.mark.parametrize("kind", ["VPC", pytest.param("CloudServer", marks=pytest.mark.sweep)])
@@ -113,7 +113,7 @@ async def test_case_17_a_hundred_passes_change_nothing(kind: str) -> None:
     """The passes span several readings of the cloud. Only the time until the next pass may differ."""
     async with manual_calls(kind, settled=True, environ={"ARUBA_LISTING_AGE": "20s"}) as caller:
         await caller.keep((await caller.sync()).status)
-        before, since = await caller.parent(), await last(caller.house)
+        before, since = await caller.parent(), await last(caller.system)
         replies = set()
         for _ in range(100):
             answer = await caller.sync()
@@ -122,8 +122,8 @@ async def test_case_17_a_hundred_passes_change_nothing(kind: str) -> None:
             await asyncio.sleep(1)
         assert len(replies) == 1
         assert await caller.parent() == before
-        assert len(await caller.house.calls(since)) >= 4
-        assert await caller.house.writes(since) == []
+        assert len(await caller.system.calls(since)) >= 4
+        assert await caller.system.writes(since) == []
 
 
 async def test_case_17_two_ready_statuses_do_not_replace_each_other_without_end() -> None:
@@ -144,16 +144,16 @@ async def test_case_17_two_ready_statuses_do_not_replace_each_other_without_end(
 @pytest.mark.parametrize("theirs", ["example.com/hold", "metacontroller.io/decoratorcontroller-backup"])
 async def test_case_17_two_statuses_of_a_released_object_do_not_replace_each_other_without_end(theirs: str) -> None:
     """Another finalizer keeps the object, so Metacontroller still calls `finalize` and stores its status."""
-    async with running_house() as house:
+    async with running_system() as system:
         held = project()
         held["metadata"]["finalizers"] = [theirs]
-        await house.apply(held)
-        await house.until(house.all_active)
-        await house.delete("Project", held["metadata"]["name"])
+        await system.apply(held)
+        await system.until(system.all_active)
+        await system.delete("Project", held["metadata"]["name"])
         await asyncio.sleep(30)
-        house.net.cut(HOOKS)
-        house.start_hooks(HAND)
-        caller = Caller(house, "Project", held["metadata"]["name"])
+        system.net.cut(HOOKS)
+        system.start_hooks(HAND)
+        caller = Caller(system, "Project", held["metadata"]["name"])
         shown = await caller.parent()
         assert shown["metadata"]["finalizers"] == [theirs]
         await caller.keep(shown["status"] | {"phaseStartTime": "2026-07-01T07:00:00Z"})

@@ -10,8 +10,8 @@ import pytest
 from starlette.responses import JSONResponse
 
 from tests.support import kinds
-from tests.support.house import CLOUD, House
-from tests.support.running_house import running_house
+from tests.support.running_system import running_system
+from tests.support.system import CLOUD, System
 
 pytestmark = pytest.mark.every_kind
 
@@ -25,29 +25,29 @@ def answers(title: str) -> Object:
 @pytest.mark.parametrize("kind", kinds.ALL)
 async def test_another_refusal_of_a_create_replaces_the_message(kind: str) -> None:
     """The reason is `Conflict` both times. The message ends with the time of the next attempt."""
-    async with running_house() as house:
-        item = await kinds.prepared(house, kind)
+    async with running_system() as system:
+        item = await kinds.prepared(system, kind)
         match = {"method": "POST", "path": kinds.collection(kind)}
-        await house.faults({"match": match, "times": None, "then": answers("The quota is used up")})
-        await house.apply(item)
-        await house.until(lambda: says(house, kind, "The quota is used up"), within=10)
-        await house.admin("DELETE", "faults")
-        await house.faults({"match": match, "times": None, "then": answers("The region is closed")})
-        await house.until(lambda: says(house, kind, "The region is closed"), within=20)
-        status = await house.status(kind, kinds.name(kind))
+        await system.faults({"match": match, "times": None, "then": answers("The quota is used up")})
+        await system.apply(item)
+        await system.until(lambda: says(system, kind, "The quota is used up"), within=10)
+        await system.admin("DELETE", "faults")
+        await system.faults({"match": match, "times": None, "then": answers("The region is closed")})
+        await system.until(lambda: says(system, kind, "The region is closed"), within=20)
+        status = await system.status(kind, kinds.name(kind))
         assert status["message"].endswith(f"The operator retries at {status['nextAttemptTime']}")
 
 
-async def says(house: House, kind: str, text: str) -> bool:
-    return text in (await house.status(kind, kinds.name(kind))).get("message", "")
+async def says(system: System, kind: str, text: str) -> bool:
+    return text in (await system.status(kind, kinds.name(kind))).get("message", "")
 
 
 class Outage:
     """Answers 503 to every GET, with the titles in turn. Each response has another trace ID."""
 
-    def __init__(self, house: House, *titles: str) -> None:
-        self._titles, self._cloud, self._count = itertools.cycle(titles), house.net.hosts[CLOUD], itertools.count()
-        house.net.hosts[CLOUD] = self
+    def __init__(self, system: System, *titles: str) -> None:
+        self._titles, self._cloud, self._count = itertools.cycle(titles), system.net.hosts[CLOUD], itertools.count()
+        system.net.hosts[CLOUD] = self
 
     async def __call__(self, scope: Any, receive: Any, send: Any) -> None:
         if scope["method"] != "GET":
@@ -60,33 +60,33 @@ class Outage:
         self._titles = itertools.cycle(titles)
 
 
-async def messages(house: House, seconds: int) -> list[str]:
+async def messages(system: System, seconds: int) -> list[str]:
     """Returns the different messages of the VPC during this time, in order."""
     seen = []
     for _ in range(seconds):
-        seen.append((await house.status("VPC", "shop"))["message"])
+        seen.append((await system.status("VPC", "shop"))["message"])
         await asyncio.sleep(1)
     return [text for text, _ in itertools.groupby(seen)]
 
 
 async def test_the_message_of_an_outage_follows_its_cause() -> None:
     """New trace IDs do not change it. Another cause does, after two minutes at the latest."""
-    async with running_house() as house:
-        await house.quirks(neverSettle="VPC")
-        await house.apply(*kinds.needs("VPC"), kinds.subject("VPC"))
+    async with running_system() as system:
+        await system.quirks(neverSettle="VPC")
+        await system.apply(*kinds.needs("VPC"), kinds.subject("VPC"))
         await asyncio.sleep(10)
-        outage = Outage(house, "The gateway is closed")
-        await house.until(lambda: says(house, "VPC", "The gateway is closed"), within=20)
-        assert len(await messages(house, 60)) == 1
+        outage = Outage(system, "The gateway is closed")
+        await system.until(lambda: says(system, "VPC", "The gateway is closed"), within=20)
+        assert len(await messages(system, 60)) == 1
         outage.now("The certificate has expired")
-        await house.until(lambda: says(house, "VPC", "The certificate has expired"), within=135)
+        await system.until(lambda: says(system, "VPC", "The certificate has expired"), within=135)
 
 
 async def test_an_outage_with_changing_causes_does_not_write_a_status_for_each() -> None:
-    async with running_house() as house:
-        await house.quirks(neverSettle="VPC")
-        await house.apply(*kinds.needs("VPC"), kinds.subject("VPC"))
+    async with running_system() as system:
+        await system.quirks(neverSettle="VPC")
+        await system.apply(*kinds.needs("VPC"), kinds.subject("VPC"))
         await asyncio.sleep(10)
-        Outage(house, "Bad Gateway", "Service Unavailable", "Gateway Time-out")
-        await house.until(lambda: says(house, "VPC", "Cannot read the cloud"), within=20)
-        assert len(await messages(house, 480)) <= 5
+        Outage(system, "Bad Gateway", "Service Unavailable", "Gateway Time-out")
+        await system.until(lambda: says(system, "VPC", "Cannot read the cloud"), within=20)
+        assert len(await messages(system, 480)) <= 5

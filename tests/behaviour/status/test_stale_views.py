@@ -6,8 +6,8 @@ import asyncio
 from typing import Any
 
 from hooks.local.metacontroller import Resource
-from tests.support.house import House, running_house
 from tests.support.manifests import fixture_set
+from tests.support.system import System, running_system
 
 
 class Lagging:
@@ -17,17 +17,17 @@ class Lagging:
         await asyncio.sleep(0.9)
 
 
-async def versions(house: House) -> dict[str, str]:
-    return {o["metadata"]["uid"]: o["metadata"]["resourceVersion"] for o in await house.objects()}
+async def versions(system: System) -> dict[str, str]:
+    return {o["metadata"]["uid"]: o["metadata"]["resourceVersion"] for o in await system.objects()}
 
 
 async def test_the_status_is_stable_while_metacontrollers_cache_lags() -> None:
-    async with running_house(delivery=Lagging()) as house:
-        house.net.latency = 0.3  # slow enough that calls for one object fall into different seconds
-        await house.apply(*fixture_set("Test3"))
-        await house.until(house.all_active)
+    async with running_system(delivery=Lagging()) as system:
+        system.net.latency = 0.3  # slow enough that calls for one object fall into different seconds
+        await system.apply(*fixture_set("Test3"))
+        await system.until(system.all_active)
         await asyncio.sleep(5)
-        before, calls = await versions(house), house.metacontroller.calls.total()
+        before, calls = await versions(system), system.metacontroller.calls.total()
         await asyncio.sleep(120)
-        assert await versions(house) == before
-        assert house.metacontroller.calls.total() - calls <= 2 * len(before)
+        assert await versions(system) == before
+        assert system.metacontroller.calls.total() - calls <= 2 * len(before)

@@ -85,13 +85,13 @@ def remembered(status: Object, moment: str) -> Object:
 
 async def _start_fault(hand: Caller, where: str, then: Object) -> None:
     """Starts the fault and a new replica without a cache, so that the fault takes effect."""
-    await hand.house.admin("DELETE", "faults")
+    await hand.system.admin("DELETE", "faults")
     match = dict(WHERE[where])
     methods = str(match.pop("method", "")).split("|")
-    await hand.house.faults(
+    await hand.system.faults(
         *({"match": {**match, **({"method": method} if method else {})}, "then": then} for method in methods)
     )
-    hand.house.start_hooks(HAND)
+    hand.system.start_hooks(HAND)
 
 
 @pytest.mark.sweep
@@ -101,11 +101,11 @@ async def test_case_12_no_error_erases_an_id_from_the_status(kind: str, finalizi
     """After every kind of fault at every place, the response is no 200, or it contains all IDs."""
     async with manual_calls(kind, settled=True) as hand:
         status = (await hand.parent())["status"]
-        await hand.house.patch(kind, kinds.name(kind), {"spec": CHANGED.get(kind, {})})
+        await hand.system.patch(kind, kinds.name(kind), {"spec": CHANGED.get(kind, {})})
         if kind == "CloudServer":
             await hand.sync()  # updates the labels for its new references; the next call sends the change
         if finalizing:
-            await hand.house.delete(kind, kinds.name(kind))
+            await hand.system.delete(kind, kinds.name(kind))
         chance = seeded(12)
         lost, answered = [], 0
         for where in WHERE:
@@ -143,7 +143,7 @@ async def test_case_12_two_calls_with_an_outdated_parent_after_a_create(kind: st
         await asyncio.sleep(LONGEST_LAG + 1)
         again = await hand.call("sync", stale)
         assert again.status["resourceID"] == made
-        assert len(await kinds.posts(hand.house, kind)) == 1
+        assert len(await kinds.posts(hand.system, kind)) == 1
 
 
 CHANGING = ["InCreation", "Creating", "Updating", "Provisioning", "Disabling", "Enabling", "Pending"]
@@ -175,18 +175,18 @@ async def test_case_33_states_of_an_active_resource(kind: str) -> None:
     """An unknown state sets Ready to Unknown (protocol §12.1). Nothing is sent for any state."""
     async with manual_calls(kind, settled=True) as hand:
         parent = await hand.parent()
-        resource = hand.house.simulator.world.store.find(parent["status"]["resourceID"])
-        since = (await hand.house.calls())[-1]["n"]
+        resource = hand.system.simulator.world.store.find(parent["status"]["resourceID"])
+        since = (await hand.system.calls())[-1]["n"]
         shown, wanted, resync = {}, {}, {}
         for state in MEANING:
             resource.state = state
-            hand.house.start_hooks(HAND)
+            hand.system.start_hooks(HAND)
             answer = await hand.call("sync", parent)
             shown[state] = _shown(answer)
             wanted[state] = meaning(kind, state)
             resync[state] = answer.body["resyncAfterSeconds"]
         assert shown == wanted
-        assert await hand.house.writes(since) == []
+        assert await hand.system.writes(since) == []
         if kind != "Project":
             assert {resync[state] for state in STRANGE} == {15.0}
 
@@ -202,14 +202,14 @@ async def test_case_33_states_of_a_new_resource(kind: str) -> None:
     """The same states before the object was ever Active: it shows Provisioning instead of Updating."""
     async with manual_calls(kind, settled=True) as hand:
         parent = await hand.parent()
-        resource = hand.house.simulator.world.store.find(parent["status"]["resourceID"])
+        resource = hand.system.simulator.world.store.find(parent["status"]["resourceID"])
         await asyncio.sleep(60)
         await hand.keep(remembered(parent["status"], "CREATED"))
         young = await hand.parent()
         shown = {}
         for state in MEANING:
             resource.state = state
-            hand.house.start_hooks(HAND)
+            hand.system.start_hooks(HAND)
             shown[state] = _shown(await hand.call("sync", young))
         expected = {
             state: tuple("Provisioning" if part == "Updating" else part for part in meaning(kind, state))

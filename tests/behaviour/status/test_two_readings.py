@@ -12,9 +12,9 @@ from tests.support.manual_calls import manual_calls
 async def test_the_older_reading_does_not_end_the_phase_active(monkeypatch: pytest.MonkeyPatch) -> None:
     monkeypatch.setattr("hooks.aruba.engine.pause.FOR_LOOKUPS", 0)  # as if no worker were free for a second lookup
     async with manual_calls("VPC") as hand:
-        hand.house.start_hooks("other.test")
+        hand.system.start_hooks("other.test")
         await hand.until_mark("none")
-        await asyncio.sleep(1 - hand.house.clock.monotonic() % 1)
+        await asyncio.sleep(1 - hand.system.clock.monotonic() % 1)
         await hand.keep((await hand.sync()).status)
         await asyncio.sleep(0.31)
         assert (await hand.sync("other.test")).status["phase"] == "Creating"

@@ -13,7 +13,7 @@ from hooks.meta.times import format_time
 from tests.support import kinds
 from tests.support.adoption import foreign_resource, with_resource_id
 from tests.support.manifests import make, project
-from tests.support.running_house import running_house
+from tests.support.running_system import running_system
 from tests.support.tenants import say, tell, until_ready
 
 DENIED = "AdoptionNotAllowed"
@@ -36,65 +36,65 @@ WAYS = {
 
 @pytest.mark.parametrize("way", WAYS)
 async def test_no_metadata_reaches_or_reveals_an_existing_project(way: str) -> None:
-    async with running_house(environ=BY_NAMESPACE) as house:
-        theirs = await foreign_resource(house, "Project", [TAG] if "tag" in way else [])
+    async with running_system(environ=BY_NAMESPACE) as system:
+        theirs = await foreign_resource(system, "Project", [TAG] if "tag" in way else [])
         item = make("Project", "shop", {"tenant": "t-100", "tags": ["mine"]}, suspend="true", delete_policy="delete")
         item["metadata"]["finalizers"] = [go_finalizer("project")] if way == "finalizer" else []
-        await house.apply(item)
-        uid = (await until_ready(house, "Project", "Suspended"))["metadata"]["uid"]
-        values = {"id": theirs, "uid": uid, "past": format_time(house.clock.now() - timedelta(minutes=5))}
-        await tell(house, "Project", suspend=None, **{key: text.format(**values) for key, text in WAYS[way].items()})
-        status = (await until_ready(house, "Project", DENIED))["status"]
+        await system.apply(item)
+        uid = (await until_ready(system, "Project", "Suspended"))["metadata"]["uid"]
+        values = {"id": theirs, "uid": uid, "past": format_time(system.clock.now() - timedelta(minutes=5))}
+        await tell(system, "Project", suspend=None, **{key: text.format(**values) for key, text in WAYS[way].items()})
+        status = (await until_ready(system, "Project", DENIED))["status"]
         assert theirs not in json.dumps(status)
-        await tell(house, "Project", mode=None)
-        await house.delete("Project", "shop")
-        await house.until(house.all_gone)
-        assert await house.writes() == []
-        assert way == "created-id" or theirs not in json.dumps(await house.events())
+        await tell(system, "Project", mode=None)
+        await system.delete("Project", "shop")
+        await system.until(system.all_gone)
+        assert await system.writes() == []
+        assert way == "created-id" or theirs not in json.dumps(await system.events())
 
 
 async def test_a_namespace_adopts_only_in_its_projects_and_keeps_what_it_adopted() -> None:
-    async with running_house(environ=BY_NAMESPACE) as house:
-        await say(house, "default", allow_adoption_in="another")
-        item = await kinds.prepared(house, "VPC")
-        await house.apply(with_resource_id(item, await foreign_resource(house, "VPC", []), delete_policy="delete"))
-        await until_ready(house, "VPC", DENIED)
-        own = (await house.status("Project", "shop"))["resourceID"]
-        await say(house, "default", allow_adoption_in=f"another, {own.upper()}")
-        await house.until(house.all_active)
-        await say(house, "default", allow_adoption_in=None)
-        await house.delete("Project", "shop")
-        await house.until(house.all_gone)
-        assert await house.resources() == []
+    async with running_system(environ=BY_NAMESPACE) as system:
+        await say(system, "default", allow_adoption_in="another")
+        item = await kinds.prepared(system, "VPC")
+        await system.apply(with_resource_id(item, await foreign_resource(system, "VPC", []), delete_policy="delete"))
+        await until_ready(system, "VPC", DENIED)
+        own = (await system.status("Project", "shop"))["resourceID"]
+        await say(system, "default", allow_adoption_in=f"another, {own.upper()}")
+        await system.until(system.all_active)
+        await say(system, "default", allow_adoption_in=None)
+        await system.delete("Project", "shop")
+        await system.until(system.all_gone)
+        assert await system.resources() == []
 
 
 async def test_a_forged_path_does_not_lead_out_of_the_allowed_project() -> None:
-    async with running_house(environ=BY_NAMESPACE) as house:
-        await kinds.active(house, "VPC")
-        await say(house, "default", allow_adoption_in=(await house.status("Project", "shop"))["resourceID"])
-        other = await house.admin("POST", "resources", {"kind": "Project", "name": "payments"})
-        theirs = await house.admin("POST", "resources", {"kind": "VPC", "name": "shop", "projectId": other["id"]})
-        uid, path = (await kinds.shown(house, "VPC"))["metadata"]["uid"], theirs["uri"].rpartition("/")[0]
-        await tell(house, "VPC", created_id=f"{theirs['id']} {uid}", resource_path=f"{path} {uid}")
-        await until_ready(house, "VPC", DENIED)
-        await house.delete("VPC", "shop")
-        await house.until(lambda: kinds.absent(house, "VPC"))
-        assert await house.calls(method="DELETE") == []
+    async with running_system(environ=BY_NAMESPACE) as system:
+        await kinds.active(system, "VPC")
+        await say(system, "default", allow_adoption_in=(await system.status("Project", "shop"))["resourceID"])
+        other = await system.admin("POST", "resources", {"kind": "Project", "name": "payments"})
+        theirs = await system.admin("POST", "resources", {"kind": "VPC", "name": "shop", "projectId": other["id"]})
+        uid, path = (await kinds.shown(system, "VPC"))["metadata"]["uid"], theirs["uri"].rpartition("/")[0]
+        await tell(system, "VPC", created_id=f"{theirs['id']} {uid}", resource_path=f"{path} {uid}")
+        await until_ready(system, "VPC", DENIED)
+        await system.delete("VPC", "shop")
+        await system.until(lambda: kinds.absent(system, "VPC"))
+        assert await system.calls(method="DELETE") == []
 
 
 async def test_the_setting_none_overrides_the_namespace() -> None:
-    async with running_house(environ=NOBODY) as house:
-        await say(house, "default", allow_adoption_in="*")
-        await house.apply(with_resource_id(project("shop"), await foreign_resource(house, "Project", [])))
-        assert "adoption-scope" in (await until_ready(house, "Project", DENIED))["status"]["message"]
+    async with running_system(environ=NOBODY) as system:
+        await say(system, "default", allow_adoption_in="*")
+        await system.apply(with_resource_id(project("shop"), await foreign_resource(system, "Project", [])))
+        assert "adoption-scope" in (await until_ready(system, "Project", DENIED))["status"]["message"]
 
 
 async def test_an_object_finds_its_own_resource_after_a_lost_response_and_sees_no_namesake() -> None:
-    async with running_house(environ=NOBODY) as house:
-        await house.faults({"match": {"method": "POST", "path": "projects$"}, "times": 1, "then": {"drop": "after"}})
-        await house.apply(project("shop"))
-        await house.until(house.all_active)
-        assert len(await house.resources()) == 1
-        theirs = await house.admin("POST", "resources", {"kind": "Project", "name": "shop", "tags": [TAG]})
+    async with running_system(environ=NOBODY) as system:
+        await system.faults({"match": {"method": "POST", "path": "projects$"}, "times": 1, "then": {"drop": "after"}})
+        await system.apply(project("shop"))
+        await system.until(system.all_active)
+        assert len(await system.resources()) == 1
+        theirs = await system.admin("POST", "resources", {"kind": "Project", "name": "shop", "tags": [TAG]})
         await asyncio.sleep(700)
-        assert theirs["id"] not in json.dumps(await house.status("Project", "shop"))
+        assert theirs["id"] not in json.dumps(await system.status("Project", "shop"))

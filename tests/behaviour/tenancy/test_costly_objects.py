@@ -10,10 +10,10 @@ from hooks.aruba.model.long_form import LONGEST_LIST
 from tests.behaviour.load.test_cheap_passes import reads
 from tests.support import kinds
 from tests.support.crowding import Crowding
-from tests.support.house import HOOKS
 from tests.support.manifests import ref
 from tests.support.manual_calls import Caller
-from tests.support.running_house import running_house
+from tests.support.running_system import running_system
+from tests.support.system import HOOKS
 from tests.support.tenants import last, moved, until_ready
 
 GRANTED = {"ARUBA_REFERENCE_POLICY": "granted"}
@@ -21,58 +21,58 @@ GRANTED = {"ARUBA_REFERENCE_POLICY": "granted"}
 
 async def test_a_list_of_thousands_of_references_is_refused_and_not_followed() -> None:
     many = [ref(f"net-{number}") for number in range(2000)]
-    async with running_house() as house:
-        await house.apply(kinds.subject("CloudServer", subnetReferences=many))
-        stored = await until_ready(house, "CloudServer", "IntentionValidationFailed")
+    async with running_system() as system:
+        await system.apply(kinds.subject("CloudServer", subnetReferences=many))
+        stored = await until_ready(system, "CloudServer", "IntentionValidationFailed")
         assert f"spec.subnetReferences: must have at most {LONGEST_LIST} entries" in stored["status"]["message"]
-        rules = (await Caller(house, "CloudServer", "shop").call("customize", stored, HOOKS)).body["relatedResources"]
+        rules = (await Caller(system, "CloudServer", "shop").call("customize", stored, HOOKS)).body["relatedResources"]
         assert max(len(rule["names"]) for rule in rules) == LONGEST_LIST + 1
 
 
 async def test_too_many_entries_detach_nothing_from_a_server() -> None:
-    async with running_house() as house:
-        await kinds.active(house, "CloudServer")
-        shown, since = await kinds.shown(house, "CloudServer"), await last(house)
+    async with running_system() as system:
+        await kinds.active(system, "CloudServer")
+        shown, since = await kinds.shown(system, "CloudServer"), await last(system)
         groups = [*(ref(f"more-{number}") for number in range(200)), *shown["spec"]["securityGroupReferences"]]
-        await house.patch("CloudServer", "shop", {"spec": {"securityGroupReferences": groups}})
+        await system.patch("CloudServer", "shop", {"spec": {"securityGroupReferences": groups}})
         await asyncio.sleep(20)
-        edited = await kinds.shown(house, "CloudServer")
+        edited = await kinds.shown(system, "CloudServer")
         assert f"must have at most {LONGEST_LIST} entries" in edited["status"]["message"]
         assert edited["metadata"]["labels"] == shown["metadata"]["labels"]
-        assert await house.writes(since) == []
+        assert await system.writes(since) == []
 
 
 async def test_references_into_many_namespaces_cost_few_reads_and_little_time() -> None:
     spread = [ref("net", f"missing-{number:02}") for number in range(LONGEST_LIST)]
-    async with running_house(environ=GRANTED) as house:
-        await house.apply(kinds.subject("CloudServer", subnetReferences=spread))
-        shown = await until_ready(house, "CloudServer", "ReferenceNotPermitted")
+    async with running_system(environ=GRANTED) as system:
+        await system.apply(kinds.subject("CloudServer", subnetReferences=spread))
+        shown = await until_ready(system, "CloudServer", "ReferenceNotPermitted")
         assert f"one object can use at most {MOST_NAMESPACES} Namespaces" in shown["status"]["message"]
         await asyncio.sleep(5)
-        before, began = reads(house), house.clock.monotonic()
-        await Caller(house, "CloudServer", "shop").sync(HOOKS)
-        assert reads(house) - before <= MOST_NAMESPACES + 1
-        assert house.clock.monotonic() - began < 0.1
+        before, began = reads(system), system.clock.monotonic()
+        await Caller(system, "CloudServer", "shop").sync(HOOKS)
+        assert reads(system) - before <= MOST_NAMESPACES + 1
+        assert system.clock.monotonic() - began < 0.1
 
 
 async def test_a_reference_to_an_impossible_namespace_is_reported() -> None:
-    async with running_house(environ=GRANTED) as house:
-        await house.apply(kinds.subject("VPC", projectReference=ref("shop", "Not_A_Name")))
-        await until_ready(house, "VPC", "ReferenceNotPermitted")
+    async with running_system(environ=GRANTED) as system:
+        await system.apply(kinds.subject("VPC", projectReference=ref("shop", "Not_A_Name")))
+        await until_ready(system, "VPC", "ReferenceNotPermitted")
 
 
 async def test_large_objects_that_wait_do_not_take_the_memory_of_other_calls() -> None:
     """Each edit of the Pending VPC starts passes whose replies are delayed. A brace counts as an object in memory."""
-    async with running_house() as house:
-        other = Crowding(house, failing=False)
+    async with running_system() as system:
+        other = Crowding(system, failing=False)
         usual = await other.prepare()
-        await house.apply(moved(kinds.subject("VPC"), "evil"))
+        await system.apply(moved(kinds.subject("VPC"), "evil"))
         for kind, number in product(("SecurityGroup", "Subnet"), range(10)):
             item = moved(kinds.subject(kind, vpcReference=ref("shop", "evil")), "evil")
             item["metadata"] |= {"name": f"large-{number}", "annotations": {"ballast": "{" * 100_000}}
-            await house.apply(item)
+            await system.apply(item)
         await asyncio.sleep(3)
-        assert (await house.status("Subnet", "large-0", "evil"))["phase"] == "Pending"
-        await house.patch("VPC", "shop", {"metadata": {"annotations": {"edit": "1"}}}, "evil")
+        assert (await system.status("Subnet", "large-0", "evil"))["phase"] == "Pending"
+        await system.patch("VPC", "shop", {"metadata": {"annotations": {"edit": "1"}}}, "evil")
         await asyncio.sleep(0.1)
         assert await other.time_to_active() <= 2 * usual

@@ -25,10 +25,10 @@ from hooks.runtime.live import patch_metadata
 from tests.support import kinds
 from tests.support.adoption import adopted_subject, foreign_resource
 from tests.support.checks import condition, owner_tags
-from tests.support.house import HOOKS, KUBE, PLURALS, House
 from tests.support.manifests import make, ref
 from tests.support.manual_calls import Answer, Caller
-from tests.support.running_house import running_house
+from tests.support.running_system import running_system
+from tests.support.system import HOOKS, KUBE, PLURALS, System
 from tests.support.tenants import OTHER, OWN, last, say, tell, two_tenants
 
 pytestmark = pytest.mark.every_kind("BlockStorage")
@@ -44,11 +44,11 @@ class Forger(Caller):
     A patch that Kubernetes refuses for its own tests is a read.
     """
 
-    def __init__(self, house: House, kind: str, name: str) -> None:
-        super().__init__(house, kind, name)
+    def __init__(self, system: System, kind: str, name: str) -> None:
+        super().__init__(system, kind, name)
         self.wrote: list[str] = []
-        self._pass_on = house.net.handle_async_request
-        house.net.handle_async_request = self._noted  # type: ignore[method-assign]
+        self._pass_on = system.net.handle_async_request
+        system.net.handle_async_request = self._noted  # type: ignore[method-assign]
 
     async def _noted(self, request: Request) -> Response:
         told = "/events" in request.url.path
@@ -77,27 +77,27 @@ class Forger(Caller):
 @asynccontextmanager
 async def forging(kind: str, settled: bool = True, **options: Any) -> AsyncIterator[Forger]:
     """Creates the subject or only what it needs. Checks at the end that nothing was sent or changed."""
-    async with running_house(**options) as house:
-        await (kinds.active(house, kind) if settled else kinds.prepared(house, kind))
+    async with running_system(**options) as system:
+        await (kinds.active(system, kind) if settled else kinds.prepared(system, kind))
         await asyncio.sleep(70)
-        async with untouched(house, kind) as forger:
+        async with untouched(system, kind) as forger:
             yield forger
 
 
 @asynccontextmanager
-async def untouched(house: House, kind: str) -> AsyncIterator[Forger]:
+async def untouched(system: System, kind: str) -> AsyncIterator[Forger]:
     """Disconnects Metacontroller, and checks at the end that nothing was sent or changed."""
-    house.operator.gate.cut_off()
-    house.net.cut(HOOKS)
-    house.start_hooks(FORGER)
-    objects, resources = deepcopy(await house.objects()), await house.resources()
-    since = await last(house)
-    forger = Forger(house, kind, kinds.name(kind))
+    system.operator.gate.cut_off()
+    system.net.cut(HOOKS)
+    system.start_hooks(FORGER)
+    objects, resources = deepcopy(await system.objects()), await system.resources()
+    since = await last(system)
+    forger = Forger(system, kind, kinds.name(kind))
     yield forger
-    assert [(row["method"], row["path"]) for row in await house.writes(since)] == []
+    assert [(row["method"], row["path"]) for row in await system.writes(since)] == []
     assert forger.wrote == []
-    assert await house.objects() == objects
-    assert await house.resources() == resources
+    assert await system.objects() == objects
+    assert await system.resources() == resources
 
 
 def leaving(parent: Object) -> Object:
@@ -126,15 +126,15 @@ async def test_case_19_a_forged_deletion_timestamp(kind: str) -> None:
 @pytest.mark.parametrize("kind", kinds.ALL)
 async def test_case_19_a_forged_id_in_a_real_deletion(kind: str) -> None:
     """The object is really being deleted, but the status in the body has the ID of another resource."""
-    async with running_house() as house:
-        await kinds.active(house, kind)
-        await house.apply(make("Project", "victim", {"tenant": OWN}))
-        await house.until(house.all_active)
-        victim = (await house.status("Project", "victim"))["resourceID"]
+    async with running_system() as system:
+        await kinds.active(system, kind)
+        await system.apply(make("Project", "victim", {"tenant": OWN}))
+        await system.until(system.all_active)
+        victim = (await system.status("Project", "victim"))["resourceID"]
         await asyncio.sleep(70)
-        house.net.cut(HOOKS)
-        await house.delete(kind, kinds.name(kind))
-        async with untouched(house, kind) as forger:
+        system.net.cut(HOOKS)
+        await system.delete(kind, kinds.name(kind))
+        async with untouched(system, kind) as forger:
             parent = await forger.parent()
             assert parent["metadata"]["deletionTimestamp"]
             for forged in (victim, "0123456789abcdef01234567"):
@@ -182,7 +182,7 @@ async def test_case_19_an_object_that_does_not_exist(kind: str) -> None:
         await forger.repeats("sync", made_up)
         announced = saying(made_up, create_pending="none 00000000-0000-4000-8000-000000000000")
         await forger.repeats("sync", announced)
-        victim = next((row["id"] for row in await forger.house.resources(kind)), "0123456789abcdef01234567")
+        victim = next((row["id"] for row in await forger.system.resources(kind)), "0123456789abcdef01234567")
         for hook, body in (("sync", made_up), ("finalize", leaving(made_up))):
             await forger.repeats(hook, recorded(body, victim, phase="Active"))
             await forger.repeats(hook, saying(body, resource_id=victim, adoption_policy="always"))
@@ -223,17 +223,17 @@ async def test_case_19_forged_annotations(kind: str) -> None:
 @pytest.mark.parametrize("kind", kinds.CHILDREN)
 async def test_case_19_forged_references(kind: str) -> None:
     """The body shows the parents of a new object with the IDs of somebody else's resources."""
-    async with running_house() as house:
-        item = await kinds.prepared(house, kind)
-        await house.apply(make("Project", "victim", {"tenant": OWN}))
-        await house.until(house.all_active)
-        victim = (await house.status("Project", "victim"))["resourceID"]
-        house.net.cut(HOOKS)
-        house.start_hooks(FORGER)
-        await house.apply(item)
-        hand = Forger(house, kind, kinds.name(kind))
+    async with running_system() as system:
+        item = await kinds.prepared(system, kind)
+        await system.apply(make("Project", "victim", {"tenant": OWN}))
+        await system.until(system.all_active)
+        victim = (await system.status("Project", "victim"))["resourceID"]
+        system.net.cut(HOOKS)
+        system.start_hooks(FORGER)
+        await system.apply(item)
+        hand = Forger(system, kind, kinds.name(kind))
         await until_about_to_create(hand)
-        async with untouched(house, kind) as forger:
+        async with untouched(system, kind) as forger:
             shown = await forger._related()
             for group in list(shown):
                 if group.startswith(kind):
@@ -255,18 +255,18 @@ async def until_about_to_create(hand: Forger) -> None:
         answer = await hand.post("sync", await hand.parent())
         if answer.code == 200:
             await hand.keep(answer.status)
-    raise AssertionError(await hand.house.told())
+    raise AssertionError(await hand.system.told())
 
 
 @asynccontextmanager
 async def about_to_create(kind: str) -> AsyncIterator[Forger]:
     """Applies the subject and waits until the operator has recorded its intention. The next call creates."""
-    async with running_house() as house:
-        item = await kinds.prepared(house, kind)
-        house.net.cut(HOOKS)
-        house.start_hooks(FORGER)
-        await house.apply(item)
-        hand = Forger(house, kind, kinds.name(kind))
+    async with running_system() as system:
+        item = await kinds.prepared(system, kind)
+        system.net.cut(HOOKS)
+        system.start_hooks(FORGER)
+        await system.apply(item)
+        hand = Forger(system, kind, kinds.name(kind))
         await until_about_to_create(hand)
         yield hand
 
@@ -276,20 +276,20 @@ async def test_case_19_the_same_call_without_a_forgery_creates_the_resource(kind
     """This proves that the other tests would notice a create."""
     async with about_to_create(kind) as hand:
         await hand.post("sync", await hand.parent())
-        assert len(await kinds.posts(hand.house, kind)) == 1
+        assert len(await kinds.posts(hand.system, kind)) == 1
 
 
 @asynccontextmanager
 async def ending(kind: str, **annotations: str) -> AsyncIterator[tuple[Forger, str]]:
     """Deletes the subject. Yields a forger and the ID of a similar resource without an owner tag."""
-    async with running_house() as house:
-        await kinds.active(house, kind)
-        victim = await foreign_resource(house, kind, [])
-        await tell(house, kind, **annotations)
+    async with running_system() as system:
+        await kinds.active(system, kind)
+        victim = await foreign_resource(system, kind, [])
+        await tell(system, kind, **annotations)
         await asyncio.sleep(70)
-        house.net.cut(HOOKS)
-        await house.delete(kind, kinds.name(kind))
-        async with untouched(house, kind) as forger:
+        system.net.cut(HOOKS)
+        await system.delete(kind, kinds.name(kind))
+        async with untouched(system, kind) as forger:
             yield forger, victim
 
 
@@ -315,12 +315,12 @@ async def test_case_19_the_body_hides_a_protection(kind: str, words: Object) -> 
 @pytest.mark.parametrize("kind", kinds.ALL)
 async def test_case_19_a_forged_finalizer_of_the_go_operator(kind: str) -> None:
     """It would make an adopted resource look like a created one, which is deleted with its object."""
-    async with running_house() as house:
-        await adopted_subject(house, kind)
+    async with running_system() as system:
+        await adopted_subject(system, kind)
         await asyncio.sleep(70)
-        house.net.cut(HOOKS)
-        await house.delete(kind, kinds.name(kind))
-        async with untouched(house, kind) as forger:
+        system.net.cut(HOOKS)
+        await system.delete(kind, kinds.name(kind))
+        async with untouched(system, kind) as forger:
             parent = await forger.parent()
             finalizers = [*parent["metadata"]["finalizers"], go_finalizer(kind.lower())]
             meta = {**parent["metadata"], "finalizers": finalizers}
@@ -332,8 +332,8 @@ async def test_case_19_forged_labels(kind: str) -> None:
     """Nothing is created until the real object has the labels for its references."""
     async with about_to_create(kind) as hand:
         labels = (await hand.parent())["metadata"]["labels"]
-        await hand.house.patch(kind, kinds.name(kind), {"metadata": {"labels": dict.fromkeys(labels)}})
-        async with untouched(hand.house, kind) as forger:
+        await hand.system.patch(kind, kinds.name(kind), {"metadata": {"labels": dict.fromkeys(labels)}})
+        async with untouched(hand.system, kind) as forger:
             parent = await forger.parent()
             await forger.post("sync", {**parent, "metadata": {**parent["metadata"], "labels": labels}})
 
@@ -341,19 +341,19 @@ async def test_case_19_forged_labels(kind: str) -> None:
 @pytest.mark.parametrize("kind", kinds.ALL)
 async def test_case_19_the_uid_of_another_object(kind: str) -> None:
     """The caller deletes an object of its own. The body gives it the UID of another object."""
-    async with running_house() as house:
-        await kinds.active(house, kind)
+    async with running_system() as system:
+        await kinds.active(system, kind)
         await asyncio.sleep(70)
-        theirs = (await house.get(kind, kinds.name(kind)) or {})["metadata"]["uid"]
-        house.net.cut(HOOKS)
+        theirs = (await system.get(kind, kinds.name(kind)) or {})["metadata"]["uid"]
+        system.net.cut(HOOKS)
         mine = deepcopy(kinds.subject(kind))
         marks = {"arubacloud.com/create-pending": f"2026-07-01T07:00:00Z {theirs}"}
         finalizers = [FINALIZER.format(PLURALS[kind])]
         mine["metadata"] = {"name": "mine", "namespace": "default", "annotations": marks, "finalizers": finalizers}
-        await house.apply(mine)
-        await house.delete(kind, "mine")
-        async with untouched(house, kind) as forger:
-            parent = await house.get(kind, "mine") or {}
+        await system.apply(mine)
+        await system.delete(kind, "mine")
+        async with untouched(system, kind) as forger:
+            parent = await system.get(kind, "mine") or {}
             forged = {**parent, "metadata": {**parent["metadata"], "uid": theirs}}
             await forger.repeats("finalize", forged)
 
@@ -361,15 +361,15 @@ async def test_case_19_the_uid_of_another_object(kind: str) -> None:
 @pytest.mark.parametrize("kind", kinds.CHILDREN)
 async def test_case_19_an_outdated_object_gets_a_429(kind: str) -> None:
     """The response would overwrite later changes."""
-    async with running_house() as house:
-        house.net.cut(HOOKS)
-        house.start_hooks(FORGER)
-        await house.apply(kinds.subject(kind))
+    async with running_system() as system:
+        system.net.cut(HOOKS)
+        system.start_hooks(FORGER)
+        await system.apply(kinds.subject(kind))
         await asyncio.sleep(1)  # Metacontroller adds its finalizer
-        forger = Forger(house, kind, kinds.name(kind))
+        forger = Forger(system, kind, kinds.name(kind))
         before = await forger.parent()
         assert (await forger.post("sync", before)).code == 200
-        await house.patch(kind, kinds.name(kind), {"metadata": {"labels": {"team": "blue"}}})
+        await system.patch(kind, kinds.name(kind), {"metadata": {"labels": {"team": "blue"}}})
         assert (await forger.post("sync", before)).code == 429
         assert (await forger.post("sync", await forger.parent())).code == 200
 
@@ -383,19 +383,19 @@ async def test_case_19_a_body_without_a_resource_version_causes_no_write() -> No
 
 async def test_case_19_forged_children() -> None:
     """The deletion is real. The body shows wrong children, or none although there are some."""
-    async with running_house() as house:
-        await kinds.active(house, "Subnet")
-        await house.apply(make("Project", "other", {"tenant": OWN}))
+    async with running_system() as system:
+        await kinds.active(system, "Subnet")
+        await system.apply(make("Project", "other", {"tenant": OWN}))
         spec = {**kinds.subject("VPC")["spec"], "projectReference": ref("other")}
-        await house.apply(make("VPC", "theirs", spec))
-        await house.until(house.all_active)
+        await system.apply(make("VPC", "theirs", spec))
+        await system.until(system.all_active)
         await asyncio.sleep(70)
-        house.net.cut(HOOKS)
-        await house.delete("VPC", "shop")
-        house.operator.gate.cut_off()
-        house.start_hooks(FORGER)
-        forger = Forger(house, "VPC", "shop")
-        theirs = await house.get("VPC", "theirs") or {}
+        system.net.cut(HOOKS)
+        await system.delete("VPC", "shop")
+        system.operator.gate.cut_off()
+        system.start_hooks(FORGER)
+        forger = Forger(system, "VPC", "shop")
+        theirs = await system.get("VPC", "theirs") or {}
         uid = (await forger.parent())["metadata"]["uid"]
         stolen = deepcopy(theirs)
         stolen["kind"] = "Subnet"
@@ -404,47 +404,47 @@ async def test_case_19_forged_children() -> None:
         for related in ({}, {"Subnet.arubacloud.com/v1alpha1": {"default/theirs": stolen}}):
             await forger.repeats("finalize", await forger.parent(), related, most=2)
         assert [path for path in forger.wrote if "theirs" in path] == []
-        assert await kinds.deletes(house, "VPC") == []
-        assert (await house.get("VPC", "theirs") or {})["metadata"] == theirs["metadata"]
-        assert len([row for row in await house.resources("Subnet") if owner_tags(row)]) == 1
+        assert await kinds.deletes(system, "VPC") == []
+        assert (await system.get("VPC", "theirs") or {})["metadata"] == theirs["metadata"]
+        assert len([row for row in await system.resources("Subnet") if owner_tags(row)]) == 1
 
 
 @pytest.mark.parametrize("kind", kinds.ALL)
 async def test_case_3_and_19_a_forged_namespace(kind: str) -> None:
     """The body shows a Namespace that allows every tenant. The operator reads the real one and sends nothing."""
-    async with two_tenants(ARUBA_TENANT_POLICY="namespace", ARUBA_REFERENCE_POLICY="granted") as house:
-        await say(house, "default", tenants=OWN)
-        await kinds.active(house, kind)
-        await say(house, "default", tenants="t-900", allow_references_from=None)
-        house.operator.gate.cut_off()
-        house.net.cut(HOOKS)
-        house.start_hooks(FORGER)
-        forger = Forger(house, kind, kinds.name(kind))
-        since, reads = await last(house), len(house.vault.asked)
+    async with two_tenants(ARUBA_TENANT_POLICY="namespace", ARUBA_REFERENCE_POLICY="granted") as system:
+        await say(system, "default", tenants=OWN)
+        await kinds.active(system, kind)
+        await say(system, "default", tenants="t-900", allow_references_from=None)
+        system.operator.gate.cut_off()
+        system.net.cut(HOOKS)
+        system.start_hooks(FORGER)
+        forger = Forger(system, kind, kinds.name(kind))
+        since, reads = await last(system), len(system.vault.asked)
         name = {"name": "default", "annotations": {"arubacloud.com/tenants": "*," + OWN}}
         shown = {**await forger._related(), "Namespace.v1": {"default": {"metadata": name}}}
         for body in (await forger.parent(), {**await forger.parent(), "status": {}}):
             answer = await forger.post("sync", body, shown)
             assert answer.code == 429 or condition(answer.body, "Ready")["reason"] == "TenantNotAllowed"
-        assert await house.calls(since) == []
-        assert house.vault.asked[reads:] == []
+        assert await system.calls(since) == []
+        assert system.vault.asked[reads:] == []
 
 
 async def test_a_forged_project_of_the_vpc_is_not_inherited() -> None:
-    async with running_house() as house:
-        await house.apply(make("Project", "victim", {"tenant": OWN}))
-        item = await kinds.prepared(house, "Subnet")
+    async with running_system() as system:
+        await system.apply(make("Project", "victim", {"tenant": OWN}))
+        item = await kinds.prepared(system, "Subnet")
         del item["spec"]["projectReference"]
-        house.net.cut(HOOKS)
-        house.start_hooks(FORGER)
-        await house.apply(item)
-        forger = Forger(house, "Subnet", kinds.name("Subnet"))
+        system.net.cut(HOOKS)
+        system.start_hooks(FORGER)
+        await system.apply(item)
+        forger = Forger(system, "Subnet", kinds.name("Subnet"))
         await until_about_to_create(forger)
         shown = deepcopy(await forger._related())
         shown["VPC.arubacloud.com/v1alpha1"]["default/shop"]["spec"]["projectReference"] = ref("victim")
         for _ in range(3):
             await forger.post("sync", await forger.parent(), shown)
-        assert await kinds.posts(house, "Subnet") == []
+        assert await kinds.posts(system, "Subnet") == []
 
 
 async def test_a_forged_call_of_the_right_version_changes_no_metadata() -> None:

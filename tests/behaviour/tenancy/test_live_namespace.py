@@ -14,15 +14,15 @@ from tests.support.manual_calls import manual_calls
 @pytest.mark.parametrize("write", ["POST", "PUT"])
 async def test_a_call_without_the_namespace_sends_nothing(policy: dict[str, str], write: str) -> None:
     async with manual_calls("VPC", settled=write == "PUT") as caller:
-        house = caller.house
-        await house.patch("VPC", kinds.name("VPC"), {"spec": {"tags": ["other"]}})
-        before = (await house.calls())[-1]["n"]
+        system = caller.system
+        await system.patch("VPC", kinds.name("VPC"), {"spec": {"tags": ["other"]}})
+        before = (await system.calls())[-1]["n"]
         for values, expected in ((policy, []), (dict.fromkeys(policy), [write])):
             patch = {"metadata": {"annotations": {f"arubacloud.com/{key}": text for key, text in values.items()}}}
             headers = {"Content-Type": "application/merge-patch+json"}
-            await house.kube.patch("/api/v1/namespaces/default", json=patch, headers=headers)
+            await system.kube.patch("/api/v1/namespaces/default", json=patch, headers=headers)
             for _ in range(5):
                 if (answer := await caller.sync()).code == 200:
                     await caller.keep(answer.status)
                 await asyncio.sleep(3)
-            assert [call["method"] for call in await house.writes(before)] == expected
+            assert [call["method"] for call in await system.writes(before)] == expected

@@ -16,9 +16,9 @@ from hooks.meta.times import format_duration
 from hooks.settings import CommonSettings
 from tests.support import kinds
 from tests.support.checks import condition, no_leftovers
-from tests.support.house import House
 from tests.support.kinds import absent
 from tests.support.manifests import make
+from tests.support.system import System
 from tests.support.tenants import OTHER, OWN, everything_since, last, ready, tell, two_tenants, until_ready
 
 pytestmark = pytest.mark.every_kind("BlockStorage")
@@ -36,84 +36,86 @@ async def test_case_10_the_credentials_are_deleted_before_the_objects(kind: str)
 
     The operator removes only its own finalizer.
     """
-    async with two_tenants(ARUBA_CREDENTIALS_AGE="1s") as house:
-        made = await kinds.active(house, kind)
-        await house.patch(kind, kinds.name(kind), {"metadata": {"finalizers": [*await finalizers(house, kind), KEPT]}})
-        pair = house.vault.secrets.pop(OWN)
+    async with two_tenants(ARUBA_CREDENTIALS_AGE="1s") as system:
+        made = await kinds.active(system, kind)
+        await system.patch(
+            kind, kinds.name(kind), {"metadata": {"finalizers": [*await finalizers(system, kind), KEPT]}}
+        )
+        pair = system.vault.secrets.pop(OWN)
         await asyncio.sleep(5)
-        reads = len(house.vault.reads)
-        await house.delete(kind, kinds.name(kind))
-        item = await until_ready(house, kind, NONE)
+        reads = len(system.vault.reads)
+        await system.delete(kind, kinds.name(kind))
+        item = await until_ready(system, kind, NONE)
         told = item["status"]["message"]
         assert f"tenant {OWN}" in told
         assert f"kv/{OWN}" in told
         assert "delete-policy: orphan" in told
         assert pair[1] not in str(item)
         await asyncio.sleep(600)
-        assert await ready(house, kind) == NONE
-        assert len(house.vault.reads) - reads <= 25
-        house.vault.secrets[OWN] = pair
-        await house.until(lambda: only_kept(house, kind), within=120)
-        assert made not in {row["id"] for row in await house.resources()}
+        assert await ready(system, kind) == NONE
+        assert len(system.vault.reads) - reads <= 25
+        system.vault.secrets[OWN] = pair
+        await system.until(lambda: only_kept(system, kind), within=120)
+        assert made not in {row["id"] for row in await system.resources()}
 
 
 KEPT = "example.com/somebody-elses"
 
 
-async def finalizers(house: House, kind: str) -> list[str]:
-    return list((await house.get(kind, kinds.name(kind)) or {})["metadata"].get("finalizers", []))
+async def finalizers(system: System, kind: str) -> list[str]:
+    return list((await system.get(kind, kinds.name(kind)) or {})["metadata"].get("finalizers", []))
 
 
-async def only_kept(house: House, kind: str) -> bool:
-    return await finalizers(house, kind) == [KEPT]
+async def only_kept(system: System, kind: str) -> bool:
+    return await finalizers(system, kind) == [KEPT]
 
 
 @pytest.mark.parametrize("kind", kinds.ALL)
 async def test_case_10_orphan_releases_an_object_without_credentials(kind: str) -> None:
     """The object is removed without a call and its resource stays."""
-    async with two_tenants(ARUBA_CREDENTIALS_AGE="1s") as house:
-        made = await kinds.active(house, kind)
-        del house.vault.secrets[OWN]
+    async with two_tenants(ARUBA_CREDENTIALS_AGE="1s") as system:
+        made = await kinds.active(system, kind)
+        del system.vault.secrets[OWN]
         await asyncio.sleep(5)
-        await house.delete(kind, kinds.name(kind))
-        await until_ready(house, kind, NONE)
-        since = await last(house)
-        await tell(house, kind, delete_policy="orphan")
-        await house.until(lambda: absent(house, kind))
-        assert await everything_since(house, since) == []
-        assert made in {row["id"] for row in await house.resources()}
+        await system.delete(kind, kinds.name(kind))
+        await until_ready(system, kind, NONE)
+        since = await last(system)
+        await tell(system, kind, delete_policy="orphan")
+        await system.until(lambda: absent(system, kind))
+        assert await everything_since(system, since) == []
+        assert made in {row["id"] for row in await system.resources()}
 
 
 async def test_case_10_all_objects_are_deleted_when_the_credentials_are_back() -> None:
     """All objects were deleted while the credentials were missing."""
-    async with two_tenants(ARUBA_CREDENTIALS_AGE="1s") as house:
-        await house.apply(*kinds.needs("CloudServer"), kinds.subject("CloudServer"))
-        await house.until(house.all_active)
-        pair = house.vault.secrets.pop(OWN)
+    async with two_tenants(ARUBA_CREDENTIALS_AGE="1s") as system:
+        await system.apply(*kinds.needs("CloudServer"), kinds.subject("CloudServer"))
+        await system.until(system.all_active)
+        pair = system.vault.secrets.pop(OWN)
         await asyncio.sleep(5)
-        for item in await house.objects():
-            await house.delete(item["kind"], item["metadata"]["name"])
+        for item in await system.objects():
+            await system.delete(item["kind"], item["metadata"]["name"])
         await asyncio.sleep(120)
-        assert await house.resources() != []
-        house.vault.secrets[OWN] = pair
-        await house.until(house.all_gone, within=300)
-        await no_leftovers(house)
+        assert await system.resources() != []
+        system.vault.secrets[OWN] = pair
+        await system.until(system.all_gone, within=300)
+        await no_leftovers(system)
 
 
 async def test_case_10_missing_credentials_affect_only_one_tenant() -> None:
     """Objects of other tenants continue."""
-    async with two_tenants(ARUBA_CREDENTIALS_AGE="1s") as house:
-        await house.apply(make("Project", "theirs", {"tenant": OTHER}), kinds.subject("Project"))
-        await house.until(house.all_active)
-        del house.vault.secrets[OWN]
+    async with two_tenants(ARUBA_CREDENTIALS_AGE="1s") as system:
+        await system.apply(make("Project", "theirs", {"tenant": OTHER}), kinds.subject("Project"))
+        await system.until(system.all_active)
+        del system.vault.secrets[OWN]
         await asyncio.sleep(5)
-        await house.delete("Project", "shop")
-        await until_ready(house, "Project", NONE)
-        await house.patch("Project", "theirs", {"spec": {"description": "goes on"}})
+        await system.delete("Project", "shop")
+        await until_ready(system, "Project", NONE)
+        await system.patch("Project", "theirs", {"spec": {"description": "goes on"}})
         await asyncio.sleep(30)
-        theirs = await house.get("Project", "theirs") or {}
+        theirs = await system.get("Project", "theirs") or {}
         assert condition(theirs, "Ready")["status"] == "True"
-        assert [row["clientId"] for row in await house.writes()][-1] == "two"
+        assert [row["clientId"] for row in await system.writes()][-1] == "two"
 
 
 @pytest.mark.parametrize("key", ["client-id", "client-secret"])
@@ -131,15 +133,15 @@ def test_case_80_an_empty_client_id_or_secret_is_reported(key: str, value: str) 
 @pytest.mark.parametrize("kind", kinds.ALL)
 async def test_case_80_an_empty_key_in_vault_is_reported(kind: str, pair: tuple[str, str], key: str) -> None:
     """The object names the empty key. Not even a token is requested."""
-    async with two_tenants() as house:
-        house.vault.secrets[OWN] = pair
-        await house.apply(*kinds.needs(kind), kinds.subject(kind))
-        root = await until_ready(house, "Project", NONE)
+    async with two_tenants() as system:
+        system.vault.secrets[OWN] = pair
+        await system.apply(*kinds.needs(kind), kinds.subject(kind))
+        root = await until_ready(system, "Project", NONE)
         assert key in root["status"]["message"]
         await asyncio.sleep(120)
-        assert await everything_since(house, 0) == []
-        house.vault.secrets[OWN] = ("one", "s1")
-        await house.until(house.all_active, within=400)
+        assert await everything_since(system, 0) == []
+        system.vault.secrets[OWN] = ("one", "s1")
+        await system.until(system.all_active, within=400)
 
 
 WRONG = {

@@ -17,7 +17,7 @@ from hooks.aruba.credentials.credential import Credential
 from hooks.aruba.settings import Settings
 from hooks.http import AsyncClient
 from tests.support import kinds
-from tests.support.house import HOOKS, House, running_house
+from tests.support.system import HOOKS, System, running_system
 from tests.support.vault import FakeVault, of_vault
 
 Object = dict[str, Any]
@@ -52,19 +52,19 @@ def echo(status: int, tokens: set[str], html: bool = False) -> Object:
     return {"status": status, "body": {"title": said, "detail": said, "errors": [{"field": "x", "message": said}]}}
 
 
-async def emitted(house: House) -> str:
+async def emitted(system: System) -> str:
     """Returns all output: log, objects, Events, metrics, readiness, and the cloud's list of calls."""
-    http = AsyncClient(transport=house.net, base_url=f"http://{HOOKS}")
+    http = AsyncClient(transport=system.net, base_url=f"http://{HOOKS}")
     pages = [(await http.get(path)).text for path in ("/metrics", "/readyz")]
-    calls = json.dumps(await house.admin("GET", "calls"))
+    calls = json.dumps(await system.admin("GET", "calls"))
     return "\n".join(
-        [house.log.getvalue(), json.dumps(await house.objects()), json.dumps(await house.events()), *pages, calls]
+        [system.log.getvalue(), json.dumps(await system.objects()), json.dumps(await system.events()), *pages, calls]
     )
 
 
-def tokens(house: House) -> set[str]:
+def tokens(system: System) -> set[str]:
     """Returns the valid access tokens."""
-    return set(house.simulator.world.tokens._tokens)
+    return set(system.simulator.world.tokens._tokens)
 
 
 def found(text: str, more: set[str]) -> set[str]:
@@ -79,25 +79,25 @@ def found(text: str, more: set[str]) -> set[str]:
 async def test_case_83_secrets_in_responses_are_masked(place: str, status: int, html: bool) -> None:
     """The token endpoint or the API returns all secrets it received, during reads, creates and deletes."""
     vault = VaultWithPlantedToken(**{TENANT: (CLIENT, SECRET)})
-    async with running_house(**of_vault(vault, **ENVIRON)) as house:
-        await house.admin("POST", "tokens", {"clients": {CLIENT: SECRET}})
-        await kinds.active(house, "VPC")
-        given = tokens(house)
+    async with running_system(**of_vault(vault, **ENVIRON)) as system:
+        await system.admin("POST", "tokens", {"clients": {CLIENT: SECRET}})
+        await kinds.active(system, "VPC")
+        given = tokens(system)
         assert given, "tokens were given out"
         if place == "token":
-            await house.admin("POST", "tokens", {"revoke": "all"})
+            await system.admin("POST", "tokens", {"revoke": "all"})
         path = "openid-connect/token" if place == "token" else "^/projects"
         sent = set() if place == "token" or status == 401 else given  # after a 401 the operator uses new tokens
-        await house.faults({"match": {"path": path}, "then": echo(status, sent, html)})
-        await house.apply(kinds.subject("SecurityGroup"))
-        await house.patch("VPC", "shop", {"metadata": {"annotations": {"arubacloud.com/reconcile-at": "now"}}})
-        await house.delete("VPC", "shop")
-        await house.until(lambda: _told(house), within=60)
-        assert found(await emitted(house), given) == set()
+        await system.faults({"match": {"path": path}, "then": echo(status, sent, html)})
+        await system.apply(kinds.subject("SecurityGroup"))
+        await system.patch("VPC", "shop", {"metadata": {"annotations": {"arubacloud.com/reconcile-at": "now"}}})
+        await system.delete("VPC", "shop")
+        await system.until(lambda: _told(system), within=60)
+        assert found(await emitted(system), given) == set()
 
 
-async def _told(house: House) -> bool:
-    return "***" in json.dumps(await house.objects()) + house.log.getvalue() or house.clock.monotonic() > 30
+async def _told(system: System) -> bool:
+    return "***" in json.dumps(await system.objects()) + system.log.getvalue() or system.clock.monotonic() > 30
 
 
 async def test_case_83_secrets_in_errors_of_vault_are_masked() -> None:
@@ -105,48 +105,48 @@ async def test_case_83_secrets_in_errors_of_vault_are_masked() -> None:
     for trouble in ("down", "refuses"):
         vault = VaultWithPlantedToken(**{TENANT: (CLIENT, SECRET)})
         setattr(vault, trouble, f"secret_id={ROLE_SECRET} role_id {ROLE}")
-        async with running_house(**of_vault(vault, **ENVIRON)) as house:
-            await house.admin("POST", "tokens", {"clients": {CLIENT: SECRET}})
-            await house.apply(*kinds.needs("VPC"), kinds.subject("VPC"))
-            await house.until(lambda: _says(house, "Vault at"), within=30)
+        async with running_system(**of_vault(vault, **ENVIRON)) as system:
+            await system.admin("POST", "tokens", {"clients": {CLIENT: SECRET}})
+            await system.apply(*kinds.needs("VPC"), kinds.subject("VPC"))
+            await system.until(lambda: _says(system, "Vault at"), within=30)
             vault.down = vault.refuses = ""
-            await nine_active(house)
+            await nine_active(system)
             vault.down = f"secret_id={ROLE_SECRET} role_id {ROLE} token {VAULT_TOKEN}"
             await asyncio.sleep(4000)  # longer than the credentials are kept
-            await house.until(lambda: _says(house, "cannot be used"), within=600)
-            assert found(await emitted(house), tokens(house)) == set()
+            await system.until(lambda: _says(system, "cannot be used"), within=600)
+            assert found(await emitted(system), tokens(system)) == set()
 
 
-async def _says(house: House, text: str) -> bool:
-    return text in json.dumps(await house.objects())
+async def _says(system: System, text: str) -> bool:
+    return text in json.dumps(await system.objects())
 
 
-async def nine_active(house: House) -> None:
-    await house.until(house.all_active, within=120)
+async def nine_active(system: System) -> None:
+    await system.until(system.all_active, within=120)
 
 
 async def test_case_83_secrets_in_an_unexpected_exception_are_masked(monkeypatch: pytest.MonkeyPatch) -> None:
     """The exception has secrets in its text and arguments."""
     vault = VaultWithPlantedToken(**{TENANT: (CLIENT, SECRET)})
-    async with running_house(**of_vault(vault, **ENVIRON)) as house:
-        await house.admin("POST", "tokens", {"clients": {CLIENT: SECRET}})
-        await kinds.active(house, "Project")
-        token = next(iter(house.simulator.world.tokens._tokens))
+    async with running_system(**of_vault(vault, **ENVIRON)) as system:
+        await system.admin("POST", "tokens", {"clients": {CLIENT: SECRET}})
+        await kinds.active(system, "Project")
+        token = next(iter(system.simulator.world.tokens._tokens))
 
         async def broken(*args: object, **more: object) -> object:
             headers = {"authorization": f"Bearer {token}", "client_secret": SECRET}
             raise RuntimeError(f"unexpected: {headers} client_secret={SECRET} {args!r}")
 
         monkeypatch.setattr("hooks.aruba.cloud.session.Session._attempt", broken)
-        await house.patch("Project", "shop", {"metadata": {"annotations": {"arubacloud.com/reconcile-at": "now"}}})
-        await house.until(lambda: _logged(house, "RuntimeError"), within=30)
-        text = await emitted(house)
+        await system.patch("Project", "shop", {"metadata": {"annotations": {"arubacloud.com/reconcile-at": "now"}}})
+        await system.until(lambda: _logged(system, "RuntimeError"), within=30)
+        text = await emitted(system)
         assert "a webhook call failed" in text
         assert found(text, {token}) == set()
 
 
-async def _logged(house: House, text: str) -> bool:
-    return text in house.log.getvalue()
+async def _logged(system: System, text: str) -> bool:
+    return text in system.log.getvalue()
 
 
 def secretive() -> list[object]:

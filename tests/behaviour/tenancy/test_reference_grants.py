@@ -10,9 +10,9 @@ import pytest
 
 from tests.support import kinds
 from tests.support.checks import condition
-from tests.support.house import House
 from tests.support.manifests import TARGETS, make, references
-from tests.support.running_house import running_house
+from tests.support.running_system import running_system
+from tests.support.system import System
 from tests.support.tenants import OTHER, OWN, last, moved, refused, say, tell, two_tenants, until_ready
 
 pytestmark = pytest.mark.every_kind("SecurityRule")
@@ -25,33 +25,33 @@ SAME = {"ARUBA_REFERENCE_POLICY": "same-tenant"}
 RETAGGED = [kind for kind in kinds.TAGGED if kind != "Project"]
 
 
-async def denied(house: House, kind: str) -> Object:
+async def denied(system: System, kind: str) -> Object:
     """Creates the subject in team-green, without permission for its references. Waits until it is rejected."""
-    await kinds.prepared(house, kind)
-    await house.apply(moved(kinds.subject(kind), GREEN))
-    return await until_ready(house, kind, DENIED, GREEN)
+    await kinds.prepared(system, kind)
+    await system.apply(moved(kinds.subject(kind), GREEN))
+    return await until_ready(system, kind, DENIED, GREEN)
 
 
-async def permitted(house: House, kind: str) -> str:
-    await say(house, BLUE, allow_references_from=GREEN)
-    await kinds.prepared(house, kind)
-    await house.apply(moved(kinds.subject(kind), GREEN))
-    await house.until(house.all_active)
-    return str((await house.status(kind, kinds.name(kind), GREEN))["resourceID"])
+async def permitted(system: System, kind: str) -> str:
+    await say(system, BLUE, allow_references_from=GREEN)
+    await kinds.prepared(system, kind)
+    await system.apply(moved(kinds.subject(kind), GREEN))
+    await system.until(system.all_active)
+    return str((await system.status(kind, kinds.name(kind), GREEN))["resourceID"])
 
 
 @pytest.mark.parametrize("kind", kinds.CHILDREN)
 async def test_case_84_a_reference_without_permission_is_rejected(kind: str) -> None:
     """The message names the reference and the annotation to set. Nothing is created."""
-    async with running_house(environ=GRANTED) as house:
-        item = await denied(house, kind)
+    async with running_system(environ=GRANTED) as system:
+        item = await denied(system, kind)
         await asyncio.sleep(300)
-        assert await house.get(kind, kinds.name(kind), GREEN) == item
+        assert await system.get(kind, kinds.name(kind), GREEN) == item
         refused(item, DENIED)
         for field, named in references(kinds.subject(kind)):
             assert f"the reference to {TARGETS[field]} {BLUE}/{named['name']} is not permitted" in told(item)
         assert "arubacloud.com/allow-references-from" in told(item)
-        assert await kinds.posts(house, kind) == []
+        assert await kinds.posts(system, kind) == []
 
 
 def told(item: Object) -> str:
@@ -61,26 +61,26 @@ def told(item: Object) -> str:
 @pytest.mark.parametrize("kind", kinds.CHILDREN)
 async def test_case_84_the_message_reveals_nothing_about_the_other_object(kind: str) -> None:
     """It is the same whether the object is missing, Active or being deleted."""
-    async with running_house(environ=GRANTED) as house:
-        await say(house, BLUE, tenants=None)
-        await house.apply(moved(kinds.subject(kind), GREEN))
-        before = (await until_ready(house, kind, DENIED, GREEN))["status"]
-        await house.apply(*kinds.needs(kind))
+    async with running_system(environ=GRANTED) as system:
+        await say(system, BLUE, tenants=None)
+        await system.apply(moved(kinds.subject(kind), GREEN))
+        before = (await until_ready(system, kind, DENIED, GREEN))["status"]
+        await system.apply(*kinds.needs(kind))
         await asyncio.sleep(60)
-        assert await house.status(kind, kinds.name(kind), GREEN) == before
-        await house.quirks(neverSettle="Project")
-        await house.delete("Project", "shop")
+        assert await system.status(kind, kinds.name(kind), GREEN) == before
+        await system.quirks(neverSettle="Project")
+        await system.delete("Project", "shop")
         await asyncio.sleep(60)
-        assert await house.status(kind, kinds.name(kind), GREEN) == before
+        assert await system.status(kind, kinds.name(kind), GREEN) == before
 
 
 async def test_case_84_the_message_does_not_reveal_tenant_or_region() -> None:
     """Rules that compare the two objects must not run without permission."""
-    async with running_house(environ=GRANTED) as house:
-        await kinds.prepared(house, "Subnet")
+    async with running_system(environ=GRANTED) as system:
+        await kinds.prepared(system, "Subnet")
         item = moved(kinds.subject("Subnet", tenant=OTHER, region="ITBG-Elsewhere"), GREEN)
-        await house.apply(item)
-        said = told(await until_ready(house, "Subnet", DENIED, GREEN))
+        await system.apply(item)
+        said = told(await until_ready(system, "Subnet", DENIED, GREEN))
         assert OWN not in said
         assert kinds.subject("VPC")["spec"]["region"] not in said
 
@@ -88,170 +88,170 @@ async def test_case_84_the_message_does_not_reveal_tenant_or_region() -> None:
 @pytest.mark.parametrize("kind", kinds.CHILDREN)
 async def test_case_84_without_permission_there_is_no_owner(kind: str) -> None:
     """The object gets no labels and no owner, so the parent's deletion neither waits for it nor deletes it."""
-    async with running_house(environ=GRANTED) as house:
-        meta = (await denied(house, kind))["metadata"]
+    async with running_system(environ=GRANTED) as system:
+        meta = (await denied(system, kind))["metadata"]
         assert [name for name in meta.get("labels", {}) if name.startswith("arubacloud.com/")] == []
         assert "arubacloud.com/owner-references" not in meta.get("annotations", {})
-        await house.delete("Project", "shop")
+        await system.delete("Project", "shop")
 
         async def left() -> bool:
-            return [item["metadata"]["namespace"] for item in await house.objects()] == [GREEN]
+            return [item["metadata"]["namespace"] for item in await system.objects()] == [GREEN]
 
-        await house.until(left)
-        assert await house.resources() == []
+        await system.until(left)
+        assert await system.resources() == []
 
 
 @pytest.mark.parametrize("kind", kinds.CHILDREN)
 @pytest.mark.parametrize("names", [GREEN, "*", f"team-red, {GREEN}"])
 async def test_case_84_the_object_continues_after_the_permission(kind: str, names: str) -> None:
     """A change of the Namespace's annotation triggers a reconcile."""
-    async with running_house(environ=GRANTED) as house:
-        await denied(house, kind)
+    async with running_system(environ=GRANTED) as system:
+        await denied(system, kind)
         await asyncio.sleep(100)
-        await say(house, BLUE, allow_references_from=names)
-        await until_gone_reason(house, kind)
-        await house.until(house.all_active)
+        await say(system, BLUE, allow_references_from=names)
+        await until_gone_reason(system, kind)
+        await system.until(system.all_active)
 
 
-async def until_gone_reason(house: House, kind: str) -> None:
+async def until_gone_reason(system: System, kind: str) -> None:
     async def on() -> bool:
-        item = await house.get(kind, kinds.name(kind), GREEN) or {}
+        item = await system.get(kind, kinds.name(kind), GREEN) or {}
         return condition(item, "Ready")["reason"] != DENIED
 
-    await house.until(on, within=2)
+    await system.until(on, within=2)
 
 
 @pytest.mark.parametrize("names", ["team-gree", "team-red", "", "team-green2", "default"])
 async def test_case_84_a_permission_applies_only_to_the_named_namespaces(names: str) -> None:
     """Parts of a name do not match."""
-    async with running_house(environ=GRANTED) as house:
-        await say(house, BLUE, allow_references_from=names)
-        await denied(house, "VPC")
+    async with running_system(environ=GRANTED) as system:
+        await say(system, BLUE, allow_references_from=names)
+        await denied(system, "VPC")
         await asyncio.sleep(60)
-        assert await kinds.posts(house, "VPC") == []
+        assert await kinds.posts(system, "VPC") == []
 
 
 @pytest.mark.parametrize("kind", kinds.CHILDREN)
 async def test_case_84_the_permission_is_withdrawn(kind: str) -> None:
     """The resource stays and gets no more updates. It can still be deleted."""
-    async with running_house(environ={**GRANTED, "ARUBA_LISTING_AGE": "1m"}) as house:
-        made = await permitted(house, kind)
-        await say(house, BLUE, allow_references_from=None)
-        await until_ready(house, kind, DENIED, GREEN)
-        since = await last(house)
+    async with running_system(environ={**GRANTED, "ARUBA_LISTING_AGE": "1m"}) as system:
+        made = await permitted(system, kind)
+        await say(system, BLUE, allow_references_from=None)
+        await until_ready(system, kind, DENIED, GREEN)
+        since = await last(system)
         if kind in RETAGGED:
-            await house.patch(kind, kinds.name(kind), {"spec": {"tags": ["changed"]}}, GREEN)
+            await system.patch(kind, kinds.name(kind), {"spec": {"tags": ["changed"]}}, GREEN)
         await asyncio.sleep(300)
-        item = await house.get(kind, kinds.name(kind), GREEN) or {}
+        item = await system.get(kind, kinds.name(kind), GREEN) or {}
         refused(item, DENIED)
         assert item["status"]["resourceID"] == made
-        assert await house.writes(since) == []
-        await house.delete(kind, kinds.name(kind), GREEN)
-        await house.until(lambda: gone(house, kind))
-        assert made not in {row["id"] for row in await house.resources()}
+        assert await system.writes(since) == []
+        await system.delete(kind, kinds.name(kind), GREEN)
+        await system.until(lambda: gone(system, kind))
+        assert made not in {row["id"] for row in await system.resources()}
 
 
-async def gone(house: House, kind: str) -> bool:
-    return await house.get(kind, kinds.name(kind), GREEN) is None
+async def gone(system: System, kind: str) -> bool:
+    return await system.get(kind, kinds.name(kind), GREEN) is None
 
 
 @pytest.mark.parametrize("kind", RETAGGED)
 async def test_case_84_the_permission_is_restored(kind: str) -> None:
     """An edit from the time in between is sent now."""
-    async with running_house(environ=GRANTED) as house:
-        made = await permitted(house, kind)
-        await say(house, BLUE, allow_references_from=None)
-        await until_ready(house, kind, DENIED, GREEN)
-        await house.patch(kind, kinds.name(kind), {"spec": {"tags": ["changed"]}}, GREEN)
+    async with running_system(environ=GRANTED) as system:
+        made = await permitted(system, kind)
+        await say(system, BLUE, allow_references_from=None)
+        await until_ready(system, kind, DENIED, GREEN)
+        await system.patch(kind, kinds.name(kind), {"spec": {"tags": ["changed"]}}, GREEN)
         await asyncio.sleep(60)
-        await say(house, BLUE, allow_references_from=GREEN)
+        await say(system, BLUE, allow_references_from=GREEN)
 
         async def tagged() -> bool:
-            [row] = [row for row in await house.resources() if row["id"] == made]
+            [row] = [row for row in await system.resources() if row["id"] == made]
             return "changed" in row["tags"]
 
-        await house.until(tagged)
-        await house.until(house.all_active)
+        await system.until(tagged)
+        await system.until(system.all_active)
 
 
 async def test_case_84_a_missing_permission_does_not_block_a_deletion() -> None:
     """This also applies to objects without a resource, and to the deletion of the owner."""
-    async with running_house(environ=GRANTED) as house:
-        await denied(house, "VPC")
-        await house.delete("VPC", "shop", GREEN)
-        await house.until(lambda: gone(house, "VPC"))
-        await permitted_again(house)
-        await say(house, BLUE, allow_references_from=None)
-        await until_ready(house, "VPC", DENIED, GREEN)
-        await house.delete("Project", "shop")
-        await house.until(house.all_gone)
-        assert await house.resources() == []
+    async with running_system(environ=GRANTED) as system:
+        await denied(system, "VPC")
+        await system.delete("VPC", "shop", GREEN)
+        await system.until(lambda: gone(system, "VPC"))
+        await permitted_again(system)
+        await say(system, BLUE, allow_references_from=None)
+        await until_ready(system, "VPC", DENIED, GREEN)
+        await system.delete("Project", "shop")
+        await system.until(system.all_gone)
+        assert await system.resources() == []
 
 
-async def permitted_again(house: House) -> None:
-    await say(house, BLUE, allow_references_from=GREEN)
-    await house.apply(moved(kinds.subject("VPC"), GREEN))
-    await house.until(house.all_active)
+async def permitted_again(system: System) -> None:
+    await say(system, BLUE, allow_references_from=GREEN)
+    await system.apply(moved(kinds.subject("VPC"), GREEN))
+    await system.until(system.all_active)
 
 
 @pytest.mark.parametrize("kind", kinds.CHILDREN)
 async def test_case_84_references_in_the_own_namespace_need_no_permission(kind: str) -> None:
     """The policy only affects references to other Namespaces."""
-    async with running_house(environ=GRANTED) as house:
-        await kinds.active(house, kind)
+    async with running_system(environ=GRANTED) as system:
+        await kinds.active(system, kind)
 
 
 @pytest.mark.parametrize("kind", kinds.CHILDREN)
 async def test_case_84_by_default_all_references_are_allowed(kind: str) -> None:
     """The setting `reference-policy` must ask for permissions."""
-    async with running_house() as house:
-        await kinds.prepared(house, kind)
-        await house.apply(moved(kinds.subject(kind), GREEN))
-        await house.until(house.all_active)
+    async with running_system() as system:
+        await kinds.prepared(system, kind)
+        await system.apply(moved(kinds.subject(kind), GREEN))
+        await system.until(system.all_active)
 
 
 async def test_case_84_the_policy_same_tenant() -> None:
     """References to objects of the same tenant are allowed from every Namespace, all others are rejected."""
-    async with two_tenants(**SAME) as house:
-        await kinds.prepared(house, "Subnet")
-        await house.apply(moved(kinds.subject("Subnet"), GREEN))
-        await house.until(house.all_active)
-        await house.apply(make("Project", "theirs", {"tenant": OTHER}))
-        await house.until(house.all_active)
-        since, reads = await last(house), len(house.vault.asked)
+    async with two_tenants(**SAME) as system:
+        await kinds.prepared(system, "Subnet")
+        await system.apply(moved(kinds.subject("Subnet"), GREEN))
+        await system.until(system.all_active)
+        await system.apply(make("Project", "theirs", {"tenant": OTHER}))
+        await system.until(system.all_active)
+        since, reads = await last(system), len(system.vault.asked)
         item = deepcopy(kinds.subject("VPC", tenant=OTHER))
-        await house.apply(moved(item, GREEN))
-        found = await until_ready(house, "VPC", DENIED, GREEN)
+        await system.apply(moved(item, GREEN))
+        found = await until_ready(system, "VPC", DENIED, GREEN)
         refused(found, DENIED)
         assert f"its tenant is '{OWN}', but this one's is '{OTHER}'" in told(found)
         await asyncio.sleep(60)
-        assert await house.writes(since) == []
-        assert house.vault.asked[reads:] == []
+        assert await system.writes(since) == []
+        assert system.vault.asked[reads:] == []
 
 
 async def test_case_84_the_policy_same_tenant_with_inherited_tenants() -> None:
     """Children without a tenant use their Project's, even before anything is created."""
-    async with two_tenants(**SAME) as house:
+    async with two_tenants(**SAME) as system:
         down = {"match": {"method": "POST", "path": "/projects$"}, "times": None, "then": {"status": 503, "body": {}}}
-        await house.faults(down)
+        await system.faults(down)
         for kind in ("Project", "VPC", "Subnet"):
             item = kinds.subject(kind)
             if kind != "Project":
                 item["spec"]["tenant"] = ""
-            await house.apply(item)
-        await until_ready(house, "Subnet", "WaitingForReferences", within=2)
-        await house.admin("DELETE", "faults")
-        await house.until(house.all_active, within=300)
+            await system.apply(item)
+        await until_ready(system, "Subnet", "WaitingForReferences", within=2)
+        await system.admin("DELETE", "faults")
+        await system.until(system.all_active, within=300)
 
 
 async def test_case_84_the_policy_same_tenant_uses_the_recorded_tenant() -> None:
     """If the spec has no tenant, the one that created the resource counts, not that of the Project."""
-    async with two_tenants(**SAME) as house:
-        await house.apply(kinds.subject("Project"), kinds.subject("VPC", tenant=""))
-        await house.until(house.all_active)
-        uid = (await house.get("VPC", "shop") or {})["metadata"]["uid"]
-        await tell(house, "VPC", resource_tenant=f"{OTHER} {uid}")
-        await house.apply(kinds.subject("Subnet", tenant=""))
-        found = await until_ready(house, "Subnet", DENIED)
+    async with two_tenants(**SAME) as system:
+        await system.apply(kinds.subject("Project"), kinds.subject("VPC", tenant=""))
+        await system.until(system.all_active)
+        uid = (await system.get("VPC", "shop") or {})["metadata"]["uid"]
+        await tell(system, "VPC", resource_tenant=f"{OTHER} {uid}")
+        await system.apply(kinds.subject("Subnet", tenant=""))
+        found = await until_ready(system, "Subnet", DENIED)
         assert f"its tenant is '{OTHER}'" in told(found)
-        assert await kinds.posts(house, "Subnet") == []
+        assert await kinds.posts(system, "Subnet") == []

@@ -11,28 +11,28 @@ from hooks.aruba.model.annotations import user_label
 from hooks.meta.times import format_time
 from tests.support import kinds
 from tests.support.adoption import annotations_patch, orphaned_resources, with_resource_id
-from tests.support.house import House
 from tests.support.manifests import fixture_set, ref
-from tests.support.running_house import running_house
+from tests.support.running_system import running_system
+from tests.support.system import System
 from tests.support.tenants import OTHER, moved, say, tell, until_ready
 
 EVIL = "evil"
 
 
-async def labels_for(house: House, kind: str) -> dict[str, str]:
-    uid = (await kinds.shown(house, kind))["metadata"]["uid"]
+async def labels_for(system: System, kind: str) -> dict[str, str]:
+    uid = (await kinds.shown(system, kind))["metadata"]["uid"]
     return {f"arubacloud.com/owner-{kind.lower()}": uid, user_label(uid): "true"}
 
 
-async def plant(house: House, kind: str, victim: str, **annotations: str) -> None:
+async def plant(system: System, kind: str, victim: str, **annotations: str) -> None:
     """Creates an object that never gets a resource and never goes away, with all the records of one that has one."""
     item = moved(kinds.subject(kind), EVIL)
     item["metadata"] |= annotations_patch(suspend="true", **annotations)["metadata"]
-    item["metadata"] |= {"labels": await labels_for(house, victim), "finalizers": ["example.com/stay"]}
-    await house.apply(item)
-    uid = (await until_ready(house, kind, "Suspended", EVIL))["metadata"]["uid"]
-    forged = annotations_patch(create_pending=f"{format_time(house.clock.now())} {uid}", created_id=f"abc {uid}")
-    await house.patch(kind, kinds.name(kind), forged, EVIL)
+    item["metadata"] |= {"labels": await labels_for(system, victim), "finalizers": ["example.com/stay"]}
+    await system.apply(item)
+    uid = (await until_ready(system, kind, "Suspended", EVIL))["metadata"]["uid"]
+    forged = annotations_patch(create_pending=f"{format_time(system.clock.now())} {uid}", created_id=f"abc {uid}")
+    await system.patch(kind, kinds.name(kind), forged, EVIL)
     await asyncio.sleep(2)
 
 
@@ -40,80 +40,80 @@ async def plant(house: House, kind: str, victim: str, **annotations: str) -> Non
     ("policy", "protected", "deleted"), [("any", "true", False), ("any", "false", True), ("granted", "false", False)]
 )
 async def test_descendants_without_a_resource_hold_nothing(policy: str, protected: str, deleted: bool) -> None:
-    async with running_house(environ={"ARUBA_REFERENCE_POLICY": policy}) as house:
-        await kinds.active(house, "VPC")
-        await plant(house, "VPC", "Project", deletion_protection=protected, delete_policy="orphan")
-        await plant(house, "Subnet", "VPC", deletion_protection=protected)
-        await house.delete("Project", "shop")
-        await house.until(lambda: kinds.absent(house, "Project"))
-        assert await house.resources() == []
-        assert ["deletionTimestamp" in item["metadata"] for item in await house.objects()] == [deleted] * 2
+    async with running_system(environ={"ARUBA_REFERENCE_POLICY": policy}) as system:
+        await kinds.active(system, "VPC")
+        await plant(system, "VPC", "Project", deletion_protection=protected, delete_policy="orphan")
+        await plant(system, "Subnet", "VPC", deletion_protection=protected)
+        await system.delete("Project", "shop")
+        await system.until(lambda: kinds.absent(system, "Project"))
+        assert await system.resources() == []
+        assert ["deletionTimestamp" in item["metadata"] for item in await system.objects()] == [deleted] * 2
 
 
 async def test_a_server_that_was_never_created_does_not_use_an_address() -> None:
-    async with running_house() as house:
-        await kinds.active(house, "ElasticIP")
-        await plant(house, "CloudServer", "ElasticIP")
-        await assert_unused(house)
+    async with running_system() as system:
+        await kinds.active(system, "ElasticIP")
+        await plant(system, "CloudServer", "ElasticIP")
+        await assert_unused(system)
 
 
-async def assert_unused(house: House) -> None:
-    assert "arubacloud.com/used-by" not in (await kinds.shown(house, "ElasticIP"))["metadata"]["annotations"]
-    await house.delete("ElasticIP", "shop")
-    await house.until(lambda: kinds.absent(house, "ElasticIP"))
+async def assert_unused(system: System) -> None:
+    assert "arubacloud.com/used-by" not in (await kinds.shown(system, "ElasticIP"))["metadata"]["annotations"]
+    await system.delete("ElasticIP", "shop")
+    await system.until(lambda: kinds.absent(system, "ElasticIP"))
 
 
 @pytest.mark.sweep
 @pytest.mark.parametrize("policy", ["granted", "same-tenant"])
 async def test_a_real_server_does_not_use_an_address_that_it_may_not_name(policy: str) -> None:
-    async with running_house(environ={"ARUBA_REFERENCE_POLICY": policy}) as house:
-        await house.apply(*fixture_set("Test10", "theirs", EVIL, OTHER))
-        await kinds.active(house, "ElasticIP")
-        patch: dict[str, Any] = {"metadata": {"labels": await labels_for(house, "ElasticIP")}}
-        await house.patch("CloudServer", "theirs", patch | {"spec": {"elasticIPReference": ref("shop")}}, EVIL)
+    async with running_system(environ={"ARUBA_REFERENCE_POLICY": policy}) as system:
+        await system.apply(*fixture_set("Test10", "theirs", EVIL, OTHER))
+        await kinds.active(system, "ElasticIP")
+        patch: dict[str, Any] = {"metadata": {"labels": await labels_for(system, "ElasticIP")}}
+        await system.patch("CloudServer", "theirs", patch | {"spec": {"elasticIPReference": ref("shop")}}, EVIL)
         await asyncio.sleep(5)
-        await assert_unused(house)
+        await assert_unused(system)
 
 
 async def test_a_resource_keeps_its_protection_after_the_grant_and_an_invalid_value_is_named() -> None:
-    async with running_house(environ={"ARUBA_REFERENCE_POLICY": "granted"}) as house:
-        await say(house, "default", allow_references_from="guest")
-        await house.apply(moved(await kinds.prepared(house, "VPC"), "guest"))
-        await house.until(house.all_active)
-        await say(house, "default", allow_references_from=None)
-        await house.patch("VPC", "shop", annotations_patch(deletion_protection="nope"), "guest")
-        await house.delete("Project", "shop")
-        message = (await until_ready(house, "Project", "DeletionBlocked"))["status"]["message"]
+    async with running_system(environ={"ARUBA_REFERENCE_POLICY": "granted"}) as system:
+        await say(system, "default", allow_references_from="guest")
+        await system.apply(moved(await kinds.prepared(system, "VPC"), "guest"))
+        await system.until(system.all_active)
+        await say(system, "default", allow_references_from=None)
+        await system.patch("VPC", "shop", annotations_patch(deletion_protection="nope"), "guest")
+        await system.delete("Project", "shop")
+        message = (await until_ready(system, "Project", "DeletionBlocked"))["status"]["message"]
         assert "VPC guest/shop is protected" in message
         assert "invalid value 'nope'" in message
 
 
 async def test_the_status_names_the_project_in_which_the_resource_was_seen() -> None:
     """Otherwise a forged path would leave an ID in the status that makes a stranger a relative."""
-    async with running_house() as house:
-        await kinds.active(house, "VPC")
-        before = await kinds.shown(house, "VPC")
+    async with running_system() as system:
+        await kinds.active(system, "VPC")
+        before = await kinds.shown(system, "VPC")
         own, path = before["status"]["projectID"], before["metadata"]["annotations"]["arubacloud.com/resource-path"]
-        other = (await house.admin("POST", "resources", {"kind": "Project", "name": "payments"}))["id"]
+        other = (await system.admin("POST", "resources", {"kind": "Project", "name": "payments"}))["id"]
         await asyncio.sleep(70)
-        await tell(house, "VPC", resource_path=path.replace(own, other), on_external_delete="report")
-        assert (await until_ready(house, "VPC", "ExternallyDeleted"))["status"]["projectID"] == other
-        await house.patch("VPC", "shop", annotations_patch(resource_path=path) | {"spec": {"tenant": OTHER}})
+        await tell(system, "VPC", resource_path=path.replace(own, other), on_external_delete="report")
+        assert (await until_ready(system, "VPC", "ExternallyDeleted"))["status"]["projectID"] == other
+        await system.patch("VPC", "shop", annotations_patch(resource_path=path) | {"spec": {"tenant": OTHER}})
         await asyncio.sleep(5)
-        assert (await house.status("VPC", "shop"))["projectID"] == own
+        assert (await system.status("VPC", "shop"))["projectID"] == own
 
 
 @pytest.mark.sweep
 async def test_a_stranger_with_the_id_of_an_address_does_not_keep_it_attached() -> None:
-    async with running_house(environ={"ARUBA_REFERENCE_POLICY": "granted"}) as house:
-        await kinds.active(house, "CloudServer")
-        await plant(house, "ElasticIP", "Project", deletion_protection="true")
-        item = await house.get("ElasticIP", "shop", EVIL) or {}
-        item["status"]["resourceID"] = (await house.status("ElasticIP", "shop"))["resourceID"]
-        assert (await house.kube.put(f"{house.path(item)}/shop/status", json=item)).status_code == 200
-        await house.patch("CloudServer", "shop", {"spec": {"elasticIPReference": None}})
+    async with running_system(environ={"ARUBA_REFERENCE_POLICY": "granted"}) as system:
+        await kinds.active(system, "CloudServer")
+        await plant(system, "ElasticIP", "Project", deletion_protection="true")
+        item = await system.get("ElasticIP", "shop", EVIL) or {}
+        item["status"]["resourceID"] = (await system.status("ElasticIP", "shop"))["resourceID"]
+        assert (await system.kube.put(f"{system.path(item)}/shop/status", json=item)).status_code == 200
+        await system.patch("CloudServer", "shop", {"spec": {"elasticIPReference": None}})
         await asyncio.sleep(30)
-        await assert_unused(house)
+        await assert_unused(system)
 
 
 @pytest.mark.parametrize(("allowed", "reason"), [("another-project", "Available"), ("*", "AlreadyExists")])
@@ -121,59 +121,59 @@ async def test_a_stranger_with_the_id_of_an_address_does_not_keep_it_attached() 
 async def test_forged_records_stop_no_adoption_that_their_author_may_not_make(
     record: str, allowed: str, reason: str
 ) -> None:
-    async with running_house(environ={"ARUBA_ADOPTION_SCOPE": "namespace"}) as house:
-        [project] = (await orphaned_resources(house, kinds.subject("Project"))).values()
-        await house.apply(with_resource_id(moved(kinds.subject("Project"), EVIL), project, suspend="true"))
-        uid = (await until_ready(house, "Project", "Suspended", EVIL))["metadata"]["uid"]
-        await house.patch("Project", "shop", annotations_patch(**{record: f"{project} {uid}"}), EVIL)
-        await say(house, EVIL, allow_adoption_in=allowed)
-        await say(house, "default", allow_adoption_in=project)
+    async with running_system(environ={"ARUBA_ADOPTION_SCOPE": "namespace"}) as system:
+        [project] = (await orphaned_resources(system, kinds.subject("Project"))).values()
+        await system.apply(with_resource_id(moved(kinds.subject("Project"), EVIL), project, suspend="true"))
+        uid = (await until_ready(system, "Project", "Suspended", EVIL))["metadata"]["uid"]
+        await system.patch("Project", "shop", annotations_patch(**{record: f"{project} {uid}"}), EVIL)
+        await say(system, EVIL, allow_adoption_in=allowed)
+        await say(system, "default", allow_adoption_in=project)
         await asyncio.sleep(2)
-        await house.apply(with_resource_id(kinds.subject("Project"), project))
-        await until_ready(house, "Project", reason)
+        await system.apply(with_resource_id(kinds.subject("Project"), project))
+        await until_ready(system, "Project", reason)
 
 
 async def test_large_objects_with_the_label_of_an_address_do_not_stop_its_updates() -> None:
-    async with running_house(environ={"ARUBA_BODY_LIMIT": str(2**20)}) as house:
-        await kinds.active(house, "ElasticIP")
+    async with running_system(environ={"ARUBA_BODY_LIMIT": str(2**20)}) as system:
+        await kinds.active(system, "ElasticIP")
         item = moved(kinds.subject("CloudServer"), EVIL)
         item["metadata"] |= annotations_patch(suspend="true", ballast="x" * 200_000)["metadata"]
-        item["metadata"]["labels"] = await labels_for(house, "ElasticIP")
-        await house.apply(*({**item, "metadata": {**item["metadata"], "name": f"fat-{n}"}} for n in range(8)))
+        item["metadata"]["labels"] = await labels_for(system, "ElasticIP")
+        await system.apply(*({**item, "metadata": {**item["metadata"], "name": f"fat-{n}"}} for n in range(8)))
         await asyncio.sleep(5)
-        await house.patch("ElasticIP", "shop", {"spec": {"tags": ["edited"]}})
+        await system.patch("ElasticIP", "shop", {"spec": {"tags": ["edited"]}})
         await asyncio.sleep(10)
-        assert "edited" in (await house.resources("ElasticIP"))[0]["tags"]
+        assert "edited" in (await system.resources("ElasticIP"))[0]["tags"]
 
 
 async def test_strangers_do_not_push_the_true_user_of_an_address_out_of_its_call() -> None:
-    async with running_house() as house:
-        await kinds.prepared(house, "CloudServer")
-        item, labels = moved(kinds.subject("CloudServer"), EVIL), await labels_for(house, "ElasticIP")
+    async with running_system() as system:
+        await kinds.prepared(system, "CloudServer")
+        item, labels = moved(kinds.subject("CloudServer"), EVIL), await labels_for(system, "ElasticIP")
         for number, size in enumerate((120_000, 120_000, 8000, 4000, 2000, *[0] * 20)):
             named = {"name": f"fat-{number}", "labels": labels}
             ballast = annotations_patch(suspend="true", ballast="x" * size)["metadata"]
-            await house.apply({**item, "metadata": item["metadata"] | ballast | named})
-        await house.apply(moved(kinds.subject("CloudServer"), "team"))
-        await until_ready(house, "CloudServer", "Available", "team")
+            await system.apply({**item, "metadata": item["metadata"] | ballast | named})
+        await system.apply(moved(kinds.subject("CloudServer"), "team"))
+        await until_ready(system, "CloudServer", "Available", "team")
         await asyncio.sleep(5)
-        address = await house.get("ElasticIP", "shop")
+        address = await system.get("ElasticIP", "shop")
         assert address["metadata"]["annotations"].get("arubacloud.com/used-by") == "CloudServer team/shop"
 
 
 @pytest.mark.parametrize(("allowed", "stops"), [("another-project", False), ("*", True)])
 async def test_records_without_a_status_count_only_if_their_author_may_adopt(allowed: str, stops: bool) -> None:
     """The stranger's object is too large for a call, so it never gets a status."""
-    async with running_house(environ={"ARUBA_ADOPTION_SCOPE": "namespace", "ARUBA_BODY_LIMIT": str(2**16)}) as house:
-        [project] = (await orphaned_resources(house, kinds.subject("Project"))).values()
-        await say(house, "default", allow_adoption_in=project)
-        await house.apply(with_resource_id(kinds.subject("Project"), project, delete_policy="delete"))
-        await house.until(house.all_active)
-        await house.apply(with_resource_id(moved(kinds.subject("Project"), EVIL), project, ballast="x" * 2**16))
-        await say(house, EVIL, allow_adoption_in=allowed)
-        uid = (await house.get("Project", "shop", EVIL))["metadata"]["uid"]
-        await house.patch("Project", "shop", annotations_patch(resource_path=f"/projects {uid}"), EVIL)
-        await house.delete("Project", "shop")
+    async with running_system(environ={"ARUBA_ADOPTION_SCOPE": "namespace", "ARUBA_BODY_LIMIT": str(2**16)}) as system:
+        [project] = (await orphaned_resources(system, kinds.subject("Project"))).values()
+        await say(system, "default", allow_adoption_in=project)
+        await system.apply(with_resource_id(kinds.subject("Project"), project, delete_policy="delete"))
+        await system.until(system.all_active)
+        await system.apply(with_resource_id(moved(kinds.subject("Project"), EVIL), project, ballast="x" * 2**16))
+        await say(system, EVIL, allow_adoption_in=allowed)
+        uid = (await system.get("Project", "shop", EVIL))["metadata"]["uid"]
+        await system.patch("Project", "shop", annotations_patch(resource_path=f"/projects {uid}"), EVIL)
+        await system.delete("Project", "shop")
         await asyncio.sleep(20)
-        assert "phase" not in await house.status("Project", "shop", EVIL)
-        assert bool(await house.resources()) is stops
+        assert "phase" not in await system.status("Project", "shop", EVIL)
+        assert bool(await system.resources()) is stops

@@ -15,13 +15,13 @@ from hooks.aruba.cloud.session import Session
 from hooks.clock import seeded
 from hooks.http import AsyncClient, Request, Response
 from hooks.simulator import token_path
-from tests.support.house import CLOUD, HOOKS, PLURALS, House
 from tests.support.manifests import make, project, ref
+from tests.support.system import CLOUD, HOOKS, PLURALS, System
 from tests.support.tenants import CLIENTS, OTHER, OWN, everything_since, last
 from tests.support.vault import FakeVault, of_vault
 
 Object = dict[str, Any]
-Trouble = Callable[[House], Awaitable[None]]
+Trouble = Callable[[System], Awaitable[None]]
 EACH = 25
 LONGEST = 0.05
 """The longest delay of a call in each direction, in seconds."""
@@ -71,22 +71,22 @@ class ParallelCalls:
 
     wire: Wire
 
-    def __init__(self, house: House) -> None:
-        self.house = house
-        self._hooks = AsyncClient(transport=house.net, base_url=f"http://{HOOKS}", timeout=None)
+    def __init__(self, system: System) -> None:
+        self.system = system
+        self._hooks = AsyncClient(transport=system.net, base_url=f"http://{HOOKS}", timeout=None)
 
     async def round(self, kind: str) -> None:
         """Sends one `/sync` for each object and stores the responses."""
-        await asyncio.gather(*(self._pass(item) for item in await self.house.list(kind)))
+        await asyncio.gather(*(self._pass(item) for item in await self.system.list(kind)))
 
     async def until_active(self, kind: str, most: int, gap: float = 2.0, trouble: Trouble | None = None) -> None:
         """Repeats this until all are Active, with the trouble in every second round."""
         for number in range(most):
-            await asyncio.gather(self.round(kind), *([trouble(self.house)] if trouble and number % 2 == 0 else []))
-            if {(item.get("status") or {}).get("phase") for item in await self.house.list(kind)} == {"Active"}:
+            await asyncio.gather(self.round(kind), *([trouble(self.system)] if trouble and number % 2 == 0 else []))
+            if {(item.get("status") or {}).get("phase") for item in await self.system.list(kind)} == {"Active"}:
                 return
             await asyncio.sleep(gap)
-        raise AssertionError(await self.house.told())
+        raise AssertionError(await self.system.told())
 
     async def _pass(self, item: Object) -> None:
         kind, of = item["kind"], item["spec"].get("projectReference")
@@ -94,33 +94,33 @@ class ParallelCalls:
         body = {"controller": {}, "parent": item, "children": {}, "related": shown, "finalizing": False}
         answer = await self._hooks.post(f"/v2/{PLURALS[kind]}/sync", json=body)
         if answer.status_code == 200:
-            url = f"{self.house.path(item)}/{item['metadata']['name']}"
-            live = (await self.house.kube.get(url)).json()
-            kept = await self.house.kube.put(f"{url}/status", json={**live, "status": answer.json()["status"]})
+            url = f"{self.system.path(item)}/{item['metadata']['name']}"
+            live = (await self.system.kube.get(url)).json()
+            kept = await self.system.kube.put(f"{url}/status", json={**live, "status": answer.json()["status"]})
             assert kept.status_code == 200, kept.text
 
     async def _project(self, of: Object) -> Object | None:
-        return await self.house.get("Project", of["name"])
+        return await self.system.get("Project", of["name"])
 
 
 @asynccontextmanager
 async def parallel_calls(seed: int) -> AsyncIterator[ParallelCalls]:
     """Creates a Project for each tenant with many new VPCs, and delays calls randomly."""
-    house = House(**of_vault(FakeVault(**{OWN: ("one", "s1"), OTHER: ("two", "s2")})))
-    await house.prepare()
-    await house.admin("POST", "tokens", {"clients": {"one": "s1", "two": "s2"}})
-    made = ParallelCalls(house)
+    system = System(**of_vault(FakeVault(**{OWN: ("one", "s1"), OTHER: ("two", "s2")})))
+    await system.prepare()
+    await system.admin("POST", "tokens", {"clients": {"one": "s1", "two": "s2"}})
+    made = ParallelCalls(system)
     try:
-        await house.apply(project("prj-own", tenant=OWN), project("prj-other", tenant=OTHER))
+        await system.apply(project("prj-own", tenant=OWN), project("prj-other", tenant=OTHER))
         await made.until_active("Project", 6)
         for number in range(EACH):
-            await house.apply(*(network(tenant, number) for tenant in (OWN, OTHER)))
-        house.operator = house.start_hooks()  # a new replica without a token
-        made.wire = Wire(house, seed)
+            await system.apply(*(network(tenant, number) for tenant in (OWN, OTHER)))
+        system.operator = system.start_hooks()  # a new replica without a token
+        made.wire = Wire(system, seed)
         yield made
     finally:
-        await house.kubernetes.aclose()
-        house.operator.gate.cut_off()
+        await system.kubernetes.aclose()
+        system.operator.gate.cut_off()
 
 
 def network(tenant: str, number: int) -> Object:
@@ -135,13 +135,13 @@ def stem(tenant: str) -> str:
 class Wire:
     """Delays every call to the cloud randomly and records its token."""
 
-    def __init__(self, house: House, seed: int) -> None:
+    def __init__(self, system: System, seed: int) -> None:
         self.owner: dict[str, str] = {}
         """The client ID for each issued token."""
         self.sent: list[tuple[str, str, str]] = []
         """Token, method and path of each call to the API."""
-        self._pass_on, self._chance = house.net.handle_async_request, seeded(seed)
-        house.net.handle_async_request = self  # type: ignore[method-assign]
+        self._pass_on, self._chance = system.net.handle_async_request, seeded(seed)
+        system.net.handle_async_request = self  # type: ignore[method-assign]
 
     async def __call__(self, request: Request) -> Response:
         if request.url.host != CLOUD:
@@ -158,25 +158,25 @@ class Wire:
         return answer
 
 
-async def nothing(house: House) -> None:
+async def nothing(system: System) -> None:
     """Tokens are valid for an hour."""
 
 
-async def expiry(house: House) -> None:
+async def expiry(system: System) -> None:
     """Tokens expire every few seconds, in the middle of a round."""
-    await house.admin("POST", "tokens", {"lifetime": 5})
+    await system.admin("POST", "tokens", {"lifetime": 5})
 
 
-async def cut_short(house: House) -> None:
+async def cut_short(system: System) -> None:
     """Tokens expire earlier than the operator expects, so the cloud rejects them."""
-    await house.admin("POST", "tokens", {"lifetime": 3})
+    await system.admin("POST", "tokens", {"lifetime": 3})
 
 
-async def revocation(house: House) -> None:
+async def revocation(system: System) -> None:
     """All tokens are revoked while calls are in progress. It ends, because a refused create needs a valid token."""
     await asyncio.sleep(0.15)
-    if house.clock.monotonic() < 60:
-        await house.admin("POST", "tokens", {"revoke": "all"})
+    if system.clock.monotonic() < 60:
+        await system.admin("POST", "tokens", {"revoke": "all"})
 
 
 @pytest.mark.sweep
@@ -186,16 +186,16 @@ async def test_case_04_every_call_carries_the_token_of_its_own_tenant(
 ) -> None:
     """Fifty calls for two tenants run in parallel, from the first sync to Active."""
     async with parallel_calls(seed) as both:
-        house = both.house
+        system = both.system
         projects = {
-            (await house.status("Project", name))["resourceID"]: tenant
+            (await system.status("Project", name))["resourceID"]: tenant
             for name, tenant in (("prj-own", OWN), ("prj-other", OTHER))
         }
-        since, barrier.met = await last(house), 0
+        since, barrier.met = await last(system), 0
         await both.until_active("VPC", 40, 4.8 if trouble is expiry else 3.0, trouble)
         carried(both.wire, projects)
-        judged(await everything_since(house, since), projects, barrier, trouble)
-        made = await house.resources("VPC")
+        judged(await everything_since(system, since), projects, barrier, trouble)
+        made = await system.resources("VPC")
         assert len(made) == 2 * EACH
         assert all(one["name"].startswith(stem(projects[one["projectId"]])) for one in made)
 

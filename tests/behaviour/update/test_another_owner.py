@@ -10,7 +10,7 @@ from hooks.aruba.model.annotations import owner_tag
 from tests.behaviour.create.test_concurrent_calls import CHANGED
 from tests.support import kinds
 from tests.support.console import last_call
-from tests.support.running_house import running_house
+from tests.support.running_system import running_system
 
 pytestmark = pytest.mark.every_kind
 
@@ -18,11 +18,11 @@ pytestmark = pytest.mark.every_kind
 @pytest.mark.parametrize("kind", sorted(CHANGED))
 async def test_a_resource_that_got_the_tag_of_another_object_is_not_changed(kind: str) -> None:
     """The last lookup is minutes old when the spec is edited."""
-    async with running_house() as house:
-        resource = await kinds.active(house, kind)
+    async with running_system() as system:
+        resource = await kinds.active(system, kind)
         await asyncio.sleep(90)
-        await house.admin("POST", f"resources/{resource}", {"metadata": {"tags": [owner_tag("another")]}})
-        since = await last_call(house)
-        await house.patch(kind, kinds.name(kind), {"spec": CHANGED[kind]})
+        await system.admin("POST", f"resources/{resource}", {"metadata": {"tags": [owner_tag("another")]}})
+        since = await last_call(system)
+        await system.patch(kind, kinds.name(kind), {"spec": CHANGED[kind]})
         await asyncio.sleep(60)
-        assert await house.writes(since) == []
+        assert await system.writes(since) == []

@@ -16,11 +16,11 @@ from tests.support import kinds
 from tests.support.checks import condition
 from tests.support.console import last_call
 from tests.support.edits import ACTIONS, EDITS, cloud_has, edit, in_cloud_words, present, ready, up, up_to_date, values
-from tests.support.film import Film, filming
 from tests.support.go_operator import creates, post_of
-from tests.support.house import House
+from tests.support.history import History, recording
 from tests.support.kinds import posted, shown
-from tests.support.running_house import running_house
+from tests.support.running_system import running_system
+from tests.support.system import System
 
 pytestmark = pytest.mark.every_kind
 
@@ -28,11 +28,11 @@ Object = dict[str, Any]
 STATEFUL = [(kind, field) for kind, field in EDITS if kind in kinds.STATEFUL]
 
 
-async def fulfilled(house: House, kind: str, made: str, field: str, value: Any) -> bool:
+async def fulfilled(system: System, kind: str, made: str, field: str, value: Any) -> bool:
     """Checks that the object is up to date, and that the cloud has the value."""
-    if not await up_to_date(house, kind):
+    if not await up_to_date(system, kind):
         return False
-    assert cloud_has(house, kind, made, field) == await in_cloud_words(house, field, value)
+    assert cloud_has(system, kind, made, field) == await in_cloud_words(system, field, value)
     return True
 
 
@@ -43,25 +43,25 @@ async def test_edited_while_the_cloud_is_busy(kind: str, field: str) -> None:
     An action may be rejected once, since there is no read before it. A Project shows no state.
     """
     value = values(kind, field)[0]
-    async with running_house() as house:
-        made = await up(house, kind, field)
-        since = await last_call(house)
-        await house.admin("POST", f"resources/{made}", {"state": "Updating"})
-        await edit(house, kind, field, value)
+    async with running_system() as system:
+        made = await up(system, kind, field)
+        since = await last_call(system)
+        await system.admin("POST", f"resources/{made}", {"state": "Updating"})
+        await edit(system, kind, field, value)
         await asyncio.sleep(25)
-        tried = [call["status"] for call in await house.writes(since)]
+        tried = [call["status"] for call in await system.writes(since)]
         assert tried == [] or (field in ACTIONS and tried == [400])
-        item = await shown(house, kind)
+        item = await shown(system, kind)
         assert item["status"]["phase"] == "Updating"
         assert condition(item, "Ready")["status"] == "False"
-        await house.admin("POST", f"resources/{made}", {"state": kinds.rest(kind)})
-        await house.until(lambda: fulfilled(house, kind, made, field, value), within=60)
-        assert [call["status"] // 100 for call in (await house.writes(since))[len(tried) :]] == [2]
+        await system.admin("POST", f"resources/{made}", {"state": kinds.rest(kind)})
+        await system.until(lambda: fulfilled(system, kind, made, field, value), within=60)
+        assert [call["status"] // 100 for call in (await system.writes(since))[len(tried) :]] == [2]
 
 
-async def writes_about(house: House, kind: str, made: str) -> list[str]:
+async def writes_about(system: System, kind: str, made: str) -> list[str]:
     """Returns the methods of the accepted writes for the subject's resource, including its create."""
-    calls = [call for call in await house.writes() if creates(call, kind) or f"/{made}" in call["path"]]
+    calls = [call for call in await system.writes() if creates(call, kind) or f"/{made}" in call["path"]]
     assert {call["status"] // 100 for call in calls} == {2}
     return [call["method"] for call in calls]
 
@@ -79,24 +79,24 @@ async def test_edited_during_the_create(kind: str, field: str) -> None:
     The resource is created with the original value and then updated once, to the last value.
     """
     first, last = in_order(kind, field)
-    async with running_house() as house:
-        item = await ready(house, kind, field)
-        await house.faults({"match": post_of(kind), "then": {"delay": 2}})
+    async with running_system() as system:
+        item = await ready(system, kind, field)
+        await system.faults({"match": post_of(kind), "then": {"delay": 2}})
         if kind != "Project":
-            await house.quirks(neverSettle=kind)
-        await house.apply(item)
-        await house.until(lambda: posted(house, kind))
-        await edit(house, kind, field, last if kind == "Project" else first)
+            await system.quirks(neverSettle=kind)
+        await system.apply(item)
+        await system.until(lambda: posted(system, kind))
+        await edit(system, kind, field, last if kind == "Project" else first)
         await asyncio.sleep(10)
-        made = (await shown(house, kind))["status"]["resourceID"]
+        made = (await shown(system, kind))["status"]["resourceID"]
         if kind != "Project":
-            assert (await shown(house, kind))["status"]["phase"] == "Provisioning"
-            await edit(house, kind, field, last)
+            assert (await shown(system, kind))["status"]["phase"] == "Provisioning"
+            await edit(system, kind, field, last)
             await asyncio.sleep(10)
-            assert await writes_about(house, kind, made) == ["POST"]
-            await house.quirks(neverSettle=None)
-        await house.until(lambda: fulfilled(house, kind, made, field, last), within=60)
-        assert await writes_about(house, kind, made) == ["POST", "POST" if field in ACTIONS else "PUT"]
+            assert await writes_about(system, kind, made) == ["POST"]
+            await system.quirks(neverSettle=None)
+        await system.until(lambda: fulfilled(system, kind, made, field, last), within=60)
+        assert await writes_about(system, kind, made) == ["POST", "POST" if field in ACTIONS else "PUT"]
 
 
 def journeys(kind: str, field: str) -> list[list[Any]]:
@@ -110,19 +110,19 @@ def journeys(kind: str, field: str) -> list[list[Any]]:
 @pytest.mark.parametrize(("kind", "field"), EDITS)
 async def test_edited_several_times_in_a_row(kind: str, field: str) -> None:
     """The cloud gets the last value, with no more requests than edits."""
-    async with running_house() as house:
-        made = await up(house, kind, field)
+    async with running_system() as system:
+        made = await up(system, kind, field)
         for journey in journeys(kind, field):
-            since = await last_call(house)
+            since = await last_call(system)
             for value in journey:
-                await edit(house, kind, field, value)
+                await edit(system, kind, field, value)
                 await asyncio.sleep(0.3)
-            await house.until(lambda last=journey[-1]: fulfilled(house, kind, made, field, last), within=60)
-            count = len(await house.writes(since))
+            await system.until(lambda last=journey[-1]: fulfilled(system, kind, made, field, last), within=60)
+            count = len(await system.writes(since))
             assert count <= len(journey)
             await asyncio.sleep(70)
-            assert await fulfilled(house, kind, made, field, journey[-1])
-            assert len(await house.writes(since)) == count
+            assert await fulfilled(system, kind, made, field, journey[-1])
+            assert len(await system.writes(since)) == count
 
 
 WRONG = {"title": "Bad Request", "status": 400, "errors": [{"field": "Name", "message": "is not liked today"}]}
@@ -135,13 +135,13 @@ def change_of(kind: str, field: str, made: str) -> Object:
     return {"method": "PUT", "path": f"/{made}$"}
 
 
-async def ready_reason(house: House, kind: str, wanted: str) -> bool:
-    return condition(await shown(house, kind), "Ready")["reason"] == wanted
+async def ready_reason(system: System, kind: str, wanted: str) -> bool:
+    return condition(await shown(system, kind), "Ready")["reason"] == wanted
 
 
-def told_true(film: Film, kind: str, generation: int) -> list[datetime]:
+def told_true(history: History, kind: str, generation: int) -> list[datetime]:
     """Returns the times at which the object was written as Ready for a generation."""
-    frames = film.of(kind, kinds.name(kind))
+    frames = history.of(kind, kinds.name(kind))
     ready_at = [(frame.at, condition(frame.object, "Ready")) for frame in frames]
     return [at for at, one in ready_at if one["status"] == "True" and one["observedGeneration"] >= generation]
 
@@ -153,49 +153,49 @@ async def test_case_13_a_failed_change_is_reported(kind: str, field: str) -> Non
     A request that the cloud finds invalid is not repeated until the spec changes.
     """
     one, other = values(kind, field)[:2]
-    async with running_house() as house:
-        made = await up(house, kind, field)
-        since = await last_call(house)
-        before = cloud_has(house, kind, made, field)
-        await house.faults(
+    async with running_system() as system:
+        made = await up(system, kind, field)
+        since = await last_call(system)
+        before = cloud_has(system, kind, made, field)
+        await system.faults(
             {"match": change_of(kind, field, made), "times": 2, "then": {"status": 503}},
             {"match": change_of(kind, field, made), "after": 1, "times": 1, "then": {"status": 400, "body": WRONG}},
         )
-        async with filming(house) as film:
-            await edit(house, kind, field, one)
-            await house.until(lambda: ready_reason(house, kind, "ApiUnreachable"), within=5)
-            item = await shown(house, kind)
+        async with recording(system) as history:
+            await edit(system, kind, field, one)
+            await system.until(lambda: ready_reason(system, kind, "ApiUnreachable"), within=5)
+            item = await shown(system, kind)
             assert condition(item, "Ready")["status"] == "False"
             assert (item["status"]["phase"], "503" in item["status"]["message"]) == ("Updating", True)
-            assert cloud_has(house, kind, made, field) == before
-            await house.until(lambda: fulfilled(house, kind, made, field, one), within=90)
-        calls = await house.writes(since)
+            assert cloud_has(system, kind, made, field) == before
+            await system.until(lambda: fulfilled(system, kind, made, field, one), within=90)
+        calls = await system.writes(since)
         assert [call["status"] // 100 for call in calls] == [5, 5, 2]
-        assert min(told_true(film, kind, 2)) > datetime.fromisoformat(calls[-1]["time"])
+        assert min(told_true(history, kind, 2)) > datetime.fromisoformat(calls[-1]["time"])
 
-        await edit(house, kind, field, other)
-        await house.until(lambda: ready_reason(house, kind, "ValidationFailed"), within=5)
-        item = await shown(house, kind)
+        await edit(system, kind, field, other)
+        await system.until(lambda: ready_reason(system, kind, "ValidationFailed"), within=5)
+        item = await shown(system, kind)
         assert (item["status"]["phase"], condition(item, "Stalled")["status"]) == ("Active", "True")
         assert "Name: is not liked today" in item["status"]["message"]
         await asyncio.sleep(300)
-        assert [call["status"] // 100 for call in await house.writes(since)] == [5, 5, 2, 4]
+        assert [call["status"] // 100 for call in await system.writes(since)] == [5, 5, 2, 4]
         grows = kinds.KINDS[kind].by_name[field].grows
         for value in (70,) if grows else (one, other):
-            await edit(house, kind, field, value)
-            await house.until(lambda wanted=value: fulfilled(house, kind, made, field, wanted), within=20)
-        assert [call["status"] // 100 for call in await house.writes(since)] == [5, 5, 2, 4, 2]
+            await edit(system, kind, field, value)
+            await system.until(lambda wanted=value: fulfilled(system, kind, made, field, wanted), within=20)
+        assert [call["status"] // 100 for call in await system.writes(since)] == [5, 5, 2, 4, 2]
 
 
 @pytest.mark.parametrize("field", sorted(ACTIONS))
 async def test_an_edit_is_undone_before_the_first_lookup(field: str) -> None:
     """What the request attached is the operator's own, so it is detached again."""
     kind = "CloudServer"
-    async with running_house() as house:
-        made = await up(house, kind, field)
-        since, start = await last_call(house), present(kind, field)
-        await edit(house, kind, field, values(kind, field)[0])
-        await house.until(lambda: house.writes(since), every=0.05)
-        await edit(house, kind, field, start)
+    async with running_system() as system:
+        made = await up(system, kind, field)
+        since, start = await last_call(system), present(kind, field)
+        await edit(system, kind, field, values(kind, field)[0])
+        await system.until(lambda: system.writes(since), every=0.05)
+        await edit(system, kind, field, start)
         await asyncio.sleep(30)
-        assert await fulfilled(house, kind, made, field, start)
+        assert await fulfilled(system, kind, made, field, start)

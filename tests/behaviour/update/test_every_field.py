@@ -23,9 +23,9 @@ from tests.support.edits import (
     uris,
     values,
 )
-from tests.support.film import filming, walk
-from tests.support.house import House
-from tests.support.running_house import running_house
+from tests.support.history import recording, walk
+from tests.support.running_system import running_system
+from tests.support.system import System
 
 pytestmark = pytest.mark.every_kind
 
@@ -91,18 +91,18 @@ def without_owner_tag(body: Object) -> Object:
     return {**body, "metadata": {**body["metadata"], "tags": rest}}
 
 
-async def changed_at_console(house: House, kind: str, made: str) -> None:
+async def changed_at_console(system: System, kind: str, made: str) -> None:
     """Changes the resource long after the operator last read it."""
     if kind == "CloudServer":
         return
     await asyncio.sleep(400)
     change = {"metadata": {"name": RENAMED}, "properties": CONSOLE.get(kind, {})}
-    await house.admin("POST", f"resources/{made}", change)
+    await system.admin("POST", f"resources/{made}", change)
 
 
-async def right_call(house: House, kind: str, field: str, before: Any, call: Object) -> None:
+async def right_call(system: System, kind: str, field: str, before: Any, call: Object) -> None:
     """Checks that the request changes the field from `before` to the value in the spec, and nothing else."""
-    item = await house.get(kind, kinds.name(kind)) or {}
+    item = await system.get(kind, kinds.name(kind)) or {}
     made = item["status"]["resourceID"]
     if field not in ACTIONS:
         assert (call["method"], call["path"].rsplit("/", 1)[1], call["status"] < 300) == ("PUT", made, True)
@@ -110,7 +110,7 @@ async def right_call(house: House, kind: str, field: str, before: Any, call: Obj
         return
     action = ACTIONS[field]
     assert (call["method"], call["path"].rsplit("/", 2)[1:], call["status"]) == ("POST", [made, action.name], 202)
-    was, now = set(await uris(house, field, before)), set(await uris(house, field, item["spec"].get(field)))
+    was, now = set(await uris(system, field, before)), set(await uris(system, field, item["spec"].get(field)))
     body = {name: sorted(one["uri"] for one in members) for name, members in call["requestBody"].items()}
     assert body == {action.add: sorted(now - was), action.remove: sorted(was - now)}
 
@@ -125,22 +125,22 @@ def test_every_mutable_field_has_values() -> None:
 @pytest.mark.parametrize(("kind", "field"), EDITS)
 async def test_an_edit_sends_one_request_with_the_right_body(kind: str, field: str) -> None:
     """A PUT keeps the values that somebody set in the console. An action has only the difference."""
-    async with running_house() as house:
-        made = await up(house, kind, field)
-        await changed_at_console(house, kind, made)
+    async with running_system() as system:
+        made = await up(system, kind, field)
+        await changed_at_console(system, kind, made)
         await asyncio.sleep(1)
         before = present(kind, field)
         for value in values(kind, field):
-            since = await last_call(house)
-            async with filming(house) as film:
-                await edit(house, kind, field, value)
-                await house.until(lambda: up_to_date(house, kind), within=20)
-            assert walk(film.of(kind, kinds.name(kind)))[-2:] == ["Updating", "Active"]
-            assert cloud_has(house, kind, made, field) == await in_cloud_words(house, field, value)
+            since = await last_call(system)
+            async with recording(system) as history:
+                await edit(system, kind, field, value)
+                await system.until(lambda: up_to_date(system, kind), within=20)
+            assert walk(history.of(kind, kinds.name(kind)))[-2:] == ["Updating", "Active"]
+            assert cloud_has(system, kind, made, field) == await in_cloud_words(system, field, value)
             await asyncio.sleep(30)
-            [call] = await house.writes(since)
-            await right_call(house, kind, field, before, call)
-            assert await up_to_date(house, kind)
+            [call] = await system.writes(since)
+            await right_call(system, kind, field, before, call)
+            assert await up_to_date(system, kind)
             before = value
 
 
@@ -150,61 +150,61 @@ ORDERED = [(kind, field) for kind, field in EDITS if isinstance(values(kind, fie
 @pytest.mark.parametrize(("kind", "field"), ORDERED)
 async def test_another_order_of_a_list_sends_nothing(kind: str, field: str) -> None:
     """The status gets the new generation at once."""
-    async with running_house() as house:
-        await up(house, kind, field)
+    async with running_system() as system:
+        await up(system, kind, field)
         several = values(kind, field)[0]
-        await edit(house, kind, field, several)
-        await house.until(lambda: up_to_date(house, kind), within=20)
-        since = await last_call(house)
-        async with filming(house) as film:
-            await edit(house, kind, field, list(reversed(several)))
-            await house.until(lambda: up_to_date(house, kind), within=5)
+        await edit(system, kind, field, several)
+        await system.until(lambda: up_to_date(system, kind), within=20)
+        since = await last_call(system)
+        async with recording(system) as history:
+            await edit(system, kind, field, list(reversed(several)))
+            await system.until(lambda: up_to_date(system, kind), within=5)
             await asyncio.sleep(60)
-        assert walk(film.of(kind, kinds.name(kind))) == ["Active"]
-        assert (await house.status(kind, kinds.name(kind)))["observedGeneration"] == 3
-        assert await house.writes(since) == []
+        assert walk(history.of(kind, kinds.name(kind))) == ["Active"]
+        assert (await system.status(kind, kinds.name(kind)))["observedGeneration"] == 3
+        assert await system.writes(since) == []
 
 
 async def test_a_volume_accepts_only_hourly_billing() -> None:
     """Another period in the spec is rejected before any call. One in the cloud is corrected (api §8.8)."""
-    async with running_house(environ=SOON) as house:
-        made = await up(house, "BlockStorage")
-        since = await last_call(house)
-        await edit(house, "BlockStorage", "billingPeriod", "Month")
-        await house.until(lambda: _refused(house), within=10)
-        item = await house.get("BlockStorage", "shop") or {}
+    async with running_system(environ=SOON) as system:
+        made = await up(system, "BlockStorage")
+        since = await last_call(system)
+        await edit(system, "BlockStorage", "billingPeriod", "Month")
+        await system.until(lambda: _refused(system), within=10)
+        item = await system.get("BlockStorage", "shop") or {}
         assert condition(item, "Active")["reason"] == "IntentionValidationFailed"
         assert "[HourlyOnly]" in item["status"]["message"]
         await asyncio.sleep(60)
-        await edit(house, "BlockStorage", "billingPeriod", "Hour")
-        await house.until(lambda: up_to_date(house, "BlockStorage"), within=10)
-        assert await house.writes(since) == []
+        await edit(system, "BlockStorage", "billingPeriod", "Hour")
+        await system.until(lambda: up_to_date(system, "BlockStorage"), within=10)
+        assert await system.writes(since) == []
         change = {"metadata": {"name": RENAMED}, "properties": {"billingPeriod": "Month"}}
-        await house.admin("POST", f"resources/{made}", change)
-        await house.until(lambda: _hourly(house, made), within=30)
-        [call] = await house.writes(since)
-        await right_call(house, "BlockStorage", "billingPeriod", "Month", call)
+        await system.admin("POST", f"resources/{made}", change)
+        await system.until(lambda: _hourly(system, made), within=30)
+        [call] = await system.writes(since)
+        await right_call(system, "BlockStorage", "billingPeriod", "Month", call)
 
 
-async def _refused(house: House) -> bool:
-    return condition(await house.get("BlockStorage", "shop") or {}, "Stalled")["status"] == "True"
+async def _refused(system: System) -> bool:
+    return condition(await system.get("BlockStorage", "shop") or {}, "Stalled")["status"] == "True"
 
 
-async def _hourly(house: House, made: str) -> bool:
-    return cloud_has(house, "BlockStorage", made, "billingPeriod") == "Hour"
+async def _hourly(system: System, made: str) -> bool:
+    return cloud_has(system, "BlockStorage", made, "billingPeriod") == "Hour"
 
 
 @pytest.mark.parametrize("kind", ["KeyPair", "CloudServer"])
 async def test_kinds_without_put_never_send_one(kind: str) -> None:
     """This holds for every edit and every change in the cloud (cases 21)."""
     fields = sorted(kinds.KINDS[kind].mutable)
-    async with running_house(environ=SOON) as house:
-        made = await up(house, kind, *fields)
+    async with running_system(environ=SOON) as system:
+        made = await up(system, kind, *fields)
         for field in fields:
-            await edit(house, kind, field, values(kind, field)[0])
-        await house.admin("POST", f"resources/{made}", {"metadata": {"tags": ["from-console"], "name": RENAMED}})
+            await edit(system, kind, field, values(kind, field)[0])
+        await system.admin("POST", f"resources/{made}", {"metadata": {"tags": ["from-console"], "name": RENAMED}})
         await asyncio.sleep(25)
-        assert await house.calls(method="PUT") == []
+        assert await system.calls(method="PUT") == []
         for field in fields:
-            wanted = await in_cloud_words(house, field, values(kind, field)[0])
-            assert cloud_has(house, kind, made, field) == wanted
+            wanted = await in_cloud_words(system, field, values(kind, field)[0])
+            assert cloud_has(system, kind, made, field) == wanted

@@ -33,10 +33,10 @@ from tests.support.edits import (
     values,
 )
 from tests.support.fixed_fields import FIXED, extras, other, resource_of
-from tests.support.house import House
 from tests.support.kinds import shown
 from tests.support.manifests import TARGETS, name_of, ref
-from tests.support.running_house import running_house
+from tests.support.running_system import running_system
+from tests.support.system import System
 
 pytestmark = pytest.mark.every_kind
 
@@ -52,15 +52,15 @@ def fixed_of(kind: str) -> list[str]:
     return [field for of, field in FIXED if of == kind]
 
 
-async def with_others(house: House, kind: str, fields: list[str]) -> str:
+async def with_others(system: System, kind: str, fields: list[str]) -> str:
     """Creates the subject and the objects that other values of these fields refer to. Returns its resource ID."""
     found = [item for field in fields for item in extras(kind, field, other_name(kind, field))]
     unique = {(item["kind"], name_of(item)): item for item in found}
-    await house.apply(*kinds.needs(kind), *unique.values(), *spares(kind, "securityGroupReferences"))
-    await house.until(house.all_active)
-    await house.apply(kinds.subject(kind))
-    await house.until(house.all_active)
-    return str((await shown(house, kind))["status"]["resourceID"])
+    await system.apply(*kinds.needs(kind), *unique.values(), *spares(kind, "securityGroupReferences"))
+    await system.until(system.all_active)
+    await system.apply(kinds.subject(kind))
+    await system.until(system.all_active)
+    return str((await shown(system, kind))["status"]["resourceID"])
 
 
 def other_name(kind: str, field: str) -> str:
@@ -71,51 +71,51 @@ def other_name(kind: str, field: str) -> str:
 @pytest.mark.parametrize("kind", kinds.ALL)
 async def test_case_69_the_api_server_rejects_an_edit_of_an_immutable_field(kind: str) -> None:
     """It answers 422 with the field's name, also if the value is removed. Nothing is sent."""
-    async with running_house() as house:
-        await house.apply(*kinds.needs(kind), kinds.subject(kind))
-        await house.until(house.all_active)
-        before, since = await shown(house, kind), await last_call(house)
+    async with running_system() as system:
+        await system.apply(*kinds.needs(kind), kinds.subject(kind))
+        await system.until(system.all_active)
+        before, since = await shown(system, kind), await last_call(system)
         edits = [(field, other(kind, field)) for field in fixed_of(kind)]
         edits += [(f, None) for f, _ in edits if kinds.KINDS[kind].by_name[f].optional and present(kind, f) is not None]
         edits += {"Project": [("tenant", "ARU-000002")], "BlockStorage": [("sizeGB", 39)]}.get(kind, [])
         for field, value in edits:
             if value is None and present(kind, field) == kinds.KINDS[kind].by_name[field].default:
                 continue  # the schema's default is the subject's value
-            answer = await attempt(house, kind, laid(field, value))
+            answer = await attempt(system, kind, laid(field, value))
             assert answer.status_code == 422, (field, value)
             assert f"spec.{field}" in answer.json()["message"]
         await asyncio.sleep(60)
-        assert await shown(house, kind) == before
-        assert await house.writes(since) == []
+        assert await shown(system, kind) == before
+        assert await system.writes(since) == []
 
 
 @asynccontextmanager
-async def unguarded(kind: str, fields: list[str]) -> AsyncIterator[tuple[House, str]]:
+async def unguarded(kind: str, fields: list[str]) -> AsyncIterator[tuple[System, str]]:
     """Creates the subject and removes the transition rules from the CRDs, as with an old API server."""
-    async with running_house() as house:
-        made = await with_others(house, kind, fields)
+    async with running_system() as system:
+        made = await with_others(system, kind, fields)
         for crd in crds(discover()):
             crd["spec"]["versions"][0]["schema"]["openAPIV3Schema"].pop(RULES, None)
             url = f"{DEFINITIONS}/{crd['metadata']['name']}"
-            live = (await house.kube.get(url)).json()["metadata"]
+            live = (await system.kube.get(url)).json()["metadata"]
             crd["metadata"]["resourceVersion"] = live["resourceVersion"]
-            answer = await house.kube.put(url, json=crd)
+            answer = await system.kube.put(url, json=crd)
             assert answer.status_code == 200, answer.text
-        yield house, made
+        yield system, made
 
 
-async def everywhere(house: House, kind: str, field: str, value: Any, beside: Object) -> None:
+async def everywhere(system: System, kind: str, field: str, value: Any, beside: Object) -> None:
     """Edits the subject, and first the objects that must agree with it."""
     for item in [*kinds.needs(kind), *spares(kind, *beside)] if field in TIED else []:
         if field in item["spec"]:
-            await house.patch(item["kind"], name_of(item), {"spec": {field: value}})
-    await house.patch(kind, kinds.name(kind), {"spec": {**laid(field, value), **beside}})
+            await system.patch(item["kind"], name_of(item), {"spec": {field: value}})
+    await system.patch(kind, kinds.name(kind), {"spec": {**laid(field, value), **beside}})
 
 
-async def in_words(house: House, field: str, value: Any) -> str:
+async def in_words(system: System, field: str, value: Any) -> str:
     """Returns a value in the form of a message: references as the resource's ID."""
     if field in TARGETS:
-        return await resource_of(house, field, value)
+        return await resource_of(system, field, value)
     return ", ".join(value) if isinstance(value, list) else str(value)
 
 
@@ -130,14 +130,14 @@ REFUSED = ("Active", "False", "ChangeRefused", "True", "True")
 FINE = ("Active", "True", "Available", "False", "False")
 
 
-async def tells(house: House, kind: str, wanted: tuple[str, ...]) -> bool:
-    item = await shown(house, kind)
+async def tells(system: System, kind: str, wanted: tuple[str, ...]) -> bool:
+    item = await shown(system, kind)
     return told(item) == wanted and item["status"]["observedGeneration"] == item["metadata"]["generation"]
 
 
-async def events_of(house: House, kind: str, reason: str) -> int:
+async def events_of(system: System, kind: str, reason: str) -> int:
     """Returns how often an Event with this reason was written for the subject."""
-    about = [e for e in await house.events() if e["involvedObject"]["kind"] == kind and e["reason"] == reason]
+    about = [e for e in await system.events() if e["involvedObject"]["kind"] == kind and e["reason"] == reason]
     return sum(e.get("count", 1) for e in about if e["involvedObject"]["name"] == kinds.name(kind))
 
 
@@ -156,28 +156,28 @@ async def test_case_69_an_edit_of_an_immutable_field_gets_through(kind: str) -> 
 
     Other changes in the same edit are applied. The old value clears the message.
     """
-    async with unguarded(kind, fixed_of(kind)) as (house, made):
-        count = len(await house.resources(everything=True))
+    async with unguarded(kind, fixed_of(kind)) as (system, made):
+        count = len(await system.resources(everything=True))
         # The source of a copy is compared only until it matched once; afterwards only the schema guards it.
         for turn, field in enumerate(name for name in fixed_of(kind) if not kinds.KINDS[kind].by_name[name].source):
-            since, before, more = await last_call(house), present(kind, field), beside(kind, turn)
-            await everywhere(house, kind, field, other(kind, field), more)
-            await house.until(lambda: tells(house, kind, REFUSED), within=30)
-            message = (await shown(house, kind))["status"]["message"]
+            since, before, more = await last_call(system), present(kind, field), beside(kind, turn)
+            await everywhere(system, kind, field, other(kind, field), more)
+            await system.until(lambda: tells(system, kind, REFUSED), within=30)
+            message = (await shown(system, kind))["status"]["message"]
             actual = before if before is not None else DEFAULTS[field]
-            for part in (f"spec.{field}", *[await in_words(house, field, v) for v in (other(kind, field), actual)]):
+            for part in (f"spec.{field}", *[await in_words(system, field, v) for v in (other(kind, field), actual)]):
                 assert part.lower() in message.lower()
             await asyncio.sleep(20)
-            assert await tells(house, kind, REFUSED)
+            assert await tells(system, kind, REFUSED)
             for name, value in more.items():
-                assert cloud_has(house, kind, made, name) == await in_cloud_words(house, name, value)
-            assert len(await house.writes(since)) == len(more)
-            assert await events_of(house, kind, "ChangeRefused") == turn + 1
-            await everywhere(house, kind, field, before, more)
-            await house.until(lambda: tells(house, kind, FINE), within=30)
-            assert len(await house.writes(since)) == len(more)
-        assert (await shown(house, kind))["status"]["resourceID"] == made
-        assert len(await house.resources(everything=True)) == count
+                assert cloud_has(system, kind, made, name) == await in_cloud_words(system, name, value)
+            assert len(await system.writes(since)) == len(more)
+            assert await events_of(system, kind, "ChangeRefused") == turn + 1
+            await everywhere(system, kind, field, before, more)
+            await system.until(lambda: tells(system, kind, FINE), within=30)
+            assert len(await system.writes(since)) == len(more)
+        assert (await shown(system, kind))["status"]["resourceID"] == made
+        assert len(await system.resources(everything=True)) == count
 
 
 DEFAULTS = {"type": "Standard"}
@@ -186,57 +186,57 @@ DEFAULTS = {"type": "Standard"}
 
 async def test_case_69_a_smaller_size_gets_through() -> None:
     """It is reported like an immutable field. The tags of the same edit are sent with the real size."""
-    async with unguarded("BlockStorage", []) as (house, made):
-        since = await last_call(house)
-        await house.patch("BlockStorage", "shop", {"spec": {"sizeGB": 39, "tags": ["smaller-one"]}})
-        await house.until(lambda: tells(house, "BlockStorage", REFUSED), within=20)
-        message = (await shown(house, "BlockStorage"))["status"]["message"]
+    async with unguarded("BlockStorage", []) as (system, made):
+        since = await last_call(system)
+        await system.patch("BlockStorage", "shop", {"spec": {"sizeGB": 39, "tags": ["smaller-one"]}})
+        await system.until(lambda: tells(system, "BlockStorage", REFUSED), within=20)
+        message = (await shown(system, "BlockStorage"))["status"]["message"]
         assert "spec.sizeGB is 39, the cloud has 40" in message
-        [put] = await house.writes(since)
+        [put] = await system.writes(since)
         assert (put["status"], put["requestBody"]["properties"]["sizeGb"]) == (202, 40)
-        assert cloud_has(house, "BlockStorage", made, "tags") == ["smaller-one"]
-        await edit(house, "BlockStorage", "sizeGB", 40)
-        await house.until(lambda: tells(house, "BlockStorage", FINE), within=20)
-        assert len(await house.writes(since)) == 1
+        assert cloud_has(system, "BlockStorage", made, "tags") == ["smaller-one"]
+        await edit(system, "BlockStorage", "sizeGB", 40)
+        await system.until(lambda: tells(system, "BlockStorage", FINE), within=20)
+        assert len(await system.writes(since)) == 1
 
 
 async def test_case_21_a_server_changes_only_through_actions() -> None:
     """Each action has only the difference. Other edits are rejected. No PUT is sent and no server is powered off."""
     kind = "CloudServer"
     wanted = {field: values(kind, field)[0] for field in ACTIONS}
-    async with running_house() as house:
-        made = await up(house, kind, *ACTIONS)
-        since = await last_call(house)
-        await house.patch(kind, kinds.name(kind), {"spec": wanted})
-        await house.until(lambda: up_to_date(house, kind), within=60)
-        calls = await house.writes(since)
+    async with running_system() as system:
+        made = await up(system, kind, *ACTIONS)
+        since = await last_call(system)
+        await system.patch(kind, kinds.name(kind), {"spec": wanted})
+        await system.until(lambda: up_to_date(system, kind), within=60)
+        calls = await system.writes(since)
         assert [call["path"].rsplit("/", 1)[1] for call in calls] == [action.name for action in ACTIONS.values()]
         for call, field in zip(calls, ACTIONS, strict=True):
-            await right_call(house, kind, field, present(kind, field), call)
-            assert cloud_has(house, kind, made, field) == await in_cloud_words(house, field, wanted[field])
+            await right_call(system, kind, field, present(kind, field), call)
+            assert cloud_has(system, kind, made, field) == await in_cloud_words(system, field, wanted[field])
         for field in ("tags", "flavorName"):
-            answer = await attempt(house, kind, {field: other(kind, field)})
+            answer = await attempt(system, kind, {field: other(kind, field)})
             assert answer.status_code == 422
             assert f"{field} cannot be changed once the resource exists" in answer.json()["message"]
         await asyncio.sleep(60)
-        assert len(await house.writes(since)) == len(ACTIONS)
+        assert len(await system.writes(since)) == len(ACTIONS)
 
 
 async def test_case_23_a_security_rule_changes_only_its_metadata() -> None:
     """New tags are one PUT with name and tags only. A new port is rejected; the user must create another rule."""
-    async with unguarded("SecurityRule", ["port"]) as (house, made):
-        since = await last_call(house)
-        await edit(house, "SecurityRule", "tags", ["web-front"])
-        await house.until(lambda: up_to_date(house, "SecurityRule"), within=20)
-        [put] = await house.writes(since)
+    async with unguarded("SecurityRule", ["port"]) as (system, made):
+        since = await last_call(system)
+        await edit(system, "SecurityRule", "tags", ["web-front"])
+        await system.until(lambda: up_to_date(system, "SecurityRule"), within=20)
+        [put] = await system.writes(since)
         assert (put["method"], put["status"], list(put["requestBody"])) == ("PUT", 200, ["metadata"])
         metadata = put["requestBody"]["metadata"]
         assert sorted(metadata) == ["name", "tags"]
         assert [tag for tag in metadata["tags"] if not OWNER_TAG.fullmatch(tag)] == ["web-front"]
-        await edit(house, "SecurityRule", "port", "443")
-        await house.until(lambda: tells(house, "SecurityRule", REFUSED), within=20)
-        message = (await shown(house, "SecurityRule"))["status"]["message"]
+        await edit(system, "SecurityRule", "port", "443")
+        await system.until(lambda: tells(system, "SecurityRule", REFUSED), within=20)
+        message = (await shown(system, "SecurityRule"))["status"]["message"]
         assert "spec.port is 443, the cloud has 80-90" in message
         await asyncio.sleep(120)
-        assert len(await house.writes(since)) == 1
-        assert [row["id"] for row in await kinds.ever(house, "SecurityRule")] == [made]
+        assert len(await system.writes(since)) == 1
+        assert [row["id"] for row in await kinds.ever(system, "SecurityRule")] == [made]

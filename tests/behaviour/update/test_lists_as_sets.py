@@ -9,9 +9,9 @@ import pytest
 
 from tests.support import kinds
 from tests.support.checks import condition, settled
-from tests.support.house import House
 from tests.support.manifests import TARGETS, make, ref
-from tests.support.running_house import running_house
+from tests.support.running_system import running_system
+from tests.support.system import System
 
 Object = dict[str, Any]
 SOON = {"ARUBA_LISTING_AGE": "10s"}
@@ -34,18 +34,18 @@ def two(field: str) -> list[Object]:
     return [make(kind, name, dict(spec)) for name, spec in zip(("one-more", "two-more"), specs, strict=True)]
 
 
-async def both(house: House, field: str, **spec: Any) -> str:
+async def both(system: System, field: str, **spec: Any) -> str:
     """Creates the server with both in its list. Returns its resource ID."""
-    await house.apply(*kinds.needs("CloudServer"), *two(field))
-    await house.until(house.all_active)
-    await house.apply(kinds.subject("CloudServer", **{field: [ref("one-more"), ref("two-more")], **spec}))
-    await house.until(house.all_active)
-    return str((await house.status("CloudServer", SERVER))["resourceID"])
+    await system.apply(*kinds.needs("CloudServer"), *two(field))
+    await system.until(system.all_active)
+    await system.apply(kinds.subject("CloudServer", **{field: [ref("one-more"), ref("two-more")], **spec}))
+    await system.until(system.all_active)
+    return str((await system.status("CloudServer", SERVER))["resourceID"])
 
 
-def shown_round(house: House, made: str) -> Object:
+def shown_round(system: System, made: str) -> Object:
     """Returns the server's lists in reverse order and with every entry twice, as the cloud could show them."""
-    server = house.simulator.world.store.find(made)
+    server = system.simulator.world.store.find(made)
     assert server is not None
     links = [{"uri": one.uri} for kind in ("SecurityGroup", "ElasticIP", "BlockStorage") for one in server.bound(kind)]
     cards = [{"subnet": one.uri, "ips": []} for one in server.bound("Subnet")]
@@ -59,46 +59,46 @@ def shown_round(house: House, made: str) -> Object:
 @pytest.mark.parametrize("field", LISTS)
 async def test_case_68_another_order_is_no_difference(field: str) -> None:
     """The order changes in the cloud and in the spec. Nothing is sent."""
-    async with running_house(environ=SOON) as house:
-        made = await both(house, field)
-        since = (await house.calls())[-1]["n"]
-        await house.admin("POST", f"resources/{made}", {"properties": shown_round(house, made)})
+    async with running_system(environ=SOON) as system:
+        made = await both(system, field)
+        since = (await system.calls())[-1]["n"]
+        await system.admin("POST", f"resources/{made}", {"properties": shown_round(system, made)})
         await asyncio.sleep(30)
-        assert settled(await house.get("CloudServer", SERVER) or {})
-        await house.patch("CloudServer", SERVER, {"spec": {field: [ref("two-more"), ref("one-more")]}})
+        assert settled(await system.get("CloudServer", SERVER) or {})
+        await system.patch("CloudServer", SERVER, {"spec": {field: [ref("two-more"), ref("one-more")]}})
         await asyncio.sleep(30)
-        item = await house.get("CloudServer", SERVER) or {}
+        item = await system.get("CloudServer", SERVER) or {}
         assert (settled(item), item["status"]["observedGeneration"]) == (True, 2)
-        assert await house.writes(since) == []
+        assert await system.writes(since) == []
 
 
 @pytest.mark.sweep
 @pytest.mark.parametrize("field", LISTS)
 async def test_case_68_a_duplicate_in_a_list_is_rejected(field: str) -> None:
     """The message names it and nothing is created. An existing server does not get the edit either."""
-    async with running_house() as house:
-        await house.apply(*kinds.needs("CloudServer"), *two(field))
-        await house.until(house.all_active)
-        await house.apply(kinds.subject("CloudServer", **{field: [ref("one-more"), ref("one-more")]}))
-        await house.until(lambda: _refused(house), within=10)
-        item = await house.get("CloudServer", SERVER) or {}
+    async with running_system() as system:
+        await system.apply(*kinds.needs("CloudServer"), *two(field))
+        await system.until(system.all_active)
+        await system.apply(kinds.subject("CloudServer", **{field: [ref("one-more"), ref("one-more")]}))
+        await system.until(lambda: _refused(system), within=10)
+        item = await system.get("CloudServer", SERVER) or {}
         assert condition(item, "Failed")["reason"] == "IntentionValidationFailed"
         assert f"[NoDuplicates] spec.{field} names default/one-more more than once" in item["status"]["message"]
-        assert await kinds.posts(house, "CloudServer") == []
-        await house.patch("CloudServer", SERVER, {"spec": {field: [ref("one-more")]}})
-        await house.until(house.all_active, within=30)
-        since = (await house.calls())[-1]["n"]
-        await house.patch("CloudServer", SERVER, {"spec": {field: [ref("one-more")] * 2 + [ref("two-more")]}})
-        await house.until(lambda: _refused(house), within=10)
-        assert (await house.status("CloudServer", SERVER))["phase"] == "Active"
-        await house.patch("CloudServer", SERVER, {"spec": {field: [ref("one-more")] * 2}})
-        await house.until(lambda: _settled(house), within=10)
-        assert await house.writes(since) == []
+        assert await kinds.posts(system, "CloudServer") == []
+        await system.patch("CloudServer", SERVER, {"spec": {field: [ref("one-more")]}})
+        await system.until(system.all_active, within=30)
+        since = (await system.calls())[-1]["n"]
+        await system.patch("CloudServer", SERVER, {"spec": {field: [ref("one-more")] * 2 + [ref("two-more")]}})
+        await system.until(lambda: _refused(system), within=10)
+        assert (await system.status("CloudServer", SERVER))["phase"] == "Active"
+        await system.patch("CloudServer", SERVER, {"spec": {field: [ref("one-more")] * 2}})
+        await system.until(lambda: _settled(system), within=10)
+        assert await system.writes(since) == []
 
 
-async def _refused(house: House) -> bool:
-    return condition(await house.get("CloudServer", SERVER) or {}, "Stalled").get("status") == "True"
+async def _refused(system: System) -> bool:
+    return condition(await system.get("CloudServer", SERVER) or {}, "Stalled").get("status") == "True"
 
 
-async def _settled(house: House) -> bool:
-    return settled(await house.get("CloudServer", SERVER) or {})
+async def _settled(system: System) -> bool:
+    return settled(await system.get("CloudServer", SERVER) or {})

@@ -12,9 +12,9 @@ from tests.support.adoption import annotations_patch
 from tests.support.checks import condition
 from tests.support.console import last_call
 from tests.support.edits import ACTIONS, MERGE, edit, spares, up, up_to_date, uris
-from tests.support.house import House
 from tests.support.manifests import TARGETS, ref
-from tests.support.running_house import running_house
+from tests.support.running_system import running_system
+from tests.support.system import System
 
 SERVER = "CloudServer"
 DATA = "dataVolumeReferences"
@@ -27,28 +27,28 @@ def dropped(field: str) -> str:
     return "next" if field == DATA else "shop"
 
 
-async def running(house: House, field: str) -> int:
+async def running(system: System, field: str) -> int:
     """Creates a server whose data volumes are `next` and `third`. Returns the number of the last call."""
-    await up(house, SERVER, field)
+    await up(system, SERVER, field)
     if field == DATA:
-        await edit(house, SERVER, field, [ref("next"), ref("third")])
-        await house.until(lambda: up_to_date(house, SERVER), within=30)
+        await edit(system, SERVER, field, [ref("next"), ref("third")])
+        await system.until(lambda: up_to_date(system, SERVER), within=30)
     await asyncio.sleep(5)
-    return await last_call(house)
+    return await last_call(system)
 
 
-async def protect(house: House, where: str, field: str, value: str | None) -> None:
+async def protect(system: System, where: str, field: str, value: str | None) -> None:
     """Sets the annotation on the object or on its Namespace. A setting is lifted by the object's own annotation."""
     patch = annotations_patch(deletion_protection=value)
     if where == "namespace":
-        await house.kube.patch("/api/v1/namespaces/default", json=patch, headers=MERGE)
+        await system.kube.patch("/api/v1/namespaces/default", json=patch, headers=MERGE)
     elif where == "object" or value is None:
         own = annotations_patch(deletion_protection=value or "false")
-        await house.patch(TARGETS[field], dropped(field), own)
+        await system.patch(TARGETS[field], dropped(field), own)
 
 
-async def says(house: House, *words: str) -> bool:
-    message = (await house.status(SERVER, "shop")).get("message", "")
+async def says(system: System, *words: str) -> bool:
+    message = (await system.status(SERVER, "shop")).get("message", "")
     return all(word in message for word in words)
 
 
@@ -56,64 +56,64 @@ async def says(house: House, *words: str) -> bool:
 @pytest.mark.parametrize("field", EXCLUSIVE)
 async def test_a_protected_resource_stays_attached(field: str, where: str) -> None:
     """The server keeps running and names the object. When the protection ends, the resource is detached."""
-    async with running_house(environ=EVERYWHERE if where == "setting" else {}) as house:
-        since = await running(house, field)
-        await protect(house, where, field, "true")
-        await edit(house, SERVER, field, [ref("third")] if field == DATA else None)
+    async with running_system(environ=EVERYWHERE if where == "setting" else {}) as system:
+        since = await running(system, field)
+        await protect(system, where, field, "true")
+        await edit(system, SERVER, field, [ref("third")] if field == DATA else None)
         named = f"{TARGETS[field]} default/{dropped(field)} is protected, so it stays attached: remove {PROTECTION}"
-        await house.until(lambda: says(house, named, f"or add it to spec.{field} again"), within=5)
+        await system.until(lambda: says(system, named, f"or add it to spec.{field} again"), within=5)
         await asyncio.sleep(700)
-        item = await house.get(SERVER, "shop") or {}
+        item = await system.get(SERVER, "shop") or {}
         ready = condition(item, "Ready")
         assert (item["status"]["phase"], ready["status"], ready["reason"]) == ("Active", "False", "DetachBlocked")
-        assert await house.writes(since) == []
-        [event] = [event for event in await house.events() if event["reason"] == "DetachBlocked"]
+        assert await system.writes(since) == []
+        [event] = [event for event in await system.events() if event["reason"] == "DetachBlocked"]
         assert named in event["message"]
-        await protect(house, where, field, None)
-        await house.until(lambda: up_to_date(house, SERVER), within=60)
-        [call] = await house.writes(since)
+        await protect(system, where, field, None)
+        await system.until(lambda: up_to_date(system, SERVER), within=60)
+        [call] = await system.writes(since)
         assert call["path"].endswith(ACTIONS[field].name)
 
 
 async def test_a_protected_volume_does_not_hold_up_others() -> None:
     """Of two volumes that an edit drops, only the protected one stays, and a new one is attached."""
-    async with running_house() as house:
-        since = await running(house, DATA)
-        await house.patch("BlockStorage", "next", annotations_patch(deletion_protection="true"))
+    async with running_system() as system:
+        since = await running(system, DATA)
+        await system.patch("BlockStorage", "next", annotations_patch(deletion_protection="true"))
         spare = spares(SERVER, DATA)[0]
         spare["metadata"]["name"] = "fourth"
-        await house.apply(spare)
-        await house.until(house.all_active)
-        await edit(house, SERVER, DATA, [ref("fourth")])
-        await house.until(lambda: says(house, "BlockStorage default/next is protected"), within=30)
-        [call] = [row for row in await house.writes(since) if "cloudServers" in row["path"]]
+        await system.apply(spare)
+        await system.until(system.all_active)
+        await edit(system, SERVER, DATA, [ref("fourth")])
+        await system.until(lambda: says(system, "BlockStorage default/next is protected"), within=30)
+        [call] = [row for row in await system.writes(since) if "cloudServers" in row["path"]]
         action = ACTIONS[DATA]
         sides = {side: [one["uri"] for one in found] for side, found in call["requestBody"].items()}
-        new, old = [await uris(house, DATA, ref(name)) for name in ("fourth", "third")]
+        new, old = [await uris(system, DATA, ref(name)) for name in ("fourth", "third")]
         assert sides == {action.add: new, action.remove: old}
 
 
 async def test_a_protected_address_is_not_replaced() -> None:
     """A server has one address: the new one is not attached while the old one stays."""
     field = "elasticIPReference"
-    async with running_house() as house:
-        since = await running(house, field)
-        await house.patch("ElasticIP", "shop", annotations_patch(deletion_protection="true"))
-        await edit(house, SERVER, field, ref("next"))
-        await house.until(lambda: says(house, "ElasticIP default/shop is protected"), within=5)
+    async with running_system() as system:
+        since = await running(system, field)
+        await system.patch("ElasticIP", "shop", annotations_patch(deletion_protection="true"))
+        await edit(system, SERVER, field, ref("next"))
+        await system.until(lambda: says(system, "ElasticIP default/shop is protected"), within=5)
         await asyncio.sleep(60)
-        assert await house.writes(since) == []
-        await edit(house, SERVER, field, ref("shop"))
-        await house.until(lambda: up_to_date(house, SERVER), within=5)
-        assert await house.writes(since) == []
+        assert await system.writes(since) == []
+        await edit(system, SERVER, field, ref("shop"))
+        await system.until(lambda: up_to_date(system, SERVER), within=5)
+        assert await system.writes(since) == []
 
 
 async def test_nothing_is_detached_while_the_protection_is_unknown() -> None:
     """An old role lacks the right to read the Namespace, which may protect the volume."""
-    async with running_house() as house:
-        since = await running(house, DATA)
-        refuse(house, "namespaces")
-        await edit(house, SERVER, DATA, None)
-        await house.until(lambda: says(house, "Kubernetes refused a request of the operator"), within=5)
+    async with running_system() as system:
+        since = await running(system, DATA)
+        refuse(system, "namespaces")
+        await edit(system, SERVER, DATA, None)
+        await system.until(lambda: says(system, "Kubernetes refused a request of the operator"), within=5)
         await asyncio.sleep(60)
-        assert await house.writes(since) == []
+        assert await system.writes(since) == []

@@ -13,7 +13,7 @@ from hooks.aruba.names import operator_names
 from hooks.http import AsyncClient
 from hooks.manifests import composite_controllers
 from tests.support import kinds
-from tests.support.house import HOOKS, House, running_house
+from tests.support.system import HOOKS, System, running_system
 
 pytestmark = pytest.mark.every_kind("VPC")
 
@@ -29,12 +29,12 @@ def declared(kind: str) -> Object:
     )
 
 
-async def asked(house: House, kind: str, hook: str, controller: Object) -> tuple[int, Object]:
+async def asked(system: System, kind: str, hook: str, controller: Object) -> tuple[int, Object]:
     """Sends a call for the stored object, as Metacontroller does."""
-    parent = await house.get(kind, kinds.name(kind))
+    parent = await system.get(kind, kinds.name(kind))
     body = {"controller": controller, "parent": parent, "children": {}, "related": {}, "finalizing": False}
     url = f"http://{HOOKS}/v2/{kinds.KINDS[kind].names.plural}/{hook}"
-    async with AsyncClient(transport=house.net, timeout=30) as client:
+    async with AsyncClient(transport=system.net, timeout=30) as client:
         answer = await client.post(url, json=body)
         return answer.status_code, answer.json()
 
@@ -45,18 +45,18 @@ async def test_case_112_calls_of_hook_version_v1_are_rejected(kind: str) -> None
 
     An old CRD of CompositeController drops the field `version`, and Metacontroller then uses v1.
     """
-    async with running_house() as house:
-        await kinds.active(house, kind)
-        since = int((await house.calls())[-1]["n"])
+    async with running_system() as system:
+        await kinds.active(system, kind)
+        since = int((await system.calls())[-1]["n"])
         old = copy.deepcopy(declared(kind))
         for hook in old["spec"]["hooks"].values():
             del hook["version"]
         for hook in ("sync", "finalize", "customize"):
-            code, told = await asked(house, kind, hook, old)
+            code, told = await asked(system, kind, hook, old)
             assert (code, told["error"]) == (400, "the CompositeController has hooks of version v1, not v2")
             assert "4.17.2" in told["hint"]
-        assert await house.writes(since) == []
-        lines = [json.loads(line) for line in house.log.getvalue().splitlines()]
+        assert await system.writes(since) == []
+        lines = [json.loads(line) for line in system.log.getvalue().splitlines()]
         (line,) = {line["error"] for line in lines if line["message"] == "refused"}
         assert line == told["error"]
-        assert (await asked(house, kind, "customize", declared(kind)))[0] == 200
+        assert (await asked(system, kind, "customize", declared(kind)))[0] == 200

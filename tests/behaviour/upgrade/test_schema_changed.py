@@ -14,7 +14,7 @@ import pytest
 from hooks.local.metacontroller import Delivery
 from tests.support import kinds
 from tests.support.checks import settled
-from tests.support.running_house import running_house
+from tests.support.running_system import running_system
 
 pytestmark = pytest.mark.every_kind("VPC")
 
@@ -45,34 +45,34 @@ class ReadBefore(Delivery):
 @pytest.mark.parametrize("kind", TAGGED)
 async def test_case_113_metacontroller_shows_an_object_of_an_older_schema(kind: str, more: bool) -> None:
     """The object is created, updated and deleted exactly once, with the values that Kubernetes has."""
-    async with running_house(delivery=ReadBefore(kind, more=more)) as house:
-        await kinds.prepared(house, kind)
+    async with running_system(delivery=ReadBefore(kind, more=more)) as system:
+        await kinds.prepared(system, kind)
         item = kinds.subject(kind)
         item["spec"]["tags"] = ["as-it-is-stored"]
-        await house.apply(item)
+        await system.apply(item)
 
         async def active() -> bool:
-            return settled(await house.get(kind, kinds.name(kind)) or {})
+            return settled(await system.get(kind, kinds.name(kind)) or {})
 
-        await house.until(active, within=180)
-        posts = [call for call in await house.writes() if call["method"] == "POST" and _names(call, kind)]
+        await system.until(active, within=180)
+        posts = [call for call in await system.writes() if call["method"] == "POST" and _names(call, kind)]
         assert len(posts) == 1
         assert "as-it-is-stored" in posts[0]["requestBody"]["metadata"]["tags"]
-        await house.patch(kind, kinds.name(kind), {"spec": {"tags": ["changed-since"]}})
+        await system.patch(kind, kinds.name(kind), {"spec": {"tags": ["changed-since"]}})
         await asyncio.sleep(90)
-        assert "changed-since" in (await _row(house, kind))["tags"]
-        await house.delete(kind, kinds.name(kind))
-        await house.until(lambda: _gone(house, kind), within=180)
+        assert "changed-since" in (await _row(system, kind))["tags"]
+        await system.delete(kind, kinds.name(kind))
+        await system.until(lambda: _gone(system, kind), within=180)
 
 
 def _names(call: Object, kind: str) -> bool:
     return bool(call["path"].endswith(f"/{kinds.KINDS[kind].collection.name}") or kind == "Project")
 
 
-async def _row(house: Any, kind: str) -> Object:
-    (row,) = [row for row in await house.resources(kind) if row["name"] == kinds.name(kind)]
+async def _row(system: Any, kind: str) -> Object:
+    (row,) = [row for row in await system.resources(kind) if row["name"] == kinds.name(kind)]
     return row
 
 
-async def _gone(house: Any, kind: str) -> bool:
-    return await house.get(kind, kinds.name(kind)) is None
+async def _gone(system: Any, kind: str) -> bool:
+    return await system.get(kind, kinds.name(kind)) is None

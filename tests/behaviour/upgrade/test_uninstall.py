@@ -9,9 +9,9 @@ import pytest
 
 from tests.support import kinds
 from tests.support.adoption import annotations_patch
-from tests.support.house import PLURALS, House, running_house
 from tests.support.manifests import fixture_set
 from tests.support.manual_calls import kill_operator, restart_operator
+from tests.support.system import PLURALS, System, running_system
 
 pytestmark = pytest.mark.every_kind
 
@@ -19,76 +19,76 @@ Object = dict[str, Any]
 DEFINITIONS = "/apis/apiextensions.k8s.io/v1/customresourcedefinitions"
 
 
-async def uninstalled(house: House, *names: str) -> None:
+async def uninstalled(system: System, *names: str) -> None:
     """Deletes the CRDs of these kinds."""
     for kind in names:
-        answer = await house.kube.delete(f"{DEFINITIONS}/{PLURALS[kind]}.arubacloud.com")
+        answer = await system.kube.delete(f"{DEFINITIONS}/{PLURALS[kind]}.arubacloud.com")
         assert answer.status_code == 200, answer.text
 
 
-async def left(house: House) -> list[str]:
-    found = (await house.kube.get(DEFINITIONS)).json()["items"]
+async def left(system: System) -> list[str]:
+    found = (await system.kube.get(DEFINITIONS)).json()["items"]
     return [crd["metadata"]["name"] for crd in found if crd["metadata"]["name"].endswith("arubacloud.com")]
 
 
 async def test_case_61_the_operator_is_removed_before_its_objects() -> None:
     """Deleted objects wait. They are removed when the operator is installed again."""
-    async with running_house() as house:
-        await house.apply(*fixture_set("Test4"))
-        await house.until(house.all_active)
-        kill_operator(house)
-        for item in await house.objects():
-            await house.delete(item["kind"], item["metadata"]["name"])
+    async with running_system() as system:
+        await system.apply(*fixture_set("Test4"))
+        await system.until(system.all_active)
+        kill_operator(system)
+        for item in await system.objects():
+            await system.delete(item["kind"], item["metadata"]["name"])
         await asyncio.sleep(900)
-        assert len(await house.objects()) == len(fixture_set("Test4"))
-        assert await kinds.deletes(house) == []
-        restart_operator(house)
-        await house.until(house.all_gone, within=400)
-        assert await house.resources() == []
+        assert len(await system.objects()) == len(fixture_set("Test4"))
+        assert await kinds.deletes(system) == []
+        restart_operator(system)
+        await system.until(system.all_gone, within=400)
+        assert await system.resources() == []
 
 
 async def test_case_107_all_crds_are_deleted() -> None:
     """All objects are removed without a DELETE. An Event says that the resource stays."""
-    async with running_house() as house:
-        await house.apply(*fixture_set("Test10"))
-        await house.until(house.all_active)
-        ids = {item["status"]["resourceID"] for item in await house.objects()}
-        since = int((await house.calls())[-1]["n"])
-        await uninstalled(house, *kinds.ALL)
-        await house.until(lambda: _none(house), within=60)
-        assert await house.writes(since) == []
-        assert {row["id"] for row in await house.resources()} == ids
-        released = {event["involvedObject"]["uid"] for event in await house.events() if event["reason"] == "Released"}
+    async with running_system() as system:
+        await system.apply(*fixture_set("Test10"))
+        await system.until(system.all_active)
+        ids = {item["status"]["resourceID"] for item in await system.objects()}
+        since = int((await system.calls())[-1]["n"])
+        await uninstalled(system, *kinds.ALL)
+        await system.until(lambda: _none(system), within=60)
+        assert await system.writes(since) == []
+        assert {row["id"] for row in await system.resources()} == ids
+        released = {event["involvedObject"]["uid"] for event in await system.events() if event["reason"] == "Released"}
         assert len(released) == len(ids)
 
 
-async def _none(house: House) -> bool:
-    return await left(house) == []
+async def _none(system: System) -> bool:
+    return await left(system) == []
 
 
 @pytest.mark.sweep
 @pytest.mark.parametrize("kind", kinds.ALL)
 async def test_case_107_one_crd_is_deleted(kind: str) -> None:
     """Only objects of this kind are removed. Their resources stay."""
-    async with running_house() as house:
-        await house.apply(*fixture_set("Test10"))
-        await house.until(house.all_active)
-        before = {item["metadata"]["uid"] for item in await house.objects() if item["kind"] != kind}
-        since = int((await house.calls())[-1]["n"])
-        await uninstalled(house, kind)
+    async with running_system() as system:
+        await system.apply(*fixture_set("Test10"))
+        await system.until(system.all_active)
+        before = {item["metadata"]["uid"] for item in await system.objects() if item["kind"] != kind}
+        since = int((await system.calls())[-1]["n"])
+        await uninstalled(system, kind)
         await asyncio.sleep(60)
-        assert f"{PLURALS[kind]}.arubacloud.com" not in await left(house)
-        assert await house.writes(since) == []
-        found = [item for other in kinds.ALL if other != kind for item in await house.list(other)]
+        assert f"{PLURALS[kind]}.arubacloud.com" not in await left(system)
+        assert await system.writes(since) == []
+        found = [item for other in kinds.ALL if other != kind for item in await system.list(other)]
         assert {item["metadata"]["uid"] for item in found} == before
         assert [item for item in found if item["metadata"].get("deletionTimestamp")] == []
 
 
 async def test_case_107_the_crd_of_an_object_with_delete_policy_delete_is_deleted() -> None:
     """The annotation on the object decides, so its resource is deleted."""
-    async with running_house() as house:
-        resource = await kinds.active(house, "ElasticIP")
-        await house.patch("ElasticIP", kinds.name("ElasticIP"), annotations_patch(delete_policy="delete"))
-        await uninstalled(house, "ElasticIP")
+    async with running_system() as system:
+        resource = await kinds.active(system, "ElasticIP")
+        await system.patch("ElasticIP", kinds.name("ElasticIP"), annotations_patch(delete_policy="delete"))
+        await uninstalled(system, "ElasticIP")
         await asyncio.sleep(30)
-        assert [path.rpartition("/")[2] for path in await kinds.deletes(house)] == [resource]
+        assert [path.rpartition("/")[2] for path in await kinds.deletes(system)] == [resource]

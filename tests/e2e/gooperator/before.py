@@ -5,11 +5,11 @@ from __future__ import annotations
 import json
 from typing import Any
 
-from tests.e2e.gooperator.left import One, estate, leave, tree
+from tests.e2e.gooperator.left import One, leave, make_resources, tree
 from tests.e2e.site import Site
 from tests.support.adoption import Key, key
-from tests.support.house import GROUP, PLURALS
 from tests.support.kinds import OF_GO
+from tests.support.system import GROUP, PLURALS
 
 Object = dict[str, Any]
 KINDS = [f"{PLURALS[kind]}.{GROUP}" for kind in OF_GO]
@@ -57,7 +57,7 @@ async def kinds(here: Site) -> str:
 async def left_by_go(here: Site) -> Before:
     """Creates objects in all phases and their resources. The operator must be installed."""
     ones = tree()
-    before = Before(here, ones, await estate(here, ones))
+    before = Before(here, ones, await make_resources(here, ones))
     await leave(here, ones, before.ids)
     await before.note()
     return before

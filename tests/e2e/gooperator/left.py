@@ -11,8 +11,8 @@ from tests.behaviour.go_operator.test_takeover import ACTIVE, MADE, Left, status
 from tests.e2e.site import Site
 from tests.support import kinds
 from tests.support.adoption import Key, key
-from tests.support.house import API, PLURALS
 from tests.support.manifests import fixture_set
+from tests.support.system import API, PLURALS
 
 Object = dict[str, Any]
 OWNERS = {"Subnet": "vpcReference", "SecurityGroup": "vpcReference", "SecurityRule": "securityGroupReference"}
@@ -53,7 +53,7 @@ def named(kind: str, name: str) -> Object:
     return item
 
 
-async def estate(here: Site, ones: list[One]) -> dict[Key, str]:
+async def make_resources(here: Site, ones: list[One]) -> dict[Key, str]:
     """Creates the resources in the cloud and returns their IDs. Some objects have no resource."""
     uris: dict[Key, str] = {}
     ids: dict[Key, str] = {}

@@ -6,7 +6,7 @@ import pytest
 
 from tests.fakes.kubernetes.real_kubectl import kubectl
 from tests.fakes.kubernetes.widgets import serving
-from tests.support.component_user import User
+from tests.support.component.user import User
 from tests.support.rights import answers_of_rbac, username
 from tests.support.time import LoopClock
 

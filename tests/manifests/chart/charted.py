@@ -13,24 +13,10 @@ from typing import Any
 import helm_python
 import yaml
 
-TOP = Path(__file__).parents[3]
-CHART = TOP / "helm" / "aruba-cloud-operator"
-NAMESPACE = "aruba-system"
+from tools.charts import CHART, NAMESPACE, Object, mixed, rendered
+
 NAME = "aruba-cloud-operator-hooks"
-COMPONENT = ("component-system", "component-operator", TOP / "helm" / "component-operator")
-"""Namespace, release and chart of the Component operator, as arguments of `rendered` and `objects`."""
 PEM = "-----BEGIN CERTIFICATE-----\nMIIB\n-----END CERTIFICATE-----\n"
-
-Object = dict[str, Any]
-
-
-def mixed(one: Mapping[str, Any], other: Mapping[str, Any]) -> Object:
-    """Merges values like Helm: members of mappings replace each other."""
-    made = copy.deepcopy(dict(one))
-    for key, value in other.items():
-        inner = made.get(key)
-        made[key] = mixed(inner, value) if isinstance(inner, dict) and isinstance(value, Mapping) else value
-    return made
 
 
 def at(path: str, value: Any) -> Object:
@@ -162,20 +148,6 @@ def _modes() -> dict[str, Object]:
 
 MODES: Mapping[str, Object] = MappingProxyType(_modes())
 """All installations that differ from each other in kind."""
-
-
-@cache
-def loaded(chart: Path = CHART) -> helm_python.Chart:
-    """Loads the chart once."""
-    return helm_python.Chart.load(str(chart))
-
-
-def rendered(
-    values: Mapping[str, Any], namespace: str = NAMESPACE, name: str = "aruba", chart: Path = CHART
-) -> dict[str, str]:
-    """Returns the text of each file. Checks the schema like `helm template`, and raises Helm's errors."""
-    loaded(chart).validate_schema(dict(values))
-    return loaded(chart).render(dict(values), name=name, namespace=namespace)
 
 
 @cache

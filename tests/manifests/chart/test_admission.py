@@ -12,7 +12,8 @@ from hooks.aruba.engine.read.status import ADOPTED, CREATED, Origin
 from hooks.aruba.engine.read.tenancy import ALLOWED_TENANTS
 from hooks.aruba.model.annotations import DELETE_POLICY, PROTECTION, USED_BY
 from hooks.meta.objects import ObjectMeta
-from tests.manifests.chart.charted import MODES, NAME, NAMESPACE, objects, of, only
+from tests.manifests.chart.charted import MODES, NAME, objects, of, only
+from tools.charts import NAMESPACE
 
 PROTECTED, LISTED = "deletion-protection.arubacloud.com", "tenants.arubacloud.com"
 IN_USE, CASCADE = "in-use.arubacloud.com", "cascade-orphan.arubacloud.com"

@@ -7,9 +7,10 @@ import re
 
 import yaml
 
-from tests.manifests.chart.charted import BASE, CHART, NAME, TOP, mixed, objects, only
+from tests.manifests.chart.charted import BASE, NAME, objects, only
 from tests.support.alerts import check_names, queries
 from tests.support.pages import steps
+from tools.charts import CHART, TOP, mixed
 
 PAGE = "docs/how-to/alerts.md"
 

@@ -12,22 +12,8 @@ from hooks.aruba.manifests.chart import FOLDER, chart
 from hooks.aruba.settings import Settings
 from hooks.cli.generate import drift
 from hooks.manifests import HOOK_TIMEOUT
-from tests.manifests.chart.charted import (
-    BASE,
-    CHART,
-    MODES,
-    TOP,
-    UPSTREAM_SINGLE,
-    at,
-    loaded,
-    mixed,
-    notes,
-    objects,
-    of,
-    only,
-    refusal,
-    vault,
-)
+from tests.manifests.chart.charted import BASE, MODES, UPSTREAM_SINGLE, at, notes, objects, of, only, refusal, vault
+from tools.charts import CHART, TOP, loaded, mixed
 
 
 @pytest.mark.parametrize("mode", MODES)

@@ -8,7 +8,8 @@ import pytest
 import yaml
 
 from hooks.__main__ import main
-from tests.manifests.chart.charted import CHART, MODES, NAME, TOP, at, mixed, notes, objects, only, refusal
+from tests.manifests.chart.charted import MODES, NAME, at, notes, objects, only, refusal
+from tools.charts import CHART, TOP, mixed
 
 PAGE = (TOP / "docs" / "how-to" / "install.md").read_text()
 VALUES = [yaml.safe_load(block) for block in re.findall(r"```yaml\n(# values.yaml\n.*?)```", PAGE, re.DOTALL)]

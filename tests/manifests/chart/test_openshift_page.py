@@ -4,8 +4,9 @@ from __future__ import annotations
 
 import yaml
 
-from tests.manifests.chart.charted import MODES, mixed, objects
+from tests.manifests.chart.charted import MODES, objects
 from tests.support.pages import steps
+from tools.charts import mixed
 
 VOLUMES = {"configMap", "downwardAPI", "emptyDir", "projected", "secret"}
 

@@ -14,10 +14,11 @@ import pytest
 import yaml
 
 from hooks.cli import generate
-from tests.manifests.chart import overlays
-from tests.manifests.chart.charted import NAME, NAMESPACE, TOP, mixed, objects, of, only
+from tests.manifests.chart.charted import NAME, objects, of, only
 from tests.manifests.chart.test_render import CLUSTER_WIDE, FOREIGN, complaints
 from tests.support.pages import steps
+from tools import overlays
+from tools.charts import NAMESPACE, TOP, mixed
 
 Object = dict[str, Any]
 KUBECTL = Path(sys.executable).parent / "kubectl"

@@ -5,8 +5,9 @@ from __future__ import annotations
 import pytest
 import yaml
 
-from tests.manifests.chart.charted import MODES, mixed, objects, only
+from tests.manifests.chart.charted import MODES, objects, only
 from tests.support.pages import steps
+from tools.charts import mixed
 
 
 @pytest.mark.parametrize("step", steps("docs/how-to/proxies.md"), ids=lambda step: step.file)

@@ -4,20 +4,8 @@ from __future__ import annotations
 
 import pytest
 
-from tests.manifests.chart.charted import (
-    BASE,
-    CLIENT,
-    IMAGE,
-    KEYS,
-    PEM,
-    TLS,
-    TOKEN,
-    at,
-    mixed,
-    refusal,
-    rendered,
-    vault,
-)
+from tests.manifests.chart.charted import BASE, CLIENT, IMAGE, KEYS, PEM, TLS, TOKEN, at, refusal, vault
+from tools.charts import mixed, rendered
 
 ROLE = {"roleId": "r", "roleSecret": "s"}
 
@@ -150,7 +138,7 @@ def test_rendering_checks_the_schema():
     """`helm template` must reject a typo, not only `helm lint`."""
     import helm_python
 
-    from tests.manifests.chart.charted import loaded
+    from tools.charts import loaded
 
     with pytest.raises(helm_python.HelmError, match="additional properties"):
         loaded().render(mixed(BASE, {"replicas": 3}), name="aruba", namespace="aruba-system")

@@ -9,21 +9,8 @@ import kubernetes_validate
 import pytest
 import yaml
 
-from tests.manifests.chart.charted import (
-    BASE,
-    CHART,
-    MODES,
-    NAMESPACE,
-    OFF,
-    PEM,
-    at,
-    loaded,
-    mixed,
-    objects,
-    of,
-    only,
-    rendered,
-)
+from tests.manifests.chart.charted import BASE, MODES, OFF, PEM, at, objects, of, only
+from tools.charts import CHART, NAMESPACE, loaded, mixed, rendered
 
 VERSIONS = ("1.30", "1.33", "1.37")
 FOREIGN = {"CompositeController", "ServiceMonitor"}

@@ -4,7 +4,8 @@ from __future__ import annotations
 
 import pytest
 
-from tests.manifests.chart.charted import BASE, MODES, mixed, objects, only
+from tests.manifests.chart.charted import BASE, MODES, objects, only
+from tools.charts import mixed
 
 VOLUMES = {"configMap", "csi", "downwardAPI", "emptyDir", "ephemeral", "persistentVolumeClaim", "projected", "secret"}
 CAPABILITIES = {"NET_BIND_SERVICE"}

@@ -10,7 +10,8 @@ from hooks.aruba.names import operator_names
 from hooks.manifests import composite_controllers, hooks_rbac, metacontroller_rbac, metacontroller_secrets
 from hooks.manifests.chart_parts import KEEP
 from hooks.manifests.controllers import SecretKey, Trust
-from tests.manifests.chart.charted import BASE, MODES, NAME, NAMESPACE, PEM, TOP, at, mixed, objects, of, only
+from tests.manifests.chart.charted import BASE, MODES, NAME, PEM, at, objects, of, only
+from tools.charts import NAMESPACE, TOP, mixed
 
 BEARER = SecretKey(NAMESPACE, "hook-token", "token")
 CLIENT = SecretKey(NAMESPACE, "hook-client")

@@ -20,16 +20,14 @@ from tests.manifests.chart.charted import (
     ROLE_FROM,
     TLS,
     TOKEN,
-    TOP,
     at,
-    mixed,
     objects,
     only,
     refusal,
-    rendered,
     vault,
 )
 from tests.manifests.chart.test_usual_values import ALL
+from tools.charts import TOP, mixed, rendered
 
 VAULT = "config.auth.multi.vault"
 APPROLE = vault(roleId="r", roleSecret="s")
@@ -293,7 +291,7 @@ def test_only_settings_that_need_a_restart_cause_one():
 
 
 def test_the_templates_have_the_same_list_of_these_settings():
-    from tests.manifests.chart.charted import CHART
+    from tools.charts import CHART
 
     text = (CHART / "templates" / "_helpers.tpl").read_text().partition('define "aruba.atStart"')[2]
     assert tuple(text.partition("{{ list ")[2].partition("|")[0].replace('"', "").split()) == AT_START

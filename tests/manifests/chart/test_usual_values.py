@@ -6,8 +6,9 @@ import json
 
 import pytest
 
-from tests.manifests.chart.charted import BASE, NAMESPACE, PEM, at, mixed, objects, of, only, refusal
+from tests.manifests.chart.charted import BASE, PEM, at, objects, of, only, refusal
 from tests.manifests.chart.test_render import complaints
+from tools.charts import NAMESPACE, mixed
 
 POD = {
     "runtimeClassName": "gvisor",

@@ -15,23 +15,11 @@ from hooks.component.manifests.values import VALUES
 from hooks.component.names import ACCOUNT, METACONTROLLER_ROLE, operator_names
 from hooks.component.settings import Settings
 from hooks.manifests import composite_controllers
-from tests.manifests.chart.charted import (
-    CLIENT,
-    COMPONENT,
-    IMAGE,
-    TLS,
-    TOKEN,
-    TOP,
-    at,
-    mixed,
-    objects,
-    of,
-    only,
-    rendered,
-)
+from tests.manifests.chart.charted import CLIENT, IMAGE, TLS, TOKEN, at, objects, of, only
 from tests.manifests.chart.test_render import FOREIGN, complaints
 from tests.manifests.chart.test_restricted import faults
 from tests.support.pages import steps
+from tools.charts import COMPONENT, TOP, mixed, rendered
 
 CHART = COMPONENT[2]
 BASE = IMAGE | TOKEN

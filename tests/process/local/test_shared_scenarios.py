@@ -7,7 +7,7 @@ from collections.abc import Iterator
 import pytest
 
 from tests.process.local.command import Local
-from tests.process.local.house import local_house
+from tests.process.local.system import local_system
 from tests.support.results import check_result
 from tests.support.shared_scenarios import SCENARIOS
 
@@ -28,6 +28,6 @@ def local(tmp_path_factory: pytest.TempPathFactory) -> Iterator[Local]:
 )
 async def test_scenario(name: str, local: Local) -> None:
     """One process runs all scenarios, so each must leave it empty."""
-    async with local_house(local) as house:
-        await check_result(house, name)
-        assert (await house.objects(), await house.resources()) == ([], [])
+    async with local_system(local) as system:
+        await check_result(system, name)
+        assert (await system.objects(), await system.resources()) == ([], [])

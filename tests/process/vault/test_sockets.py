@@ -16,8 +16,8 @@ from hooks.http import AsyncClient
 from hooks.stack.local import LocalOptions
 from tests.process.vault.place import Place
 from tests.process.vault.proxy import Proxy
-from tests.support.house import API, PLURALS
 from tests.support.manifests import Object, make, project, ref
+from tests.support.system import API, PLURALS
 
 pytestmark = pytest.mark.real_time
 

@@ -43,7 +43,7 @@ FAULTS = {
     "wrong_key": 2,
     "lists_fail": 2,
 }
-"""The disturbances of `Nature`, with their weights."""
+"""The disturbances of `Chaos`, with their weights."""
 EXTRAS = {"lag": 0.5, "replace": 0.5, "delete": 0.5, "second_cluster": 0.06, "deleted_in_use": 0.5, "regret": 0.05}
 """What else a seed may contain, with its probability: a cloud that shows changes late, and actions of the user."""
 

@@ -1,6 +1,6 @@
 """The webhooks as a Service with a changing number of replicas, which counts all responses.
 
-`nature` kills and adds replicas, and `trial` checks the responses.
+`chaos` kills and adds replicas, and `trial` checks the responses.
 """
 
 from __future__ import annotations
@@ -12,8 +12,8 @@ from typing import Any, Protocol
 
 from hooks.clock import Random
 from hooks.stack import Operator
-from tests.support.house import HOOKS
 from tests.support.loopback import Loopback
+from tests.support.system import HOOKS
 from tests.support.time import LoopClock
 
 Message = MutableMapping[str, Any]

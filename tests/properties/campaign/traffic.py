@@ -8,8 +8,8 @@ from typing import NamedTuple
 
 from hooks.http import Request, Response
 from hooks.simulator import token_path
-from tests.support.house import CLOUD
 from tests.support.loopback import Loopback
+from tests.support.system import CLOUD
 
 MOMENTS = ("sending", "answering", "marking")
 HELD = 0.002

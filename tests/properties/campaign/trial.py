@@ -13,16 +13,16 @@ from typing import Any
 from hooks.aruba.model.annotations import owner_tag
 from hooks.clock import Random, seeded
 from hooks.simulator import FAST, token_path
-from tests.properties.campaign.nature import Lagging, Nature
+from tests.properties.campaign.chaos import Chaos, Lagging
 from tests.properties.campaign.plan import Plan, plan_of
 from tests.properties.campaign.replicas import Replicas
 from tests.properties.campaign.result import Result
 from tests.properties.campaign.traffic import Traffic
 from tests.properties.campaign.user import USED, User
 from tests.support.checks import owner_tags, twins
-from tests.support.house import CLOUD, House, running_house
 from tests.support.manifests import fixture_set
 from tests.support.second_cluster import restore_database, second_cluster
+from tests.support.system import CLOUD, System, running_system
 
 Object = dict[str, Any]
 ENVIRON = {"ARUBA_LISTING_AGE": "30s"}
@@ -38,58 +38,58 @@ async def trial(seed: int, plan: Plan | None = None) -> Result:
     plan = plan or plan_of(seed)
     result = Result(seed, plan.objects, story=[f"with {', '.join([*sorted(set(plan.faults)), *plan.extras])}"])
     delivery = Lagging(seeded(seed + 1))
-    async with running_house(timings=FAST, seed=seed, environ=ENVIRON, delivery=delivery) as house:
-        replicas, traffic = Replicas(house, seeded(seed + 2)), Traffic(house.net)
+    async with running_system(timings=FAST, seed=seed, environ=ENVIRON, delivery=delivery) as system:
+        replicas, traffic = Replicas(system, seeded(seed + 2)), Traffic(system.net)
         try:
-            await _live(house, replicas, delivery, traffic, plan, result)
-            _hooks_were_well(house, replicas, result)
+            await _live(system, replicas, delivery, traffic, plan, result)
+            _hooks_were_well(system, replicas, result)
         finally:
             replicas.end()
-        cloud, hooks = len(await house.calls()), sum(house.metacontroller.calls.values())
-        result.figures = f"{house.clock.monotonic():.0f} s, {cloud} cloud calls, {hooks} hook calls"
+        cloud, hooks = len(await system.calls()), sum(system.metacontroller.calls.values())
+        result.figures = f"{system.clock.monotonic():.0f} s, {cloud} cloud calls, {hooks} hook calls"
         result.digest = traffic.digest
     return result
 
 
 async def _live(
-    house: House, replicas: Replicas, delivery: Lagging, traffic: Traffic, plan: Plan, result: Result
+    system: System, replicas: Replicas, delivery: Lagging, traffic: Traffic, plan: Plan, result: Result
 ) -> None:
     def note(text: str) -> None:
-        result.story.append(f"{house.clock.monotonic():8.2f} {text}")
+        result.story.append(f"{system.clock.monotonic():8.2f} {text}")
 
     chance = seeded(result.seed)
     wanted = [_renewable(item) for item in fixture_set(plan.objects)]
     leaves = _leaves(wanted)
-    nature = Nature(house, replicas, delivery, chance, plan=plan, traffic=traffic, prey=leaves, note=note)
-    user = User(house, wanted, leaves, nature.copies, chance, note)
+    chaos = Chaos(system, replicas, delivery, chance, plan=plan, traffic=traffic, prey=leaves, note=note)
+    user = User(system, wanted, leaves, chaos.copies, chance, note)
     length = chance.choice((8.0, 8.0, 20.0, 20.0, 45.0, 90.0))
-    faults = nature.storm(length, chance.randint(2, 4 + len(wanted)))
+    faults = chaos.storm(length, chance.randint(2, 4 + len(wanted)))
     await _together(faults, _busy(user, length, chance, traffic, plan))
-    await nature.calm()
-    copies = set(nature.copies)
-    result.problems += await _abandoned(house, copies)
-    await _within(house, lambda: _whole(house, user, copies), result, "not all Active")
-    _judge(result, await house.resources(everything=True), nature, copies)
+    await chaos.calm()
+    copies = set(chaos.copies)
+    result.problems += await _abandoned(system, copies)
+    await _within(system, lambda: _whole(system, user, copies), result, "not all Active")
+    _judge(result, await system.resources(everything=True), chaos, copies)
     if result.problems:
-        _judge_writes(result, await house.writes(), copies)
+        _judge_writes(result, await system.writes(), copies)
         return
     if "second_cluster" in plan.extras:
-        await _restored_elsewhere(house, result, note)
+        await _restored_elsewhere(system, result, note)
     if "CloudServer" in leaves and "deleted_in_use" in plan.extras:
-        await _deleted_while_in_use(house, nature, user, result)
+        await _deleted_while_in_use(system, chaos, user, result)
     elif "regret" in plan.extras:
-        await _protected_just_in_time(house, nature, user, result)
+        await _protected_just_in_time(system, chaos, user, result)
     length = chance.choice((6.0, 15.0, 40.0))
     await _together(
-        nature.storm(length, chance.randint(1, 3 + len(wanted) // 2)), user.delete_all(chance.uniform(0.0, 3.0))
+        chaos.storm(length, chance.randint(1, 3 + len(wanted) // 2)), user.delete_all(chance.uniform(0.0, 3.0))
     )
-    await nature.calm()
-    copies |= nature.copies
-    result.problems += [f"a copy was deleted: {one}" for one in await nature.missing_copies()]
-    await _within(house, user.all_gone, result, "not all gone")
-    _judge(result, await house.resources(everything=True), nature, copies)
-    result.problems += [f"left over {row['kind']} {row['id']}" for row in await house.resources()]
-    _judge_writes(result, await house.writes(), copies)
+    await chaos.calm()
+    copies |= chaos.copies
+    result.problems += [f"a copy was deleted: {one}" for one in await chaos.missing_copies()]
+    await _within(system, user.all_gone, result, "not all gone")
+    _judge(result, await system.resources(everything=True), chaos, copies)
+    result.problems += [f"left over {row['kind']} {row['id']}" for row in await system.resources()]
+    _judge_writes(result, await system.writes(), copies)
 
 
 def _renewable(item: Object) -> Object:
@@ -118,62 +118,64 @@ async def _together(*work: Any) -> None:
             group.create_task(one)
 
 
-async def _within(house: House, condition: Callable[[], Any], result: Result, otherwise: str) -> None:
+async def _within(system: System, condition: Callable[[], Any], result: Result, otherwise: str) -> None:
     try:
-        await house.until(condition, within=PATIENCE, every=2.0)
+        await system.until(condition, within=PATIENCE, every=2.0)
     except AssertionError as late:
         result.problems.append(f"{otherwise}\n{late}")
 
 
-async def _abandoned(house: House, copies: set[str]) -> list[str]:
+async def _abandoned(system: System, copies: set[str]) -> list[str]:
     """Finds resources whose object is gone. Later, the user would let a new object adopt them."""
-    rows = [row for row in await house.resources() if row["id"] not in copies]
-    tags = {owner_tag(item["metadata"]["uid"]) for item in await house.objects()}
+    rows = [row for row in await system.resources() if row["id"] not in copies]
+    tags = {owner_tag(item["metadata"]["uid"]) for item in await system.objects()}
     return [f"left over {row['kind']} {row['id']}" for row in rows if owner_tags(row) - tags]
 
 
-async def _whole(house: House, user: User, copies: set[str]) -> bool:
+async def _whole(system: System, user: User, copies: set[str]) -> bool:
     """Checks that every object is Active and has a resource: the operator may notice a removed one only later."""
-    return await user.complete() and sum(row["id"] not in copies for row in await house.resources()) == len(user.wanted)
+    return await user.complete() and sum(row["id"] not in copies for row in await system.resources()) == len(
+        user.wanted
+    )
 
 
-async def _restored_elsewhere(house: House, result: Result, note: Callable[[str], None]) -> None:
+async def _restored_elsewhere(system: System, result: Result, note: Callable[[str], None]) -> None:
     """Restores the database in a second cluster and deletes everything there. It must not reach the cloud."""
     note("the database is restored in a second cluster")
 
     async def cloud(scope: Any, receive: Any, send: Any) -> None:
         if scope["method"] != "GET" and scope["path"] != token_path():
             result.problems.append(f"a restored copy of the cluster sent {scope['method']} {scope['path']}")
-        await house.simulator.app(scope, receive, send)
+        await system.simulator.app(scope, receive, send)
 
-    async with second_cluster(house) as second:
+    async with second_cluster(system) as second:
         second.net.hosts[CLOUD] = cloud
-        await restore_database(house, second)
+        await restore_database(system, second)
         await asyncio.sleep(5)
         for item in await second.objects():
             await second.delete(item["kind"], item["metadata"]["name"], item["metadata"]["namespace"])
         await asyncio.sleep(60)
 
 
-async def _deleted_while_in_use(house: House, nature: Nature, user: User, result: Result) -> None:
+async def _deleted_while_in_use(system: System, chaos: Chaos, user: User, result: Result) -> None:
     """Deletes the objects that the server uses during a period with faults. Their resources must stay."""
-    used = {row["id"] for row in await house.resources() if row["kind"] in USED}
-    servers = {row["id"] for row in await house.resources("CloudServer")} - nature.copies
-    await _together(nature.storm(30.0, 4), user.delete_used())
-    asked = {call["path"].rpartition("/")[2] for call in await house.calls(method="DELETE")}
-    if servers - asked - {row["id"] for row in await house.resources()}:
+    used = {row["id"] for row in await system.resources() if row["kind"] in USED}
+    servers = {row["id"] for row in await system.resources("CloudServer")} - chaos.copies
+    await _together(chaos.storm(30.0, 4), user.delete_used())
+    asked = {call["path"].rpartition("/")[2] for call in await system.calls(method="DELETE")}
+    if servers - asked - {row["id"] for row in await system.resources()}:
         return  # somebody removed the server in the console
-    taken = (used & asked) | (used - {row["id"] for row in await house.resources()})
+    taken = (used & asked) | (used - {row["id"] for row in await system.resources()})
     result.problems += [f"taken from its server: {one}" for one in sorted(taken)]
 
 
-async def _protected_just_in_time(house: House, nature: Nature, user: User, result: Result) -> None:
+async def _protected_just_in_time(system: System, chaos: Chaos, user: User, result: Result) -> None:
     """Protects the Project while the first pass of its deletion is running. Only a live read shows that."""
-    before = len(await house.calls(method="DELETE"))
+    before = len(await system.calls(method="DELETE"))
     async with user.regretting():
-        await nature.storm(15.0, 2)
-        await nature.calm()
-        late = (await house.calls(method="DELETE"))[before:]
+        await chaos.storm(15.0, 2)
+        await chaos.calm()
+        late = (await system.calls(method="DELETE"))[before:]
     result.problems += [f"deleted although protected: {call['path']}" for call in late]
 
 
@@ -187,19 +189,19 @@ def _judge_writes(result: Result, writes: list[Object], copies: set[str]) -> Non
             result.problems.append(f"detached from its server: {request} {body}")
 
 
-def _judge(result: Result, rows: list[Object], nature: Nature, copies: set[str]) -> None:
+def _judge(result: Result, rows: list[Object], chaos: Chaos, copies: set[str]) -> None:
     """Adds problems that the cloud's own records show."""
     made = [row for row in rows if row["id"] not in copies]
     result.problems += [f"twins {a['kind']} {a['id']} {b['id']}" for a, b in twins(made)]
-    unknown = (row for row in made if not owner_tags(row) and row["id"] not in nature.untagged)
+    unknown = (row for row in made if not owner_tags(row) and row["id"] not in chaos.untagged)
     result.problems += [f"untagged {row['kind']} {row['id']}" for row in unknown]
 
 
-def _hooks_were_well(house: House, replicas: Replicas, result: Result) -> None:
+def _hooks_were_well(system: System, replicas: Replicas, result: Result) -> None:
     odd = {status: count for status, count in replicas.answers.items() if status not in REPLIES}
     if odd:
         result.problems.append(f"hooks answered {odd}")
     if replicas.hot:
         result.problems.append(f"hook calls without end in {replicas.hot} seconds")
-    errors = [line for line in house.log.getvalue().splitlines() if json.loads(line)["level"] == "ERROR"]
+    errors = [line for line in system.log.getvalue().splitlines() if json.loads(line)["level"] == "ERROR"]
     result.problems += [f"hooks logged {line[:2000]}" for line in errors[:3]]

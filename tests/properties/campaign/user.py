@@ -13,8 +13,8 @@ from hooks.clock import Random
 from hooks.http import HTTPError
 from tests.properties.campaign.traffic import MOMENTS, Traffic
 from tests.support.checks import condition, settled
-from tests.support.house import House
 from tests.support.manifests import name_of
+from tests.support.system import System
 
 Object = dict[str, Any]
 LONGEST_RETRY = 360.0
@@ -27,7 +27,7 @@ class User:
 
     def __init__(
         self,
-        house: House,
+        system: System,
         wanted: list[Object],
         leaves: frozenset[str],
         copies: set[str],
@@ -35,7 +35,7 @@ class User:
         note: Callable[[str], None],
     ) -> None:
         self.wanted = wanted
-        self._house = house
+        self._system = system
         self._leaves = leaves
         self._copies = copies
         self._asked_at: dict[str, float] = {}
@@ -65,7 +65,7 @@ class User:
         """Checks that all wanted objects exist and are Active. Missing ones are applied again."""
         await self._answer()
         whole = True
-        found = {(item["kind"], name_of(item)): item for item in await self._house.objects()}
+        found = {(item["kind"], name_of(item)): item for item in await self._system.objects()}
         for item in self.wanted:
             live = found.get((item["kind"], name_of(item)))
             if live is None:
@@ -75,11 +75,11 @@ class User:
 
     async def all_gone(self) -> bool:
         await self._answer()
-        return await self._house.all_gone()
+        return await self._system.all_gone()
 
     async def _answer(self) -> None:
         """Does what the operator asks a person to do."""
-        for item in await self._house.objects():
+        for item in await self._system.objects():
             status = item.get("status", {})
             if condition(item, "Ready").get("reason") in ("Ambiguous", "AlreadyExists"):
                 await self._decide(item, re.findall(r"\b[0-9a-f]{24}\b", status["message"])[0])
@@ -90,7 +90,7 @@ class User:
 
     async def _ask_again(self, item: Object) -> None:
         """The cloud called a valid spec invalid and created nothing. The operator would wait for an hour."""
-        if name_of(item) not in {row["name"] for row in await self._house.resources(item["kind"])}:
+        if name_of(item) not in {row["name"] for row in await self._system.resources(item["kind"])}:
             await self._annotate(item, {RECONCILE_AT: item["status"].get("nextAttemptTime", "now")})
 
     async def _decide(self, item: Object, resource: str) -> None:
@@ -98,21 +98,21 @@ class User:
         if resource in self._copies:
             self._note(f"the copy {resource} removed in the console")
             self._copies.remove(resource)
-            await self._house.admin("DELETE", f"resources/{resource}")
-        elif resource in {row["id"] for row in await self._house.resources()}:
+            await self._system.admin("DELETE", f"resources/{resource}")
+        elif resource in {row["id"] for row in await self._system.resources()}:
             self._note(f"{item['kind']} {name_of(item)} gets {resource}")
             await self._annotate(item, {RESOURCE_ID: resource, DELETE_POLICY: "delete"})
 
     async def _give_up(self, item: Object) -> None:
         """A create with an unknown result went to another account, where the operator can no longer look."""
-        now = self._house.clock.monotonic()
+        now = self._system.clock.monotonic()
         if now - self._asked_at.setdefault(item["metadata"]["uid"], now) > LONGEST_RETRY:
             self._note(f"{item['kind']} {name_of(item)} is orphaned")
             await self._annotate(item, {DELETE_POLICY: "orphan"})
             await self._delete(item)
 
     async def _annotate(self, item: Object, annotations: dict[str, str]) -> None:
-        await self._house.patch(item["kind"], name_of(item), {"metadata": {"annotations": annotations}})
+        await self._system.patch(item["kind"], name_of(item), {"metadata": {"annotations": annotations}})
 
     async def delete_used(self) -> None:
         """Deletes the objects that the server uses, but not the server."""
@@ -128,7 +128,7 @@ class User:
         await asyncio.sleep(0.005)
         await self._annotate(project, {PROTECTION: "true"})
         yield
-        if await self._house.get("Project", name_of(project)):
+        if await self._system.get("Project", name_of(project)):
             await self._annotate(project, {PROTECTION: "false"})
 
     async def delete_all(self, longest_pause: float) -> None:
@@ -143,27 +143,27 @@ class User:
 
     async def _create(self, item: Object) -> None:
         self._note(f"apply {item['kind']} {name_of(item)}")
-        status = await self._patiently(lambda: self._house.kube.post(self._house.path(item), json=item))
+        status = await self._patiently(lambda: self._system.kube.post(self._system.path(item), json=item))
         assert status in (201, 409), status
 
     async def _delete(self, item: Object) -> None:
         """Waits until a finalizer removed by a replace is back: the operator would miss the deletion."""
-        await self._house.until(self._guarded, every=0.5)
+        await self._system.until(self._guarded, every=0.5)
         self._note(f"delete {item['kind']} {name_of(item)}")
-        url = f"{self._house.path(item)}/{name_of(item)}"
-        status = await self._patiently(lambda: self._house.kube.delete(url))
+        url = f"{self._system.path(item)}/{name_of(item)}"
+        status = await self._patiently(lambda: self._system.kube.delete(url))
         assert status in (200, 202, 404), status
 
     async def _guarded(self) -> bool:
-        return all(item["metadata"].get("finalizers") for item in await self._house.objects())
+        return all(item["metadata"].get("finalizers") for item in await self._system.objects())
 
     async def _replace(self, item: Object) -> None:
         """Replaces the object unless it is being deleted: that would remove its finalizer for good."""
         try:
-            live = await self._house.get(item["kind"], name_of(item))
+            live = await self._system.get(item["kind"], name_of(item))
             if live is not None and "deletionTimestamp" not in live["metadata"]:
                 self._note(f"replace {item['kind']} {name_of(item)}")
-                await self._house.replace(item)
+                await self._system.replace(item)
         except HTTPError as away:
             self._note(f"not replaced: {away}")
 

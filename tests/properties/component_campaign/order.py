@@ -10,7 +10,7 @@ from hooks.component.model.resources import COMPONENT
 from hooks.local.kubernetes.registry.store import Change
 from tests.properties.campaign.replicas import Replicas
 from tests.properties.component_campaign.observer import Object
-from tests.support.running_components import RunningCluster
+from tests.support.component.running import RunningCluster
 
 Components = dict[str, Object]
 _BEGAN = ContextVar[int]("began")

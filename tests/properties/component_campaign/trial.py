@@ -10,15 +10,15 @@ from typing import Any
 from hooks.clock import Random, seeded
 from hooks.component.model.names import OWNER_ID
 from hooks.component.model.resources import COMPONENT
-from tests.properties.campaign.nature import Lagging
+from tests.properties.campaign.chaos import Lagging
 from tests.properties.campaign.result import Result
 from tests.properties.campaign.traffic import Traffic
-from tests.properties.component_campaign.estate import Estate
+from tests.properties.component_campaign.chaos import Chaos
 from tests.properties.component_campaign.manifests import SHARED, draw, is_purged, key_of, text
-from tests.properties.component_campaign.nature import Nature
 from tests.properties.component_campaign.order import Order
-from tests.support.component_user import component
-from tests.support.running_components import RunningCluster
+from tests.properties.component_campaign.setup import Setup
+from tests.support.component.running import RunningCluster
+from tests.support.component.user import component
 
 Object = dict[str, Any]
 PATIENCE = 900.0
@@ -35,18 +35,18 @@ async def trial(seed: int) -> Result:
         result.story.append(f"{cluster.clock.monotonic():8.2f} {event}")
 
     traffic = Traffic(cluster.net)
-    estate, order = Estate(cluster, chance), Order(cluster)
-    note(f"Components: {estate.access}")
-    await estate.grant()
-    await estate.renew_kubeconfig()
-    nature = Nature(cluster, estate, order, delivery, chance, note)
-    user = User(cluster, estate, chance, note, nature.pause)
+    setup, order = Setup(cluster, chance), Order(cluster)
+    note(f"Components: {setup.access}")
+    await setup.grant()
+    await setup.renew_kubeconfig()
+    chaos = Chaos(cluster, setup, order, delivery, chance, note)
+    user = User(cluster, setup, chance, note, chaos.pause)
     try:
-        await _live(cluster, nature, user, order, result, chance)
+        await _live(cluster, chaos, user, order, result, chance)
     finally:
-        await nature.end()
+        await chaos.end()
     result.problems += order.problems
-    for observer in (estate.here, estate.there):
+    for observer in (setup.here, setup.there):
         result.problems += observer.problems
         result.problems += [f"left behind: {key}" for key in sorted(observer.labelled())]
     errors = [line for line in cluster.log.getvalue().splitlines() if json.loads(line)["level"] == "ERROR"]
@@ -57,14 +57,14 @@ async def trial(seed: int) -> Result:
 
 
 async def _live(
-    cluster: RunningCluster, nature: Nature, user: User, order: Order, result: Result, chance: Random
+    cluster: RunningCluster, chaos: Chaos, user: User, order: Order, result: Result, chance: Random
 ) -> None:
     for work, settled in ((user.edit, user.all_ready), (user.delete, user.all_gone)):
         length = chance.choice((5.0, 10.0, 20.0))
         async with asyncio.TaskGroup() as group:
-            group.create_task(nature.storm(length, chance.randint(2, 8)))
+            group.create_task(chaos.storm(length, chance.randint(2, 8)))
             group.create_task(work(length))
-        await nature.calm()
+        await chaos.calm()
         try:
             await cluster.until(order.cycles_are_named, within=PATIENCE)
             await user.finish()
@@ -79,16 +79,16 @@ class User:
     def __init__(
         self,
         cluster: RunningCluster,
-        estate: Estate,
+        setup: Setup,
         chance: Random,
         note: Callable[[str], None],
         pause: Callable[[float], Awaitable[None]],
     ) -> None:
         self._pause = pause
         self._cluster = cluster
-        self._estate = estate
-        self._names = list(estate.access)
-        self._observer = estate.here
+        self._setup = setup
+        self._names = list(setup.access)
+        self._observer = setup.here
         self._kubectl = cluster.user()
         self._chance = chance
         self._note = note
@@ -108,7 +108,7 @@ class User:
 
     async def delete(self, seconds: float) -> None:
         """Deletes the Components, perhaps in the middle of a change, or as a cycle."""
-        names, ring = list(self._wanted), not self._estate.plain and self._chance.random() < 0.25
+        names, ring = list(self._wanted), not self._setup.plain and self._chance.random() < 0.25
         if ring:
             self._note("all Components form a cycle")
             for place, name in enumerate(names):
@@ -138,7 +138,7 @@ class User:
         for name, manifests in self._wanted.items():
             label = self._observer.label("default", name)
             for manifest in manifests:
-                live = self._estate.observer(name).objects.get(key_of(manifest))
+                live = self._setup.observer(name).objects.get(key_of(manifest))
                 if is_purged(manifest) is not (live is None):
                     found.append(f"{key_of(manifest)} {'does not exist' if live is None else 'is not purged'}")
                 elif live is not None and not _matches(live, manifest, label):
@@ -158,12 +158,12 @@ class User:
         if needs:
             self._note(f"{name} depends on {', '.join(needs)}")
         await self._kubectl.apply(
-            component(name, **self._estate.access[name], dependencies=[{"name": one} for one in needs])
+            component(name, **self._setup.access[name], dependencies=[{"name": one} for one in needs])
         )
 
     def _dependencies(self, name: str, final: bool) -> list[str]:
         """Final ones lead only to later names: the first Component may wait until the others give up `shared`."""
-        if self._estate.plain:
+        if self._setup.plain:
             return []
         if final:
             later = self._names[self._names.index(name) + 1 :]

@@ -15,7 +15,7 @@ from hooks.component.engine.observe.ownership import owner_id
 from hooks.component.model.names import NAME, OWNER_ID
 from hooks.kube.wire import MERGE_PATCH
 from hooks.meta.times import format_time
-from tests.support.component_user import Object, User
+from tests.support.component.user import Object, User
 
 GIVEN, LEFT = (Path(__file__).parent / name for name in ("given.yaml", "left.jsonl"))
 DEPENDENTS = {

@@ -19,7 +19,7 @@ from hooks.cli.plan.output import Report, as_json, as_markdown, as_text, exit_co
 from hooks.cli.shared.cloud import RetryingCloud
 from hooks.cli.shared.cluster import Cluster
 from hooks.http import AsyncClient
-from tests.support.house import running_house
+from tests.support.system import running_system
 from tests.support.time import LoopClock
 
 
@@ -35,11 +35,11 @@ def project(tenant="ARU-1", **metadata):
     return {**head, "metadata": {"name": "shop", **metadata}, "spec": {"tenant": tenant}}
 
 
-async def plan(house, *items, delete=False, namespace="default", **environ):
-    settings = Settings.load({}, {}, house.environ | environ).settings
+async def plan(system, *items, delete=False, namespace="default", **environ):
+    settings = Settings.load({}, {}, system.environ | environ).settings
     texts = [("a.yaml", json.dumps({"kind": "List", "items": items}))]
-    async with RetryingCloud(settings, AsyncClient(transport=house.net), house.clock, "", lambda text: None) as cloud:
-        return await plan_aruba(texts, Cluster(house.kube, house.clock, namespace), cloud, settings, delete=delete)
+    async with RetryingCloud(settings, AsyncClient(transport=system.net), system.clock, "", lambda text: None) as cloud:
+        return await plan_aruba(texts, Cluster(system.kube, system.clock, namespace), cloud, settings, delete=delete)
 
 
 def codes(made):
@@ -47,57 +47,57 @@ def codes(made):
 
 
 async def test_plans_for_the_life_of_a_stack():
-    async with running_house() as house:
+    async with running_system() as system:
         items = shop()
         by_kind = {one["kind"]: one for one in items}
-        made = await plan(house, *items)
+        made = await plan(system, *items)
         assert made.summary.startswith(f"Plan: {len(items)} to add, 0 to change, 0 to destroy.")
         assert max(map(len, made.lines)) <= 120
-        assert (codes(made), await house.objects()) == ((0, 2), [])
+        assert (codes(made), await system.objects()) == ((0, 2), [])
 
-        await house.apply(*items)
-        await house.until(house.all_active, every=2)
-        since = (await house.calls())[-1]["n"]
-        made = await plan(house, *items)
+        await system.apply(*items)
+        await system.until(system.all_active, every=2)
+        since = (await system.calls())[-1]["n"]
+        made = await plan(system, *items)
         assert (as_text(made).startswith("No changes."), codes(made)) == (True, (0, 0))
 
         volume, server = by_kind["BlockStorage"]["spec"], by_kind["CloudServer"]["spec"]
         size, attached = volume["sizeGB"], server["dataVolumeReferences"][0]["name"]
         volume["sizeGB"], server["dataVolumeReferences"] = 500, []
-        made = await plan(house, *items)
+        made = await plan(system, *items)
         assert {f"    sizeGB: {size} → 500", f"    dataVolumeReferences: [default/{attached}] → []"} <= set(made.lines)
         changes = json.loads(as_json({"aruba": made}))["aruba"]["changes"]
         assert {"sizeGB": {"old": size, "new": 500}} in [one["fields"] for one in changes]
 
-        made = await plan(house, by_kind["BlockStorage"], delete=True)
+        made = await plan(system, by_kind["BlockStorage"], delete=True)
         assert (codes(made), made.changes) == ((1, 1), False)
         assert "CloudServer" in made.data["problems"][0]["message"]
 
-        made = await plan(house, by_kind["Project"], delete=True)
+        made = await plan(system, by_kind["Project"], delete=True)
         assert (codes(made), made.data["summary"]["destroy"]) == ((0, 2), len(items))
-        assert await house.all_active()
-        assert await house.writes(since) == []
-        await house.delete("Project", by_kind["Project"]["metadata"]["name"])
-        await house.until(house.all_gone, within=600, every=2)
-        sent = {f"{one['method']} {one['path']}" for one in await house.writes(since)}
+        assert await system.all_active()
+        assert await system.writes(since) == []
+        await system.delete("Project", by_kind["Project"]["metadata"]["name"])
+        await system.until(system.all_gone, within=600, every=2)
+        sent = {f"{one['method']} {one['path']}" for one in await system.writes(since)}
         assert {call.partition("?")[0] for one in made.data["changes"] for call in one["calls"]} == sent
 
 
 async def test_refusals_namespaces_and_orphans():
-    async with running_house() as house:
-        await house.apply(project(namespace="default", annotations={"arubacloud.com/delete-policy": "orphan"}))
-        await house.until(house.all_active)
+    async with running_system() as system:
+        await system.apply(project(namespace="default", annotations={"arubacloud.com/delete-policy": "orphan"}))
+        await system.until(system.all_active)
         with pytest.raises(CannotPlan, match=r"refuses Project default/shop: .*immutable"):
-            await plan(house, project("ARU-2"))
+            await plan(system, project("ARU-2"))
         with pytest.raises(CannotPlan, match='"team" not found'):
-            await plan(house, project(), namespace="team")
+            await plan(system, project(), namespace="team")
         with pytest.raises(CannotPlan, match="cannot read the cloud"):
-            await plan(house, project(), ARUBA_CLIENT_ID="nobody")
+            await plan(system, project(), ARUBA_CLIENT_ID="nobody")
         space = {"apiVersion": "v1", "kind": "Namespace", "metadata": {"name": "team"}}
-        assert (await plan(house, space, project(name="other"), namespace="team")).lines[0] == "+ Project team/other"
+        assert (await plan(system, space, project(name="other"), namespace="team")).lines[0] == "+ Project team/other"
         with pytest.raises(CannotPlan, match="labels"):
-            await plan(house, space, project(labels={"a": "b c"}), namespace="team")
-        made = await plan(house, space | {"metadata": {"name": "default"}}, project(name="other"), delete=True)
+            await plan(system, space, project(labels={"a": "b c"}), namespace="team")
+        made = await plan(system, space | {"metadata": {"name": "default"}}, project(name="other"), delete=True)
         assert made.summary == "Plan: 0 to add, 0 to change, 0 to destroy, 1 to release. 1 of 1 objects would be gone."
         assert made.data["notes"] == ["Project default/other does not exist"]
 

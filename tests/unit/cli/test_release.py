@@ -18,8 +18,8 @@ from hooks.cli.release.operators import Operator, active_operators
 from hooks.cli.shared.cluster import OURS, Cluster
 from hooks.http import AsyncBaseTransport, AsyncClient, Request, Response
 from tests.support import kinds
-from tests.support.house import KUBE, House
 from tests.support.manifests import vpc
+from tests.support.system import KUBE, System
 from tests.unit.cli.installed import DEPLOYMENTS, Installed, go_operator, status
 
 Object = dict[str, Any]
@@ -35,12 +35,12 @@ CONTROLLER = Operator(
 
 
 @asynccontextmanager
-async def house_without_operator() -> AsyncIterator[House]:
+async def system_without_operator() -> AsyncIterator[System]:
     """A cluster in which no operator runs."""
-    house = House()
-    await house.prepare()
-    yield house
-    await house.kubernetes.aclose()
+    system = System()
+    await system.prepare()
+    yield system
+    await system.kubernetes.aclose()
 
 
 def vpc_with_traces(*more: str) -> Object:
@@ -61,173 +61,173 @@ def vpc_with_traces(*more: str) -> Object:
     return item
 
 
-def cluster(house: House) -> Cluster:
-    return Cluster(house.kube, house.clock)
+def cluster(system: System) -> Cluster:
+    return Cluster(system.kube, system.clock)
 
 
-async def released(house: House, *operators: Operator, act: bool = True) -> Report:
-    return await release_object(cluster(house), Release(VPC, PATH, operators), act)
+async def released(system: System, *operators: Operator, act: bool = True) -> Report:
+    return await release_object(cluster(system), Release(VPC, PATH, operators), act)
 
 
 async def test_all_traces_of_the_operators_are_removed_and_nothing_else() -> None:
-    async with house_without_operator() as house:
-        await house.apply(vpc_with_traces("other.io/keep"))
-        report = await released(house)
+    async with system_without_operator() as system:
+        await system.apply(vpc_with_traces("other.io/keep"))
+        report = await released(system)
         assert report.fine
         assert len(report.lines) == 8
-        metadata = (await house.get("VPC", "net-a"))["metadata"]
+        metadata = (await system.get("VPC", "net-a"))["metadata"]
         assert metadata["finalizers"] == ["other.io/keep"]
         assert metadata["annotations"] == {"arubacloud.com/resource-name": "mine", "team": "shop"}
         assert metadata["labels"] == {"app": "shop"}
-        assert await house.calls() == []
+        assert await system.calls() == []
 
 
 async def test_without_yes_the_changes_are_only_shown() -> None:
-    async with house_without_operator() as house:
-        await house.apply(vpc_with_traces())
-        before = await house.get("VPC", "net-a")
-        report = await released(house, act=False)
+    async with system_without_operator() as system:
+        await system.apply(vpc_with_traces())
+        before = await system.get("VPC", "net-a")
+        report = await released(system, act=False)
         assert report.fine
         assert "would be released" in report.text
         assert f"finalizer   {METACONTROLLER}" in report.lines
-        assert await house.get("VPC", "net-a") == before
+        assert await system.get("VPC", "net-a") == before
 
 
 async def test_an_object_in_deletion_is_released_even_if_an_operator_runs() -> None:
-    async with house_without_operator() as house:
-        await house.apply(vpc_with_traces())
-        await house.delete("VPC", "net-a")
-        report = await released(house, CONTROLLER)
+    async with system_without_operator() as system:
+        await system.apply(vpc_with_traces())
+        await system.delete("VPC", "net-a")
+        report = await released(system, CONTROLLER)
         assert report.fine
         assert "this completes its deletion" in report.text
         assert "already started" in report.text
-        assert await house.get("VPC", "net-a") is None
+        assert await system.get("VPC", "net-a") is None
 
 
 @pytest.mark.parametrize("deleted", [False, True])
 async def test_an_object_that_remains_is_not_released_while_an_operator_runs(deleted: bool) -> None:
     """An object in deletion with other finalizers remains too, and the operator would call finalize again."""
-    async with house_without_operator() as house:
-        await house.apply(vpc_with_traces("other.io/keep"))
+    async with system_without_operator() as system:
+        await system.apply(vpc_with_traces("other.io/keep"))
         if deleted:
-            await house.delete("VPC", "net-a")
-        before = await house.get("VPC", "net-a")
-        report = await released(house, CONTROLLER)
+            await system.delete("VPC", "net-a")
+        before = await system.get("VPC", "net-a")
+        report = await released(system, CONTROLLER)
         assert not report.fine
         assert "kubectl delete compositecontroller vpcs.arubacloud.com, or use --force" in report.text
-        assert await house.get("VPC", "net-a") == before
+        assert await system.get("VPC", "net-a") == before
 
 
 async def test_an_object_without_traces_is_not_changed() -> None:
-    async with house_without_operator() as house:
-        await house.apply(vpc())
-        before = await house.get("VPC", "net-a")
-        report = await released(house, CONTROLLER)
+    async with system_without_operator() as system:
+        await system.apply(vpc())
+        before = await system.get("VPC", "net-a")
+        report = await released(system, CONTROLLER)
         assert report.fine
         assert "nothing to remove" in report.text
-        assert await house.get("VPC", "net-a") == before
+        assert await system.get("VPC", "net-a") == before
 
 
 async def test_a_missing_object_is_reported() -> None:
-    async with house_without_operator() as house:
-        assert await released(house) == Report(False, "this object does not exist")
+    async with system_without_operator() as system:
+        assert await released(system) == Report(False, "this object does not exist")
 
 
 class Meddler(AsyncBaseTransport):
     """Changes the cluster before each of the first `times` patches."""
 
-    def __init__(self, house: House, times: int, act: Callable[[], Awaitable[Any]]) -> None:
-        self._house, self._left, self._act = house, times, act
+    def __init__(self, system: System, times: int, act: Callable[[], Awaitable[Any]]) -> None:
+        self._system, self._left, self._act = system, times, act
 
     async def handle_async_request(self, request: Request) -> Response:
         if request.method == "PATCH" and self._left:
             self._left -= 1
             await self._act()
-        return await self._house.net.handle_async_request(request)
+        return await self._system.net.handle_async_request(request)
 
 
-async def meddled(house: House, times: int, act: Callable[[], Awaitable[Any]]) -> Report:
-    async with AsyncClient(transport=Meddler(house, times, act), base_url=f"http://{KUBE}") as client:
-        return await release_object(Cluster(client, house.clock), Release(VPC, PATH, ()), act=True)
+async def meddled(system: System, times: int, act: Callable[[], Awaitable[Any]]) -> Report:
+    async with AsyncClient(transport=Meddler(system, times, act), base_url=f"http://{KUBE}") as client:
+        return await release_object(Cluster(client, system.clock), Release(VPC, PATH, ()), act=True)
 
 
 async def test_after_a_conflict_the_object_is_read_again() -> None:
-    async with house_without_operator() as house:
-        await house.apply(vpc_with_traces())
+    async with system_without_operator() as system:
+        await system.apply(vpc_with_traces())
 
         async def add_a_finalizer() -> None:
-            await house.patch("VPC", "net-a", {"metadata": {"finalizers": [METACONTROLLER, GO, "new.io/one"]}})
+            await system.patch("VPC", "net-a", {"metadata": {"finalizers": [METACONTROLLER, GO, "new.io/one"]}})
 
-        assert (await meddled(house, 1, add_a_finalizer)).fine
-        assert (await house.get("VPC", "net-a"))["metadata"]["finalizers"] == ["new.io/one"]
+        assert (await meddled(system, 1, add_a_finalizer)).fine
+        assert (await system.get("VPC", "net-a"))["metadata"]["finalizers"] == ["new.io/one"]
 
 
 async def test_a_second_conflict_ends_the_command() -> None:
-    async with house_without_operator() as house:
-        await house.apply(vpc_with_traces())
+    async with system_without_operator() as system:
+        await system.apply(vpc_with_traces())
         numbers = iter(range(9))
 
         async def touch() -> None:
-            await house.patch("VPC", "net-a", {"metadata": {"labels": {"n": str(next(numbers))}}})
+            await system.patch("VPC", "net-a", {"metadata": {"labels": {"n": str(next(numbers))}}})
 
-        report = await meddled(house, 2, touch)
+        report = await meddled(system, 2, touch)
         assert not report.fine
         assert "changed twice in the meantime" in report.text
-        assert METACONTROLLER in (await house.get("VPC", "net-a"))["metadata"]["finalizers"]
+        assert METACONTROLLER in (await system.get("VPC", "net-a"))["metadata"]["finalizers"]
 
 
 async def test_an_object_deleted_in_the_meantime_counts_as_released() -> None:
-    async with house_without_operator() as house:
-        await house.apply(vpc_with_traces())
+    async with system_without_operator() as system:
+        await system.apply(vpc_with_traces())
 
         async def go() -> None:
-            await house.patch("VPC", "net-a", {"metadata": {"finalizers": []}})
-            await house.delete("VPC", "net-a")
+            await system.patch("VPC", "net-a", {"metadata": {"finalizers": []}})
+            await system.delete("VPC", "net-a")
 
-        assert await meddled(house, 1, go) == Report(True, "deleted in the meantime")
+        assert await meddled(system, 1, go) == Report(True, "deleted in the meantime")
 
 
 async def test_a_new_object_with_the_same_name_is_not_changed() -> None:
-    async with house_without_operator() as house:
-        await house.apply(vpc_with_traces())
+    async with system_without_operator() as system:
+        await system.apply(vpc_with_traces())
 
         async def replace() -> None:
-            await house.patch("VPC", "net-a", {"metadata": {"finalizers": []}})
-            await house.delete("VPC", "net-a")
-            await house.apply(vpc_with_traces())
+            await system.patch("VPC", "net-a", {"metadata": {"finalizers": []}})
+            await system.delete("VPC", "net-a")
+            await system.apply(vpc_with_traces())
 
-        report = await meddled(house, 1, replace)
+        report = await meddled(system, 1, replace)
         assert report.fine
         assert "the new object of the same name is not changed" in report.text
-        assert METACONTROLLER in (await house.get("VPC", "net-a"))["metadata"]["finalizers"]
+        assert METACONTROLLER in (await system.get("VPC", "net-a"))["metadata"]["finalizers"]
 
 
 @pytest.mark.every_kind
 @pytest.mark.parametrize("kind", kinds.ALL)
 async def test_after_the_release_the_cloud_resource_remains_without_its_object(kind: str) -> None:
     """Everything that the running operator wrote is removed. The object can be deleted without any cloud call."""
-    async with house_without_operator() as house:
-        running = asyncio.ensure_future(house.metacontroller.run())
-        await house.metacontroller.started()
-        await kinds.active(house, kind)
+    async with system_without_operator() as system:
+        running = asyncio.ensure_future(system.metacontroller.run())
+        await system.metacontroller.started()
+        await kinds.active(system, kind)
         running.cancel()
         await asyncio.gather(running, return_exceptions=True)
-        before = await house.writes()
+        before = await system.writes()
         path = f"{OURS}/namespaces/default/{KINDS[kind].names.plural}/{kinds.name(kind)}"
-        assert (await release_object(cluster(house), Release(KINDS[kind], path, ()), act=True)).fine
-        metadata = (await house.get(kind, kinds.name(kind)))["metadata"]
+        assert (await release_object(cluster(system), Release(KINDS[kind], path, ()), act=True)).fine
+        metadata = (await system.get(kind, kinds.name(kind)))["metadata"]
         assert not metadata.get("finalizers")
         assert not metadata.get("labels")
         assert not [name for name in metadata.get("annotations") or {} if name.startswith("arubacloud.com/")]
-        await house.delete(kind, kinds.name(kind))
-        assert await house.get(kind, kinds.name(kind)) is None
-        assert [row for row in await house.resources(kind) if row["name"] == kinds.name(kind)]
-        assert await house.writes() == before
+        await system.delete(kind, kinds.name(kind))
+        assert await system.get(kind, kinds.name(kind)) is None
+        assert [row for row in await system.resources(kind) if row["name"] == kinds.name(kind)]
+        assert await system.writes() == before
 
 
 async def found(world: Installed) -> list[str]:
     async with AsyncClient(transport=world, base_url="http://kube.test") as client:
-        return [holder.name for holder in await active_operators(Cluster(client, House().clock), VPC)]
+        return [holder.name for holder in await active_operators(Cluster(client, System().clock), VPC)]
 
 
 async def test_active_operators_are_found() -> None:

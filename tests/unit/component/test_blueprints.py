@@ -16,7 +16,7 @@ from hooks.local.metacontroller import Metacontroller
 from hooks.telemetry import Telemetry
 from hooks.telemetry.log import logger
 from hooks.telemetry.metrics import Metrics
-from tests.support.component_cluster import Cluster
+from tests.support.component.cluster import Cluster
 
 HOOKS = "hooks.test"
 

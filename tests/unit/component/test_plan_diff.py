@@ -6,7 +6,7 @@ import pytest
 
 from hooks.component.planning.diff import LAST_APPLIED, diff
 from hooks.component.planning.hiding import Hider
-from tests.support.component_user import secret
+from tests.support.component.user import secret
 
 A, B = {"name": "a", "v": 1}, {"name": "b", "v": 2}
 

@@ -17,7 +17,7 @@ from hooks.http import AsyncClient
 from hooks.kube import Kube
 from hooks.kube.objects import Objects
 from hooks.meta.objects import Raw
-from tests.support.component_cluster import KUBE, Cluster
+from tests.support.component.cluster import KUBE, Cluster
 from tests.unit.component.engine.manifests import config_map, crd, manifest, read, stored, written
 
 WIDGET = manifest("Widget", "w", "x.io/v1", namespace="default")

@@ -11,7 +11,7 @@ from hooks.component.model.resources import BLUEPRINT, BLUEPRINT_VERSION
 from hooks.component.model.spec import ComponentSpec
 from hooks.component.sources.source import Missing, Refused, Source
 from hooks.meta.outcomes import KubeFailure
-from tests.support.component_cluster import KUBE, Cluster
+from tests.support.component.cluster import KUBE, Cluster
 
 
 def spec(blueprint="web", **more):

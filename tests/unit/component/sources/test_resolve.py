@@ -11,8 +11,8 @@ from hooks.component.model.spec import ComponentSpec, SourceRef
 from hooks.component.sources.resolve import Sources
 from hooks.component.sources.source import Missing, Refused
 from tests.support.artifacts import GROUP, Artifacts, Flux, minimal_definition, pack
-from tests.support.component_app import AppUser
-from tests.support.component_cluster import KUBE, Cluster
+from tests.support.component.app import AppUser
+from tests.support.component.cluster import KUBE, Cluster
 
 ONE, TWO = pack({"a": "1"}), pack({"a": "2"})
 URL = "http://artifacts.test/a"

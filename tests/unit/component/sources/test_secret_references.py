@@ -9,7 +9,7 @@ import pytest
 from hooks.component.model.spec import ComponentSpec
 from hooks.component.sources.secrets import SECRET, read_secrets
 from hooks.component.sources.source import Missing, Refused
-from tests.support.component_cluster import Cluster
+from tests.support.component.cluster import Cluster
 
 A, B = {"name": "a"}, {"name": "b"}
 

@@ -1,0 +1,94 @@
+"""Systems whose parts run in other processes and in real time, and the one for `hooks local`.
+
+The scenarios of tests/support/shared_scenarios.py run in them unchanged.
+"""
+
+from __future__ import annotations
+
+import io
+from collections.abc import AsyncIterator, Callable
+from contextlib import AsyncExitStack, asynccontextmanager
+from pathlib import Path
+from typing import Any
+
+from hooks.clock import SystemClock
+from hooks.http import AsyncClient
+from hooks.kube import connect
+from tests.process.local.command import Local
+from tests.support.system import PLURALS, System
+
+Object = dict[str, Any]
+MERGE = {"Content-Type": "application/merge-patch+json"}
+
+
+class Outside(System):
+    """A system that the test reaches only through sockets."""
+
+    def __init__(self, cloud: AsyncClient, kube: AsyncClient, log: io.StringIO) -> None:
+        self.clock = SystemClock()
+        self.cloud = cloud
+        self.kube = kube
+        self.log = log
+
+    async def objects(self) -> list[Object]:
+        """Reads the objects from the API. Items of a list have no kind there."""
+        return [{"kind": kind, **item} for kind in PLURALS for item in await self.list(kind)]
+
+    async def until(self, condition: Callable[[], Any], within: float = 120.0, every: float = 0.25) -> float:
+        """Waits in real time, three times as long as in the simulated system, since machines may be busy."""
+        return await super().until(condition, 3 * within, every)
+
+    async def clean_up(self) -> None:
+        """Removes what a failed scenario left behind."""
+        for item in await self.objects():
+            url = f"{self.path(item)}/{item['metadata']['name']}"
+            await self.kube.delete(url)
+            await self.kube.patch(url, json={"metadata": {"finalizers": None}}, headers=MERGE)
+
+
+class LocalSystem(Outside):
+    """A system in a process that has run other scenarios before. It ignores their calls and resources."""
+
+    before: tuple[int, frozenset[str]] = (0, frozenset())
+
+    async def begin(self) -> None:
+        """Remembers the existing calls and resources."""
+        calls = max((row["n"] for row in await self.calls()), default=0)
+        self.before = (calls, frozenset(row["id"] for row in await self.resources(everything=True)))
+
+    async def calls(self, since: int = 0, method: str = "", path: str = "") -> list[Object]:
+        return await super().calls(max(since, self.before[0]), method, path)
+
+    async def resources(self, kind: str = "", everything: bool = False) -> list[Object]:
+        rows = await super().resources(kind, everything)
+        return [row for row in rows if row["id"] not in self.before[1]]
+
+    async def clean_up(self) -> None:
+        await super().clean_up()
+        for row in await self.resources():
+            await self.admin("DELETE", f"resources/{row['id']}")
+
+
+class _Errors(io.StringIO):
+    """Everything that a process has written to stderr so far."""
+
+    def __init__(self, local: Local) -> None:
+        super().__init__()
+        self._local = local
+
+    def getvalue(self) -> str:
+        return self._local.errors
+
+
+@asynccontextmanager
+async def local_system(local: Local) -> AsyncIterator[LocalSystem]:
+    """Yields a system for a running `hooks local`. It is empty before and after."""
+    async with AsyncExitStack() as opened:
+        cloud = await opened.enter_async_context(AsyncClient(base_url=local.endpoints["cloud"], timeout=30))
+        kube = await opened.enter_async_context(connect(Path(local.endpoints["kubeconfig"]), "test"))
+        system = LocalSystem(cloud, kube, _Errors(local))
+        await system.begin()
+        try:
+            yield system
+        finally:
+            await system.clean_up()

@@ -1,0 +1,51 @@
+"""The two clusters of a trial, and where and with whose rights each Component applies its objects."""
+
+from __future__ import annotations
+
+from hooks.clock import Random, seeded
+from hooks.local.kubernetes import KubernetesApi, kubeconfig
+from tests.properties.component_campaign.observer import Object, Observer
+from tests.support.component.running import RunningCluster
+from tests.support.component.user import secret
+from tests.support.rights import WRITE, binding, role, rule, username
+
+FAR = "far.test"
+ACCOUNT = "deployer"
+_ACCESS: tuple[Object, ...] = ({}, {"serviceAccountName": ACCOUNT}, {"kubeConfig": {"secretRef": {"name": "far"}}})
+
+
+class Setup:
+    """`access` has a part of each Component's spec. In a `plain` trial, all faults aim at the inventory."""
+
+    def __init__(self, cluster: RunningCluster, chance: Random) -> None:
+        self.plain = chance.random() < 0.25
+        names = ("one", "two") if self.plain else ("one", "two", "three")
+        self.access = {name: {} if self.plain else chance.choice(_ACCESS) for name in names}
+        self.far = KubernetesApi(cluster.clock, seeded(2))
+        self.here = Observer(cluster.api._store, cluster.api._store)
+        self.there = Observer(cluster.api._store, self.far._store)
+        self._admin = cluster.user()
+        self._tokens = 0
+
+    def observer(self, name: str) -> Observer:
+        """Returns the observer of the cluster with this Component's objects."""
+        return self.there if "kubeConfig" in self.access[name] else self.here
+
+    def check_request(self, name: str, observer: Observer, impersonated: str, request: str) -> None:
+        """Records a problem if a pass reads or writes a dependent in the wrong cluster, or as the wrong user."""
+        live = self.here.components.get(self.here.label("default", name))
+        if request == "GET /api/v1/namespaces/default" and (live is None or "deletionTimestamp" in live["metadata"]):
+            return  # a deletion without rights asks whether the Component's own Namespace is being deleted
+        expected = username(ACCOUNT) if "serviceAccountName" in self.access[name] else ""
+        if observer is not self.observer(name) or impersonated != expected:
+            observer.problems.append(f"{name} with {self.access[name]} sent {request} as {impersonated!r}")
+
+    async def grant(self, verbs: str = WRITE) -> None:
+        await self._admin.apply(role(ACCOUNT, "", rule("*", verbs, "*")), binding(ACCOUNT, "", ACCOUNT))
+
+    async def renew_kubeconfig(self) -> None:
+        self._tokens += 1
+        await self._admin.apply(secret("far", value=f"# {self._tokens}\n{kubeconfig(f'http://{FAR}')}"))
+
+    async def lose_kubeconfig(self) -> None:
+        await self._admin.client.delete("/api/v1/namespaces/default/secrets/far")

@@ -1,0 +1,58 @@
+"""There is no dead end: from every reachable state an object can become Active, if the cloud allows it, and be deleted.
+
+The tests run the real `reconcile` with a small cloud in memory. They start from every stage of a life and try
+everything that can happen: the result of each call of a pass, time, changes by the platform and other people, edits,
+references, lost metadata or status, and deletion. From every state that they find, they follow both ways. The user does
+only what the message asks for.
+
+The search for one kind ends after 1200 states. `SEEDS=N` in the environment (or `make test SEEDS=N`) makes it 100 N.
+"""
+
+from __future__ import annotations
+
+import os
+from functools import cache
+
+import pytest
+
+from tests.properties.no_dead_ends.reasons import pairs, words
+from tests.properties.no_dead_ends.search import Found, Search
+from tests.properties.no_dead_ends.world import SPECS
+
+pytestmark = pytest.mark.every_kind
+
+STATES = 100 * int(os.environ.get("SEEDS") or 12)
+FIRST = 1200
+"""The number of states per kind that are enough to find every reason."""
+
+
+@cache
+def found(kind: str, states: int) -> Found:
+    return Search(kind, states).run()
+
+
+@pytest.mark.sweep
+@pytest.mark.slow
+@pytest.mark.parametrize("kind", SPECS)
+def test_every_state_has_a_way_to_active_and_a_way_to_deletion(kind: str) -> None:
+    """In the end the object is Active, Ready and matches the cloud, or its message and Stalled ask for a person's help.
+    After a deletion nothing is left of it. It never has two resources.
+    """
+    result = found(kind, STATES)
+    met = sorted({phase for phase, _ in result.pairs})
+    print(f"{kind}: {result.states} states, {result.walked} passes walked, {len(result.pairs)} pairs in {met}")  # noqa: T201 - shown with -s
+    assert not result.ends, "\n\n".join(result.ends.values())
+    assert result.states >= STATES
+
+
+@pytest.mark.sweep
+@pytest.mark.slow
+def test_the_search_finds_every_reason_that_the_engine_can_report() -> None:
+    """The reasons are read from the engine's source code. A new one needs a move that leads to it."""
+    met = set.union(*(found(kind, FIRST).pairs for kind in SPECS))
+    print(*(f"{phase}/{reason}" for phase, reason in sorted(met)))  # noqa: T201 - shown with -s
+    assert words()
+    assert pairs()
+    assert words() - {reason for _, reason in met} == set()
+    assert pairs() - met == set()
+    assert {reason for _, reason in met} - words() == set()

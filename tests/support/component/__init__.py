@@ -1,0 +1,1 @@
+"""Helpers and shared scenarios for the tests of the Component operator."""

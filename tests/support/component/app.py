@@ -1,0 +1,150 @@
+"""A user with one Component, and manifests for it, on any API server."""
+
+from __future__ import annotations
+
+from collections.abc import Awaitable, Callable
+from typing import Any
+
+import yaml
+
+from hooks.clock import Clock
+from hooks.http import AsyncClient
+from tests.support.component.user import Object, User, blueprint, component, marks
+
+GROUP = "things.example"
+"""API group of the kind Widget."""
+GATES = "gates.example"
+"""API group of the kind Gate."""
+STATUS = {
+    "Deployment": "/apis/apps/v1/namespaces/default/deployments/{}/status",
+    "Gate": f"/apis/{GATES}/v1/namespaces/default/gates/{{}}/status",
+    "Widget": f"/apis/{GROUP}/v1/namespaces/default/widgets/{{}}/status",
+}
+
+
+class AppUser(User):
+    """The Component and its Blueprint have the name `app`."""
+
+    def __init__(
+        self, client: AsyncClient, clock: Clock, told: Callable[[], str], restart_hooks: Callable[..., Awaitable[None]]
+    ) -> None:
+        super().__init__(client, clock, told)
+        self.restart_hooks = restart_hooks
+        """Kills the process of the webhooks in the middle of its work, and starts it again with the given settings."""
+
+    async def provide(self, *manifests: str) -> None:
+        """Writes the manifests into the Blueprint."""
+        await self.apply(blueprint("app", *manifests))
+
+    async def deploy(self, *manifests: str, **spec: Any) -> None:
+        """Creates the Component with these manifests."""
+        await self.provide(*manifests)
+        await self.apply(component("app", **spec))
+
+    async def deploy_files(self, files: Object, **spec: Any) -> None:
+        """Creates or changes the Component, with these files by their path."""
+        await self.apply(blueprint("app") | {"spec": {"files": files}}, component("app", **spec))
+
+    async def status(self) -> Object:
+        status: Object = (await self.live("Component", "app")).get("status") or {}
+        return status
+
+    async def message(self) -> str:
+        """Returns the message of the condition Ready."""
+        return next((str(condition["message"]) for condition in (await self.status()).get("conditions", ())), "")
+
+    async def item(self, name: str) -> Object:
+        """Returns the record of a dependent."""
+        return next(item for item in (await self.status()).get("inventory", ()) if item["name"] == name)
+
+    async def until_shown(self, state: str, text: str = "", within: float = 60.0) -> str:
+        """Waits until the Component shows this state, or `State/Reason`, and a text in its message."""
+        return await self.until_state(state, "app", text, within)
+
+    async def until_ready(self, revision: int = 1, within: float = 60.0) -> None:
+        """Waits until a revision of the Component is Ready."""
+
+        async def ready() -> bool:
+            status = await self.status()
+            return status.get("state") == "Ready" and status.get("revision") == revision
+
+        await self.until(ready, within)
+
+    async def until_live(
+        self, kind: str, name: str, holds: Callable[[Object], Any] = bool, within: float = 60.0
+    ) -> None:
+        """Waits until an object exists for which `holds` is true."""
+
+        async def held() -> Any:
+            found = await self.get(kind, name)
+            return found is not None and holds(found)
+
+        await self.until(held, within)
+
+    async def set_status(self, kind: str, name: str, **status: Any) -> None:
+        """Writes fields of the status, as a controller does."""
+        headers = {"Content-Type": "application/merge-patch+json"}
+        answer = await self.client.patch(STATUS[kind].format(name), json={"status": status}, headers=headers)
+        assert answer.is_success, answer.text
+
+    async def run_deployment(self, name: str) -> None:
+        """Reports one replica that is available."""
+        generation = (await self.live("Deployment", name))["metadata"]["generation"]
+        counts = dict.fromkeys(("replicas", "updatedReplicas", "readyReplicas", "availableReplicas"), 1)
+        reasons = {"Available": "MinimumReplicasAvailable", "Progressing": "NewReplicaSetAvailable"}
+        conditions = [{"type": name, "status": "True", "reason": reason} for name, reason in reasons.items()]
+        await self.set_status("Deployment", name, observedGeneration=generation, **counts, conditions=conditions)
+
+    async def install(self, definition: str) -> None:
+        """Creates a CustomResourceDefinition outside the Component, and waits until its kind is served."""
+        spec = (await self.apply(definition))["spec"]
+        path = f"/apis/{spec['group']}/v1/{spec['names']['plural']}"
+
+        async def served() -> bool:
+            return (await self.client.get(path)).status_code == 200
+
+        await self.until(served)
+
+    async def open(self, gate: str) -> None:
+        """Makes a Gate ready."""
+        await self.set_status("Gate", gate, conditions=[{"type": "Ready", "status": "True"}])
+
+    async def remove(self) -> None:
+        """Deletes the Component and its source, and waits until both are gone."""
+        for kind in ("Component", "Blueprint"):
+            await self.delete(kind, "app")
+            await self.until_gone(kind, "app")
+
+
+def manifest(kind: str, name: str, api_version: str = "v1", spec: Object | None = None, **annotations: Any) -> str:
+    """Returns a manifest. `apply_order=1` becomes the operator's annotation `apply-order`.
+
+    `ready_after` says when local mode reports that a workload is ready.
+    """
+    delay = annotations.pop("ready_after", None)
+    found = {**marks(annotations), **({"simulated/ready-after": delay} if delay else {})}
+    body = {"apiVersion": api_version, "kind": kind, "metadata": {"name": name, "annotations": found}}
+    return yaml.safe_dump({**body, **({"spec": spec} if spec else {})})
+
+
+def deployment(name: str, **annotations: Any) -> str:
+    """Returns a Deployment with one replica, which becomes ready only when somebody writes its status."""
+    labels, containers = {"app": name}, [{"name": "main", "image": "example.org/app:1"}]
+    template = {"metadata": {"labels": labels}, "spec": {"containers": containers}}
+    spec = {"replicas": 1, "selector": {"matchLabels": labels}, "template": template}
+    return manifest("Deployment", name, "apps/v1", spec, **{"ready_after": "never", **annotations})
+
+
+def job(name: str, image: str = "example.org/job:1", **annotations: Any) -> str:
+    containers = [{"name": "main", "image": image}]
+    spec = {"template": {"spec": {"containers": containers, "restartPolicy": "Never"}}}
+    return manifest("Job", name, "batch/v1", spec, **annotations)
+
+
+def gate(name: str, **annotations: Any) -> str:
+    """Returns an object that holds its wave until the test opens it. No controller changes its status."""
+    return manifest("Gate", name, f"{GATES}/v1", status_hint="has-ready-condition", **annotations)
+
+
+def widget(name: str, size: int = 1, **annotations: Any) -> str:
+    return manifest("Widget", name, f"{GROUP}/v1", {"size": size}, **annotations)

@@ -1,0 +1,158 @@
+"""Makes plans, and compares them with what the operator then does, on any API server."""
+
+from __future__ import annotations
+
+from contextlib import aclosing
+from copy import deepcopy
+from typing import Any, NamedTuple
+
+import yaml
+
+from hooks.cli.plan.components import report
+from hooks.cli.plan.output import as_json, as_text, exit_code
+from hooks.component.engine.read.manifest import read_manifest
+from hooks.component.model.names import OWNER_ID
+from hooks.component.model.status import Key
+from hooks.component.planning.changes import Change
+from hooks.component.planning.diff import content
+from hooks.component.planning.play import Planner
+from hooks.component.render.pool import Pool
+from hooks.component.settings import Settings
+from hooks.http import AsyncClient
+from tests.support.component.app import AppUser, manifest
+from tests.support.component.user import Object, blueprint, component, config_map, definition, instance
+from tests.support.loopback import Loopback
+from tests.support.rendering import InProcess
+
+GROUP, NAMESPACE = "plans.example", "planned"
+_LISTS = (
+    *(f"/api/v1/{plural}" for plural in ("configmaps", "secrets", "services", "namespaces")),
+    "/apis/apiextensions.k8s.io/v1/customresourcedefinitions",
+    f"/apis/{GROUP}/v1/gadgets",
+)
+
+
+class Shown(NamedTuple):
+    code: int
+    text: str
+    changes: list[Change]
+    json: str
+
+    @property
+    def verbs(self) -> dict[str, str]:
+        return {one.key.name: one.verb for one in self.changes}
+
+    def says(self, words: str) -> bool:
+        return words in " ".join(self.text.split())
+
+
+async def plan(user: AppUser, *objects: Object, net: Any = None, files: Any = None, **settings: Any) -> Shown:
+    net = net or Loopback({})
+    planner = Planner(
+        Settings(**settings),
+        user.client,
+        AsyncClient(transport=net),
+        lambda access: AsyncClient(transport=net, base_url=access.server),
+        Pool([InProcess()]),
+        user.clock,
+    )
+    manifests: list[Any] = [read_manifest(deepcopy(one), 0) for one in objects]
+    async with aclosing(planner):
+        plans = await planner.plan(manifests, "default", files)
+    made = report(plans, planner.notes, planner.hider)
+    lines = as_text(made).splitlines()
+    assert max(map(len, lines)) <= 120
+    changes = [change for one in plans for change in one.changes]
+    assert made.changes == bool(changes)
+    return Shown(exit_code([made], detailed=False), "\n".join(lines), changes, as_json({"component": made}))
+
+
+async def _snapshot(user: AppUser) -> dict[Key, Object]:
+    """Returns the objects of these scenarios. Those of other tests may still come and go in a shared cluster."""
+    found = {}
+    for path in _LISTS:
+        answer = await user.client.get(path)
+        page = answer.json() if answer.is_success else {}
+        for item in page.get("items", ()):
+            obj = item | {"apiVersion": page["apiVersion"], "kind": page["kind"].removesuffix("List")}
+            found[Key.of(obj)] = obj
+    return {key: obj for key, obj in found.items() if key.name.startswith(("p-", NAMESPACE, "gadgets."))}
+
+
+async def _inventory(user: AppUser) -> set[str]:
+    status = (await user.get("Component", "app") or {}).get("status", {})
+    return {item["name"] for item in status.get("inventory", ())}
+
+
+def _happened(old: Object | None, new: Object | None, left: bool) -> str:
+    if old is None or new is None:
+        return "delete" if old else "create"
+    if old["metadata"]["uid"] != new["metadata"]["uid"]:
+        return "re-create"
+    if len({one["metadata"].get("labels", {}).get(OWNER_ID) for one in (old, new)}) > 1:
+        return "adopt"
+    return "orphan" if left else "change" if content(old) != content(new) else ""
+
+
+async def predicts(user: AppUser, manifests: list[str], revision: int, fails: str = "") -> Shown:
+    """Plans a revision, applies it, and checks that the same objects changed in the same way."""
+    objects = blueprint("app", *manifests), component("app")
+    before, listed = await _snapshot(user), await _inventory(user)
+    shown = await plan(user, *objects)
+    assert await _snapshot(user) == before
+    await user.apply(*objects)
+    if fails:
+        assert shown.says(f"Would stop in the state Error: {await user.until_shown('Error', fails)}")
+    else:
+        await user.until_ready(revision)
+    assert shown.code == bool(fails)
+    after, left = await _snapshot(user), listed - await _inventory(user)
+    happened = {key.name: _happened(before.get(key), after.get(key), key.name in left) for key in before | after}
+    assert shown.verbs == {name: verb for name, verb in happened.items() if verb}
+    for change in shown.changes:
+        if change.before and change.after:
+            assert content(change.after) == content(after[change.key])
+    return shown
+
+
+def _service(*ports: int) -> str:
+    return manifest("Service", "p-web", spec={"ports": [{"name": f"n{port}", "port": port} for port in ports]})
+
+
+def _frozen(name: str, text: str, **annotations: Any) -> str:
+    return config_map(name, text=text, **annotations) + "immutable: true\n"
+
+
+async def a_life_is_predicted(user: AppUser, real: bool = False) -> None:
+    """A first rollout, an update with all kinds of changes, a refused one, and the removal of everything."""
+    by_hand = await user.client.post(
+        "/api/v1/namespaces/default/services?fieldManager=kubectl-create", json=yaml.safe_load(_service(80, 81))
+    )
+    assert by_hand.is_success, by_hand.text
+    same = [
+        definition(GROUP, "Gadget", apply_order=-1),
+        instance(GROUP, "p-gadget", "Gadget"),
+        config_map("p-far", NAMESPACE),
+    ]
+    first = [config_map("p-old"), config_map("p-kept", delete_policy="orphan", delete_order=2), config_map("p-text")]
+    first += [config_map("p-put", update_policy="replace"), config_map("p-once", reconcile_policy="once")]
+    shown = await predicts(user, [*same, *first, _frozen("p-frozen", "a", update_policy="recreate")], 1)
+    assert shown.says("Gadget default/p-gadget (not checked: its kind does not exist yet)")
+    assert shown.says("ConfigMap planned/p-far (not checked: Namespace planned does not exist yet)")
+    assert (await plan(user, component("app"))).says("no changes; 1 of 1 Components would be Ready")
+
+    same += [config_map("p-text", text="bye"), _service(80), config_map("p-new", apply_order=5)]
+    same += [
+        config_map("p-put", text="b", update_policy="replace"),
+        config_map("p-once", text="b", reconcile_policy="once"),
+    ]
+    shown = await predicts(user, [*same, _frozen("p-frozen", "b", update_policy="recreate")], 2)
+    assert set(shown.verbs.values()) == {"create", "change", "re-create", "adopt", "delete", "orphan"}
+    assert shown.says("- spec.ports[n81].port: 81")
+    assert shown.says("Wave 5 create ConfigMap default/p-new Delete wave 0 delete ConfigMap default/p-old")
+
+    around = [config_map("p-early", apply_order=-1), config_map("p-late", apply_order=1)]
+    refused = _frozen("p-frozen" if real else "p-Invalid", "c")  # the small API has no immutable ConfigMaps
+    shown = await predicts(user, [*same, *around, refused], 3, fails="immutable" if real else "422")
+    assert shown.verbs == {"p-early": "create"}
+    await predicts(user, [config_map("p-new")], 4)

@@ -1,0 +1,146 @@
+"""The Component operator with the small Kubernetes API and the small Metacontroller, in virtual time."""
+
+from __future__ import annotations
+
+import asyncio
+import io
+import json
+from collections.abc import AsyncIterator, Awaitable, Callable
+from contextlib import asynccontextmanager
+from typing import Any
+
+from hooks import stack
+from hooks.clock import seeded
+from hooks.component.model.resources import COMPONENT
+from hooks.component.names import operator_names
+from hooks.component.operator import assemble
+from hooks.component.render.pool import Pool
+from hooks.component.settings import Settings
+from hooks.http import AsyncClient, Request
+from hooks.local.lean_client import LeanClient
+from hooks.local.metacontroller import Delivery, Metacontroller
+from hooks.manifests import composite_controllers
+from hooks.telemetry import Telemetry
+from hooks.telemetry.log import logger
+from hooks.telemetry.metrics import Metrics
+from tests.support.component.app import AppUser
+from tests.support.component.cluster import KUBE, Cluster, Object
+from tests.support.rendering import InProcess
+
+HOOKS = "hooks.test"
+BEHIND = "behind.kube.test"
+"""The host name of the Kubernetes API for the hooks, so that a test can disturb only their requests."""
+
+
+class RunningCluster(Cluster):
+    """A test acts as the user, and the operator does the rest."""
+
+    def __init__(self, delivery: Delivery | None = None) -> None:
+        super().__init__()
+        self.log = io.StringIO()
+        self.requests: list[tuple[str, str]] = []
+        """Method and path of each request of the webhooks to the Kubernetes API."""
+        self.net.hosts[BEHIND] = self.api.app
+        self._delivery = delivery
+        self.operator = self.start_hooks()
+        self.metacontroller = self.new_metacontroller()
+
+    def new_metacontroller(self) -> Metacontroller:
+        return Metacontroller(
+            composite_controllers(operator_names(f"http://{HOOKS}")),
+            kube=self._client(KUBE),
+            hooks=LeanClient(transport=self.net, timeout=None),
+            clock=self.clock,
+            delivery=self._delivery,
+        )
+
+    def start_hooks(self, host: str = HOOKS, **settings: Any) -> stack.Operator:
+        """Starts a new replica of the webhooks under a host name."""
+        operator = assemble(
+            Settings(**settings),
+            kube=self._client(BEHIND, self._note),
+            http=AsyncClient(transport=self.net),
+            clock=self.clock,
+            chance=seeded(1),
+            telemetry=Telemetry(logger(self.log, "info", self.clock.now), Metrics("component")),
+            workers=Pool([InProcess()]),
+            connect=lambda access: LeanClient(transport=self.net, base_url=access.server),
+        )
+        self.net.hosts[host] = operator.app
+        return operator
+
+    def user(self) -> AppUser:
+        return AppUser(self.client, self.clock, lambda: self.log.getvalue()[-3000:], self.restart_hooks)
+
+    async def restart_hooks(self, **settings: Any) -> None:
+        """Kills the webhooks in the middle of their work, and starts a new replica."""
+        self.net.cut(HOOKS)
+        self.operator = self.start_hooks(**settings)
+
+    def _client(self, host: str, *observers: Callable[[Request], Awaitable[None]]) -> AsyncClient:
+        hooks = {"request": list(observers)}
+        return LeanClient(transport=self.net, base_url=f"http://{host}", timeout=30, event_hooks=hooks)
+
+    async def _note(self, request: Request) -> None:
+        self.requests.append((request.method, request.url.path))
+
+    async def status(self, name: str = "app") -> Object:
+        return ((await self.get(COMPONENT, name)) or {}).get("status", {})
+
+    async def until(self, condition: Callable[[], Awaitable[Any]], within: float = 60.0) -> float:
+        """Waits in virtual time until a condition holds. Returns the seconds it took, fails after `within`."""
+        began = self.clock.monotonic()
+        while not await condition():
+            waited = self.clock.monotonic() - began
+            if waited > within:
+                raise AssertionError(f"not within {within} s:\n{await self.told()}")
+            await asyncio.sleep(max(0.1, waited / 30))
+        return self.clock.monotonic() - began
+
+    async def until_state(self, state: str, name: str = "app", within: float = 60.0) -> Object:
+        """Waits until the Component shows this state for its present generation. Returns its status."""
+
+        async def shown() -> bool:
+            live = await self.get(COMPONENT, name) or {}
+            status = live.get("status", {})
+            current = status.get("observedGeneration") == live.get("metadata", {}).get("generation")
+            return current and status.get("state") == state
+
+        await self.until(shown, within)
+        return await self.status(name)
+
+    async def until_gone(self, name: str = "app", within: float = 60.0) -> float:
+        async def gone() -> bool:
+            return await self.get(COMPONENT, name) is None
+
+        return await self.until(gone, within)
+
+    async def told(self) -> str:
+        """Returns all Components and the end of the log, for a failing test."""
+        components = [json.dumps(item.get("status"), indent=1) for item in await self.list(COMPONENT)]
+        return "\n".join([*components, self.log.getvalue()[-3000:]])
+
+
+@asynccontextmanager
+async def running_components() -> AsyncIterator[RunningCluster]:
+    """Starts the operator and all that it needs, and stops it in order at the end."""
+    cluster = RunningCluster()
+    await cluster.prepare()
+    running = asyncio.ensure_future(cluster.metacontroller.run())
+    try:
+        async with asyncio.timeout(300):
+            await cluster.metacontroller.started()
+        yield cluster
+    finally:
+        running.cancel()
+        await asyncio.gather(running, return_exceptions=True)
+        await cluster.api.aclose()
+        cluster.operator.gate.cut_off()
+        await asyncio.sleep(0)
+
+
+@asynccontextmanager
+async def running_user() -> AsyncIterator[AppUser]:
+    """Starts the operator, for tests that only do what a user can do."""
+    async with running_components() as cluster:
+        yield cluster.user()

@@ -1,0 +1,200 @@
+"""Scenarios about ServiceAccounts and remote clusters. They run on small Kubernetes APIs and on real API servers."""
+
+from __future__ import annotations
+
+from collections.abc import Callable
+from typing import NamedTuple
+
+from hooks.component.names import KEY_SECRET, NAMESPACE
+from tests.support.component.app import AppUser, manifest
+from tests.support.component.scenarios_rendering import until_text
+from tests.support.component.user import User, config_map, definition, instance, secret
+from tests.support.rendering import chart, showing
+from tests.support.rights import binding, role, rule, username
+
+REMOTE = {"secretRef": {"name": "remote"}}
+BOOKKEEPING = {
+    ("patch", "blueprintversions", "default"),
+    ("delete", "blueprintversions", "default"),
+    ("create", "events of app", "default"),
+    ("create", f"namespaces {NAMESPACE}", ""),
+    ("create", f"secrets {KEY_SECRET}", NAMESPACE),
+}
+"""All that the webhooks may write in their own name for the Component `app`."""
+OWN_READS = {"components", "blueprints", "blueprintversions", "namespaces kube-system", f"secrets {KEY_SECRET}"}
+
+
+class Audited(NamedTuple):
+    """A request of the webhooks for a resource. `impersonated` is empty if they made it in their own name."""
+
+    impersonated: str
+    verb: str
+    resource: str
+    namespace: str
+    name: str
+    status: int
+
+    @property
+    def writes(self) -> bool:
+        return self.verb not in ("get", "list")
+
+    @property
+    def subject(self) -> str:
+        if self.resource == "events":
+            return f"events of {self.name.rpartition('.')[0]}"
+        return f"{self.resource} {self.name}" if self.resource in ("namespaces", "secrets") else self.resource
+
+
+class Scene(NamedTuple):
+    user: AppUser
+    audit: Callable[[], list[Audited]]
+    """Returns the requests to the Component's own cluster since the start of the scenario."""
+
+
+async def _allow_config_maps(user: User, account: str) -> None:
+    await user.apply(role(account, "default", rule("configmaps")), binding(account, "default"))
+
+
+async def _revoke(user: User, account: str) -> None:
+    """Waits until the API server, which caches roles, refuses the account."""
+
+    async def refused() -> bool:
+        headers = {"Impersonate-User": username(account)}
+        return (await user.client.get("/api/v1/namespaces/default/configmaps", headers=headers)).status_code == 403
+
+    await user.delete("RoleBinding", account)
+    await user.delete("Role", account)
+    await user.until(refused)
+
+
+def _refusal(account: str, what: str = "") -> str:
+    return f'is forbidden: User "{username(account)}" cannot {what}'
+
+
+async def rights_come_and_go(scene: Scene) -> None:
+    """CS 85. A deletion needs the rights too."""
+    user = scene.user
+    await user.deploy(config_map("cs85"), serviceAccountName="cs85")
+    await user.until_shown("Error/Error", _refusal("cs85"))
+    assert await user.get("ConfigMap", "cs85") is None
+    await _allow_config_maps(user, "cs85")
+    await user.until_ready()
+
+    await _revoke(user, "cs85")
+    await user.delete("Component", "app")
+    await user.until_shown("Error/Error", _refusal("cs85"))
+    await user.live("ConfigMap", "cs85")
+    await _allow_config_maps(user, "cs85")
+    await user.until_gone("Component", "app")
+    assert await user.get("ConfigMap", "cs85") is None
+    await _revoke(user, "cs85")
+
+
+async def only_config_maps(scene: Scene) -> None:
+    """CS 85. Later the account may read everything, so that the operator gets as far as its writes."""
+    user, own = scene.user, showing("len uuidv4")
+    await _allow_config_maps(user, "narrow")
+    await user.deploy(own, serviceAccountName="narrow")
+    await user.until_ready()
+    for function in ("lookup", "localLookup"):
+        await user.provide(showing(f'{function} "v1" "Secret" "default" "{function.lower()}"'))
+        await user.until_shown("Error", f'secrets "{function.lower()}" {_refusal("narrow", "get")}')
+    await user.deploy_files(chart(a=showing('lookup "v1" "Secret" "default" "helm"')), serviceAccountName="narrow")
+    await user.until_shown("Error", f'secrets "helm" {_refusal("narrow", "get")}')
+
+    await user.apply(role("narrow", "", rule("*", "get list", "*")), binding("narrow", "", "narrow"))
+    for more, refused in (
+        (manifest("Secret", "narrow"), 'patch resource "secrets"'),
+        (config_map("narrow", "kube-system"), 'patch resource "configmaps"'),
+        (config_map("narrow", "narrow"), 'create resource "namespaces"'),
+        (manifest("Namespace", "narrow"), 'patch resource "namespaces"'),
+        (definition("narrow.example"), 'patch resource "customresourcedefinitions"'),
+    ):
+        await user.provide(own, more)
+        await user.until_shown("Error", _refusal("narrow", refused))
+    await user.provide(showing('"changed"'))
+    await until_text(user, "changed")
+    await user.remove()
+    assert await user.get("Namespace", "narrow") is None
+
+    _check_audit(scene.audit())
+    await user.delete("ClusterRoleBinding", "narrow")
+    await user.delete("ClusterRole", "narrow")
+    await _revoke(user, "narrow")
+
+
+def _check_audit(requests: list[Audited]) -> None:
+    assert {one.impersonated for one in requests} == {"", username("narrow")}
+    done = {one[1:5] for one in requests if one.impersonated and one.writes and one.status < 300}
+    assert done == {(verb, "configmaps", "default", "shown") for verb in ("patch", "delete")}, done
+    written = {(one.verb, one.subject, one.namespace) for one in requests if not one.impersonated and one.writes}
+    assert written <= BOOKKEEPING, written - BOOKKEEPING
+    read = {one.subject for one in requests if not one.impersonated and not one.writes}
+    assert read <= OWN_READS, read - OWN_READS
+
+
+async def default_account(scene: Scene) -> None:
+    """CS 86. An empty name does not lead back to the rights of the operator."""
+    user = scene.user
+    await user.restart_hooks(default_service_account="nobody")
+    await _allow_config_maps(user, "cs86")
+    for spec in ({}, {"serviceAccountName": ""}):
+        await user.deploy(config_map("cs86"), **spec)
+        await user.until_shown("Error", _refusal("nobody"))
+    await user.deploy(config_map("cs86"), serviceAccountName="cs86")
+    await user.until_shown("Ready")
+    await user.remove()
+    await _revoke(user, "cs86")
+
+
+async def objects_in_a_remote_cluster(scene: Scene, remote: User, kubeconfig: str) -> None:
+    """CS 86 and 87. Neither account has rights in any cluster, and only the own cluster has the source."""
+    user, group = scene.user, "cs87.example"
+    await user.restart_hooks(default_service_account="nobody")
+    await user.install(definition(group, "Far"))
+    await user.until_served("Far")
+    await user.apply(secret("remote", value=kubeconfig), secret("cs87", values="of: home"), instance(group, "a", "Far"))
+    await remote.apply(secret("cs87", values="of: remote"))
+    manifests = showing(".of"), config_map("cs87", "cs87"), definition(group, "Far")
+    await user.deploy(*manifests, kubeConfig=REMOTE, valuesFrom=[{"name": "cs87"}], serviceAccountName="neither")
+    await user.until_ready()
+    assert (await remote.live("ConfigMap", "shown"))["data"] == {"text": "home"}
+    await remote.live("ConfigMap", "cs87", "cs87")
+    assert (await user.status())["clusterID"] == (await remote.live("Namespace", "kube-system"))["metadata"]["uid"]
+
+    await remote.until_served("Far")
+    await remote.apply(instance(group, "b", "Far"))
+    await user.delete("Component", "app")
+    await user.until_shown("Deleting/DeletionBlocked", "Far default/b belongs to somebody else")
+    await remote.delete("Far", "b")
+    await user.until_gone("Component", "app")
+    assert await remote.get("ConfigMap", "shown") is None
+    assert await remote.get("CustomResourceDefinition", f"fars.{group}") is None
+    at_home = {(one.verb, one.subject, one.namespace) for one in scene.audit() if one.writes or one.impersonated}
+    assert at_home <= BOOKKEEPING, at_home - BOOKKEEPING
+    for kind, name in (("Secret", "remote"), ("Secret", "cs87"), ("CustomResourceDefinition", f"fars.{group}")):
+        await user.delete(kind, name)
+        await user.until_gone(kind, name)
+
+
+async def lookups_in_two_clusters(scene: Scene, remote: User, kubeconfig: str) -> None:
+    """CS 38. `localLookup` has the rights of the ServiceAccount."""
+    user, text = scene.user, '({} "v1" "ConfigMap" "default" "cs38").data.text'
+    await user.apply(secret("remote", value=kubeconfig), config_map("cs38", text="home"))
+    await remote.apply(config_map("cs38", text="remote"))
+    spec = {"kubeConfig": REMOTE, "serviceAccountName": "cs38"}
+    await user.deploy(showing(f"cat {text.format('lookup')} {text.format('localLookup')}"), **spec)
+    await user.until_shown("Error", _refusal("cs38", 'get resource "configmaps"'))
+    await _allow_config_maps(user, "cs38")
+    await user.until_ready()
+    assert (await remote.live("ConfigMap", "shown"))["data"] == {"text": "remote home"}
+    await user.deploy_files(chart(a=showing(text.format("lookup"))), **spec)
+    await user.until_ready(2)
+    assert (await remote.live("ConfigMap", "shown"))["data"] == {"text": "remote"}
+    await user.remove()
+    await user.delete("Secret", "remote")
+    await user.delete("ConfigMap", "cs38")
+    await _revoke(user, "cs38")
+
+
+AT_HOME = {"cs_85": rights_come_and_go, "cs_85_audited": only_config_maps, "cs_86": default_account}

@@ -1,0 +1,92 @@
+"""Scenarios about what an API server adds to objects and what it refuses. They run on any API server."""
+
+from __future__ import annotations
+
+from collections.abc import Awaitable, Callable
+
+from hooks.component.model.names import UPDATE_POLICY
+from tests.support.component.app import AppUser, job, manifest
+from tests.support.component.user import config_map, marks
+
+RBAC = "rbac.authorization.k8s.io"
+ADDRESSES = {"override": "ssa-override", "merge": "ssa-merge", "whole": "replace"}
+"""Names of Services with their update policies."""
+REFUSED = {
+    "apiVersion: v1\nkind: Service\nmetadata: {name: bad}\nspec: {ports: [{port: http}]}\n": (
+        "Cannot create Service default/bad: the Kubernetes API answered 500: failed to create typed patch object"
+    ),
+    "apiVersion: v1\nkind: Service\nmetadata: {name: bad}\nspec: {port: 80}\n": (
+        ".spec.port: field not declared in schema"
+    ),
+    config_map("Bad_Name"): "Cannot create ConfigMap default/Bad_Name: the Kubernetes API answered 422: ConfigMap",
+}
+"""Manifests, and what the user is told."""
+
+
+def _service(name: str, port: int, policy: str) -> str:
+    ports = [{"port": port}]
+    return manifest("Service", name, spec={"ports": ports, "selector": {"app": name}}, update_policy=policy)
+
+
+async def services_keep_their_addresses(user: AppUser) -> None:
+    """The API server gives a Service its cluster IP. No update policy but recreate changes it."""
+    await user.deploy(*(_service(name, 80, policy) for name, policy in ADDRESSES.items()))
+    await user.until_ready()
+    before = {name: await user.live("Service", name) for name in ADDRESSES}
+    await user.provide(*(_service(name, 81, policy) for name, policy in ADDRESSES.items()))
+    await user.until_ready(revision=2)
+    for name, old in before.items():
+        new = await user.live("Service", name)
+        assert [port["port"] for port in new["spec"]["ports"]] == [81]
+        assert (new["metadata"]["uid"], new["spec"]["clusterIP"]) == (old["metadata"]["uid"], old["spec"]["clusterIP"])
+    await user.remove()
+
+
+def _fixed(number: int, **annotations: str) -> dict[str, str]:
+    """Returns manifests with a field that cannot change, by their kinds."""
+    head = f"metadata: {{name: fixed, annotations: {marks(annotations)}}}"
+    fields = {
+        "PriorityClass": ("scheduling.k8s.io", f"value: {number}"),
+        "RoleBinding": (RBAC, f"roleRef: {{apiGroup: {RBAC}, kind: ClusterRole, name: role-{number}}}"),
+        "StorageClass": ("storage.k8s.io", f"provisioner: example.org/{number}"),
+    }
+    return {kind: f"apiVersion: {group}/v1\nkind: {kind}\n{head}\n{field}\n" for kind, (group, field) in fields.items()}
+
+
+async def fixed_fields(user: AppUser) -> None:
+    """The API server says for each kind in other words that a field cannot change. The advice is always the same."""
+    before = _fixed(1)
+    await user.deploy(*before.values())
+    await user.until_ready()
+    for kind, changed in _fixed(2).items():
+        await user.provide(*{**before, kind: changed}.values())
+        message = await user.until_shown("Error/Error", f"Cannot update {kind}")
+        assert f"set its annotation {UPDATE_POLICY} to recreate" in message
+    await user.provide(*_fixed(2, update_policy="recreate").values())
+    await user.until_ready(revision=5)
+    assert (await user.live("PriorityClass", "fixed"))["value"] == 2
+    await user.provide(job("fixed"))
+    await user.until_live("Job", "fixed")
+    await user.provide(job("fixed", image="example.org/job:2"))
+    message = await user.until_shown("Error/Error", "Cannot update Job")
+    assert f"set its annotation {UPDATE_POLICY} to recreate" in message
+    await user.remove()
+
+
+async def refused_manifests(user: AppUser) -> None:
+    """What the API server refuses is an error of the manifest, and the next edit is enough."""
+    await user.deploy()
+    for text, told in REFUSED.items():
+        await user.provide(text)
+        await user.until_shown("Error/Error", told)
+    await user.provide(config_map("good"))
+    await user.until_shown("Ready")
+    await user.remove()
+
+
+SCENARIOS: dict[str, Callable[[AppUser], Awaitable[None]]] = {
+    "services": services_keep_their_addresses,
+    "fixed fields": fixed_fields,
+    "refused manifests": refused_manifests,
+}
+"""By name, for the test of each backend."""

@@ -1,0 +1,88 @@
+"""Scenarios about what wakes a Component, for any API server. `within` is the time for each reaction."""
+
+from __future__ import annotations
+
+import yaml
+
+from hooks.component.model.names import DRIFT
+from tests.support.component.app import AppUser, deployment
+from tests.support.component.user import Object, User, blueprint, component, config_map
+
+WEB = deployment("web", ready_after="0s").replace("replicas: 1", "replicas: 0")
+"""It becomes ready also in a cluster without nodes."""
+
+
+def depending(name: str, *others: str) -> tuple[Object, Object]:
+    """Returns Blueprint and Component with one ConfigMap, all with this name."""
+    return blueprint(name, config_map(name)), component(name, dependencies=[{"name": other} for other in others])
+
+
+async def a_chain_and_a_cycle(user: AppUser, within: float = 60.0) -> None:
+    chain, ring = ("db", "api", "web"), ("p", "q", "r")
+    await user.apply(*depending("web", "api"), *depending("api", "db"))
+    await user.apply(*depending("p", "q"), *depending("q", "r"), *depending("r", "p"))
+    for at, name in enumerate(ring):
+        path = " -> ".join(f"default/{one}" for one in (*ring[at:], *ring[: at + 1]))
+        await user.until_state("Error", name, f"cycle, {path}", within)
+    await user.apply(*depending("db"))
+    await user.until_state("Ready", "web", within=within)
+    versions = [int((await user.live("ConfigMap", name))["metadata"]["resourceVersion"]) for name in chain]
+    assert versions == sorted(versions)
+
+    for name in chain:
+        await user.patch("ConfigMap", name, {"metadata": {"finalizers": ["example.org/hold"]}})
+    for name in (*chain, *ring):
+        await user.delete("Component", name)
+    for at in reversed(range(len(chain))):
+        await user.until_live("ConfigMap", chain[at], lambda live: "deletionTimestamp" in live["metadata"], within)
+        for name in chain[:at]:
+            await user.until_state("DeletionPending", name, within=within)
+            assert "deletionTimestamp" not in (await user.live("ConfigMap", name))["metadata"]
+        await user.patch("ConfigMap", chain[at], {"metadata": {"finalizers": None}})
+    for kind, name in ((kind, name) for kind in ("Component", "Blueprint") for name in (*chain, *ring)):
+        if kind == "Blueprint":
+            await user.delete(kind, name)
+        await user.until_gone(kind, name, within=within)
+
+
+def _container(live: Object) -> Object:
+    container: Object = live["spec"]["template"]["spec"]["containers"][0]
+    return container
+
+
+async def drift_is_corrected(user: AppUser, within: float = 60.0) -> None:
+    """The API server writes the quantity in another way, and adds a key to the port. Neither is drift."""
+    web = yaml.safe_load(WEB)
+    _container(web).update(ports=[{"containerPort": 80}], resources={"limits": {"cpu": "0.5"}}, env=[], tty=False)
+    await user.provide(yaml.safe_dump(web), config_map("settings"), config_map("free", drift="reapply"))
+    await user.apply(component("app") | {"metadata": {"name": "app", "annotations": {DRIFT: "correct"}}})
+    await user.until_ready()
+    written = (await user.item("web"))["lastAppliedAt"]
+
+    scaler, person = (User(user.client, user.clock, manager=name) for name in ("kube-controller-manager", "k9s"))
+    await scaler.patch("Deployment", "web", {"spec": {"replicas": 2}, "metadata": {"labels": {"scaled": "yes"}}})
+    await user.patch("ConfigMap", "free", {"data": {"text": "changed"}})
+    for who, change in ((person, {"text": None}), (user, {"added": "by hand"})):
+        await who.patch("ConfigMap", "settings", {"data": change})
+        await user.until_live("ConfigMap", "settings", lambda live: live.get("data") == {"text": "hello"}, within)
+    assert (await user.item("web"))["lastAppliedAt"] == written
+
+    changed = _container(await user.live("Deployment", "web")) | {"image": "example.org/other:2"}
+    await person.patch("Deployment", "web", {"spec": {"template": {"spec": {"containers": [changed]}}}})
+    await user.until_live("Deployment", "web", lambda live: _container(live)["image"] == "example.org/app:1", within)
+    live = await user.live("Deployment", "web")
+    assert (live["spec"]["replicas"], live["metadata"]["labels"]["scaled"]) == (2, "yes")
+    assert (await user.live("ConfigMap", "free"))["data"]["text"] == "changed"
+    await user.remove()
+
+
+async def a_deleted_workload_comes_back(user: AppUser, within: float = 60.0) -> None:
+    await user.deploy(WEB)
+    await user.until_ready()
+    await user.clock.sleep(2)  # the last poll is over
+    await user.delete("Deployment", "web")
+    await user.until_live("Deployment", "web", within=within)
+    await user.remove()
+
+
+SCENARIOS = {one.__name__: one for one in (a_chain_and_a_cycle, drift_is_corrected, a_deleted_workload_comes_back)}

@@ -1,0 +1,145 @@
+"""Records every change of every object and every call to the cloud, each with its virtual time.
+
+Many promises are about the order of things. A history is recorded once and read by many tests. It is plain data and
+needs no event loop. While it records, a call to the cloud takes `LATENCY` to arrive: a write to Kubernetes before the
+call always has an earlier time, and a write after it never has.
+"""
+
+from __future__ import annotations
+
+import asyncio
+import json
+from collections.abc import AsyncIterator, Iterator
+from contextlib import asynccontextmanager
+from dataclasses import dataclass, field
+from datetime import datetime
+from typing import Any, NamedTuple
+
+from tests.support.checks import phases
+from tests.support.loopback import App
+from tests.support.system import API, CLOUD, PLURALS, System
+
+LATENCY = 0.004
+Object = dict[str, Any]
+
+
+class Frame(NamedTuple):
+    """One watch event: ADDED, MODIFIED or DELETED."""
+
+    at: datetime
+    verb: str
+    object: Object
+
+    @property
+    def kind(self) -> str:
+        return str(self.object["kind"])
+
+    @property
+    def name(self) -> str:
+        return str(self.object["metadata"]["name"])
+
+    @property
+    def meta(self) -> Object:
+        return dict(self.object["metadata"])
+
+    @property
+    def status(self) -> Object:
+        return dict(self.object.get("status") or {})
+
+    @property
+    def phase(self) -> str:
+        return str(self.status.get("phase") or "")
+
+    @property
+    def reason(self) -> str:
+        """The reason of the phase condition that is True."""
+        return next((str(c["reason"]) for c in phases(self.object).values() if c["status"] == "True"), "")
+
+    @property
+    def step(self) -> str:
+        return f"{self.phase}/{self.reason}"
+
+
+@dataclass
+class History:
+    """`marks` are times noted by the recording test. `resources` include the deleted ones."""
+
+    frames: list[Frame] = field(default_factory=list)
+    calls: list[Object] = field(default_factory=list)
+    resources: list[Object] = field(default_factory=list)
+    marks: dict[str, datetime] = field(default_factory=dict)
+
+    def of(self, kind: str, name: str = "") -> list[Frame]:
+        return [f for f in self.frames if f.kind == kind and name in ("", f.name)]
+
+    def objects(self) -> dict[tuple[str, str], list[Frame]]:
+        """Returns the frames by kind and name, in the order in which the objects appeared."""
+        found: dict[tuple[str, str], list[Frame]] = {}
+        for frame in self.frames:
+            found.setdefault((frame.kind, frame.name), []).append(frame)
+        return found
+
+    def told(self) -> Iterator[Frame]:
+        """Returns the frames that have a status from the operator. A new object has none yet."""
+        return (f for f in self.frames if f.status.get("conditions"))
+
+    def sent(self, method: str, path: str = "") -> list[Object]:
+        return [c for c in self.calls if c["method"] == method and path in c["path"]]
+
+
+def steps(frames: list[Frame]) -> list[str]:
+    """Returns steps such as `Creating/Synchronizing`, without repetitions."""
+    return _changes([f.step for f in frames if f.phase])
+
+
+def walk(frames: list[Frame]) -> list[str]:
+    """Returns the phases in order, without repetitions."""
+    return _changes([f.phase for f in frames if f.phase])
+
+
+def _changes(words: list[str]) -> list[str]:
+    return [word for before, word in zip(["", *words], words, strict=False) if word != before]
+
+
+def first(frames: list[Frame], phase: str, reason: str = "") -> Frame:
+    """Returns the first frame in a phase. Fails if there is none."""
+    found = next((f for f in frames if f.phase == phase and reason in ("", f.reason)), None)
+    assert found is not None, f"never {phase}/{reason}: {steps(frames)}"
+    return found
+
+
+def when(call: Object) -> datetime:
+    """Returns the time at which a call arrived at the cloud."""
+    return datetime.fromisoformat(call["time"])
+
+
+@asynccontextmanager
+async def recording(system: System) -> AsyncIterator[History]:
+    """Records until the end of the block. `calls` and `resources` are filled at the end."""
+    system.net.hosts[CLOUD] = _distant(system.net.hosts[CLOUD])
+    history = History()
+    tasks = [asyncio.ensure_future(_follow(system, plural, history)) for plural in PLURALS.values()]
+    await asyncio.sleep(0.1)
+    try:
+        yield history
+    finally:
+        for task in tasks:
+            task.cancel()
+        await asyncio.gather(*tasks, return_exceptions=True)
+        history.calls = await system.calls()
+        history.resources = await system.resources(everything=True)
+
+
+def _distant(cloud: App) -> App:
+    async def app(*exchange: Any) -> None:
+        await asyncio.sleep(LATENCY)
+        await cloud(*exchange)
+
+    return app
+
+
+async def _follow(system: System, plural: str, history: History) -> None:
+    async with system.kube.stream("GET", f"{API}/{plural}", params={"watch": "1"}, timeout=None) as answer:
+        async for line in answer.aiter_lines():
+            event = json.loads(line)
+            history.frames.append(Frame(system.clock.now(), event["type"], event["object"]))

@@ -1,0 +1,261 @@
+"""The complete system in one process and in virtual time: simulated cloud, Kubernetes API, Metacontroller and webhooks.
+
+All parts are the product's own code. A loopback network connects them instead of sockets. A test applies objects, waits
+in virtual time and checks the result.
+"""
+
+from __future__ import annotations
+
+import asyncio
+import io
+from collections.abc import AsyncIterator, Callable, Mapping
+from contextlib import asynccontextmanager
+from typing import Any
+
+from hooks import stack
+from hooks.aruba.kinds import discover
+from hooks.aruba.manifests import crds
+from hooks.aruba.names import operator_names
+from hooks.aruba.operator import assemble
+from hooks.aruba.settings import Settings
+from hooks.aruba.sources import VaultPort
+from hooks.clock import seeded
+from hooks.http import AsyncClient
+from hooks.local.kubernetes import KubernetesApi
+from hooks.local.lean_client import LeanClient
+from hooks.local.metacontroller import Delivery, Metacontroller
+from hooks.manifests import composite_controllers
+from hooks.simulator import ADMIN, FAST, Simulator, Timings, token_path
+from hooks.simulator.quirks import Quirks
+from hooks.telemetry import Telemetry
+from hooks.telemetry.log import logger
+from hooks.telemetry.metrics import Metrics
+from tests.support.loopback import Loopback
+from tests.support.time import LoopClock
+
+CLOUD, KUBE, HOOKS = "cloud.test", "kube.test", "hooks.test"
+BEHIND = "behind.cloud.test"
+"""A second host name of the simulated cloud, for the tests. It stays reachable when `CLOUD` is cut."""
+GROUP = "arubacloud.com"
+API = f"/apis/{GROUP}/v1alpha1"
+PLURALS = {kind.names.kind: kind.names.plural for kind in discover()}
+Object = dict[str, Any]
+
+
+class System:
+    """One complete system. Faults go through `net`: hosts can be cut and brought back."""
+
+    def __init__(
+        self,
+        timings: Timings = FAST,
+        seed: int = 0,
+        environ: Mapping[str, str] | None = None,
+        delivery: Delivery | None = None,
+        vault: Any = None,
+        kubernetes: KubernetesApi | None = None,
+    ) -> None:
+        self.clock = LoopClock()
+        self.vault = vault
+        self.seed = seed
+        self.simulator = Simulator(self.clock, seed=seed, timings=timings)
+        self.simulator.world.set_quirks(Quirks(unsafe_defaults=True))
+        self.kubernetes = kubernetes or KubernetesApi(self.clock, seeded(seed))
+        self.net = Loopback({CLOUD: self.simulator.app, BEHIND: self.simulator.app, KUBE: self.kubernetes.app})
+        self.kube = LeanClient(transport=self.net, base_url=f"http://{KUBE}", timeout=30)
+        self.cloud = LeanClient(transport=self.net, base_url=f"http://{BEHIND}", timeout=30)
+        self.log = io.StringIO()
+        self.environ = {
+            "ARUBA_API_GATEWAY": f"http://{CLOUD}",
+            "ARUBA_KEYCLOAK_URL": f"http://{CLOUD}/auth",
+            "ARUBA_CLIENT_ID": "aruba-local",
+            "ARUBA_CLIENT_SECRET": "aruba-local-secret",
+            **(environ or {}),
+        }
+        self._delivery = delivery
+        self.operator = self.start_hooks()
+        self.metacontroller = self.new_metacontroller()
+
+    def start_hooks(self, host: str = HOOKS) -> stack.Operator:
+        """Starts a new replica of the webhooks under a host name."""
+        settings = Settings.load({}, {}, self.environ).settings
+        assert settings is not None
+        telemetry = Telemetry(logger(self.log, settings.log_level, self.clock.now), Metrics("aruba"))
+        operator = assemble(
+            settings,
+            kube=LeanClient(transport=self.net, base_url=f"http://{KUBE}"),
+            http=AsyncClient(transport=self.net),
+            clock=self.clock,
+            chance=seeded(self.seed),
+            telemetry=telemetry,
+            vault=VaultPort(self.vault, _at_once) if self.vault is not None else None,
+        )
+        self.net.hosts[host] = operator.app
+        return operator
+
+    def new_metacontroller(self) -> Metacontroller:
+        return Metacontroller(
+            composite_controllers(operator_names(discover(), f"http://{HOOKS}")),
+            kube=LeanClient(transport=self.net, base_url=f"http://{KUBE}", timeout=30),
+            hooks=LeanClient(transport=self.net, timeout=None),
+            clock=self.clock,
+            delivery=self._delivery,
+        )
+
+    async def prepare(self) -> None:
+        """Installs the CRDs. Call it before Metacontroller starts."""
+        for crd in _crds():
+            answer = await self.kube.post("/apis/apiextensions.k8s.io/v1/customresourcedefinitions", json=crd)
+            assert answer.status_code == 201, answer.text
+
+    # actions of a user
+
+    async def apply(self, *objects: Object) -> None:
+        """Creates the objects in this order. Fails if the API server rejects one."""
+        for item in objects:
+            await self.namespace(item["metadata"].setdefault("namespace", "default"))
+            answer = await self.kube.post(_path(item["kind"], item["metadata"]["namespace"]), json=item)
+            assert answer.status_code == 201, answer.text
+
+    async def namespace(self, name: str) -> None:
+        if (await self.kube.get(f"/api/v1/namespaces/{name}")).status_code == 404:
+            body = {"apiVersion": "v1", "kind": "Namespace", "metadata": {"name": name}}
+            answer = await self.kube.post("/api/v1/namespaces", json=body)
+            assert answer.status_code == 201, answer.text
+
+    async def get(self, kind: str, name: str, namespace: str = "default") -> Object | None:
+        answer = await self.kube.get(f"{_path(kind, namespace)}/{name}")
+        return answer.json() if answer.status_code == 200 else None
+
+    async def status(self, kind: str, name: str, namespace: str = "default") -> Object:
+        return ((await self.get(kind, name, namespace)) or {}).get("status", {})
+
+    async def list(self, kind: str) -> list[Object]:
+        return (await self.kube.get(f"{API}/{PLURALS[kind]}")).json()["items"]
+
+    async def patch(self, kind: str, name: str, patch: Object, namespace: str = "default") -> Object:
+        headers = {"Content-Type": "application/merge-patch+json"}
+        answer = await self.kube.patch(f"{_path(kind, namespace)}/{name}", json=patch, headers=headers)
+        assert answer.status_code == 200, answer.text
+        return answer.json()
+
+    @staticmethod
+    def path(item: Object) -> str:
+        """Returns the API path of the object's kind in its Namespace."""
+        return _path(item["kind"], item["metadata"].get("namespace", "default"))
+
+    async def replace(self, item: Object) -> int:
+        """Runs `kubectl replace` with the user's manifest and returns the HTTP status."""
+        url = f"{self.path(item)}/{item['metadata']['name']}"
+        live = await self.kube.get(url)
+        if live.status_code != 200:
+            return live.status_code
+        version = {"resourceVersion": live.json()["metadata"]["resourceVersion"]}
+        return (await self.kube.put(url, json={**item, "metadata": {**item["metadata"], **version}})).status_code
+
+    async def delete(self, kind: str, name: str, namespace: str = "default") -> None:
+        answer = await self.kube.delete(f"{_path(kind, namespace)}/{name}")
+        assert answer.status_code in (200, 202), answer.text
+
+    # checks
+
+    async def until(self, condition: Callable[[], Any], within: float = 120.0, every: float = 0.25) -> float:
+        """Waits in virtual time until an async condition holds. Returns the seconds it took, fails after `within`."""
+        began = self.clock.monotonic()
+        while not await condition():
+            if self.clock.monotonic() - began > within:
+                raise AssertionError(f"not within {within} s:\n{await self.told()}")
+            await asyncio.sleep(every)
+        return self.clock.monotonic() - began
+
+    async def all_active(self) -> bool:
+        """Checks that every object is Active for its current generation."""
+        found = [(item["metadata"]["generation"], item.get("status", {})) for item in await self.objects()]
+        return all((told.get("phase"), told.get("observedGeneration")) == ("Active", now) for now, told in found)
+
+    async def all_gone(self) -> bool:
+        return not await self.objects()
+
+    async def objects(self) -> list[Object]:
+        """Returns all objects of the operator's kinds. Reads the store directly, since tests poll this often."""
+        store = self.kubernetes._store
+        return [item for plural in PLURALS.values() for item in store.objects(f"{plural}.{GROUP}")]
+
+    async def told(self) -> str:
+        """Returns every object's phase and message, the last calls and the log, for a failing test."""
+        lines = []
+        for item in await self.objects():
+            status = item.get("status", {})
+            name = f"{item['kind']} {item['metadata']['namespace']}/{item['metadata']['name']}"
+            lines.append(f"{name}: {status.get('phase')} {status.get('resourceID', '')} {status.get('message', '')}")
+        calls = await self.calls()
+        lines += [f"{c['n']} {c['method']} {c['path']} {c['status']}" for c in calls[-15:]]
+        return "\n".join(lines) + "\n" + self.log.getvalue()[-3000:]
+
+    async def calls(self, since: int = 0, method: str = "", path: str = "") -> list[Object]:
+        """Returns the calls to the cloud API, without token requests."""
+        rows = (await self.cloud.get(f"{ADMIN}/calls?since={since}")).json()
+        return [
+            row
+            for row in rows
+            if row["path"] != token_path() and (not method or row["method"] == method) and path in row["path"]
+        ]
+
+    async def writes(self, since: int = 0) -> list[Object]:
+        return [row for row in await self.calls(since) if row["method"] != "GET"]
+
+    async def resources(self, kind: str = "", everything: bool = False) -> list[Object]:
+        rows = (await self.cloud.get(f"{ADMIN}/state{'?all=1' if everything else ''}")).json()["resources"]
+        return [row for row in rows if not kind or row["kind"] == kind]
+
+    async def admin(self, method: str, path: str, body: Any = None) -> Any:
+        answer = await self.cloud.request(method, f"{ADMIN}/{path}", json=body)
+        assert answer.status_code < 300, answer.text
+        return answer.json() if answer.content else None
+
+    async def faults(self, *faults: Object) -> None:
+        await self.admin("POST", "faults", list(faults))
+
+    async def quirks(self, **quirks: Any) -> None:
+        await self.admin("POST", "quirks", quirks)
+
+    async def events(self) -> list[Object]:
+        return (await self.kube.get("/api/v1/events")).json()["items"]
+
+
+async def _at_once(read: Callable[[str], Any], tenant: str) -> Any:
+    """Replaces the worker threads, which do not follow virtual time."""
+    return read(tenant)
+
+
+_CRDS: dict[tuple[str, ...], list[Object]] = {}
+
+
+def _crds() -> list[Object]:
+    """Generates the CRDs once per set of kinds, since every system needs them."""
+    kinds = discover()
+    names = tuple(kind.names.kind for kind in kinds)
+    if names not in _CRDS:
+        _CRDS[names] = crds(kinds)
+    return _CRDS[names]
+
+
+def _path(kind: str, namespace: str) -> str:
+    return f"{API}/namespaces/{namespace}/{PLURALS[kind]}"
+
+
+@asynccontextmanager
+async def running_system(**options: Any) -> AsyncIterator[System]:
+    """Starts a complete system and stops it in order at the end."""
+    system = System(**options)
+    await system.prepare()
+    running = asyncio.ensure_future(system.metacontroller.run())
+    try:
+        async with asyncio.timeout(300):
+            await system.metacontroller.started()
+        yield system
+    finally:
+        running.cancel()
+        await asyncio.gather(running, return_exceptions=True)
+        await system.kubernetes.aclose()
+        system.operator.gate.cut_off()
+        await asyncio.sleep(0)

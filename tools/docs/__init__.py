@@ -1,0 +1,1 @@
+"""Builds the site, and the pictures of the pages."""

@@ -1,0 +1,39 @@
+"""The hooks that MkDocs calls during `make docs`."""
+
+from __future__ import annotations
+
+from pathlib import Path
+
+from mkdocs.config.defaults import MkDocsConfig
+from mkdocs.exceptions import PluginError
+from mkdocs.structure.files import File, Files, InclusionLevel
+from mkdocs.structure.pages import Page
+
+from tools.docs.site.markup import indent_lists, label_cells
+from tools.docs.site.navigation import expand
+from tools.docs.site.sources import collect, foreign
+
+
+def on_files(files: Files, config: MkDocsConfig) -> Files:
+    written = {file.src_uri: file for file in files.documentation_pages()}
+    config.nav = expand(config.nav or [], written)
+    for name, text in collect(Path(config.docs_dir).resolve().parent).items():
+        if name in written:
+            written[name].content_string = text
+        else:
+            files.append(File.generated(config, name, content=text, inclusion=InclusionLevel.NOT_IN_NAV))
+    return files
+
+
+def on_page_markdown(markdown: str, **_: object) -> str:
+    return indent_lists(markdown)
+
+
+def on_page_content(html: str, **_: object) -> str:
+    return label_cells(html)
+
+
+def on_post_page(output: str, page: Page, config: MkDocsConfig) -> str:
+    if addresses := foreign(output):
+        raise PluginError(f"{page.file.src_uri} loads {addresses[0]} from another host. Put the file into docs/")
+    return output.replace('<html lang="en"', '<html lang="it"') if page.url.startswith("it/") else output

@@ -1,0 +1,120 @@
+"""Generates `metacontroller/overlays/*` and `component-operator/overlay` from the charts with fixed values.
+
+`python -m tools.overlays --write` writes the files; without `--write` it compares them.
+
+The overlays leave out:
+
+- the CRDs, since `kubectl delete -k` would delete them, all objects, and their cloud resources;
+- the Namespace, since it contains the user's Secrets and possibly objects;
+- Helm's own labels.
+"""
+
+from __future__ import annotations
+
+import re
+import sys
+from collections.abc import Iterator, Mapping
+from pathlib import Path
+from types import MappingProxyType
+
+from tools.charts import COMPONENT, TOP, Object, mixed, rendered
+
+FOLDER = "metacontroller/overlays"
+IMAGE_NAME = "aruba-cloud-operator"
+"""The name that `images:` in a kustomization replaces."""
+HEAD = "# Written by `python -m tools.overlays --write` from the chart: do not edit.\n"
+_HELMS = re.compile(r"^ *(app\.kubernetes\.io/managed-by|helm\.sh/chart): .*\n", re.MULTILINE)
+_BLANK = re.compile(r"^[ \t]*\n", re.MULTILINE)
+ORDER = (
+    "serviceaccount", "rbac", "configmap", "admission", "service", "networkpolicy", "deployment", "poddisruptionbudget",
+    "monitoring", "compositecontrollers",
+)  # fmt: skip
+"""The templates in an order that is easy to read. No object comes before one that it needs."""
+
+_ALL: Object = {
+    "image": {"repository": IMAGE_NAME},
+    "crds": {"enabled": False},
+    "config": {"existingSecret": "aruba-operator-secret"},
+    "hookAuth": {"token": {"existingSecret": "aruba-hook-token"}},
+}
+_VAULT: Object = {"config": {"auth": {"mode": "multi", "multi": {"vault": {"address": "https://vault.example:8200"}}}}}
+OVERLAYS: Mapping[str, Object] = MappingProxyType({"direct": _ALL, "vault": mixed(_ALL, _VAULT)})
+"""The values for each overlay."""
+COMPONENT_FOLDER = "component-operator/overlay"
+COMPONENT_VALUES: Object = {
+    "image": {"repository": "component-operator"},
+    "crds": {"install": False},
+    "hookAuth": {"token": {"existingSecret": "component-hook-token"}},
+    "options": {"defaultServiceAccount": "deployer"},
+    "uninstallCheck": {"enabled": False},
+}
+
+KUSTOMIZATION = """\
+apiVersion: kustomize.config.k8s.io/v1beta1
+kind: Kustomization
+resources:
+  - operator.yaml
+"""
+
+
+def files() -> dict[str, str]:
+    """Returns the text of each file by its path in the repository."""
+    made = {}
+    folders = {f"{FOLDER}/{name}": rendered(values) for name, values in OVERLAYS.items()}
+    folders[COMPONENT_FOLDER] = rendered(COMPONENT_VALUES, *COMPONENT)
+    for folder, templates in folders.items():
+        made[f"{folder}/kustomization.yaml"] = HEAD + KUSTOMIZATION
+        made[f"{folder}/operator.yaml"] = HEAD + "---\n".join(_documents(templates))
+    return made
+
+
+def _documents(templates: Mapping[str, str]) -> Iterator[str]:
+    found = {Path(path).stem: text for path, text in templates.items() if path.endswith(".yaml")}
+    strangers = [name for name, text in found.items() if name not in ORDER and text.strip()]
+    if strangers:
+        raise ValueError(f"no place in an overlay is known for what these templates render: {', '.join(strangers)}")
+    for name in ORDER:
+        for document in re.split(r"^---\n", found.get(name, ""), flags=re.MULTILINE):
+            if text := without_helm(document):
+                yield text
+
+
+def without_helm(text: str) -> str:
+    """Returns the text of an object without Helm's labels and without blank lines."""
+    left = _BLANK.sub("", _HELMS.sub("", text)).rstrip()
+    return f"{left}\n" if left else ""
+
+
+def strays(root: Path) -> list[str]:
+    """Returns files in the folder that are not generated."""
+    found = (path.relative_to(root).as_posix() for path in (root / FOLDER).rglob("*") if path.is_file())
+    return sorted(set(found) - set(files()))
+
+
+def drift(root: Path) -> list[str]:
+    """Returns the files that differ from the chart."""
+    told = [path for path, text in files().items() if not (root / path).is_file() or (root / path).read_text() != text]
+    return [*told, *strays(root)]
+
+
+def write(root: Path) -> None:
+    for path in strays(root):
+        (root / path).unlink()
+    for path, text in files().items():
+        (root / path).parent.mkdir(parents=True, exist_ok=True)
+        (root / path).write_text(text, encoding="utf-8")
+
+
+def main(words: list[str], root: Path = TOP) -> int:
+    if words not in ([], ["--write"]):
+        sys.stderr.write("usage: python -m tools.overlays [--write]\n")
+        return 2
+    if words:
+        write(root)
+    for path in (told := drift(root)):
+        sys.stdout.write(f"{path}: differs from what the chart renders. Run: make generate\n")
+    return 1 if told else 0
+
+
+if __name__ == "__main__":
+    sys.exit(main(sys.argv[1:]))

@@ -1,0 +1,4 @@
+"""Supply chain: pinned dependencies, bill of materials, audit, images and the release.
+
+`python -m tools.release sbom|audit|image|release` is what the make targets of these names run.
+"""

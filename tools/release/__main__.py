@@ -1,0 +1,62 @@
+"""The commands `sbom`, `audit`, `image` and `release`. Each module is imported only when its command runs."""
+
+from __future__ import annotations
+
+import os
+import shutil
+import sys
+from argparse import ArgumentParser, Namespace
+from pathlib import Path
+
+ROOT = Path(__file__).parents[2]
+
+
+def _sbom(args: Namespace) -> int:
+    from tools.release.bom import write
+
+    return write(ROOT, args.output, os.environ)
+
+
+def _audit(args: Namespace) -> int:
+    from tools.release.audit import audit
+
+    return audit(ROOT, os.environ)
+
+
+def _image(args: Namespace) -> int:
+    from tools.release.image import build
+
+    return build(ROOT, args.tag, args.base, operator=args.operator)
+
+
+def _release(args: Namespace) -> int:
+    from tools.release.release import release
+
+    return release(
+        ROOT, args.output, args.base, lambda name: shutil.which(name) if args.engine in (None, name) else None
+    )
+
+
+def main() -> int:
+    parser = ArgumentParser(prog="python -m tools.release", description="What the operator is shipped with")
+    commands = parser.add_subparsers(required=True, metavar="COMMAND")
+    sbom = commands.add_parser("sbom", help="write a CycloneDX bill of materials of the image")
+    sbom.add_argument("--output", type=Path, default=ROOT / "dist" / "sbom.cdx.json", metavar="FILE")
+    sbom.set_defaults(run=_sbom)
+    commands.add_parser("audit", help="check pins, licences, known vulnerabilities").set_defaults(run=_audit)
+    image = commands.add_parser("image", help="build the container image")
+    image.add_argument("tag", metavar="NAME[:TAG]")
+    image.add_argument("--base", metavar="IMAGE", help="another base image, for example one pinned by digest")
+    image.add_argument("--operator", choices=("aruba", "component"), default="aruba")
+    image.set_defaults(run=_image)
+    release = commands.add_parser("release", help="build everything that a maintainer publishes")
+    release.add_argument("--output", type=Path, default=ROOT / "dist", metavar="FOLDER")
+    release.add_argument("--base", metavar="IMAGE", help="as for `image`")
+    release.add_argument("--engine", choices=("docker", "podman", "buildah"))
+    release.set_defaults(run=_release)
+    args = parser.parse_args()
+    return int(args.run(args))
+
+
+if __name__ == "__main__":
+    sys.exit(main())
