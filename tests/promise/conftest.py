@@ -4,7 +4,7 @@ from __future__ import annotations
 
 import pytest
 
-from tests.promise.films import record, stuck_and_recovered, whole_life
+from tests.promise.histories import record, stuck_and_recovered, whole_life
 from tests.support.history import History
 
 

@@ -9,7 +9,7 @@ from typing import Any
 import yaml
 
 from hooks.simulator import load_timings
-from tests.promise.films import has_phase
+from tests.promise.histories import has_phase
 from tests.promise.test_conditions import calls_of
 from tests.promise.test_ownership import OWNERS
 from tests.support.checks import no_refusals

@@ -7,7 +7,7 @@ import re
 from datetime import datetime
 from itertools import pairwise
 
-from tests.promise.films import has_phase
+from tests.promise.histories import has_phase
 from tests.support.checks import condition, phases
 from tests.support.history import Frame, History, first, steps, when
 from tests.support.manifests import project, vpc

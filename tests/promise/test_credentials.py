@@ -6,7 +6,7 @@ from typing import Any
 
 from hooks.aruba.settings import Settings
 from hooks.simulator import token_path
-from tests.promise.films import has_phase
+from tests.promise.histories import has_phase
 from tests.support.history import History, first
 from tests.support.manifests import fixture_set, name_of, project, ref, vpc
 from tests.support.system import API, PLURALS, System, running_system

@@ -6,7 +6,7 @@ import asyncio
 from datetime import datetime, timedelta
 from typing import Any
 
-from tests.promise.films import has_phase
+from tests.promise.histories import has_phase
 from tests.promise.test_conditions import calls_of
 from tests.support.history import History, first
 from tests.support.manifests import TARGETS, fixture_set, project, references, vpc

@@ -7,7 +7,7 @@ import json
 from hooks.aruba.kinds import discover
 from hooks.aruba.manifests import crds
 from hooks.aruba.model.annotations import user_label
-from tests.promise.films import has_phase
+from tests.promise.histories import has_phase
 from tests.support.history import Frame, History, when
 from tests.support.manifests import fixture_set
 from tests.support.system import System, running_system

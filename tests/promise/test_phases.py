@@ -5,7 +5,7 @@ from __future__ import annotations
 import asyncio
 from datetime import timedelta
 
-from tests.promise.films import has_phase, set_state
+from tests.promise.histories import has_phase, set_state
 from tests.support.checks import condition
 from tests.support.history import History, first, walk
 from tests.support.manifests import make, project, ref, vpc

@@ -8,7 +8,7 @@ from typing import Any
 
 import yaml
 
-from tests.promise.films import has_phase
+from tests.promise.histories import has_phase
 from tests.promise.test_ownership import schemas
 from tests.support.checks import condition, phases
 from tests.support.history import History, first
