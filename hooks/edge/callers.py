@@ -1,7 +1,7 @@
 """Authentication of callers by bearer token, before the body is read.
 
 The TLS handshake checks client certificates (`tls`). Without tokens and certificates, the webhooks listen on loopback
-only (`stack.serving`), unless the settings allow all callers (cases 19).
+only (`stack.serving`), unless the settings allow all callers.
 """
 
 from __future__ import annotations

@@ -1,6 +1,6 @@
 """Limits the running passes, and ends them at shutdown.
 
-Each pass runs in its own task, so that it finishes even if the caller closes the connection (cases 88).
+Each pass runs in its own task, so that it finishes even if the caller closes the connection.
 """
 
 from __future__ import annotations
@@ -70,7 +70,7 @@ class Gate:
 
     @contextmanager
     def alone(self, uid: str) -> Iterator[bool]:
-        """Yields False if another pass for this object is running, for example after a timeout (cases 53)."""
+        """Yields False if another pass for this object is running, for example after a timeout."""
         if uid in self._objects:
             yield False
             return

@@ -17,7 +17,7 @@ SLIM = Decoder(SlimObject)
 
 
 def one_line(text: str, limit: int = LONGEST) -> str:
-    """Cleans foreign text for an Event, whose limit is in bytes (cases 85)."""
+    """Cleans foreign text for an Event, whose limit is in bytes."""
     clean = meta_text.one_line(text, limit)
     raw = clean.encode("utf-8", "replace")
     return clean if len(raw) <= limit else raw[: limit - 3].decode("utf-8", "ignore") + "..."

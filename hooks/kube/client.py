@@ -1,6 +1,6 @@
 """Sends the Kubernetes API requests of a pass. Objects are plain JSON.
 
-The client is also a `Clock` that follows the API server's time. Failures are returned, not raised (protocol §2).
+The client is also a `Clock` that follows the API server's time. Failures are returned, not raised.
 """
 
 from __future__ import annotations

@@ -1,4 +1,4 @@
-"""Cleans text from other systems for conditions, Events and log lines (cases 85)."""
+"""Cleans text from other systems for conditions, Events and log lines."""
 
 from __future__ import annotations
 

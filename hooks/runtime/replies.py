@@ -60,7 +60,7 @@ class LastReplies:
         """Classifies a call. Returns BEHIND once per reply, because Metacontroller may have failed to store it.
 
         A reply counts for one version only. Two replicas that each confirmed their own status in every new version
-        would overwrite each other without end (cases 17).
+        would overwrite each other without end.
         """
         meta = parent.metadata
         last = self._last.get(meta.uid)
@@ -77,7 +77,7 @@ class LastReplies:
     def keeps_changing(self, parent: Parent) -> bool:
         """Counts the versions of a ready object, and says whether this call shows a new one beyond the usual number.
 
-        Two statuses that each look final replace each other without end if every call shows the one before (cases 17).
+        Two statuses that each look final replace each other without end if every call shows the one before.
         """
         meta = parent.metadata
         version, count = self._versions.get(meta.uid, ("", 0))

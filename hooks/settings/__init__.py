@@ -1,4 +1,4 @@
-"""Loads typed settings from files and environment variables, and reports all errors at once (cases 103).
+"""Loads typed settings from files and environment variables, and reports all errors at once.
 
 Each operator has its own settings class.
 """

@@ -67,7 +67,7 @@ def assemble(
 
 
 def reader(settings: Watched[S] | S) -> Callable[[], S]:
-    """Returns a function for the present settings. It reads mounted files again if they have changed (cases 79)."""
+    """Returns a function for the present settings. It reads mounted files again if they have changed."""
 
     def read() -> S:
         if not isinstance(settings, Watched):

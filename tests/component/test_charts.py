@@ -61,7 +61,7 @@ async def test_cs_24_cs_25_the_first_usual_key_counts_and_a_change_is_rendered()
 
 
 async def test_cs_26_the_release_follows_the_revision() -> None:
-    """R#362."""
+    """Charts get a revision that counts the changes (R#362)."""
     files = chart(a=showing("cat .Release.Name .Release.Revision .Release.IsInstall .Release.IsUpgrade now.Hour"))
     async with running_user() as user:
         await user.deploy_files(files)

@@ -20,7 +20,7 @@ async def test_an_instance_that_came_seconds_after_its_definition_blocks_too() -
 
 
 async def test_a_definition_that_moved_to_another_component_does_not_block_the_old_one() -> None:
-    """R#317, R#414."""
+    """An object of somebody else is not deleted, and blocks nothing (R#317, R#414)."""
     async with running_user() as user:
         await user.apply(blueprint("old", definition(GROUP), config_map("old")), component("old"))
         await user.until_state("Ready", "old")

@@ -22,7 +22,7 @@ async def test_cs_71_foreign_instance() -> None:
 
 
 async def test_cs_74_finalizer_of_a_definition() -> None:
-    """R#367."""
+    """A CRD that is left behind can be deleted by hand (R#367)."""
     async with running_user() as user:
         await cs_74_finalizer_of_a_definition(user)
 
@@ -32,7 +32,7 @@ async def _existing(user: User, *names: str) -> list[str]:
 
 
 async def test_cs_69_delete_waves() -> None:
-    """R#180."""
+    """Unneeded objects are deleted last, in waves, and as their policy says (R#180)."""
     async with running_user() as user:
         names = ("first", "second", "third")
         await user.apply(blueprint("app", *(config_map(name, delete_order=n) for n, name in enumerate(names, -1))))
@@ -81,7 +81,7 @@ async def test_cs_72_orphans_do_not_block() -> None:
 
 
 async def test_cs_73_additional_managed_types() -> None:
-    """R#225."""
+    """Kinds that an installed operator defines can block a deletion (R#225)."""
     async with running_user() as user:
         await user.apply(definition("a.b.x.io", "Deep"), definition("x.io", "Flat"))
         await user.apply(instance("a.b.x.io", "deep", "Deep"), instance("x.io", "flat", "Flat"))
@@ -108,7 +108,7 @@ async def test_a_wildcard_does_not_select_the_component_itself() -> None:
 
 
 async def test_cs_75_suspended() -> None:
-    """R#418, O#88."""
+    """A suspended Component applies nothing, but can be deleted (R#418, O#88)."""
     async with running_user() as user:
         await user.apply(blueprint("app", config_map("one")), component("app"))
         await user.until_state("Ready", "app")
@@ -137,7 +137,7 @@ async def test_cs_76_foreign_finalizer(theirs: str) -> None:
 
 
 async def test_cs_78_object_recreated_by_somebody_else() -> None:
-    """R#219, R#236."""
+    """An object of somebody else is not deleted, and blocks nothing (R#219, R#236)."""
     async with running_user() as user:
         await user.apply(blueprint("app", config_map("one", delete_order=-1), config_map("last")), component("app"))
         await user.until_state("Ready", "app")

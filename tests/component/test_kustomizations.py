@@ -24,7 +24,7 @@ PAGE = Path(__file__).parents[2] / "docs/reference/component-operator/templates.
 
 @pytest.mark.parametrize("path", ["", "apps/shop"])
 async def test_cs_34_an_ignored_file_can_only_be_read(path: str) -> None:
-    """R#293, R#455, R#456."""
+    """`.component-ignore` works, also below the top folder (R#293, R#455, R#456)."""
     files = {".component-ignore": "/data/", "data/a.yaml": "{{ broken", "a.yaml": showing('readFile "data/a.yaml"')}
     async with running_user() as user:
         await user.deploy_files(inside(path, files) if path else files, path=path)
@@ -40,7 +40,7 @@ async def test_cs_35_other_delimiters() -> None:
 
 
 async def test_cs_36_a_base_is_included_and_a_cycle_is_named() -> None:
-    """R#360."""
+    """A kustomization can include what is outside its folder (R#360)."""
     top = {CONFIG: "includedKustomizations: [../base]", "kustomization.yaml": "{resources: [../base], namePrefix: sh}"}
     files = inside("top", top) | {"base/a.yaml": showing(".text", "own")}
     async with running_user() as user:
@@ -94,7 +94,7 @@ async def test_cs_39_variables_are_replaced() -> None:
 
 
 async def test_cs_40_images_and_patches_follow_the_substitution() -> None:
-    """R#399, O#87."""
+    """Patches and images change the rendered objects (R#399, O#87)."""
     patch = {"target": {"name": "web"}, "patch": "- {op: replace, path: /spec/replicas, value: 3}"}
     changes = {
         "substitute": {"NAME": "web"},
@@ -128,7 +128,9 @@ async def test_cs_41_encrypted_files() -> None:
 
 
 async def test_each_function_has_an_example_with_the_right_result() -> None:
-    """R#145, R#179, R#181, R#216, R#343, R#350."""
+    """Templates have functions for lists, addresses, clusters and the digest (R#145, R#179, R#181,
+    R#216, R#343, R#350).
+    """
     examples = dict(re.findall(r"^\| `([^`]+)` \| `([^`]+)` \|", PAGE.read_text(), re.MULTILINE))
     assert set(of_templates(Reads({}), {})) - set(re.findall(r"\w+", " ".join(examples))) == set()
     files = {f"{number}.yaml": showing(example, f"n{number}") for number, example in enumerate(examples)}

@@ -1,4 +1,4 @@
-"""Faults that SAP's operator once had, and that no scenario covers (docs/background/component-lessons.md)."""
+"""Faults that SAP's operator once had, and that no scenario covers."""
 
 from __future__ import annotations
 
@@ -21,7 +21,7 @@ OTHER = "example.com/somebody"
 
 
 async def test_instances_are_found_if_the_first_version_is_not_served() -> None:
-    """R#416."""
+    """Instances are found also if the first version of their CRD is not served (R#416)."""
     crd = yaml.safe_load(definition(GROUP))
     versions = crd["spec"]["versions"]
     versions.insert(0, versions[0] | {"name": "v2", "served": False, "storage": False})
@@ -36,7 +36,7 @@ async def test_instances_are_found_if_the_first_version_is_not_served() -> None:
 
 
 async def test_an_update_keeps_all_finalizers_and_a_release_those_of_others() -> None:
-    """R#266, R#402."""
+    """No write loses a finalizer (R#266, R#402)."""
     async with running_user() as user:
         await user.deploy(definition(GROUP), updatePolicy="SsaMerge")
         await user.until_ready()
@@ -49,7 +49,7 @@ async def test_an_update_keeps_all_finalizers_and_a_release_those_of_others() ->
 
 
 async def test_a_field_that_was_written_with_put_is_removed_by_an_apply() -> None:
-    """R#82."""
+    """A change from PUT to server-side apply leaves no fields behind (R#82)."""
     async with running_user() as user:
         await user.deploy(config_map("one", update_policy="replace"))
         await user.until_ready()
@@ -59,7 +59,7 @@ async def test_a_field_that_was_written_with_put_is_removed_by_an_apply() -> Non
 
 
 async def test_the_fields_of_helm_stay() -> None:
-    """R#268."""
+    """The fields of kubectl are taken over, those of Helm are not (R#268)."""
     async with running_user() as user:
         await user.apply(config_map("one"))
         await user.patch("ConfigMap", "one", {"data": {"kubectl": "x"}})
@@ -71,7 +71,7 @@ async def test_the_fields_of_helm_stay() -> None:
 
 
 async def test_an_object_without_a_recorded_time_is_applied_again() -> None:
-    """R#220."""
+    """An object without `lastAppliedAt` is applied again, here after one interval (R#220)."""
     async with running_user() as user:
         await user.deploy(config_map("one"), requeueInterval="30s", reapplyInterval="1m")
         await user.until_ready()
@@ -85,7 +85,7 @@ async def test_an_object_without_a_recorded_time_is_applied_again() -> None:
 
 
 async def test_a_role_is_written_before_its_binding() -> None:
-    """R#273."""
+    """A Role is written before its RoleBinding (R#273)."""
     group = "rbac.authorization.k8s.io"
     binding = manifest("RoleBinding", "a", f"{group}/v1") + f"roleRef: {{apiGroup: {group}, kind: Role, name: b}}"
     async with running_components() as cluster:
@@ -96,7 +96,7 @@ async def test_a_role_is_written_before_its_binding() -> None:
 
 @pytest.mark.parametrize("as_chart", [False, True])
 async def test_lookup_works_inside_include_and_tpl(as_chart: bool) -> None:
-    """R#79."""
+    """`lookup` works inside `include` and `tpl` (R#79)."""
     call = '{{ (lookup "v1" "ConfigMap" "default" "other").data.text }}'
     text = '{{ define "h" }}' + call + "{{ end }}" + showing(f'cat (include "h" .) (tpl `{call}` .)')
     async with running_user() as user:
@@ -106,20 +106,20 @@ async def test_lookup_works_inside_include_and_tpl(as_chart: bool) -> None:
 
 
 def test_a_missing_value_is_an_empty_text() -> None:
-    """R#227."""
+    """A missing value prints nothing (R#227)."""
     for files in ({"a.yaml": config_map("a", text="<{{ .x }}>")}, chart(a=config_map("a", text="<{{ .Values.x }}>"))):
         assert objects_of(files)[0]["data"]["text"] == "<>"
 
 
 def test_the_files_of_a_chart_are_relative_to_it() -> None:
-    """R#278, R#280."""
+    """The paths of `.Files` are relative to the chart (R#278, R#280)."""
     files = chart(a=showing('cat (.Files.Get "conf/a") (.Files.Glob "conf/*").AsConfig')) | {"conf/a": "x"}
     assert objects_of(inside("charts/shop", files), path="./charts/shop/")[0]["data"]["text"] == "x a: x"
 
 
 @pytest.mark.parametrize("files", [{"kustomization.yaml": "resources: []"}, {"a.yaml": "{{ if .x }}a: b{{ end }}"}])
 def test_a_kustomization_may_have_no_objects(files: dict[str, str]) -> None:
-    """R#304, R#406."""
+    """A source without objects is valid (R#304, R#406)."""
     assert objects_of(inside("app", files), path="app") == []
 
 
@@ -128,7 +128,7 @@ def test_a_kustomization_may_have_no_objects(files: dict[str, str]) -> None:
     [("apiextensions", CRD[0], ("NamesAccepted", "Established")), ("apiregistration", "APIService", ("Available",))],
 )
 def test_a_definition_is_ready_when_its_kinds_can_be_used(group: str, kind: str, needed: tuple[str, ...]) -> None:
-    """R#234."""
+    """A CRD or APIService is ready only when its kinds can be used (R#234)."""
     for given in (needed[:-1], needed):
         status = {"conditions": [{"type": name, "status": "True"} for name in given]}
         live = {"apiVersion": f"{group}.k8s.io/v1", "kind": kind, "metadata": {}, "status": status}

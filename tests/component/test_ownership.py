@@ -18,7 +18,7 @@ from tests.support.component.user import blueprint, component, config_map
 
 
 async def test_cs_61_secret_as_text() -> None:
-    """R#314."""
+    """`stringData` causes no endless updates (R#314)."""
     async with running_user() as user:
         await cs_61_secret_as_text(user)
 
@@ -44,7 +44,7 @@ async def test_cs_67_object_of_another_component() -> None:
 
 
 async def test_cs_62_dropped_objects_go_last_and_follow_their_policy() -> None:
-    """R#174, R#221."""
+    """Unneeded objects are deleted last, in waves, and as their policy says (R#174, R#221)."""
     async with running_user() as user:
         kept = config_map("kept", delete_policy="orphan-on-apply")
         deleted = config_map("deleted", delete_policy="orphan-on-delete")

@@ -35,7 +35,7 @@ async def test_cs_11_the_source_is_ready_for_an_older_spec() -> None:
 
 
 async def test_cs_12_the_source_has_no_artifact() -> None:
-    """O#54."""
+    """A source that is ready but has no artifact is waited for (O#54)."""
     async with running_flux() as flux:
         await scenarios.no_artifact(flux)
 
@@ -51,7 +51,7 @@ async def test_cs_15_the_source_has_another_revision() -> None:
 
 
 async def test_cs_16_a_component_that_waits_for_its_source_is_deleted() -> None:
-    """O#21."""
+    """A pin never blocks a deletion (O#21)."""
     async with running_flux() as flux:
         await scenarios.deleted_while_pinned(flux)
 
@@ -77,7 +77,7 @@ async def test_cs_20_the_file_behind_a_url_changes() -> None:
 
 
 async def test_cs_21_an_archive_contains_a_dangerous_path() -> None:
-    """R#303."""
+    """Links in an archive are never followed (R#303)."""
     async with running_flux() as flux:
         await scenarios.dangerous_paths(flux)
 
@@ -126,7 +126,7 @@ async def test_cs_19_a_setting_forbids_other_namespaces() -> None:
 
 
 async def test_cs_84_a_sticky_component_finishes_its_version_of_a_flux_source() -> None:
-    """O#42, O#47."""
+    """A sticky Component finishes its version, and starts without one in its status (O#42, O#47)."""
     async with running_flux() as flux:
         user = flux.user
         ref = await flux.publish("app", pack({"a.yaml": deployment("slow")}))

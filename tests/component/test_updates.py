@@ -31,7 +31,7 @@ async def test_cs_57_an_object_without_digest_is_applied_again() -> None:
 
 
 async def test_cs_58_the_reapply_interval_of_one_object() -> None:
-    """R#289."""
+    """A Component and each object can have their own reapply interval (R#289)."""
     async with running_components() as cluster:
         user = cluster.user()
         await user.deploy(
@@ -50,7 +50,7 @@ async def test_cs_58_the_reapply_interval_of_one_object() -> None:
 
 
 async def test_cs_59_an_object_is_written_once() -> None:
-    """R#300."""
+    """An object with the policy `once` is never applied again (R#300)."""
     async with running_components() as cluster:
         user = cluster.user()
         await user.deploy(config_map("hello", text="1", reconcile_policy="once"), **OFTEN)

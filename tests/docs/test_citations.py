@@ -1,8 +1,8 @@
-"""Every citation leads to a heading of docs/background, to a row of a published text, or to a decision.
+"""Every citation leads to a heading of a background page or a list of cases, or to a row of a promise table.
 
-Code, tests and pages cite facts in short forms: `api §8.5`, `mc §3.5`, `protocol §7.2`, `inventory §4.1`, `go §2.1`,
-`cases 14`, `CS 46`, `W19`, `EN-26`. docs/background/README.md explains them. A section without the name of a page, such
-as `§8.5`, is one of the same page.
+Code, tests and pages cite facts in short forms: `api §8.5`, `mc §3.5`, `protocol §7.2`, `inventory §4.1`, `go §2.1`.
+Only tests cite `cases 14`, `CS 46`, `W19` and `EN-26`. docs/background/README.md explains them. A section without the
+name of a page, such as `§8.5`, is one of the same page.
 """
 
 from __future__ import annotations
@@ -14,25 +14,25 @@ from pathlib import Path
 
 ROOT = Path(__file__).parents[2]
 BACKGROUND = ROOT / "docs" / "background"
-DECISIONS = ROOT / "docs" / "decisions"
 PAGES = {
-    "api": "aruba-api.md",
-    "mc": "metacontroller.md",
-    "protocol": "create-protocol.md",
-    "inventory": "component-inventory.md",
-    "go": "go-operator.md",
-    "cases": "field-cases.md",
-    "CS": "component-scenarios.md",
+    "api": ("aruba-api.md",),
+    "mc": ("metacontroller.md",),
+    "protocol": ("create-protocol.md",),
+    "inventory": ("component-inventory.md",),
+    "go": ("go-operator.md", "../../tests/behaviour/go_operator/scenarios.md"),
+    "cases": ("../../tests/behaviour/field-cases.md",),
+    "CS": ("../../tests/component/scenarios.md",),
 }
+"""The pages of each word, relative to BACKGROUND."""
+WORDS = {(BACKGROUND / page).resolve(): word for word, pages in PAGES.items() for page in pages}
 SECTION = re.compile(r"\b(api|mc|protocol|inventory|go) §([\d.]*\d)((?:(?:,|,? and| to)\s+§[\d.]*\d)*)")
 ALONE = re.compile(r"§([\d.]*\d)")
 CASES = re.compile(r"(?<!  )\b[Cc]ases? (\d{1,3}(?:(?:, | and )\d{1,3})*)(?!\d)|\btest_case_0*(\d+)_")
 SCENARIOS = re.compile(r"\bCS (\d+(?:(?:, | and )\d+)*)|\b(?:test_)?cs_(\d+(?:_(?:and_)?\d+)*)")
 FAULT = re.compile(r"\b(W\d+)\b(?![\"'=])")
 PROMISE = re.compile(r"\b((?:EN|IT|CO)-\d+)\b")
-OLD = re.compile(r"\b(?:design|behaviour|interfaces|declarations) §|\b(?:declarations|interfaces|design)\.md\b")
+OLD = re.compile(r"\b(?:design|behaviour|interfaces|declarations) §|\b(?:declarations|interfaces)\.md\b")
 """Names of papers that are not in the repository."""
-DECISION = re.compile(r"\b[Dd]ecisions?[/\s](\d{4})(?!\d)")
 INVENTED = {"EN-99"}
 """Made up by the tests of the promise's table."""
 
@@ -48,24 +48,23 @@ def headings(page: str) -> set[str]:
     return set(re.findall(r"^#{2,4} ([\d.]*\d|W\d+)\b", (BACKGROUND / page).read_text(), re.MULTILINE))
 
 
-def citations(text: str, own_page: str = "") -> Iterator[tuple[str, str]]:
-    """Each citation as the page it belongs to and its number."""
+def citations(text: str, own_word: str = "") -> Iterator[tuple[str, str]]:
+    """Each citation as the word of its page and its number."""
     for word, first, more in SECTION.findall(text):
-        yield from ((PAGES[word], number) for number in (first, *ALONE.findall(more)))
-    yield from ((own_page, number) for number in ALONE.findall(SECTION.sub("", text)))
-    for page, pattern in (("cases", CASES), ("CS", SCENARIOS)):
+        yield from ((word, number) for number in (first, *ALONE.findall(more)))
+    yield from ((own_word, number) for number in ALONE.findall(SECTION.sub("", text)))
+    for word, pattern in (("cases", CASES), ("CS", SCENARIOS)):
         for listed, named in pattern.findall(text):
-            yield from ((PAGES[page], str(int(number))) for number in re.findall(r"\d+", listed or named))
-    yield from ((PAGES["go"], fault) for fault in FAULT.findall(text))
+            yield from ((word, str(int(number))) for number in re.findall(r"\d+", listed or named))
+    yield from (("go", fault) for fault in FAULT.findall(text))
 
 
 def unresolved(path: Path) -> set[str]:
     text = path.read_text()
-    own_page = path.name if path.parent == BACKGROUND else ""
-    missing = {f"{page} {number}" for page, number in citations(text, own_page) if number not in HEADINGS.get(page, ())}
+    cited = citations(text, WORDS.get(path.resolve(), ""))
+    missing = {f"{word} {number}" for word, number in cited if number not in HEADINGS.get(word, ())}
     rows = set(PROMISE.findall(text)) - INVENTED - set(PROMISE.findall(PROMISES))
-    decisions = {number for number in DECISION.findall(text) if not [*DECISIONS.glob(f"{number}-*.md")]}
-    return missing | rows | decisions | set(OLD.findall(text))
+    return missing | rows | set(OLD.findall(text))
 
 
 def test_every_citation_leads_to_a_heading() -> None:
@@ -76,20 +75,20 @@ def test_a_citation_that_leads_nowhere_is_found() -> None:
     text = """x (api §8.2 to §8.5, §99.1, cases 14, 999), see §8.5, W19 and W98
         CS 46 and 91, CS 92: test_cs_07_x, test_cs_46_93_x, test_cs_15_and_94_x, cs_95_x"""
     assert [row for row in citations(text) if row[1] not in HEADINGS.get(row[0], ())] == [
-        ("aruba-api.md", "99.1"),
+        ("api", "99.1"),
         ("", "8.5"),
-        ("field-cases.md", "999"),
-        *(("component-scenarios.md", str(number)) for number in range(91, 96)),
-        ("go-operator.md", "W98"),
+        ("cases", "999"),
+        *(("CS", str(number)) for number in range(91, 96)),
+        ("go", "W98"),
     ]
 
 
-HEADINGS = {page: headings(page) for page in PAGES.values()}
+HEADINGS = {word: {number for page in pages for number in headings(page)} for word, pages in PAGES.items()}
 PROMISES = "".join(page.read_text() for page in (ROOT / "docs" / "reference").rglob("promise.md"))
 
 
 def test_the_words_are_explained() -> None:
     readme = (BACKGROUND / "README.md").read_text()
-    for page in PAGES.values():
-        assert HEADINGS[page]
+    for page in (page for pages in PAGES.values() for page in pages):
+        assert headings(page)
         assert f"]({page})" in readme

@@ -60,7 +60,7 @@ def ignore_age(collection: str, seconds: float) -> None:
 
 
 class Cloud:
-    """Errors are returned as a `Failure`, not raised. This includes IDs that are not valid in a URL (cases 9).
+    """Errors are returned as a `Failure`, not raised. This includes IDs that are not valid in a URL.
 
     `origin` returns the current URLs from the settings; `observe_age` receives the age of each listing that is used.
     """

@@ -22,7 +22,7 @@ MARGIN = 60.0
 SHORTEST_LIFE = 5.0
 """Smallest assumed lifetime, so that short-lived tokens do not cost one token request per API request."""
 DEFAULT_LIFE = 300.0
-"""Lifetime in seconds if the response names none (cases 76)."""
+"""Lifetime in seconds if the response names none."""
 CALL_TIME = 10.0
 """Time limit of one token request in seconds."""
 

@@ -1,4 +1,4 @@
-"""Classifies error responses and connection errors as a `Failure` (protocol §13, api §5.5, cases 7).
+"""Classifies error responses and connection errors as a `Failure` (protocol §13, api §5.5).
 
 The engine decides what each class of failure means for the object.
 """

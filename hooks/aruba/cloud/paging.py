@@ -1,4 +1,4 @@
-"""Reads a whole collection page by page, and determines whether the result is complete (api §5.1, cases 39).
+"""Reads a whole collection page by page, and determines whether the result is complete (api §5.1).
 
 It requests pages by offset and never follows links in responses: a link to another host would receive the token.
 """
@@ -40,7 +40,7 @@ class Read:
     """
 
     by_id: Mapping[str, Live]
-    """The resources by ID in lower case, because the API varies the case (cases 40)."""
+    """The resources by ID in lower case, because the API varies the case."""
     pages: int
     counted: bool
     started: timedelta

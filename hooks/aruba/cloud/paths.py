@@ -1,4 +1,4 @@
-"""Builds and checks the URL paths of requests, so that no ID can change which resource a request reaches (cases 9)."""
+"""Builds and checks the URL paths of requests, so that no ID can change which resource a request reaches."""
 
 from __future__ import annotations
 

@@ -1,4 +1,4 @@
-"""Parses the body of an error response (api §5.3). Any bytes give a `Problem`, never an exception (cases 35)."""
+"""Parses the body of an error response (api §5.3). Any bytes give a `Problem`, never an exception."""
 
 from __future__ import annotations
 
@@ -33,7 +33,7 @@ class FieldError(NamedTuple):
 
 
 class Problem(NamedTuple):
-    """The parts of an error response. `own` is False if it comes from a gateway in front of the API (cases 14)."""
+    """The parts of an error response. `own` is False if it comes from a gateway in front of the API."""
 
     title: str
     detail: str

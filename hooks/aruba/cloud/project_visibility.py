@@ -1,4 +1,4 @@
-"""Checks whether the project of a missing resource is visible (protocol §7.3, cases 14, 55).
+"""Checks whether the project of a missing resource is visible (protocol §7.3).
 
 A 404 does not prove that the resource is gone: a misconfigured gateway returns it for everything. So the project itself
 must respond, or at least other projects must be listed. Since the gateway may have been repaired in between, the

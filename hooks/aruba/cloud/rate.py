@@ -1,4 +1,4 @@
-"""The operator's own rate limit for one credential (cases 89)."""
+"""The operator's own rate limit for one credential."""
 
 from __future__ import annotations
 

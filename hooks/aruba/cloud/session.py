@@ -35,7 +35,7 @@ SLOW_AFTER = 5.0
 UNRESPONSIVE_AFTER = 10.0
 """A project counts as unresponsive if a GET in it waited this long, in seconds, without a response."""
 UNRESPONSIVE_PAUSE = 20.0
-"""Seconds without a GET to an unresponsive project, so that it cannot use up all slots (cases 52)."""
+"""Seconds without a GET to an unresponsive project, so that it cannot use up all slots."""
 READ_TIME = 15.0
 """Time limit of one GET in seconds, even if the caller has more time."""
 _PROJECTS = 1024
@@ -149,7 +149,7 @@ class Session:
         return answer
 
     async def write(self, call: Call, deadline: Deadline, leave_by: float | None = None) -> Answer | Failure:
-        """Sends a write, and once more only if no connection was made (cases 41)."""
+        """Sends a write, and once more only if no connection was made."""
         request = _Request(call, deadline, leave_by=leave_by)
         if call.method == "DELETE":
             self._deleted[call.path.rpartition("/")[2]] = True
@@ -203,7 +203,7 @@ class Session:
         return None
 
     async def _run(self, request: _Request) -> Answer | Failure:
-        """Sends the request, and once more with a new token if the API rejects the first one (cases 77).
+        """Sends the request, and once more with a new token if the API rejects the first one.
 
         A create, which has a `leave_by`, is never sent twice: a later pass first checks that it had no effect.
         So its own response is returned, also if there is no new token.

@@ -15,7 +15,7 @@ REJECTED_PAUSE = 10.0
 FAILED_PAUSE = 2.0
 """Seconds before the next token request after any other failure."""
 KEEP_TOKEN = 30.0
-"""Seconds without a new token after the API rejected two in a row: a third would not help (cases 77)."""
+"""Seconds without a new token after the API rejected two in a row: a third would not help."""
 
 
 class TokenSource:

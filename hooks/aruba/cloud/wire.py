@@ -29,7 +29,7 @@ PATIENCE = 2.0
 OVERTIME = 10.0
 """Seconds after the deadline when a request that still runs is cancelled."""
 PER_PROJECT = 16
-"""Parallel reads, and parallel writes, in one project: one that hangs must not take all slots (cases 52)."""
+"""Parallel reads, and parallel writes, in one project: one that hangs must not take all slots."""
 LARGEST = 32 * 1024 * 1024
 
 Observer = Callable[[str, str, int, float], None]

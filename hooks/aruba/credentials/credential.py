@@ -14,7 +14,7 @@ from hooks.aruba.model.failure import Cause, Failure
 
 @dataclass(frozen=True)
 class Credential:
-    """An API key: client ID and secret, always from one read (cases 79). `repr` hides the secret."""
+    """An API key: client ID and secret, always from one read. `repr` hides the secret."""
 
     client_id: str
     client_secret: str = field(repr=False)

@@ -1,7 +1,7 @@
 """Vault mode: each tenant has its own credential, which is cached and read again when it is old or rejected.
 
-The lookup blocks, so `run` executes it in a worker thread (cases 93). Tenants are independent of each other: a missing
-secret or a slow lookup affects only its own tenant (cases 75).
+The lookup blocks, so `run` executes it in a worker thread. Tenants are independent of each other: a missing
+secret or a slow lookup affects only its own tenant.
 """
 
 from __future__ import annotations
@@ -92,7 +92,7 @@ class Tenants:
         return unavailable(f"no credentials for tenant {tenant}: {entry.error or 'the secret could not be read'}")
 
     def refused(self, tenant: str, credential: Credential) -> None:
-        """Makes the next call of `credential` read Vault again, unless that happened a moment ago (cases 77, 79)."""
+        """Makes the next call of `credential` read Vault again, unless that happened a moment ago."""
         entry = self._entries.get(tenant)
         now = self._clock.monotonic()
         if entry is None or entry.credential != credential:

@@ -1,4 +1,4 @@
-"""Runs Vault lookups in worker threads, because they block (cases 93)."""
+"""Runs Vault lookups in worker threads, because they block."""
 
 from __future__ import annotations
 

@@ -1,4 +1,4 @@
-"""Reads the secrets of tenants from Vault, and keeps the operator's own Vault token valid (cases 72).
+"""Reads the secrets of tenants from Vault, and keeps the operator's own Vault token valid.
 
 The calls block and are thread-safe. No background task exists: the lookup that needs the token renews it when it gets
 old, or logs in again if Vault refuses to renew it.
@@ -21,7 +21,7 @@ RENEW_AT = 1 / 3
 MARGIN = 0.5
 """A token is not used any more in the last seconds of its lifetime."""
 REFUSED_PAUSE = (10.0, 300.0)
-"""First and longest pause in seconds after a refused login. Each attempt may use up the `secret_id` (cases 73)."""
+"""First and longest pause in seconds after a refused login. Each attempt may use up the `secret_id`."""
 NEW_LOGIN_AFTER = 300.0
 """If a read is denied, a valid token is replaced only if its login is older than this, in seconds."""
 DOWN_PAUSE = 3.0

@@ -38,7 +38,7 @@ from hooks.runtime.replies import BEHIND, LastReplies, View
 from hooks.runtime.requeue import MAX_WAIT, retry_kubernetes
 
 LOOKUP_TIME = 10.0
-"""Seconds for the lookup in the cloud. The pass needs the rest of its time to report the result (cases 52)."""
+"""Seconds for the lookup in the cloud. The pass needs the rest of its time to report the result."""
 
 
 class Memory(NamedTuple):

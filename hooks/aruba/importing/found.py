@@ -10,7 +10,7 @@ from hooks.aruba.model.live import Live
 from hooks.meta.text import one_line
 
 Key = tuple[str, str]
-"""A kind and an ID in lower case, because the API varies the case (cases 40)."""
+"""A kind and an ID in lower case, because the API varies the case."""
 
 
 class Found(NamedTuple):

@@ -14,7 +14,7 @@ from hooks.aruba.model.schema import CommonStatus, RegionalSpec
 
 
 def billing_period(live: Live) -> Any:
-    """Converts the values of older volumes, such as `hourly` (cases 37)."""
+    """Converts the values of older volumes, such as `hourly`."""
     shown = live.get("billingPeriod")
     return OLD_PERIODS.get(str(shown).lower(), shown)
 
@@ -46,7 +46,7 @@ class BlockStorageStatus(CommonStatus):
 
 
 def image_when_bootable(spec: BlockStorageSpec) -> str | None:
-    """A server cannot boot from a volume without an image (go §1.3)."""
+    """A server cannot boot from a volume without an image."""
     if spec.bootable and not spec.image:
         return "spec.image is needed on a bootable volume, for example LU24-001"
     if spec.image and not spec.bootable:
@@ -55,7 +55,7 @@ def image_when_bootable(spec: BlockStorageSpec) -> str | None:
 
 
 def hourly_only(spec: BlockStorageSpec) -> str | None:
-    """The schema also allows `Month`, like that of the Go operator, but the API does not (api §8.8, cases 37)."""
+    """The schema also allows `Month`, like that of the Go operator, but the API does not (api §8.8)."""
     if spec.billingPeriod == "Hour":
         return None
     return f"spec.billingPeriod {spec.billingPeriod} is not possible for a volume: the cloud accepts only Hour"
@@ -68,7 +68,7 @@ BLOCK_STORAGE = Kind(
     collection=Collection("/projects/{project}/providers/Aruba.Storage/blockStorages"),
     changes=(Put(("tags", "sizeGB", "billingPeriod"), body=("sizeGb", "billingPeriod", "dataCenter")),),
     checks=(Check(("bootable", "image"), image_when_bootable), Check(("billingPeriod",), hourly_only)),
-    # If a volume is deleted before its snapshots, they can never be deleted (api §8.8, cases 31).
+    # If a volume is deleted before its snapshots, they can never be deleted (api §8.8).
     held_by=(Holder("Aruba.Storage/snapshots", "volume"),),
     recreate=False,
     sample={"sizeGB": 20, "projectReference": {"name": "shop-prod", "namespace": "default"}},

@@ -107,7 +107,7 @@ def boot_volume_is_no_data_volume(spec: CloudServerSpec) -> str | None:
 
 
 def boot_volume_must_be_bootable(volume: Mapping[str, Any]) -> str | None:
-    """Otherwise the cloud refuses the server, or its creation never ends (W32)."""
+    """Otherwise the cloud refuses the server, or its creation never ends."""
     return None if volume.get("bootable") else "is not bootable: it needs spec.bootable: true and spec.image"
 
 
@@ -118,7 +118,7 @@ CLOUD_SERVER = Kind(
     collection=Collection("/projects/{project}/providers/Aruba.Compute/cloudServers", create_version="1.1"),
     fixed={"vpcPreset": False},
     delete_query={"deleteBootVolumeOnCascade": "false"},  # the boot volume has an object of its own
-    changes=(  # sent in this order, one per pass; all other changes are refused, also those of tags (cases 21)
+    changes=(  # sent in this order, one per pass; all other changes are refused, also those of tags
         Action("associateDisassociateSubnets", "subnetReferences", "subnetsToAssociate", "subnetsToDisassociate"),
         Action(
             "associateDisassociateSecurityGroups",

@@ -13,7 +13,7 @@ OLD_PERIODS = {"hourly": "Hour", "monthly": "Month", "yearly": "Year"}
 
 
 def billing_period(live: Live) -> Any:
-    """Converts the values of addresses from before May 2026, such as `hourly` (cases 37)."""
+    """Converts the values of addresses from before May 2026, such as `hourly`."""
     shown = live.get("billingPlan.billingPeriod")
     return OLD_PERIODS.get(str(shown).lower(), shown)
 

@@ -51,7 +51,7 @@ class SecurityRuleStatus(CommonStatus):
 
 
 def port_fits(spec: SecurityRuleSpec) -> str | None:
-    """A rule for TCP or UDP needs a port. A rule for ICMP or ALL must not have one (cases 24)."""
+    """A rule for TCP or UDP needs a port. A rule for ICMP or ALL must not have one."""
     anything = spec.port.upper() in ("ALL", "*", "")
     if spec.protocol in ("ICMP", "ALL"):
         text = f"spec.port {spec.port!r} is not possible with {spec.protocol}: remove it or set it to ALL"
@@ -86,7 +86,7 @@ def target_group(spec: SecurityRuleSpec) -> str | None:
 
 
 def write(properties: Raw) -> Raw:
-    """Converts protocol ALL to `ANY` and port ALL to `*`, and removes the port for `ANY` and ICMP (W13)."""
+    """Converts protocol ALL to `ANY` and port ALL to `*`, and removes the port for `ANY` and ICMP."""
     sent = dict(properties)
     sent["protocol"] = _protocol(sent.get("protocol"))
     port = _port(sent.pop("port", None), sent["protocol"])

@@ -56,7 +56,7 @@ def cidr_must_be_valid(spec: SubnetSpec) -> str | None:
 
 
 def cidr_must_not_overlap(spec: SubnetSpec, other: Live) -> str | None:
-    """Subnets of a VPC must not overlap. The cloud checks this only during the create (cases 27)."""
+    """Subnets of a VPC must not overlap. The cloud checks this only during the create."""
     try:
         theirs = ip_network(str(other.get("network.address")))
     except ValueError:
@@ -73,7 +73,7 @@ SUBNET = Kind(
     collection=Collection("/projects/{project}/providers/Aruba.Network/vpcs/{vpc}/subnets"),
     located=False,
     fixed={"default": False},
-    # The PUT contains the complete dhcp, so that ranges, routes and name servers from the console stay (W20).
+    # The PUT contains the complete dhcp, so that ranges, routes and name servers from the console stay.
     changes=(Put(("tags", "dhcp.enabled"), body=("type", "default", "network", "dhcp"), metadata=("name", "tags")),),
     checks=(Check(("cidr",), cidr_must_be_valid),),
     siblings=(Sibling(cidr_must_not_overlap),),

@@ -76,11 +76,11 @@ class Ignored(NamedTuple):
 
 
 class CaseInsensitive(NamedTuple):
-    """The field is compared without regard to case, like a region (cases 15). For a `Literal` this is the default."""
+    """The field is compared without regard to case, like a region. For a `Literal` this is the default."""
 
 
 class Exclusive(NamedTuple):
-    """Only one resource at a time can use the referenced one. Its `linkedResources` name the user (cases 45)."""
+    """Only one resource at a time can use the referenced one. Its `linkedResources` name the user."""
 
 
 class Source(NamedTuple):

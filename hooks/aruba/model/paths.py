@@ -1,4 +1,4 @@
-"""Checks the segments of API paths, so that no ID can change which resource a request reaches (cases 9)."""
+"""Checks the segments of API paths, so that no ID can change which resource a request reaches."""
 
 from __future__ import annotations
 

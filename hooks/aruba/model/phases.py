@@ -1,4 +1,4 @@
-"""Phases and reasons in the status. Users rely on them (docs/reference/promise.md, go §2.1)."""
+"""Phases and reasons in the status. Users rely on them (go §2.1)."""
 
 from __future__ import annotations
 

@@ -1,4 +1,4 @@
-"""The rule for tenant names. They become part of a path in Vault, so most characters are forbidden (cases 3)."""
+"""The rule for tenant names. They become part of a path in Vault, so most characters are forbidden."""
 
 from __future__ import annotations
 

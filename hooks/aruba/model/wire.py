@@ -37,7 +37,7 @@ class ProjectVisibility(Enum):
     LAST_PROJECT_GONE = auto()
     """The resource was the only project, and it has shown no contents recently."""
     NOTHING_VISIBLE = auto()
-    """No project is visible, as behind a misconfigured gateway (cases 14)."""
+    """No project is visible, as behind a misconfigured gateway."""
 
 
 class Listing(NamedTuple):

@@ -31,7 +31,7 @@ async def test_cs_1_one_source_is_accepted():
 
 
 async def test_cs_1_no_source_or_several_are_refused():
-    """O#82."""
+    """A Component has exactly one source (O#82)."""
     several = ((), ("blueprint", "fluxBucket"), SOURCES[2:])
     things = [component(sourceRef={source: {"name": "shop"} for source in sources}) for sources in several]
     for message in await refusals(*things):

@@ -103,7 +103,7 @@ def _next_moment(ports: Ports) -> datetime:
 
 
 async def _check_refusal(ctx: Assessment, ports: Ports, deadline: Deadline) -> Done | Failure | None:
-    """Checks with a GET whether the resource is gone anyway: the API also refuses a second DELETE (cases 6)."""
+    """Checks with a GET whether the resource is gone anyway: the API also refuses a second DELETE."""
     path, _, resource_id = ctx.resource_path.rpartition("/")
     seen = await ports.cloud.get_resource(ctx.tenant, path, resource_id, ports.clock.now(), deadline, proof=True)
     if isinstance(seen, Failure):

@@ -27,7 +27,7 @@ Act = Callable[[Assessment, Ports, Deadline], Awaitable[Outcome]]
 
 
 async def act(step: Step, ctx: Assessment, ports: Ports, deadline: Deadline) -> Outcome | SchemaChanged:
-    """Carries out the step, unless Kubernetes has another version of the object than the hook call (cases 19)."""
+    """Carries out the step, unless Kubernetes has another version of the object than the hook call."""
     if step is Step.RELEASE and not has_go_finalizer(ctx):
         doubt = await before_reply(step, ctx, ports.kube, deadline) if already_released(ctx) else None
         return doubt or Done()

@@ -68,10 +68,10 @@ def _action(ctx: Assessment, pending: PendingChange, action: Action) -> Call:
 
 
 def _put(ctx: Assessment, pending: PendingChange, put: Put, live: Live) -> Call:
-    """Returns the PUT with the values that the cloud has, and the changed ones over them (W19, W20).
+    """Returns the PUT with the values that the cloud has, and the changed ones over them.
 
-    The API resets a missing member to its default. So a member that the response lacks gets its value from the creation
-    (cases 16), and one that the spec leaves unset keeps the cloud's.
+    The API resets a missing member to its default. So a member that the response lacks gets its value from the
+    creation, and one that the spec leaves unset keeps the cloud's.
     """
     kind = ctx.kind
     body: Raw = {"metadata": _put_metadata(ctx, put, live)}

@@ -1,4 +1,4 @@
-"""Checks that the hook call shows what Kubernetes has now, as far as the step depends on it (cases 19).
+"""Checks that the hook call shows what Kubernetes has now, as far as the step depends on it.
 
 The call comes from a cache, and may even be forged. Before any write, everything that decides it is read live.
 """
@@ -25,8 +25,8 @@ Doubt = Stale | KubeFailure | SchemaChanged | None
 async def before_reply(step: Step, ctx: Assessment, kube: KubePort, deadline: Deadline) -> Doubt:
     """Checks a call whose step only reports.
 
-    A reply to an old status could overwrite our own later reply, wake the next pass, and so on without end (mc §3.5,
-    cases 17). That an edit needs no request must hold for the live spec, which may have a newer schema (cases 113).
+    A reply to an old status could overwrite our own later reply, wake the next pass, and so on without end (mc §3.5).
+    That an edit needs no request must hold for the live spec, which may have a newer schema.
     """
     trusted = (ctx.shows_last_reply and not (ctx.edited and step is Step.DONE)) or at_rest(step, ctx)
     if trusted and not ctx.keeps_changing:

@@ -161,7 +161,7 @@ def _moved_references(ctx: Context) -> Iterator[ImmutableField]:
 def _wrong_parents(ctx: Context, live: Live) -> Iterator[Violation]:
     """Compares the parents that the cloud shows with those the resource was created in (EN-26).
 
-    A parent that the cloud does not show is no contradiction (W16).
+    A parent that the cloud does not show is no contradiction.
     """
     for name, created_in in ctx.kind.collection.ids(ctx.path or "").items():
         shown = live.meta("project.id") if name == "project" else last_segment(live.get(f"{name}.uri"))
@@ -218,7 +218,7 @@ def _waits(ctx: Context, differing: list[FieldSpec], actual: Values) -> Iterator
 
 
 def _unmanaged(ctx: Context, differing: list[FieldSpec], desired: Values, actual: Values) -> Iterator[UnmanagedLink]:
-    """Finds what somebody else attached: it is reported and left alone (cases 64)."""
+    """Finds what somebody else attached: it is reported and left alone."""
     actions = {name for change in ctx.kind.changes if isinstance(change, Action) for name in change.fields}
     for field in differing:
         if field.name in actions:
@@ -266,7 +266,7 @@ def as_set(value: Any) -> frozenset[str]:
 
 
 def _normalized(field: FieldSpec, value: Any) -> Any:
-    """Ignores surrounding blanks, and the case of names that the platform defines (cases 15)."""
+    """Ignores surrounding blanks, and the case of names that the platform defines."""
     if not isinstance(value, str):
         return value
     return value.strip().casefold() if field.word else value.strip()

@@ -1,4 +1,4 @@
-"""Decides whether a 404 or an empty list proves that a resource does not exist (protocol §7.3, cases 14, 55).
+"""Decides whether a 404 or an empty list proves that a resource does not exist (protocol §7.3).
 
 A misconfigured gateway or a wrong API key returns 404 for everything. So the project must answer too.
 """

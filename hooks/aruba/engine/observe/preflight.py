@@ -1,6 +1,6 @@
 """Finds reasons why the cloud would refuse a request, before the request is sent.
 
-The API refuses it too, but often without saying which resource is in the way (cases 31, 45).
+The API refuses it too, but often without saying which resource is in the way.
 """
 
 from __future__ import annotations

@@ -260,7 +260,7 @@ def build_context(
 def decide_goal(call: SyncCall, policies: Policies, origin: Origin, crd_deleting: bool) -> Goal:
     """Decides what should happen to the resource.
 
-    `finalize` without a deletionTimestamp means that the object's labels no longer match the controller (cases 11).
+    `finalize` without a deletionTimestamp means that the object's labels no longer match the controller.
     A deleted CRD means that the operator is being uninstalled, which must not delete what is in the cloud.
     """
     if not call.finalizing:

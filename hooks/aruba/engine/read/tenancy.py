@@ -1,7 +1,7 @@
 """Determines the object's tenant, and whether its Namespace may use that tenant and the objects it refers to.
 
-This happens before any call to Vault or to the cloud (cases 3, 81). An object that may not be referred to is treated as
-if it did not exist, so that nobody learns anything about it (cases 84).
+This happens before any call to Vault or to the cloud. An object that may not be referred to is treated as
+if it did not exist, so that nobody learns anything about it.
 """
 
 from __future__ import annotations

@@ -113,7 +113,7 @@ def _text(name: str, own: str, differing: list[OtherObject]) -> str:
 
 
 def _leads_elsewhere(own: Raw, other: Any) -> bool:
-    """Whether both refer to different objects; the namespace counts too (W11)."""
+    """Whether both refer to different objects; the namespace counts too."""
     return isinstance(other, dict) and bool(other.get("name")) and _path(own) != _path(other)
 
 

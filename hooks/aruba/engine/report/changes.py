@@ -104,7 +104,7 @@ def _defaulted(ctx: Assessment) -> Iterator[str]:
 
 
 def _unmanaged(ctx: Assessment) -> Iterator[str]:
-    """Reports what somebody else attached. It is left alone, but not hidden (cases 64)."""
+    """Reports what somebody else attached. It is left alone, but not hidden."""
     for link in ctx.diff.unmanaged:
         ids = ", ".join(sorted(link.ids))
         yield (

@@ -163,7 +163,7 @@ def _with_invalid_policies(ctx: Assessment, progress: Progress) -> Progress:
 
 
 def _single_line(progress: Progress) -> Progress:
-    """Cleans messages: texts of the cloud and of users may have many lines or escape sequences (cases 85)."""
+    """Cleans messages: texts of the cloud and of users may have many lines or escape sequences."""
     if not (progress.message or progress.error):
         return progress
     message, error = (one_line(text, MESSAGE_LENGTH) for text in (progress.message, progress.error))

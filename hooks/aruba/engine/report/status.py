@@ -109,7 +109,7 @@ def _applied_spec(step: Step, ctx: Assessment) -> str:
 
 
 def _resource(step: Step, ctx: Assessment, outcome: Outcome, progress: Progress, live: Live | None) -> Raw:
-    """Returns the ID and what the cloud shows. A failure never removes an ID (cases 12)."""
+    """Returns the ID and what the cloud shows. A failure never removes an ID."""
     account = outcome.account if isinstance(outcome, Done) else ""
     if step is Step.RECORD_INTENT:
         return {"resourceID": None, "origin": None, "account": account, "cloudState": None, "namesakes": None}

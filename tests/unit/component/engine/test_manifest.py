@@ -59,7 +59,7 @@ def changed(**meta):
     ],
 )
 def test_fields_of_wrong_types(raw, text):
-    """R#407."""
+    """A label that is no text is an error that names the object (R#407)."""
     assert faults(raw).texts == (text,)
 
 

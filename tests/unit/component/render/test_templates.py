@@ -53,7 +53,7 @@ def test_an_error_names_its_place(files, message):
     ],
 )
 def test_values_keep_their_types(pipeline, result):
-    """R#453."""
+    """A folder of templates can have default values (R#453)."""
     config = "{values: {number: 2}, includedFiles: [../shared]}"
     files = inside("app", {"a.yaml": showing(pipeline), "binary": b"\0\xff{{", CONFIG: config}) | {"shared/a": "shared"}
     assert objects_of(files, path="app")[0]["data"]["text"] == result

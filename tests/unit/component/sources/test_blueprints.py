@@ -24,7 +24,7 @@ async def look(cluster, wanted=None, **more):
 
 
 async def test_the_files_and_what_identifies_them():
-    """O#93."""
+    """A Blueprint is a source that needs no repository (O#93)."""
     cluster = await Cluster().prepare()
     await cluster.blueprint("web", a="one: 1\n", b="ü: 2\n")
     source = await look(cluster)

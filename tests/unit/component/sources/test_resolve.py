@@ -42,7 +42,7 @@ def at(**fields):
 
 
 async def test_a_rule_has_the_served_version_and_in_doubt_there_is_none():
-    """O#96."""
+    """Sources of Flux are read in the version that the cluster serves (O#96)."""
     world, ref = World(), SourceRef.model_validate({"fluxBucket": {"name": "a"}})
     assert await world.sources.watched("default", ref) == []
     await world.user.apply(minimal_definition("Bucket").replace("name: v1", "name: v1beta2"))
