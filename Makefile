@@ -54,17 +54,18 @@ generate: $(VENV)/.test ## rewrite crds/, metacontroller/, component-operator/, 
 	$(RUN) -m tools.overlays --write
 	$(RUN) -m tools.docs.derived
 
-e2e: $(VENV)/.test ## the same scenarios against a real control plane, built from source at first use (needs Go)
+e2e: $(VENV)/.test ## the same scenarios against a real control plane and a real Helm (needs micromamba and Go)
+	@$(RUN) -m tests.e2e.programs
 	@.ci/packages
 	@$(RUN) -m tests.e2e.debian
-	@$(RUN) -m tests.e2e.controlplane.build
 	$(RUN) -m pytest tests/e2e -n $(WORKERS) --dist worksteal -o faulthandler_timeout=600
 
 compare-charts: $(VENV)/.test ## render charts here and with helm template: make compare-charts CHARTS=DIR [HELM=PROGRAM]
+	@$(if $(HELM),,$(RUN) -m tests.e2e.programs helm)
 	@$(RUN) -m tests.e2e.rendering "$(CHARTS)" $(if $(HELM),--helm "$(HELM)")
 
 bench: $(VENV)/.test ## figures, one NAME VALUE UNIT a line: make bench ONLY=life:20,rest WRITE=1
-	@$(if $(METACONTROLLER),$(RUN) -m tests.e2e.controlplane.build)
+	@$(if $(METACONTROLLER),$(RUN) -m tests.e2e.programs etcd kube-apiserver kube-controller-manager)
 	@$(RUN) -m tests.bench --only "$(ONLY)" $(if $(filter 1,$(WRITE)),--write)
 
 campaign: $(VENV)/.test ## fault schedules on all cores: make campaign SEEDS=1000 [FIRST=5000] [OPERATOR=component]

@@ -7,8 +7,8 @@ from collections.abc import Iterator
 
 import pytest
 
-from tests.e2e.controlplane.build import CannotBuild
 from tests.e2e.controlplane.cluster import Cluster
+from tests.e2e.programs import Unavailable
 
 
 def pytest_sessionstart() -> None:
@@ -23,7 +23,7 @@ def cluster(tmp_path_factory: pytest.TempPathFactory) -> Iterator[Cluster]:
     try:
         made.start()
         yield made
-    except CannotBuild as fault:
+    except Unavailable as fault:
         pytest.fail(str(fault), pytrace=False)
     finally:
         made.stop()

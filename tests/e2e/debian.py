@@ -15,7 +15,7 @@ from collections.abc import Callable
 from functools import partial
 from pathlib import Path
 
-from tests.e2e.controlplane.build import cache_home
+from tests.e2e.programs import cache_home
 from tests.support.pages import TOP
 
 BASE = "localhost/debian-python"

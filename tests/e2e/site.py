@@ -20,9 +20,9 @@ from hooks.clock import SystemClock
 from hooks.edge import Server
 from hooks.http import AsyncClient
 from hooks.simulator import ADMIN, FAST, Simulator
-from tests.e2e.controlplane.build import binary
 from tests.e2e.controlplane.cluster import Cluster
 from tests.e2e.machine.node import Node, running
+from tests.e2e.programs import binary
 from tests.e2e.waiting import PATIENCE, until
 from tests.support.pages import TOP
 from tools.charts import mixed

@@ -11,8 +11,8 @@ import pytest
 import yaml
 
 from tests.e2e.components import real_components
-from tests.e2e.controlplane.build import GO, PARTS, binary
 from tests.e2e.controlplane.cluster import Cluster
+from tests.e2e.programs import GO, ORACLES, binary
 from tests.support.artifacts import GROUP, KINDS, Flux, listening
 from tests.support.component import scenarios_sources as scenarios
 
@@ -22,7 +22,7 @@ pytestmark = pytest.mark.real_time
 @pytest.fixture
 def definitions() -> list[str]:
     """Generates the definitions of the four kinds from Flux's API module."""
-    printed = subprocess.check_output([binary("flux")], cwd=PARTS["flux"].module, env=os.environ | GO, text=True)
+    printed = subprocess.check_output([binary("flux")], cwd=ORACLES["flux"], env=os.environ | GO, text=True)
     found = [yaml.safe_dump(crd) for crd in yaml.safe_load_all(printed) if crd["spec"]["names"]["kind"] in KINDS]
     assert len(found) == len(KINDS)
     return found

@@ -16,7 +16,7 @@ from collections import Counter
 
 from hooks.component.render.envsubst import expand
 from hooks.component.render.fault import BadInput
-from tests.e2e.controlplane.build import binary
+from tests.e2e.programs import binary
 
 TEXTS = 20_000
 NAMES = ("a", "B_1", "n", "unknown")

@@ -14,7 +14,7 @@ import pytest
 
 from hooks.component.engine.observe.kstatus import compute
 from hooks.component.model.status import Readiness
-from tests.e2e.controlplane.build import CannotBuild, binary
+from tests.e2e.programs import Unavailable, binary
 from tests.support.live import READY, live
 
 OBJECTS = 50_000
@@ -44,7 +44,7 @@ ANY: list[Any] = [None, True, "3", "", 2.5, [], [None], ["text"], {}, {"a": 1}, 
 def test_random_objects_have_the_readiness_that_the_library_computes() -> None:
     try:
         library = binary("kstatus")
-    except CannotBuild as fault:
+    except Unavailable as fault:
         pytest.fail(str(fault), pytrace=False)
     objects = list(_objects(random.Random(7)))  # noqa: S311 - repeatable, not secret
     lines = "".join(f"{json.dumps(obj)}\n" for obj in objects)

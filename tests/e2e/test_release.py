@@ -22,8 +22,8 @@ from hooks import __version__
 from hooks.__main__ import COMMANDS
 from hooks.edge import Server
 from hooks.http import AsyncClient
-from tests.e2e.controlplane.build import binary
 from tests.e2e.debian import BASE, engine
+from tests.e2e.programs import binary
 from tests.e2e.waiting import PATIENCE
 from tests.supply.test_image_runs import build_wheel, mounted, read_url
 from tests.support.pages import TOP

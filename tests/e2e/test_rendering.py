@@ -1,6 +1,6 @@
 """The operator renders what `helm template` and `kubectl kustomize` render. No control plane is needed.
 
-`HELM` names another Helm 4 than the one that `make e2e` builds.
+`HELM` names another Helm 4 than the one that `make e2e` installs.
 """
 
 from __future__ import annotations
@@ -20,7 +20,7 @@ from hooks.component.render.helm.charts import render_chart
 from hooks.component.render.helm.engine import Engine
 from hooks.component.render.job import Reads
 from hooks.component.render.sandbox import kubectl
-from tests.e2e.controlplane.build import binary
+from tests.e2e.programs import binary
 from tests.e2e.rendering.charts import CHARTS, hook
 from tests.e2e.rendering.compare import DIFFERENT, EQUAL, INVALID, RANDOM, REFUSED, Operator, compare, started
 from tests.e2e.rendering.trees import TREES

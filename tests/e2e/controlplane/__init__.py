@@ -1,1 +1,1 @@
-"""Builds a real control plane from source (`build`) and runs it (`cluster`)."""
+"""Runs a real control plane."""

@@ -20,8 +20,8 @@ import yaml
 from hooks.component.names import ACCOUNT, NAMESPACE
 from hooks.http import AsyncClient
 from hooks.kube import connect
-from tests.e2e.controlplane.build import binary
 from tests.e2e.controlplane.children import die_with_us
+from tests.e2e.programs import binary
 
 Object = dict[str, Any]
 HOST = "127.0.0.1"

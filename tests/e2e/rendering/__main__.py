@@ -9,7 +9,7 @@ from collections import Counter
 from pathlib import Path
 
 from hooks.component.render.fault import BadInput
-from tests.e2e.controlplane.build import CannotBuild, binary
+from tests.e2e.programs import Unavailable, binary
 from tests.e2e.rendering.compare import DIFFERENT, UNSTABLE, compare, started
 
 
@@ -23,7 +23,7 @@ def main() -> int:
         parser.error(f'there is no Chart.yaml below "{args.folder}": name a folder with CHARTS=DIR')
     try:
         helm = shutil.which(args.helm or binary("helm"))
-    except CannotBuild as fault:
+    except Unavailable as fault:
         parser.error(f"{fault}, or name a Helm 4 with HELM=PROGRAM")
     if helm is None:
         parser.error(f"{args.helm} is no program: correct HELM")

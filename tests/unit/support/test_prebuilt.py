@@ -1,19 +1,116 @@
-"""`PREBUILT` replaces programs that `make e2e` would build."""
+"""Where `make e2e` gets its programs, and what it says if it cannot."""
+
+import subprocess
+import sys
 
 import pytest
 
-from tests.e2e.controlplane.build import CannotBuild, binary
+from tests.e2e.programs import ORACLES, PACKAGES, Unavailable, binary, cache_home, install
+from tests.support.pages import TOP
+
+MICROMAMBA = """#!{python}
+import pathlib, sys
+with open({calls!r}, "a") as calls:
+    print(*sys.argv[1:], file=calls)
+(prefix,) = (word.removeprefix("--prefix=") for word in sys.argv if word.startswith("--prefix="))
+pathlib.Path(prefix, "bin").mkdir(parents=True)
+for name in {names}:
+    pathlib.Path(prefix, "bin", name).touch()
+{end}
+"""
 
 
-def test_a_program_in_the_folder_is_used(tmp_path, monkeypatch):
-    (tmp_path / "kube-apiserver").touch()
+@pytest.fixture(autouse=True)
+def bare_machine(tmp_path, monkeypatch):
+    """Empties the cache and the path."""
+    monkeypatch.setenv("XDG_CACHE_HOME", str(tmp_path / "cache"))
+    monkeypatch.setenv("PATH", str(tmp_path))
+    monkeypatch.delenv("PREBUILT", raising=False)
+
+
+def micromamba(folder, end=""):
+    """Writes a micromamba that makes empty programs and then runs `end`. Returns the file that lists its calls."""
+    calls, file = folder / "calls", folder / "micromamba"
+    file.write_text(MICROMAMBA.format(python=sys.executable, calls=str(calls), names=list(PACKAGES), end=end))
+    file.chmod(0o755)
+    return calls
+
+
+def command(*names):
+    """Runs the module without any installed package."""
+    words = [sys.executable, "-S", "-m", "tests.e2e.programs", *names]
+    return subprocess.run(words, cwd=TOP, capture_output=True, text=True, check=False)
+
+
+def test_a_program_in_the_folder_wins_and_the_others_are_installed(tmp_path, monkeypatch):
+    calls = micromamba(tmp_path)
+    install(["kube-apiserver"])
+    for name in ("kube-apiserver", "etcd"):
+        (tmp_path / name).touch()
     monkeypatch.setenv("PREBUILT", str(tmp_path))
+    install(["kube-apiserver", "etcd", "helm"])
     assert binary("kube-apiserver") == tmp_path / "kube-apiserver"
+    assert binary("helm").is_relative_to(cache_home())
+    assert PACKAGES["etcd"] not in calls.read_text()
 
 
 @pytest.mark.parametrize("folder", [".", "missing"])
 def test_a_folder_without_any_of_the_programs_is_refused(folder, tmp_path, monkeypatch):
     """Otherwise the tests would run against another release than the one that was meant."""
     monkeypatch.setenv("PREBUILT", str(tmp_path / folder))
-    with pytest.raises(CannotBuild, match=r"PREBUILT is .*, which has none of .*kube-apiserver"):
+    with pytest.raises(Unavailable, match=r"PREBUILT is .*, which has none of .*kube-apiserver"):
         binary("kube-apiserver")
+
+
+@pytest.mark.parametrize(
+    ("names", "advice"),
+    [
+        (["helm"], "Cannot get helm: install micromamba, or name their folder with PREBUILT=FOLDER"),
+        (["kstatus"], "Cannot get kstatus: install Go 1.26 or newer, or "),
+        ([], "envsubst: install micromamba and Go 1.26 or newer, or "),
+        (["kubelet"], "kubelet is unknown: choose from etcd, "),
+    ],
+)
+def test_one_message_says_what_to_do(names, advice):
+    done = command(*names)
+    assert (done.returncode, done.stdout) == (1, "")
+    (line,) = done.stderr.splitlines()
+    assert advice in line
+
+
+def test_a_complete_folder_needs_no_tool(tmp_path, monkeypatch):
+    for name in (*PACKAGES, *ORACLES):
+        (tmp_path / name).touch()
+    monkeypatch.setenv("PREBUILT", str(tmp_path))
+    assert command().returncode == 0
+
+
+def test_the_pinned_packages_are_installed_once_and_only_from_conda_forge(tmp_path):
+    calls = micromamba(tmp_path)
+    install(list(PACKAGES))
+    install(list(PACKAGES))
+    (call,) = calls.read_text().splitlines()
+    assert {"--override-channels", "--channel=conda-forge", *PACKAGES.values()} <= set(call.split())
+
+
+def test_another_pin_is_installed_again(tmp_path, monkeypatch):
+    micromamba(tmp_path)
+    install(["helm"])
+    monkeypatch.setitem(PACKAGES, "helm", "kubernetes-helm==9.9.9")
+    with pytest.raises(Unavailable, match="helm is missing: run make e2e"):
+        binary("helm")
+
+
+@pytest.mark.parametrize(
+    ("end", "message"),
+    [("sys.exit('no network')", "micromamba create failed: no network\n"), ("import os; os.kill(os.getppid(), 9)", "")],
+    ids=["failed", "killed"],
+)
+def test_an_interrupted_installation_does_not_count(end, message, tmp_path):
+    micromamba(tmp_path, end)
+    assert command("helm").stderr == message
+    with pytest.raises(Unavailable, match="helm is missing"):
+        binary("helm")
+    micromamba(tmp_path)
+    install(["helm"])
+    assert binary("helm").is_file()

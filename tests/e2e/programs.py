@@ -1,0 +1,154 @@
+"""Installs the real programs of the end-to-end tests into a cache outside the repository.
+
+The control plane and Helm come from conda-forge. Go builds the oracles, which are small wrappers around libraries.
+A program in the folder PREBUILT replaces the pinned one. Arguments limit the installation to these programs.
+
+This module needs only the standard library, so it can run before the virtual environment exists.
+"""
+
+from __future__ import annotations
+
+import fcntl
+import hashlib
+import os
+import shutil
+import subprocess
+import sys
+import time
+from collections.abc import Iterator, Sequence
+from contextlib import contextmanager
+from pathlib import Path
+
+KUBERNETES = "kubernetes-server==1.34.3"
+PACKAGES = {
+    "etcd": "etcd==3.4.16",
+    "kube-apiserver": KUBERNETES,
+    "kube-controller-manager": KUBERNETES,
+    "helm": "kubernetes-helm==4.2.0",
+}
+"""The package of conda-forge that has each program."""
+ORACLES = {name: Path(__file__).parent / "oracles" / name for name in ("kstatus", "flux", "envsubst")}
+"""The Go module of each oracle."""
+NAMES = (*PACKAGES, *ORACLES)
+GO = {
+    "CGO_ENABLED": "0",
+    # Without debug data and inlining, the compiler needs much less time.
+    "GOFLAGS": "-mod=readonly -buildvcs=false -trimpath '-gcflags=all=-dwarf=false -l' '-ldflags=-s -w'",
+    "GOWORK": "off",
+    "GOGC": "400",
+}
+
+
+class Unavailable(Exception):
+    """The message says in one line why a program is missing, and what to do."""
+
+
+def binary(name: str) -> Path:
+    """Returns the path of a program. Raises Unavailable if it is missing."""
+    found = _path(name)
+    if not found.is_file():
+        raise Unavailable(f"{found} is missing: run make e2e")
+    return found
+
+
+def install(names: Sequence[str] = NAMES) -> None:
+    """Installs those of the programs that are missing, and prints its progress. Raises Unavailable."""
+    if unknown := [name for name in names if name not in NAMES]:
+        raise Unavailable(f"{unknown[0]} is unknown: choose from {', '.join(NAMES)}")
+    with _draft() as draft:
+        missing = [name for name in names if not _path(name).is_file()]
+        packaged = [name for name in missing if name in PACKAGES]
+        oracles = [name for name in missing if name in ORACLES]
+        _check_tools(packaged, oracles)
+        if packaged:
+            with _timed(f"Installing {', '.join(packaged)} from conda-forge"):
+                _download(packaged, draft)
+        for name in oracles:
+            with _timed(f"Building the oracle {name}"):
+                _run(["go", "build", "-o", str(draft / name), "."], ORACLES[name], GO)
+                _keep(draft / name)
+
+
+def cache_home() -> Path:
+    return Path(os.environ.get("XDG_CACHE_HOME") or Path.home() / ".cache").absolute() / "aruba-cloud-operator"
+
+
+def _path(name: str) -> Path:
+    if not (folder := os.environ.get("PREBUILT")):
+        return _cached(name)
+    if not any(Path(folder, one).is_file() for one in NAMES):
+        raise Unavailable(f"PREBUILT is {folder}, which has none of {', '.join(NAMES)}: correct or unset it")
+    given = Path(folder, name).absolute()
+    return given if given.is_file() else _cached(name)
+
+
+def _cached(name: str) -> Path:
+    """Returns the place of a program in the cache. Another pin or another source leads to another folder."""
+    if name in PACKAGES:
+        return cache_home() / PACKAGES[name].replace("==", "/") / name
+    sources = b"\0".join(file.read_bytes() for file in sorted(ORACLES[name].glob("*go*")))
+    return cache_home() / name / hashlib.sha256(sources).hexdigest()[:16] / name
+
+
+def _check_tools(packaged: list[str], oracles: list[str]) -> None:
+    """Names all missing tools in one message, before the first download."""
+    needs = [(packaged, "micromamba", "micromamba"), (oracles, "go", "Go 1.26 or newer")]
+    if lacking := [(names, title) for names, tool, title in needs if names and shutil.which(tool) is None]:
+        programs = ", ".join(name for names, _ in lacking for name in names)
+        tools = " and ".join(title for _, title in lacking)
+        raise Unavailable(
+            f"Cannot get {programs}: install {tools}, or name their folder with PREBUILT=FOLDER"
+        )
+
+
+def _download(names: list[str], draft: Path) -> None:
+    """Takes only the programs out of their packages. They need no library but the system's."""
+    words = ["micromamba", "create", "--yes", "--quiet", "--no-deps", "--override-channels", "--channel=conda-forge"]
+    places = [f"--root-prefix={draft / 'root'}", f"--prefix={draft / 'prefix'}", "--always-copy"]
+    _run([*words, *places, *sorted({PACKAGES[name] for name in names})], draft, {})
+    for name in names:
+        _keep(draft / "prefix" / "bin" / name)
+
+
+def _run(words: list[str], folder: Path, environ: dict[str, str]) -> None:
+    done = subprocess.run(words, cwd=folder, env=os.environ | environ, capture_output=True, text=True, check=False)
+    if done.returncode != 0:
+        last = (done.stderr.strip() or done.stdout.strip()).splitlines()[-5:]
+        raise Unavailable(f"{words[0]} {words[1]} failed: {' / '.join(line.strip() for line in last)}")
+
+
+def _keep(file: Path) -> None:
+    """Moves a complete program into the cache in one step, so that an interrupted run leaves no part of one."""
+    target = _cached(file.name)
+    target.parent.mkdir(parents=True, exist_ok=True)
+    file.replace(target)
+
+
+@contextmanager
+def _draft() -> Iterator[Path]:
+    """Waits for other installations, and returns an empty folder. It removes what a killed run has left."""
+    folder = cache_home() / "draft"
+    folder.parent.mkdir(parents=True, exist_ok=True)
+    with folder.with_suffix(".lock").open("w") as lock:
+        fcntl.flock(lock, fcntl.LOCK_EX)
+        shutil.rmtree(folder, ignore_errors=True)
+        folder.mkdir()
+        try:
+            yield folder
+        finally:
+            shutil.rmtree(folder, ignore_errors=True)
+
+
+@contextmanager
+def _timed(title: str) -> Iterator[None]:
+    began = time.monotonic()
+    print(f"{title} (once, until the pins change)", flush=True)
+    yield
+    print(f"  {time.monotonic() - began:.0f} s", flush=True)
+
+
+if __name__ == "__main__":
+    try:
+        install(sys.argv[1:] or NAMES)
+    except Unavailable as fault:
+        sys.exit(str(fault))
