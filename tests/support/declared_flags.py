@@ -13,8 +13,8 @@ def declared_flags(method: str, path: str) -> tuple[set[str], set[str]]:
     operation = find(method, path)
     assert operation is not None, f"{method} {path} is not declared"
     pattern = operation.name.partition(" ")[2]
-    for file in sorted(FILES.glob("*.json")):
-        document = load(file.name)
+    for name in FILES:
+        document = load(name)
         call = document["paths"].get(pattern, {}).get(method.lower())
         if call is not None:
             query = {one["name"] for one in call.get("parameters", ()) if one.get("schema") == {"type": "boolean"}}

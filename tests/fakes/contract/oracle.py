@@ -1,7 +1,7 @@
 """Checks responses against the published OpenAPI files.
 
-The files are exact copies. When loading them, this module removes the non-standard key `APIDOC` and converts `nullable`
-to JSON Schema.
+The files are in ../shared/openapi; without them, a test that calls this module is skipped. When loading them, this
+module removes the non-standard key `APIDOC` and converts `nullable` to JSON Schema.
 """
 
 from __future__ import annotations
@@ -11,12 +11,20 @@ import re
 from collections.abc import Iterator, Mapping
 from dataclasses import dataclass
 from functools import cache
-from pathlib import Path
 from typing import Any
 
 import jsonschema_rs
 
-FILES = Path(__file__).parent / "openapi"
+from tests.support.shared import shared
+
+FILES = (
+    "compute-provider.json",
+    "compute-provider_v1.1.json",
+    "network-provider.json",
+    "project.json",
+    "storage-provider.json",
+)
+"""The files that the simulator implements."""
 
 
 @dataclass(frozen=True)
@@ -52,7 +60,7 @@ class Operation:
 
 def load(name: str) -> dict[str, Any]:
     """Loads one file, without `APIDOC`."""
-    document: dict[str, Any] = json.loads((FILES / name).read_text(encoding="utf-8"))
+    document: dict[str, Any] = json.loads(shared(f"openapi/{name}").read_text(encoding="utf-8"))
     for path in document["paths"].values():
         for operation in path.values():
             operation.pop("APIDOC", None)
@@ -62,7 +70,7 @@ def load(name: str) -> dict[str, Any]:
 @cache
 def operations() -> tuple[Operation, ...]:
     """Returns all operations. Paths without placeholders come first."""
-    found = [one for file in sorted(FILES.glob("*.json")) for one in _of(load(file.name))]
+    found = [one for name in FILES for one in _of(load(name))]
     return tuple(sorted(found, key=lambda one: one.name.count("{")))
 
 

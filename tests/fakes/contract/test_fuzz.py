@@ -19,30 +19,38 @@ from schemathesis.core.result import Ok
 
 from hooks.http import Response
 from tests.fakes.contract.exceptions import excuse
-from tests.fakes.contract.oracle import judge, load
+from tests.fakes.contract.oracle import FILES, judge, load
 from tests.fakes.contract.session import build
 from tests.fakes.simulator.caller import Session
 from tests.support.time import virtual_loop
 
 EXAMPLES = 15
-FILES = ("project", "network-provider", "compute-provider", "compute-provider_v1.1", "storage-provider")
+SHARES = 8
+"""The operations are divided among this many tests, since the files cannot be read while tests are collected."""
 IN_PROJECTS = re.compile(r"/projects.*")
 OTHERS = re.compile(r"loadBalancers|vpcPeerings|vpnTunnels|restores")
 
 
-def _operations() -> list[Any]:
+@pytest.fixture(scope="module")
+def operations() -> list[Any]:
     found = []
     for name in FILES:
-        schema = schemathesis.openapi.from_dict(load(f"{name}.json"))
+        schema = schemathesis.openapi.from_dict(load(name))
         found += [result.ok() for result in schema.get_all_operations() if isinstance(result, Ok)]
     return [one for one in found if IN_PROJECTS.match(one.path) and not OTHERS.search(one.path)]
 
 
-OPERATIONS = _operations()
+@pytest.mark.parametrize("share", range(SHARES))
+def test_only_declared_answers(share: int, operations: list[Any]) -> None:
+    for operation in operations[share::SHARES]:
+        _fuzz(operation)
 
 
-@pytest.mark.parametrize("operation", OPERATIONS, ids=lambda one: one.label)
-def test_only_declared_answers(operation: Any) -> None:
+def test_nothing_is_left_out(operations: list[Any]) -> None:
+    assert len(operations) == 63
+
+
+def _fuzz(operation: Any) -> None:
     with asyncio.Runner(loop_factory=virtual_loop) as runner:
         session, made = runner.run(_furnished())
 
@@ -58,13 +66,9 @@ def test_only_declared_answers(operation: Any) -> None:
         def fuzz(case: Any, real: bool) -> None:
             answer = runner.run(_send(session, case, _ids(operation.path, made) if real else {}))
             found = judge(operation.method.upper(), answer.request.url.path, answer.status_code, answer.content)
-            assert [violation for violation in found if excuse(violation) is None] == []
+            assert [violation for violation in found if excuse(violation) is None] == [], operation.label
 
         fuzz()
-
-
-def test_nothing_is_left_out() -> None:
-    assert len(OPERATIONS) == 63
 
 
 async def _furnished() -> tuple[Session, dict[str, str]]:
