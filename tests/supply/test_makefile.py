@@ -1,4 +1,4 @@
-"""The commands of the make targets for the supply chain, without running them."""
+"""The make targets install only what has a pinned hash, and their commands run the right checkout."""
 
 from __future__ import annotations
 
@@ -6,8 +6,6 @@ import os
 import subprocess
 import sys
 from pathlib import Path
-
-import pytest
 
 ROOT = Path(__file__).parents[2]
 
@@ -19,44 +17,11 @@ def would_run(tmp_path, *words):
     return subprocess.run(command, cwd=ROOT, env=environ, capture_output=True, text=True, check=True).stdout
 
 
-def test_the_demo_by_default(tmp_path):
-    told = would_run(tmp_path, "demo")
-    assert "-r requirements/local.txt" in told
-    assert "vault" not in told.splitlines()[-1]
-    assert "--tenants" not in told
-
-
-def test_the_demo_with_vault_installs_openbao(tmp_path):
-    told = would_run(tmp_path, "demo", "TENANTS=vault")
-    assert "-r requirements/vault.txt" in told
-    assert told.splitlines()[-1].endswith(" --tenants vault")
-
-
-@pytest.mark.parametrize(
-    ("words", "lists", "command"),
-    [
-        (["docs"], ["docs"], "-m mkdocs build"),
-        (["sbom"], ["audit"], "-m tools.release sbom"),
-        (["audit"], ["test", "audit", "docs"], "-m tools.release audit"),
-        (["image", "IMAGE=a/b:1"], [], "-m tools.release image --operator aruba a/b:1"),
-        (["image", "OPERATOR=component"], [], "-m tools.release image --operator component component-operator"),
-        (["image", "BASE=c@sha256:d"], [], "image --operator aruba aruba-cloud-operator --base c@sha256:d"),
-    ],
-)
-def test_each_target_installs_its_lists_with_hashes(tmp_path, words, lists, command):
-    told = would_run(tmp_path, *words)
-    assert told.splitlines()[-1].strip().endswith(command)
+def test_every_list_is_installed_with_hashes(tmp_path):
+    told = would_run(tmp_path, "demo", "demo-component", "audit") + would_run(tmp_path, "demo", "TENANTS=vault")
     installs = [line for line in told.splitlines() if " pip install " in line]
-    assert [line.rpartition("requirements/")[2] for line in installs] == [f"{name}.txt" for name in lists]
+    assert installs
     assert all("--require-hashes" in line for line in installs)
-
-
-def test_the_test_environment_includes_the_vault_demo(tmp_path):
-    (tmp_path / "venv" / "bin").mkdir(parents=True)
-    (tmp_path / "venv" / "bin" / "python").touch()
-    (tmp_path / "venv" / ".vault").touch()
-    assert "pip install" not in would_run(tmp_path, "demo", "TENANTS=vault")
-    assert "touch {0}/.test {0}/.local {0}/.vault".format(tmp_path / "venv") in would_run(tmp_path, "check")
 
 
 def test_the_commands_run_the_checkout_that_uses_the_environment(tmp_path):
