@@ -109,7 +109,7 @@ image: | $(RUN) ## build the container image: make image IMAGE=registry.example/
 release: $(VENV)/.test ## wheel, charts, images, bills of materials, notes and checksums: dist/release-VERSION
 	@$(RUN) -m tools.release release $(if $(BASE),--base $(BASE)) $(if $(ENGINE),--engine $(ENGINE))
 
-sbom: $(VENV)/.audit ## what the image holds, as CycloneDX: dist/sbom.cdx.json
+sbom: $(VENV)/.audit $(VENV)/.component ## what each image holds, as CycloneDX: dist/sbom.cdx.json, dist/sbom-component.cdx.json
 	@$(RUN) -m tools.release sbom
 
 audit: $(VENV)/.test $(VENV)/.audit $(VENV)/.docs ## pins, licences, known vulnerabilities; AUDIT_STRICT=1 takes "not checked" for a finding

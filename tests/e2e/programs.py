@@ -96,9 +96,7 @@ def _check_tools(packaged: list[str], oracles: list[str]) -> None:
     if lacking := [(names, title) for names, tool, title in needs if names and shutil.which(tool) is None]:
         programs = ", ".join(name for names, _ in lacking for name in names)
         tools = " and ".join(title for _, title in lacking)
-        raise Unavailable(
-            f"Cannot get {programs}: install {tools}, or name their folder with PREBUILT=FOLDER"
-        )
+        raise Unavailable(f"Cannot get {programs}: install {tools}, or name their folder with PREBUILT=FOLDER")
 
 
 def _download(names: list[str], draft: Path) -> None:

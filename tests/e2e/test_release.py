@@ -63,6 +63,7 @@ async def test_a_release_has_images_that_serve_and_charts_that_helm_pulls(tmp_pa
         held = set(run("buildah", "run", container, "python", "-c", code).lower().replace("_", "-").split())
         assert held - listed <= {"aruba-cloud-operator"}
         assert listed <= held
+        assert ("LGPL" in (folder / f"{stem.name}.cdx.json").read_text()) == ("pysequoia" in held)
         assert "kind: DecoratorController" in await pulled_crds(Path(f"{stem}.chart.oci.tar"), name)
 
 

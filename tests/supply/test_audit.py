@@ -70,6 +70,14 @@ def test_the_lists_of_this_repository_have_no_errors():
     assert offline.faults(ROOT, offline.lists(ROOT), here) == []
 
 
+def test_the_licence_list_names_the_lgpl_part_of_pysequoia(capsys):
+    code, lines, _ = run_audit(capsys, [answer()])
+    (line,) = (line for line in lines if line.startswith("licence: pysequoia "))
+    assert code == 0
+    assert "sequoia-openpgp" in line
+    assert "LGPL-2.0-or-later" in line
+
+
 def test_no_list_names_an_index():
     for path in sorted((ROOT / "requirements").glob("*.txt")):
         assert "://" not in path.read_text("utf-8"), path

@@ -4,6 +4,7 @@ from __future__ import annotations
 
 import json
 import tomllib
+from importlib.metadata import files
 from pathlib import Path
 
 import pytest
@@ -11,7 +12,7 @@ from cyclonedx.schema import SchemaVersion
 from cyclonedx.validation.json import JsonStrictValidator
 
 from tools.release import bom
-from tools.release.installed import Installed, look
+from tools.release.installed import BUNDLED, Installed, look
 from tools.release.pins import IMAGE, read
 
 ROOT = Path(__file__).parents[2]
@@ -86,6 +87,28 @@ def test_the_command_writes_the_file(tmp_path, capsys):
     assert bom.write(ROOT, output, {}) == 0
     assert json.loads(output.read_text("utf-8"))["bomFormat"] == "CycloneDX"
     assert "components in" in capsys.readouterr().out
+    assert "GPL" not in output.read_text("utf-8")
+    assert "LGPL-2.0-or-later" in output.with_name("sbom-component.json").read_text("utf-8")
+
+
+def test_the_component_image_names_the_lgpl_part_of_pysequoia():
+    parts = {part["name"]: part for part in json.loads(bom.bill(ROOT, extra="component"))["components"]}
+    assert [entry["expression"] for entry in parts["pysequoia"]["licenses"]] == ["Apache-2.0 AND LGPL-2.0-or-later"]
+    inside = {part["name"]: part["licenses"][0]["license"]["id"] for part in parts["pysequoia"]["components"]}
+    assert inside["sequoia-openpgp"] == "LGPL-2.0-or-later"
+
+
+def test_the_known_copyleft_parts_are_those_that_the_wheels_list():
+    """Many compiled wheels have a bill of materials of their own."""
+    found = set()
+    for pin in read(ROOT / "requirements" / "runtime-component.txt").pins:
+        bills = [file for file in files(pin.name) if file.parent.name == "sboms"] if pin.wanted({}) else []
+        for part in (part for file in bills for part in json.loads(file.read_text("utf-8")).get("components", ())):
+            for entry in part.get("licenses", ()):
+                terms = entry.get("expression") or entry["license"].get("id", "")
+                if all("GPL" in choice for choice in terms.split(" OR ")):
+                    found.add((pin.name, part["name"], terms))
+    assert found == {(name, one, inside.licence) for name, inside in BUNDLED.items() for one in inside.libraries}
 
 
 def test_an_invalid_date_is_rejected(tmp_path, capsys):

@@ -40,7 +40,7 @@ def _release(args: Namespace) -> int:
 def main() -> int:
     parser = ArgumentParser(prog="python -m tools.release", description="What the operator is shipped with")
     commands = parser.add_subparsers(required=True, metavar="COMMAND")
-    sbom = commands.add_parser("sbom", help="write a CycloneDX bill of materials of the image")
+    sbom = commands.add_parser("sbom", help="write a CycloneDX bill of materials of each image")
     sbom.add_argument("--output", type=Path, default=ROOT / "dist" / "sbom.cdx.json", metavar="FILE")
     sbom.set_defaults(run=_sbom)
     commands.add_parser("audit", help="check pins, licences, known vulnerabilities").set_defaults(run=_audit)

@@ -12,7 +12,7 @@ from pathlib import Path
 from packaging.utils import canonicalize_name
 
 from tools.release import known, offline
-from tools.release.installed import Look, look
+from tools.release.installed import BUNDLED, Look, look
 from tools.release.pins import IMAGE, Pinned
 
 ASKED = ("runtime", "test", "build")
@@ -43,6 +43,10 @@ def _print_pins(listed: list[Pinned], wrong: list[str]) -> None:
     print("      one version each, sha256 hashes, no index, no duplicate;")
     print("      agreement of the lists with each other, with pyproject.toml and with what is installed;")
     print(f"      licences ({', '.join(sorted(offline.ALLOWED))}); Requires-Python")
+    for name in sorted({pin.name for pinned in listed for pin in pinned.pins} & BUNDLED.keys()):
+        inside = BUNDLED[name]
+        print(f"licence: {name} contains {', '.join(inside.libraries)} under {inside.licence};")
+        print("         it is a separate, replaceable package. These terms apply if you distribute an image with it")
     for fault in wrong:
         print(f"WRONG {fault}")
 
@@ -59,7 +63,7 @@ def _print_known(answer: known.Known, asked: int, unchecked: list[str]) -> None:
         print(f"  asked {line}")
     print("  to check: run `make audit` where PyPI's or OSV's vulnerability service can be reached,")
     print("  or with AUDIT_OSV_URL=https://.../v1/query, a copy of OSV; AUDIT_STRICT=1 fails until it was checked;")
-    print("  or look the versions of dist/sbom.cdx.json (`make sbom`) up with any scanner that reads CycloneDX")
+    print("  or look the versions of dist/sbom*.cdx.json (`make sbom`) up with any scanner that reads CycloneDX")
 
 
 def _verdict(wrong: list[str], answer: known.Known, asked: int, unchecked: list[str]) -> str:

@@ -1,6 +1,6 @@
-"""`make sbom`: the contents of the image as CycloneDX 1.6: the operator, all pinned packages and their dependencies.
+"""`make sbom`: the contents of an image as CycloneDX 1.6: the operator, all pinned packages and their dependencies.
 
-Versions and hashes come from requirements/runtime.txt, licences and dependencies from the installed metadata. The same
+Versions and hashes come from requirements/runtime*.txt, licences and dependencies from the installed metadata. The same
 list always gives the same bytes.
 """
 
@@ -19,7 +19,7 @@ from cyclonedx.contrib.license.factories import LicenseFactory
 from cyclonedx.model import ExternalReference, ExternalReferenceType, HashAlgorithm, HashType, XsUri
 from cyclonedx.model.bom import Bom
 from cyclonedx.model.component import Component, ComponentType
-from cyclonedx.model.license import LicenseAcknowledgement
+from cyclonedx.model.license import License, LicenseAcknowledgement
 from cyclonedx.output.json import JsonV1Dot6
 from cyclonedx.schema import SchemaVersion
 from cyclonedx.validation.json import JsonStrictValidator
@@ -27,7 +27,7 @@ from packageurl import PackageURL
 from packaging.requirements import Requirement
 from packaging.utils import canonicalize_name
 
-from tools.release.installed import Installed, Look, look
+from tools.release.installed import BUNDLED, Installed, Look, look
 from tools.release.pins import IMAGE, Pin, read
 
 
@@ -36,15 +36,22 @@ class CannotTell(Exception):
 
 
 def write(root: Path, output: Path, environ: Mapping[str, str]) -> int:
-    """Writes the file. Returns 0, or 2 with one line on stderr if the bill would be wrong."""
+    """Writes the bill of the Aruba image to `output`, and that of the Component image beside it.
+
+    Returns 0, or 2 with one line on stderr if a bill would be wrong.
+    """
+    stem, dot, suffixes = output.name.partition(".")
+    extras = {output: "", output.with_name(f"{stem}-component{dot}{suffixes}"): "component"}
     try:
-        text = bill(root, epoch(environ.get("SOURCE_DATE_EPOCH", "")))
+        when = epoch(environ.get("SOURCE_DATE_EPOCH", ""))
+        texts = {file: bill(root, when, extra=extra) for file, extra in extras.items()}
     except CannotTell as fault:
         print(f"sbom: {fault}", file=sys.stderr)
         return 2
     output.parent.mkdir(parents=True, exist_ok=True)
-    output.write_text(text, "utf-8")
-    print(f"sbom: {len(json.loads(text)['components'])} components in {output}, valid CycloneDX 1.6")
+    for file, text in texts.items():
+        file.write_text(text, "utf-8")
+        print(f"sbom: {len(json.loads(text)['components'])} components in {file}, valid CycloneDX 1.6")
     return 0
 
 
@@ -111,17 +118,26 @@ def _part(pin: Pin, found: Installed) -> Component:
         comment="any one of these files",
         hashes=[HashType(alg=HashAlgorithm.SHA_256, content=entry.removeprefix("sha256:")) for entry in pin.hashes],
     )
-    declared = LicenseAcknowledgement.DECLARED
-    licences = [LicenseFactory().make_from_string(found.licence, license_acknowledgement=declared)]
-    return Component(
+    part = Component(
         type=ComponentType.LIBRARY,
         name=pin.name,
         version=pin.version,
         purl=purl,
         bom_ref=purl.to_string(),
-        licenses=licences if found.licence else (),
+        licenses=_licences(found.licence, LicenseAcknowledgement.DECLARED),
         external_references=[files],
     )
+    if inside := BUNDLED.get(pin.name):
+        # Many scanners read only the top level, so the package itself names the licence too.
+        whole = " AND ".join(filter(None, (found.licence, inside.licence)))
+        part.licenses = _licences(whole, LicenseAcknowledgement.CONCLUDED)
+        terms = _licences(inside.licence, LicenseAcknowledgement.DECLARED)
+        part.components = [Component(name=name, bom_ref=f"{purl}#{name}", licenses=terms) for name in inside.libraries]
+    return part
+
+
+def _licences(expression: str, source: LicenseAcknowledgement) -> list[License]:
+    return [LicenseFactory().make_from_string(expression, license_acknowledgement=source)] if expression else []
 
 
 def _needed(wishes: Iterable[Requirement], parts: Mapping[str, Component]) -> list[Component]:

@@ -36,6 +36,20 @@ UNDECLARED = MappingProxyType({"pyrage": "MIT"})
 
 
 @dataclass(frozen=True)
+class Bundled:
+    """Libraries that are compiled into a package, under a copyleft licence that the package's metadata do not name."""
+
+    licence: str
+    libraries: tuple[str, ...]
+
+
+BUNDLED = MappingProxyType(
+    {"pysequoia": Bundled("LGPL-2.0-or-later", ("buffered-reader", "sequoia-openpgp", "sequoia-policy-config"))}
+)
+"""Accepted, because each is a separate package that users can replace. A test compares this with the wheels."""
+
+
+@dataclass(frozen=True)
 class Installed:
     """`licence` is an SPDX expression, or empty if the metadata name no known licence. `python` is Requires-Python."""
 
