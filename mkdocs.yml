@@ -79,7 +79,7 @@ nav:
   - Project:
       - repository/CONTRIBUTING.md
       - repository/SECURITY.md
-      - Decisions: [decisions/*]
+      - design.md
       - Background: [background/*]
   - Italiano:
       - Panoramica: it/README.md

@@ -1,4 +1,4 @@
-"""The only import of the HTTP library, so that it can be replaced in one place (docs/decisions/0002-httpx2.md)."""
+"""The only import of the HTTP library, so that it can be replaced in one place (docs/design.md#http)."""
 
 from httpx2 import (
     URL,

@@ -1,4 +1,4 @@
-"""The Kubernetes client of the webhooks (docs/decisions/0004)."""
+"""The Kubernetes client of the webhooks (docs/design.md#http)."""
 
 from hooks.kube.client import Kube
 from hooks.kube.config import Unusable, connect

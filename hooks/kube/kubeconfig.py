@@ -1,4 +1,4 @@
-"""Reads kubeconfig files (docs/decisions/0004).
+"""Reads kubeconfig files (docs/design.md#http).
 
 Unsupported fields are rejected, because ignoring them could lead to the wrong server or the wrong user.
 """

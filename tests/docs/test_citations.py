@@ -2,7 +2,7 @@
 
 Code, tests and pages cite facts in short forms: `api §8.5`, `mc §3.5`, `protocol §7.2`, `inventory §4.1`, `go §2.1`.
 Only tests cite `cases 14`, `CS 46`, `W19` and `EN-26`. docs/background/README.md explains them. A section without the
-name of a page, such as `§8.5`, is one of the same page.
+name of a page, such as `§8.5`, is one of the same page. A rule of the design is cited by its anchor.
 """
 
 from __future__ import annotations
@@ -11,6 +11,8 @@ import re
 import subprocess
 from collections.abc import Iterator
 from pathlib import Path
+
+from tests.docs.test_links import anchors
 
 ROOT = Path(__file__).parents[2]
 BACKGROUND = ROOT / "docs" / "background"
@@ -33,6 +35,7 @@ FAULT = re.compile(r"\b(W\d+)\b(?![\"'=])")
 PROMISE = re.compile(r"\b((?:EN|IT|CO)-\d+)\b")
 OLD = re.compile(r"\b(?:design|behaviour|interfaces|declarations) §|\b(?:declarations|interfaces)\.md\b")
 """Names of papers that are not in the repository."""
+DESIGN = re.compile(r"\bdesign\.md#([\w-]+)")
 INVENTED = {"EN-99"}
 """Made up by the tests of the promise's table."""
 
@@ -64,7 +67,8 @@ def unresolved(path: Path) -> set[str]:
     cited = citations(text, WORDS.get(path.resolve(), ""))
     missing = {f"{word} {number}" for word, number in cited if number not in HEADINGS.get(word, ())}
     rows = set(PROMISE.findall(text)) - INVENTED - set(PROMISE.findall(PROMISES))
-    return missing | rows | set(OLD.findall(text))
+    rules = set(DESIGN.findall(text)) - RULES
+    return missing | rows | rules | set(OLD.findall(text))
 
 
 def test_every_citation_leads_to_a_heading() -> None:
@@ -84,6 +88,7 @@ def test_a_citation_that_leads_nowhere_is_found() -> None:
 
 
 HEADINGS = {word: {number for page in pages for number in headings(page)} for word, pages in PAGES.items()}
+RULES = anchors((ROOT / "docs" / "design.md").read_text())
 PROMISES = "".join(page.read_text() for page in (ROOT / "docs" / "reference").rglob("promise.md"))
 
 

@@ -1,4 +1,4 @@
-"""The pauses that the API requests with a 429 (docs/decisions/0024).
+"""The pauses that the API requests with a 429 (docs/design.md#fair-shares).
 
 A 429 does not say what is limited. It pauses its collection. If several collections of a project get one, and no
 request in the project succeeds in between, the project pauses too. The same holds for the projects of a credential.

@@ -1,4 +1,4 @@
-"""Decides whether a pass may use the rate limit of a credential now (docs/decisions/0024).
+"""Decides whether a pass may use the rate limit of a credential now (docs/design.md#fair-shares).
 
 Only a few passes wait for their turn: each blocks a worker of Metacontroller, and with it the objects behind it. A pass
 that has its turn keeps it, because giving up would waste its earlier requests.

@@ -42,7 +42,7 @@ LOOKUP_TIME = 10.0
 
 
 class Memory(NamedTuple):
-    """What a replica remembers between passes. It saves requests; no write depends on it (docs/decisions/0023)."""
+    """What a replica remembers between passes. It saves requests; no write depends on it."""
 
     replies: LastReplies
     times: UsualTimes

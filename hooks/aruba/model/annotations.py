@@ -108,7 +108,7 @@ def user_label(uid: str) -> str:
     """Returns the label of objects that refer to the object with this UID: `uses-`, eight letters, and the UID.
 
     The letters are derived from the UID and give the labels a stable order. kubectl sorts digits in names as numbers,
-    which puts some UIDs in a changing order, so that `kubectl diff` shows differences (docs/decisions/0012).
+    which puts some UIDs in a changing order, so that `kubectl diff` shows differences.
     """
     letters = "".join(chr(ord("a") + byte % 26) for byte in hashlib.sha256(uid.encode()).digest()[:8])
     return f"{USER_LABEL}{letters}-{uid}"

@@ -1,4 +1,4 @@
-"""Who asks for the requests of a pass, so that the client can share the rate limit fairly (docs/decisions/0024)."""
+"""Who asks for the requests of a pass, so that the client can share the rate limit fairly."""
 
 from __future__ import annotations
 

@@ -1,4 +1,4 @@
-"""The formats and the exit codes of `plan`, which both operators share (docs/decisions/0027)."""
+"""The formats and the exit codes of `plan`, which both operators share (docs/design.md#plans)."""
 
 from __future__ import annotations
 

@@ -1,4 +1,4 @@
-"""A field that the spec leaves unset is no opinion: the value in the cloud stays (docs/decisions/0018)."""
+"""A field that the spec leaves unset is no opinion: the value in the cloud stays (docs/design.md#unset-fields)."""
 
 from __future__ import annotations
 

@@ -1,4 +1,4 @@
-"""What a life costs in passes, reads, writes and lookups (docs/decisions/0023)."""
+"""What a life costs in passes, reads, writes and lookups (docs/design.md#cheap-passes)."""
 
 from __future__ import annotations
 

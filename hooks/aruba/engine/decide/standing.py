@@ -1,4 +1,4 @@
-"""Decides which share of the rate limit a pass uses (docs/decisions/0024)."""
+"""Decides which share of the rate limit a pass uses (docs/design.md#fair-shares)."""
 
 from __future__ import annotations
 

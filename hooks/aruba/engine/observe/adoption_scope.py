@@ -1,4 +1,4 @@
-"""Keeps an object away from existing resources that its Namespace may not adopt (docs/decisions/0025).
+"""Keeps an object away from existing resources that its Namespace may not adopt (docs/design.md#rights-against-others).
 
 Many annotations lead a lookup to a resource, and the author of an object can write them all. So the result of the
 lookup is checked, with the two proofs that the author cannot write: the ID in the status, and the tag of the UID.

@@ -164,7 +164,7 @@ class Context:
     def defaulted_fields(self) -> tuple[str, ...]:
         """Fields for which nobody wrote a value: an adopted object has had the default of the schema all along.
 
-        The API server fills in defaults, so the object does not show who wrote them (docs/decisions/0018).
+        The API server fills in defaults, so the object does not show who wrote them (docs/design.md#unset-fields).
         """
         spec, recorded = self.references.spec, self.previous.defaulted_fields
         if self.origin is not Origin.ADOPTED:

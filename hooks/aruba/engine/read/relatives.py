@@ -1,4 +1,4 @@
-"""Decides which other objects count as children or users, and which of them may hold a deletion (docs/decisions/0025).
+"""Decides which other objects count as children or users, and which of them may hold a deletion.
 
 The author of an object writes its labels, annotations and spec, and knows its UID. Only the operator writes the status.
 So an object in another Namespace must prove with its status what it claims.

@@ -46,7 +46,7 @@ def test_an_owner_tag_depends_only_on_the_uid() -> None:
 
 
 def test_user_labels_differ_before_their_first_digit() -> None:
-    """Otherwise kubectl may sort them in a changing order, and `kubectl diff` is never empty (docs/decisions/0012)."""
+    """Otherwise kubectl may sort them in a changing order, and `kubectl diff` is never empty."""
     assert (
         user_label("0b6f6d0e-2f0a-4a58-9f27-3e3f1b1f0001")
         == "arubacloud.com/uses-inkbbdnm-0b6f6d0e-2f0a-4a58-9f27-3e3f1b1f0001"

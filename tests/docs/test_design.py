@@ -1,0 +1,25 @@
+"""The design page gives a reason for each dependency."""
+
+from __future__ import annotations
+
+import re
+import tomllib
+
+from packaging.requirements import Requirement
+
+from tests.support.pages import TOP
+
+
+def test_the_table_of_dependencies_matches_pyproject() -> None:
+    declared = tomllib.loads((TOP / "pyproject.toml").read_text())
+    project = declared["project"]
+    groups = {"": project["dependencies"], **project["optional-dependencies"], **declared["dependency-groups"]}
+    section = (TOP / "docs/design.md").read_text().split("\n## Dependencies\n")[1]
+    rows = re.findall(r"^\| (.+?) \| (.+?) \| .+ \|$", section, re.MULTILINE)[1:]
+    listed = {
+        (name, user.strip("`") if user.startswith("`") else "")
+        for names, users in rows
+        for name in names.split(", ")
+        for user in users.split(", ")
+    }
+    assert listed == {(Requirement(line).name, group) for group, lines in groups.items() for line in lines}
