@@ -26,7 +26,7 @@ TAKES_VALUE = frozenset(
 )
 INSTALLING = ("docs/how-to/install.md", "docs/how-to/kustomize.md", "docs/how-to/migrate.md")
 """Pages for clusters that may hold other groups with the same names. Here, reading commands name the group too."""
-PLACES = ("*.md", "docs/**/*.md", "changes/*", "crds/*", "helm/**/*", "hooks/**/*.py", "metacontroller/**/*")
+PLACES = ("*.md", "docs/**/*.md", "crds/*", "helm/**/*", "hooks/**/*.py", "metacontroller/**/*")
 COMMAND = re.compile(r"kubectl\b((?:\\\n|[^`;|&\n])*)")
 CALL = re.compile(r"kubectl\(([^()]*)")
 """A command in Python: `kubectl("delete", "project", ...)`."""

@@ -34,12 +34,12 @@ def anchors(text: str) -> set[str]:
     return {f"{anchor}-{n}" if n else anchor for anchor, count in found.items() for n in range(count + 1)}
 
 
-def broken(text: str, page: Path, folder: Path) -> list[str]:
-    """The relative links of a page that lead nowhere. They start at `folder`."""
+def broken(text: str, page: Path) -> list[str]:
+    """The relative links of a page that lead nowhere."""
     wrong = []
     for link in LINK.findall(text):
         target, _, anchor = link.partition("#")
-        path = (folder / target).resolve() if target else page
+        path = (page.parent / target).resolve() if target else page
         if "://" in link or link.startswith("mailto:"):
             continue
         if not path.exists() or (anchor and anchor not in anchors(prose(path))):
@@ -50,14 +50,13 @@ def broken(text: str, page: Path, folder: Path) -> list[str]:
 @pytest.mark.parametrize("name", pages())
 def test_links_lead_to_files_and_headings(name: str) -> None:
     page = ROOT / name
-    folder = ROOT if name.startswith("changes/+") else page.parent  # news fragments become parts of CHANGELOG.md
-    assert broken(prose(page), page, folder) == []
+    assert broken(prose(page), page) == []
 
 
 def test_a_broken_link_is_found() -> None:
     page = ROOT / "README.md"
     text = "[a](SECURITY.md) [b](SECURITY.md#secrets) [c](none.md) [d](SECURITY.md#none) [e](#limits) [f](#none)"
-    assert broken(text, page, ROOT) == ["none.md", "SECURITY.md#none", "#none"]
+    assert broken(text, page) == ["none.md", "SECURITY.md#none", "#none"]
 
 
 def test_anchors_are_those_of_github() -> None:

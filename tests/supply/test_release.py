@@ -4,6 +4,9 @@ from __future__ import annotations
 
 import shutil
 
+import pytest
+
+from hooks import __version__
 from tests.support.pages import TOP
 from tools.release.release import notes, release
 
@@ -23,6 +26,23 @@ def test_a_failed_build_leaves_nothing(tmp_path):
     assert list((tmp_path / "dist").iterdir()) == []
 
 
-def test_notes_come_from_the_changelog_once_it_has_the_version(tmp_path):
+def test_notes_come_from_the_changelog(tmp_path):
     (tmp_path / "CHANGELOG.md").write_text("# Changelog\n## 1.1.0 (May)\n### Added\nnew\n\n## 1.0.0 (April)\nold\n")
     assert notes(tmp_path, "1.1.0") == "## 1.1.0 (May)\n### Added\nnew\n"
+
+
+def test_the_changelog_has_the_present_version():
+    assert notes(TOP, __version__).startswith(f"## {__version__}")
+
+
+@pytest.mark.parametrize("changelog", [None, "## 9.0.0-rc1\nnew\n", "### 9.0.0\nnew\n", "## 9.0.0\n\n## 8.0.0\nold\n"])
+def test_a_version_without_notes_is_refused(tmp_path, capsys, changelog):
+    (tmp_path / "pyproject.toml").write_text('[project]\nversion = "9.0.0"')
+    if changelog is not None:
+        (tmp_path / "CHANGELOG.md").write_text(changelog)
+    engine = tmp_path / "docker"
+    engine.write_text('#!/bin/sh\ntest "$1" = version\n')
+    engine.chmod(0o755)
+    assert release(tmp_path, tmp_path / "dist", find=lambda name: shutil.which(name, path=tmp_path)) == 1
+    assert "CHANGELOG.md has no notes for 9.0.0: write them below a heading `## 9.0.0`" in capsys.readouterr().err
+    assert list((tmp_path / "dist").iterdir()) == []

@@ -4,6 +4,7 @@ from __future__ import annotations
 
 import hashlib
 import os
+import re
 import shutil
 import subprocess
 import sys
@@ -62,6 +63,7 @@ def _version(root: Path) -> str:
 
 def _build(root: Path, folder: Path, version: str, engine: str, base: str | None) -> None:
     folder.mkdir()
+    (folder / "NOTES.md").write_text(notes(root, version), "utf-8")  # first, because the images take minutes
     when = epoch(os.environ.get("SOURCE_DATE_EPOCH", ""))
     for operator, name, extra in OPERATORS:
         stem, tag = folder / f"{name}-{version}", f"localhost/{name}:{version}"
@@ -73,15 +75,16 @@ def _build(root: Path, folder: Path, version: str, engine: str, base: str | None
         chart_archive.write(root / "helm" / name, folder)
     wheel = [sys.executable, "-m", "hatchling", "build", "--target", "wheel", "--directory", str(folder)]
     subprocess.run(wheel, cwd=root, check=True)
-    (folder / "NOTES.md").write_text(notes(root, version), "utf-8")
     sums = [f"{hashlib.sha256(file.read_bytes()).hexdigest()}  {file.name}\n" for file in sorted(folder.iterdir())]
     (folder / SUMS).write_text("".join(sums), "utf-8")
 
 
 def notes(root: Path, version: str) -> str:
-    """Returns the version's section of the changelog. Without one, it returns the news fragments."""
-    _, title, rest = (root / "CHANGELOG.md").read_text("utf-8").partition(f"## {version} ")
-    if title:
-        return title + rest.partition("\n## ")[0]
-    words = [sys.executable, "-m", "towncrier", "build", "--draft", "--version", version]
-    return subprocess.run(words, cwd=root, check=True, stdout=subprocess.PIPE, text=True).stdout
+    """Returns the version's section of the changelog, with its heading."""
+    changelog = root / "CHANGELOG.md"
+    text = changelog.read_text("utf-8") if changelog.is_file() else ""
+    for section in re.split(r"^(?=## )", text, flags=re.MULTILINE):
+        heading, _, body = section.partition("\n")
+        if heading.split()[:2] == ["##", version] and body.strip():
+            return section.rstrip() + "\n"
+    raise CannotRelease(f"{changelog} has no notes for {version}: write them below a heading `## {version}`")
