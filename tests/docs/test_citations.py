@@ -89,7 +89,7 @@ def test_a_citation_that_leads_nowhere_is_found() -> None:
 
 HEADINGS = {word: {number for page in pages for number in headings(page)} for word, pages in PAGES.items()}
 RULES = anchors((ROOT / "docs" / "design.md").read_text())
-PROMISES = "".join(page.read_text() for page in (ROOT / "docs" / "reference").rglob("promise.md"))
+PROMISES = "".join(page.read_text() for page in (ROOT / "tests" / "promise").glob("*.md"))
 
 
 def test_the_words_are_explained() -> None:

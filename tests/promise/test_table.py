@@ -1,62 +1,96 @@
-"""Checks the tables of the published texts: their sentences, and the tests that they name."""
+"""Checks the tables of promises: that they cover the published texts in other words, and that their tests exist."""
 
 from __future__ import annotations
 
 import ast
+import hashlib
 import re
+from collections.abc import Iterable
 from functools import cache
 from pathlib import Path
 from typing import NamedTuple
 
 import pytest
 
+from tests.support.shared import shared
+
 HERE = Path(__file__).parent
 ROOT = HERE.parents[1]
-PAGES = ROOT / "docs" / "reference"
 
 
 class Table(NamedTuple):
-    """The table of one published text: a section of a page."""
+    """A published text, and the page and column that cover it."""
 
     text: str
     page: str
-    section: str
+    column: str
+    other_words: int
+    """How many words of the text promise nothing: headings, dates, table heads and lead-ins."""
 
 
 TABLES = {
-    "EN": Table("aruba-operator.en.txt", "promise.md", "English"),
-    "IT": Table("aruba-operator.it.txt", "promise.md", "Italian"),
-    "CO": Table("component-operator.en.txt", "component-operator/promise.md", "English"),
+    "EN": Table("aruba-operator.en.txt", "aruba-operator.md", "English", 29),
+    "IT": Table("aruba-operator.it.txt", "aruba-operator.md", "Italian", 32),
+    "CO": Table("component-operator.en.txt", "component-operator.md", "English", 230),
 }
 """By the letters with which the numbers begin."""
-UNNUMBERED = {"heading", "table head", "lead-in", "date", "example"}
 NAMED = re.compile(r"`(tests/[\w/]+\.py)::(\w+)`")
 OWN_NUMBER = re.compile(r"test_([a-z]{2})_(\d+)_")
 LATER = re.compile(r"\blater: (?P<subject>[A-Za-z][^;`#]{5,})$")
+COPIED = 5
+"""So many words in a row are a quote."""
 
 
 class Row(NamedTuple):
     number: str
-    text: str
+    promise: str
     cover: str
-
-
-def words(text: str) -> str:
-    return " ".join(text.split())
+    source: str
+    """Line, number of words and digest of the published sentence."""
 
 
 @cache
 def rows(letters: str) -> tuple[Row, ...]:
     table = TABLES[letters]
-    section = (PAGES / table.page).read_text(encoding="utf-8").split(f"\n## {table.section}\n")[1].split("\n## ")[0]
-    lines = [line for line in section.splitlines() if line.startswith("|")][2:]
-    return tuple(row(line) for line in lines)
+    lines = [line for line in (HERE / table.page).read_text(encoding="utf-8").splitlines() if line.startswith("|")]
+    titles, _, *body = ([cell.strip() for cell in line.split("|")[1:-1]] for line in lines)
+    found = []
+    for cells in body:
+        row = dict(zip(titles, cells, strict=True))
+        (number,) = re.findall(rf"{letters}-\d+", row["No."])
+        found.append(Row(number, row["Promise"], row["Proved by"], row[table.column]))
+    return tuple(found)
 
 
-def row(line: str) -> Row:
-    cells = [cell.strip().replace("\\|", "|") for cell in re.split(r"(?<!\\)\|", line)]
-    assert len(cells) == 5, f"three cells are expected: {line}"
-    return Row(*cells[1:4])
+def published(letters: str) -> str:
+    return shared(f"promise/{TABLES[letters].text}").read_text(encoding="utf-8")
+
+
+def digest(words: Iterable[str]) -> str:
+    return hashlib.sha256(" ".join(words).encode()).hexdigest()[:6]
+
+
+def compare(text: str, sources: Iterable[str]) -> tuple[list[str], list[str]]:
+    """Returns the sources that the text does not have in this order, and the words that no source covers."""
+    placed = [(number, word) for number, line in enumerate(text.splitlines(), 1) for word in line.split()]
+    words = [word for _, word in placed]
+    missing, uncovered, end = [], [], 0
+    for source in sources:
+        line, count, wanted = source.split("/")
+        starts = (at for at in range(end, len(words)) if placed[at][0] == int(line))
+        start = next((at for at in starts if digest(words[at : at + int(count)]) == wanted), None)
+        if start is None:
+            missing.append(source)
+        else:
+            uncovered += words[end:start]
+            end = start + int(count)
+    return missing, uncovered + words[end:]
+
+
+def runs(text: str) -> set[tuple[str, ...]]:
+    """Returns all runs of COPIED words, without case and punctuation. A name such as `spec.path` is one word."""
+    words = re.findall(r"\w+(?:[./'’-]\w+)*", text.lower())
+    return {tuple(words[at : at + COPIED]) for at in range(len(words) - COPIED + 1)}
 
 
 @cache
@@ -82,8 +116,6 @@ def exists(path: str, name: str) -> bool:
 
 def problem(entry: Row) -> str | None:
     """Returns why this row is wrong, or None."""
-    if entry.number == "–":
-        return None if entry.cover in UNNUMBERED and not re.search(r"\.(\s|$)", entry.text) else "states something"
     named = NAMED.findall(entry.cover)
     if missing := [each for each in named if not exists(*each)]:
         return f"names no test there is: {missing}"
@@ -91,14 +123,22 @@ def problem(entry: Row) -> str | None:
 
 
 @pytest.mark.parametrize("letters", TABLES)
-def test_the_fragments_are_the_whole_text(letters: str) -> None:
-    text = (HERE / "texts" / TABLES[letters].text).read_text(encoding="utf-8")
-    assert words(" ".join(entry.text for entry in rows(letters))) == words(text)
+def test_the_rows_cover_the_published_text(letters: str) -> None:
+    missing, uncovered = compare(published(letters), (entry.source for entry in rows(letters)))
+    assert missing == []
+    assert [word for word in uncovered if word.endswith(".")] == [], "a sentence has no row"
+    assert len(uncovered) == TABLES[letters].other_words
+
+
+@pytest.mark.parametrize("letters", TABLES)
+def test_no_row_quotes_the_published_text(letters: str) -> None:
+    theirs = runs(published(letters))
+    assert {entry.number: found for entry in rows(letters) if (found := runs(entry.promise) & theirs)} == {}
 
 
 @pytest.mark.parametrize("letters", TABLES)
 def test_the_numbers_have_no_gap(letters: str) -> None:
-    numbers = [entry.number for entry in rows(letters) if entry.number != "–"]
+    numbers = [entry.number for entry in rows(letters)]
     assert numbers == [f"{letters}-{n:02}" for n in range(1, len(numbers) + 1)]
 
 
@@ -106,11 +146,6 @@ def test_the_numbers_have_no_gap(letters: str) -> None:
 def test_every_number_has_its_test_or_says_what_will_bring_it(letters: str) -> None:
     found = {entry.number: problem(entry) for entry in rows(letters)}
     assert {number: reason for number, reason in found.items() if reason} == {}
-
-
-def test_both_languages_promise_the_same() -> None:
-    english, italian = ([entry.cover for entry in rows(letters) if entry.number != "–"] for letters in ("EN", "IT"))
-    assert english == italian
 
 
 def test_every_promise_test_is_named_under_its_own_number() -> None:
@@ -124,17 +159,26 @@ def test_every_promise_test_is_named_under_its_own_number() -> None:
 
 
 @pytest.mark.parametrize(
-    ("entry", "reason"),
+    ("cover", "reason"),
     [
-        (Row("EN-99", "It flies.", ""), "neither"),
-        (Row("EN-99", "It flies.", "later:"), "neither"),
-        (Row("EN-99", "It flies.", "`tests/promise/test_promises.py::test_en_99_flight`"), "names no test"),
-        (Row("–", "It flies. It lands.", "heading"), "states something"),
-        (Row("–", "Flight", "nothing"), "states something"),
-        (Row("EN-99", "It flies.", "later: wings for everybody"), None),
-        (Row("–", "Flight", "heading"), None),
+        ("", "neither"),
+        ("later:", "neither"),
+        ("`tests/promise/test_promises.py::test_en_99_flight`", "names no test"),
+        ("later: wings for everybody", None),
     ],
 )
-def test_a_row_that_does_not_hold_is_found(entry: Row, reason: str | None) -> None:
-    found = problem(entry)
+def test_a_row_that_does_not_hold_is_found(cover: str, reason: str | None) -> None:
+    found = problem(Row("EN-99", "It flies.", cover, ""))
     assert found is None if reason is None else found is not None and reason in found
+
+
+def test_a_new_or_changed_sentence_is_found() -> None:
+    flies = f"2/2/{digest(['It', 'flies.'])}"
+    assert compare("Flight\nIt flies.", [flies]) == ([], ["Flight"])
+    assert compare("Flight\nIt flies. It lands.", [flies]) == ([], ["Flight", "It", "lands."])
+    assert compare("Flight\nIt swims.", [flies]) == ([flies], ["Flight", "It", "swims."])
+
+
+def test_a_quote_is_found() -> None:
+    assert runs("So `it` flies, and then lands.") & runs("It flies and then lands safely.")
+    assert not runs("It flies and then sinks.") & runs("It flies and then lands safely.")
