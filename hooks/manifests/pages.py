@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from collections.abc import Iterable, Iterator
+from collections.abc import Iterable, Iterator, Mapping
 from typing import Any
 
 from hooks.manifests.schema import Schema
@@ -18,22 +18,20 @@ _LIMITS = {
     "minItems": "at least {} items",
     "maxItems": "at most {} items",
 }
+STATUS_TITLES = ["Field", "Type", "Description"]
+COLUMN_TITLES = ["Column", "Field", "Shown"]
 
 
-def kind_page(banner: str, api_version: str, kind: Served, facts: str, spec: str) -> str:
-    """Returns the page of one kind. `facts` is a paragraph about it, and `spec` the table of its spec."""
+def kind_page(banner: str, api_version: str, kind: Served, facts: str, sections: Mapping[str, str]) -> str:
+    """Returns the page of one kind. `facts` is a paragraph about it, and `sections` has the text below each heading."""
     names = kind.names
     short = f" (or {short_names(kind)})" if "shortNames" in names else ""
     parts = [
         f"<!-- {banner} -->\n# {names['kind']}",
         f"{kind.spec['description']} `{api_version}`, `kubectl get {names['plural']}`{short}.",
         facts,
-        "## Spec",
-        spec,
+        *(f"## {title}\n\n{text}" for title, text in sections.items()),
     ]
-    if kind.status is not None:
-        parts += ["## Status", table(["Field", "Type", "Description"], _status_rows(kind.status))]
-    parts += ["## Columns", table(["Column", "Field", "Shown"], _column_rows(kind))]
     if kind.samples:
         parts += ["## Example", f"```yaml\n{to_yaml(kind.samples['full'])}```\n"]
     return "\n\n".join(part.rstrip("\n") for part in parts) + "\n"
@@ -78,12 +76,12 @@ def short_names(kind: Served) -> str:
     return ", ".join(f"`{name}`" for name in kind.names["shortNames"])
 
 
-def _status_rows(schema: Schema) -> Iterator[list[str]]:
-    for path, node, _ in fields(schema):
+def status_rows(kind: Served) -> Iterator[list[str]]:
+    for path, node, _ in fields(kind.status) if kind.status is not None else ():
         yield [f"`{path}`", type_of(node), node.get("description", "")]
 
 
-def _column_rows(kind: Served) -> Iterator[list[str]]:
+def column_rows(kind: Served) -> Iterator[list[str]]:
     for column in kind.columns:
         wide = "with `-o wide`" if column.get("priority") else "always"
         yield [column["name"], f"`{column['jsonPath']}`", wide]

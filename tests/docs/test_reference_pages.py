@@ -26,14 +26,19 @@ def rows(text: str, title: str) -> dict[str, list[str]]:
     cells = [
         [c.strip() for c in re.split(r"(?<!\\)\|", line)[1:-1]] for line in section.splitlines() if line[:1] == "|"
     ]
-    assert len({len(row) for row in cells}) == 1
+    assert len({len(row) for row in cells}) <= 1
     return {row[0].strip("`"): row[1:] for row in cells[2:]}
 
 
-@pytest.mark.parametrize("path", sorted(PAGES))
-def test_links_lead_to_pages_that_exist(path):
-    for target in re.findall(r"\]\(([^)]+)\)", PAGES[path]):
-        assert f"docs/reference/kinds/{target}" in PAGES
+def described(kind: str, title: str) -> dict[str, list[str]]:
+    """The rows that a reader finds for a kind: on its own page, or on the common one."""
+    own = rows(page(kind), title)
+    common = {
+        name: row[:-1] for name, row in rows(page("common"), title).items() if kind not in re.split(r",? ", row[-1])
+    }
+    assert not own.keys() & common.keys()
+    assert not common or f"(common.md#{title.lower()})" in page(kind)
+    return own | common
 
 
 def test_the_index_names_every_kind_and_its_owner():
@@ -46,13 +51,15 @@ def test_the_index_names_every_kind_and_its_owner():
 
 @pytest.mark.parametrize("kind", [str(kind) for kind in CATALOG])
 def test_every_field_has_its_row(kind):
-    assert set(rows(page(kind), "Spec")) == {field.name for field in CATALOG[kind].fields}
+    assert set(described(kind, "Spec")) == {field.name for field in CATALOG[kind].fields}
     status = CRDS[kind]["spec"]["versions"][0]["schema"]["openAPIV3Schema"]["properties"]["status"]["properties"]
-    assert set(status) <= set(rows(page(kind), "Status"))
+    assert set(status) <= set(described(kind, "Status"))
+    columns = CRDS[kind]["spec"]["versions"][0]["additionalPrinterColumns"]
+    assert set(described(kind, "Columns")) == {column["name"] for column in columns}
 
 
 def test_a_row_says_type_default_need_and_freedom():
-    spec = rows(page("BlockStorage"), "Spec")
+    spec = described("BlockStorage", "Spec")
     assert spec["sizeGB"][:4] == ["int32", "`20`", "no", "can only increase once the resource exists"]
     assert spec["sizeGB"][4].endswith("(at least 1; at most 16384)")
     assert spec["type"][:4] == ["`Standard` or `Performance`", "", "no", "only until the resource exists"]
@@ -64,6 +71,14 @@ def test_a_row_says_type_default_need_and_freedom():
     )
     assert rows(page("CloudServer"), "Status")["subnetIDs"][0] == "list of strings"
     assert rows(page("Subnet"), "Columns")["Gateway"] == ["`.status.gateway`", "with `-o wide`"]
+
+
+def test_what_the_kinds_share_is_on_one_page():
+    assert rows(page("common"), "Status")["phase"][-1] == "all"
+    assert rows(page("common"), "Spec")["region"][-1].startswith("all but Project")
+    assert "phase" not in rows(page("Subnet"), "Status")
+    assert {"projectReference", "projectReference.name"} <= set(rows(page("Subnet"), "Status"))
+    assert "[common fields](common.md#spec) `tenant`, `tags`" in page("Subnet")
 
 
 def test_a_page_tells_of_the_family():

@@ -5,7 +5,7 @@ from __future__ import annotations
 from hooks.aruba.kinds import discover
 from hooks.aruba.manifests.chart import FOLDER, TEMPLATES, chart
 from hooks.aruba.manifests.crd import served
-from hooks.aruba.manifests.pages import index_page, kind_page
+from hooks.aruba.manifests.pages import kind_pages
 from hooks.aruba.manifests.samples import stack
 from hooks.aruba.manifests.text import BANNER
 from hooks.aruba.names import BASE_URL, operator_names
@@ -28,12 +28,11 @@ def generated() -> dict[str, str]:
     """Returns the text of each file by its path in the repository."""
     catalog = discover()
     installed = names()
-    pages = {f"{kind.names.singular}.md": kind_page(catalog, kind) for kind in catalog}
     operator = Operator(
         installed,
         [served(kind)._replace(samples=stack(catalog, kind)) for kind in catalog],
         hooks_rbac(installed),
         metacontroller_rbac(installed),
-        {**pages, "README.md": index_page(catalog)},
+        kind_pages(catalog),
     )
     return {**operator_files(BANNER, _FOLDERS, operator), **chart(catalog)}

@@ -3,6 +3,8 @@
 from __future__ import annotations
 
 import json
+import re
+from collections import Counter
 from collections.abc import Iterable
 
 from hooks.aruba.manifests.crd import served, spec_schema
@@ -16,21 +18,78 @@ from hooks.manifests import pages
 from hooks.manifests.pages import listed, short_names, table
 from hooks.manifests.schema import Schema, node_at, required_at
 
+_TITLES = {
+    "Spec": ["Field", "Type", "Default", "Required", "Can it change?", "Description"],
+    "Status": pages.STATUS_TITLES,
+    "Columns": pages.COLUMN_TITLES,
+}
+_COMMON = (
+    f"All [kinds](README.md) are namespaced and belong to `{API_VERSION}`. `kubectl get aruba` lists the objects of all"
+    " kinds. The name of a resource in the cloud has 4 to 50 letters, digits and hyphens. All kinds take the same"
+    " [annotations](../annotations.md).\n\n"
+    "If a row leaves a kind out, that kind lacks the field or describes it on its own page."
+)
 
-def index_page(catalog: Catalog) -> str:
-    """Returns the page that lists all kinds in one table."""
+Row = tuple[str, ...]
+Tables = dict[str, list[Row]]
+"""The rows below each heading."""
+
+
+def kind_pages(catalog: Catalog) -> dict[str, str]:
+    """Returns the page of each kind, that of the rows that most kinds share, and the list of kinds, by file name."""
+    tables = {str(kind): _tables(kind) for kind in catalog}
+    common = {title: _common_rows([one[title] for one in tables.values()]) for title in _TITLES}
+    own = {f"{kind.names.singular}.md": _kind_page(catalog, kind, tables[str(kind)], common) for kind in catalog}
+    return {**own, "common.md": _common_page(tables, common), "README.md": _index_page(catalog)}
+
+
+def _tables(kind: Kind) -> Tables:
+    crd = served(kind)
+    rows = {"Spec": _spec_rows(kind), "Status": pages.status_rows(crd), "Columns": pages.column_rows(crd)}
+    return {title: [tuple(row) for row in rows[title]] for title in _TITLES}
+
+
+def _common_rows(tables: list[list[Row]]) -> list[Row]:
+    """Returns the rows that are the same for more than half of the kinds. An inner field stays with its outer one."""
+    counts = Counter(row for rows in tables for row in rows)
+    frequent = [row for row, count in counts.items() if 2 * count > len(tables)]
+    own = {row[0] for row in counts} - {row[0] for row in frequent}
+    return [row for row in frequent if re.sub(r"[.\[].*`", "`", row[0]) not in own]
+
+
+def _index_page(catalog: Catalog) -> str:
     rows = ([_link(k), f"`{k.names.plural}`", short_names(served(k)), _owner(k), _about(k)] for k in catalog)
     kinds = table(["Kind", "Plural", "Short names", "Owner", "Description"], rows)
-    text = (
-        f"All kinds are namespaced and belong to `{API_VERSION}`. `kubectl get aruba` lists the objects of all kinds."
-    )
+    text = "The page of a kind has its own fields. [What the kinds share](common.md) has the others."
     return f"<!-- {BANNER} -->\n# The kinds\n\n{text}\n\n{kinds}"
 
 
-def kind_page(catalog: Catalog, kind: Kind) -> str:
-    """Returns the page of one kind. Its table of the spec also says which fields can change."""
-    titles = ["Field", "Type", "Default", "Required", "Can it change?", "Description"]
-    return pages.kind_page(BANNER, API_VERSION, served(kind), _family(catalog, kind), table(titles, _spec_rows(kind)))
+def _common_page(tables: dict[str, Tables], common: Tables) -> str:
+    parts = [f"<!-- {BANNER} -->\n# What the kinds share\n\n{_COMMON}\n"]
+    for title, rows in common.items():
+        lines = ([*row, _all_but([kind for kind, own in tables.items() if row not in own[title]])] for row in rows)
+        parts.append(f"## {title}\n\n{table([*_TITLES[title], 'Kinds'], lines)}")
+    return "\n".join(parts)
+
+
+def _all_but(kinds: list[str]) -> str:
+    return f"all but {listed(kinds)}" if kinds else "all"
+
+
+def _kind_page(catalog: Catalog, kind: Kind, tables: Tables, common: Tables) -> str:
+    sections = {title: _section(title, rows, common[title]) for title, rows in tables.items()}
+    return pages.kind_page(BANNER, API_VERSION, served(kind), _family(catalog, kind), sections)
+
+
+def _section(title: str, rows: list[Row], common: list[Row]) -> str:
+    """Returns a link to the common rows, and the table of the others."""
+    own = [list(row) for row in rows if row not in common]
+    if len(own) == len(rows):
+        return table(_TITLES[title], own)
+    text = f"It has the [common {'columns' if title == 'Columns' else 'fields'}](common.md#{title.lower()})"
+    if title == "Spec":  # the author of a manifest needs every name
+        text += f" {listed([row[0] for row in rows if row in common])}"
+    return f"{text}, and these:\n\n{table(_TITLES[title], own)}" if own else f"{text}."
 
 
 def _family(catalog: Catalog, kind: Kind) -> str:
@@ -45,7 +104,6 @@ def _family(catalog: Catalog, kind: Kind) -> str:
     ):
         if others:
             sentences.append(f"{text} {listed([_link(other) for other in others])} objects.")
-    sentences.append("Its name in the cloud has 4 to 50 letters, digits and hyphens.")
     sentences.append(f"Path in the Aruba API: `{kind.collection.path}`.")
     if not kind.recreate:
         where = "or setting" if kind.source is None else "of this object"

@@ -6,7 +6,17 @@ from collections.abc import Iterable, Sequence
 
 from hooks.component.model.names import API_VERSION
 from hooks.manifests import Served
-from hooks.manifests.pages import fields, kind_page, meaning, table, type_of
+from hooks.manifests.pages import (
+    COLUMN_TITLES,
+    STATUS_TITLES,
+    column_rows,
+    fields,
+    kind_page,
+    meaning,
+    status_rows,
+    table,
+    type_of,
+)
 
 _FACTS = {
     "Component": "Its source can be a [Blueprint](blueprint.md).",
@@ -17,10 +27,7 @@ _FACTS = {
 
 def pages(banner: str, kinds: Sequence[Served]) -> dict[str, str]:
     """Returns the page of each kind and the page that lists them, by file name."""
-    written = {
-        f"{kind.names['singular']}.md": kind_page(banner, API_VERSION, kind, _FACTS[kind.names["kind"]], _spec(kind))
-        for kind in kinds
-    }
+    written = {f"{kind.names['singular']}.md": _page(banner, kind) for kind in kinds}
     return {**written, "README.md": _index(banner, kinds)}
 
 
@@ -31,8 +38,12 @@ def _index(banner: str, kinds: Sequence[Served]) -> str:
     return f"{head}\n\n{text}\n\n{table(['Kind', 'Plural', 'Description'], rows)}"
 
 
-def _spec(kind: Served) -> str:
-    return table(["Field", "Type", "Required", "Description"], _spec_rows(kind))
+def _page(banner: str, kind: Served) -> str:
+    sections = {"Spec": table(["Field", "Type", "Required", "Description"], _spec_rows(kind))}
+    if kind.status is not None:
+        sections["Status"] = table(STATUS_TITLES, status_rows(kind))
+    sections["Columns"] = table(COLUMN_TITLES, column_rows(kind))
+    return kind_page(banner, API_VERSION, kind, _FACTS[kind.names["kind"]], sections)
 
 
 def _spec_rows(kind: Served) -> Iterable[list[str]]:
