@@ -15,7 +15,7 @@ import yaml
 
 from hooks.cli.shared.operators import missing
 from hooks.clock import SystemClock
-from hooks.component.engine.read.faults import Faults
+from hooks.component.model.faults import Faults
 from hooks.component.planning.offline import Circumstances, Preview, prepare, read_manifests
 from hooks.component.render.fault import BadInput
 from hooks.component.render.pool import Pool

@@ -10,8 +10,8 @@ from pydantic import ValidationError
 
 from hooks.component.clusters.remotes import Remote, Remotes
 from hooks.component.engine.read.component import Component
-from hooks.component.engine.read.faults import shown
 from hooks.component.engine.read.location import LOCAL, Location
+from hooks.component.model.faults import shown
 from hooks.component.model.gojson import checksum
 from hooks.component.model.names import OBJECT_NAME
 from hooks.component.model.options import Options

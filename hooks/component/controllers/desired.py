@@ -12,11 +12,11 @@ from hooks.component.controllers.lookups import Answers
 from hooks.component.controllers.ports import Ports
 from hooks.component.engine.read.component import Component
 from hooks.component.engine.read.dependent import Dependent
-from hooks.component.engine.read.faults import Faults
 from hooks.component.engine.read.sap_status import inherit
 from hooks.component.engine.read.validation import check_against, read_defaults, read_dependents
 from hooks.component.engine.report.outcome import Attempt
 from hooks.component.engine.report.status import attempted
+from hooks.component.model.faults import Faults
 from hooks.component.model.spec import ComponentSpec, PostBuild
 from hooks.component.model.status import Key
 from hooks.component.render.fault import BadInput

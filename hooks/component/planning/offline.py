@@ -12,12 +12,12 @@ from pydantic import ValidationError
 from hooks.component.controllers.desired import build_job
 from hooks.component.engine.read.component import Component, read_component
 from hooks.component.engine.read.digest import component_digest
-from hooks.component.engine.read.faults import Faults
 from hooks.component.engine.read.manifest import Manifest, read_manifest
 from hooks.component.engine.read.validation import read_defaults, read_dependents
 from hooks.component.engine.report.outcome import Attempt
 from hooks.component.engine.report.status import attempted
 from hooks.component.model.blueprint import BlueprintSpec
+from hooks.component.model.faults import Faults
 from hooks.component.model.resources import BLUEPRINT, COMPONENT
 from hooks.component.model.spec import ComponentSpec
 from hooks.component.model.status import Artifact

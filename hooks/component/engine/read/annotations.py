@@ -8,7 +8,7 @@ from datetime import timedelta
 from functools import partial
 from typing import TypeVar
 
-from hooks.component.engine.read.faults import shown
+from hooks.component.model.faults import shown
 from hooks.component.model.policies import P, read_policy
 from hooks.meta.times import parse_duration
 

@@ -10,7 +10,7 @@ from base64 import b64encode
 from collections.abc import Iterator
 from typing import NamedTuple
 
-from hooks.component.engine.read.faults import shown
+from hooks.component.model.faults import shown
 from hooks.component.model.names import DIGEST, OWNER_ID
 from hooks.component.model.status import Key
 from hooks.meta.objects import Raw

@@ -11,10 +11,10 @@ from hooks.component.engine.read.annotations import Annotations, read_interval
 from hooks.component.engine.read.definitions import Definition, Kinds, Missing, Scope, read_definition
 from hooks.component.engine.read.dependent import Dependent
 from hooks.component.engine.read.digest import object_digest
-from hooks.component.engine.read.faults import Faults, shown
 from hooks.component.engine.read.hints import check_hints
 from hooks.component.engine.read.manifest import Manifest, read_manifest
 from hooks.component.model import names
+from hooks.component.model.faults import Faults, shown
 from hooks.component.model.kinds import API_SERVICE, CRD, NAMESPACE, manages, selected_types
 from hooks.component.model.policies import AdoptionPolicy, DeletePolicy, DriftPolicy, ReconcilePolicy, UpdatePolicy
 from hooks.component.model.spec import ComponentSpec

@@ -6,8 +6,8 @@ from typing import Any
 
 from hooks.component.engine.observe.ownership import OwnerId
 from hooks.component.engine.read.dependent import Dependent
-from hooks.component.engine.read.faults import Faults
 from hooks.component.engine.read.validation import Defaults, read_defaults, read_dependents
+from hooks.component.model.faults import Faults
 from hooks.component.model.names import DIGEST, OWNER_ID, PREFIX
 from hooks.component.model.spec import ComponentSpec
 from hooks.component.model.status import Item

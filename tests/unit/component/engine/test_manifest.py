@@ -9,8 +9,8 @@ import pytest
 from hypothesis import given
 from hypothesis import strategies as st
 
-from hooks.component.engine.read.faults import Faults
 from hooks.component.engine.read.validation import check_against, read_dependents
+from hooks.component.model.faults import Faults
 from hooks.component.model.names import PREFIX
 from tests.unit.component.engine.manifests import CLUSTER, api_service, config_map, crd, defaults, faults, manifest
 

@@ -8,8 +8,8 @@ from datetime import timedelta
 
 import pytest
 
-from hooks.component.engine.read.faults import Faults
 from hooks.component.engine.read.validation import MOST, check_against, read_defaults
+from hooks.component.model.faults import Faults
 from hooks.component.model.names import DIGEST, OWNER_ID, PREFIX
 from hooks.component.model.policies import AdoptionPolicy, DeletePolicy, ReconcilePolicy, UpdatePolicy
 from hooks.component.model.spec import ComponentSpec
