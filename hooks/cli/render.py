@@ -15,7 +15,7 @@ import yaml
 
 from hooks.cli.shared.operators import missing
 from hooks.clock import SystemClock
-from hooks.component.model.faults import Faults
+from hooks.component.model.faults import Fault
 from hooks.component.planning.offline import Circumstances, Preview, prepare, read_manifests
 from hooks.component.render.fault import BadInput
 from hooks.component.render.pool import Pool
@@ -69,8 +69,8 @@ def run(args: Namespace) -> int:
     except (OSError, BadInput) as fault:
         _say(f"cannot read {fault.filename}: {fault.strerror}" if isinstance(fault, OSError) else str(fault))
         return 2
-    if isinstance(result, Faults):
-        _say(*result.texts)
+    if isinstance(result, Fault):
+        _say(*result.details)
         return 1
     _say(*(f"note: {note}" for note in result.notes))
     if not result.objects:
@@ -79,7 +79,7 @@ def run(args: Namespace) -> int:
     return 0
 
 
-async def _preview(inputs: Mapping[str, bytes], files: Folder | None, args: Namespace) -> Preview | Faults:
+async def _preview(inputs: Mapping[str, bytes], files: Folder | None, args: Namespace) -> Preview | Fault:
     now = SystemClock().now()
     # Somebody may apply the output. With a fixed seed, everybody would know its passwords.
     circumstances = Circumstances(args.kube_version, args.api_versions, args.revision, token_bytes(32), now)

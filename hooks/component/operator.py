@@ -19,7 +19,7 @@ from hooks.component.monitoring.dependent_events import DependentEvents
 from hooks.component.monitoring.events import ComponentEvents
 from hooks.component.monitoring.health import RemoteMonitor, RenderMonitor, sandbox_warning
 from hooks.component.monitoring.notifications import Notifications
-from hooks.component.monitoring.recorder import Teller
+from hooks.component.monitoring.recorder import Recorder
 from hooks.component.monitoring.states import States
 from hooks.component.render.pool import Pool
 from hooks.component.render.process import WorkerProcess
@@ -78,7 +78,9 @@ def assemble(  # noqa: PLR0913 - tests replace each part
     remotes = Remotes(connect or partial(foreign_client, user_agent=NAME), clock, counters.request)
     renderer = Renderer(workers or worker_pool(current()))
     notifications = Notifications(http, lambda: current().events_address, clock, counters, telemetry.log)
-    teller = Teller(counters, ComponentEvents(objects.wire, notifications, counters), DependentEvents(port, counters))
+    recorder = Recorder(
+        counters, ComponentEvents(objects.wire, notifications, counters), DependentEvents(port, counters)
+    )
     monitor, states = RenderMonitor(renderer), States(objects)
     for collector in (monitor, states, RemoteMonitor(remotes)):
         telemetry.metrics.registry.register(collector)
@@ -87,14 +89,14 @@ def assemble(  # noqa: PLR0913 - tests replace each part
         telemetry.log.warning(warning)
 
     async def close(deadline: Deadline) -> None:
-        await teller.drain(deadline.remaining(clock.monotonic()))
+        await recorder.drain(deadline.remaining(clock.monotonic()))
         await sources.aclose()
         await remotes.close_unused(keep=0)
         await renderer.pool.aclose()
 
     clusters, dependencies = Clusters(objects, port, remotes, current), Dependencies(port, current)
     table = controllers(
-        Ports(objects, port, renderer, sources, current().namespace, clusters, dependencies, current, teller)
+        Ports(objects, port, renderer, sources, current().namespace, clusters, dependencies, current, recorder)
     )
     return stack.assemble(
         [table],

@@ -2,27 +2,28 @@
 
 from __future__ import annotations
 
-from collections.abc import Callable
+from collections.abc import Awaitable, Callable
 from contextlib import AbstractAsyncContextManager, nullcontext
-from typing import NamedTuple
+from typing import NamedTuple, TypeVar
 
 from pydantic import ValidationError
 
-from hooks.component.clusters.remotes import Remote, Remotes
+from hooks.component.clusters.remotes import Remote, Remotes, distrusted
 from hooks.component.engine.read.component import Component
 from hooks.component.engine.read.location import LOCAL, Location
-from hooks.component.model.faults import shown
+from hooks.component.model.faults import Cause, Fault, refused, shown
 from hooks.component.model.gojson import checksum
 from hooks.component.model.names import OBJECT_NAME
 from hooks.component.model.options import Options
 from hooks.component.model.spec import KubeConfig, Part
 from hooks.component.sources.secrets import Reader, read_kubeconfig
-from hooks.component.sources.source import Missing, Refused
 from hooks.kube import Kube
 from hooks.kube.kubeconfig import Unusable
 from hooks.kube.objects import Objects
 from hooks.meta.deadline import Deadline
 from hooks.meta.outcomes import KubeFailure
+
+T = TypeVar("T")
 
 
 class Target(NamedTuple):
@@ -34,11 +35,15 @@ class Target(NamedTuple):
     digests: dict[str, str]
     """The kubeconfig's part of the Component's digest."""
 
-
-class Away(NamedTuple):
-    """The other cluster does not answer, or does not accept the credentials."""
-
-    text: str
+    async def guarded(self, work: Awaitable[T]) -> T | Fault | KubeFailure:
+        """Returns the result of work in this cluster. Trouble with another cluster is a fault of the Component."""
+        server = self.location.server
+        if server == LOCAL:
+            return await work
+        result = await distrusted(work)
+        if isinstance(result, KubeFailure) and not result.permanent:
+            return Fault(Cause.CLUSTER_UNAVAILABLE, f"cannot continue in cluster {server}: {result.text}")
+        return result
 
 
 class _Fields(Part):
@@ -56,16 +61,16 @@ class Clusters(NamedTuple):
 
     async def target(
         self, component: Component, deadline: Deadline, secrets: Reader | None = None
-    ) -> Target | Missing | Refused | Away | KubeFailure:
+    ) -> Target | Fault | KubeFailure:
         """Returns the clients for a Component. The kubeconfig comes from `secrets`, by default from the cluster."""
         await self.remotes.close_unused()
         try:
             spec = _Fields.model_validate(component.raw.get("spec") or {})
         except ValidationError:
-            return Refused(component.fault)
+            return refused(component.fault)
         account = spec.serviceAccountName or self.options().default_service_account
         if account and not OBJECT_NAME.fullmatch(account):
-            return Refused(f"spec.serviceAccountName is {shown(account)}: set it to the name of a ServiceAccount")
+            return refused(f"spec.serviceAccountName is {shown(account)}: set it to the name of a ServiceAccount")
         local = self.own.acting_as(f"system:serviceaccount:{component.namespace}:{account}") if account else self.own
         if spec.kubeConfig is None:
             cluster = await self.kube.cluster_id(deadline)
@@ -87,16 +92,15 @@ class Clusters(NamedTuple):
         server = target.location.server
         return nullcontext(True) if server == LOCAL else self.remotes.turn(server, component.namespace)
 
-    async def _remote_target(
-        self, kubeconfig: str, namespace: str, name: str, local: Objects
-    ) -> Target | Refused | Away:
+    async def _remote_target(self, kubeconfig: str, namespace: str, name: str, local: Objects) -> Target | Fault:
         secret = f"Secret {namespace}/{name}"
         try:
             remote = await self.remote(kubeconfig, namespace)
         except Unusable as fault:
-            return Refused(f"cannot use {secret} of spec.kubeConfig: {str(fault).removeprefix('kubeconfig: ')}")
+            return refused(f"cannot use {secret} of spec.kubeConfig: {str(fault).removeprefix('kubeconfig: ')}")
         cluster = await remote.cluster_id()
         if isinstance(cluster, KubeFailure):
-            return Away(f"cluster {remote.server} is not available: {cluster.text}. Check the cluster and {secret}")
+            text = f"cluster {remote.server} is not available: {cluster.text}. Check the cluster and {secret}"
+            return Fault(Cause.CLUSTER_UNAVAILABLE, text)
         digests = {"spec.kubeConfig": checksum(kubeconfig.encode())}
         return Target(remote.objects(), local, Location(remote.server, cluster), digests)

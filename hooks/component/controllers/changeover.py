@@ -11,12 +11,12 @@ from collections.abc import Awaitable, Callable
 from cachetools import TTLCache
 
 from hooks.component.clusters.target import Target
-from hooks.component.controllers.component import resolve_inputs
-from hooks.component.controllers.desired import Inputs, Wanted, find_wanted
+from hooks.component.controllers.desired import Desired, Inputs, fetch, render, validate
 from hooks.component.controllers.ports import Ports
 from hooks.component.engine.act.forecast import forecast
 from hooks.component.engine.observe.ownership import owner_id
 from hooks.component.engine.read.component import Component, Unreadable, read_component
+from hooks.component.model.faults import Fault
 from hooks.component.model.names import GROUP, NAME
 from hooks.component.model.resources import COMPONENT
 from hooks.contract.controller import our_finalizer
@@ -43,11 +43,11 @@ class Changeover:
     def __init__(self, resource: Resource, ports: Ports) -> None:
         self._resource = resource
         self._ports = ports
-        self._told: TTLCache[tuple[object, ...], None] = TTLCache(10_000, AGAIN, ports.clock.monotonic)
+        self._reported: TTLCache[tuple[object, ...], None] = TTLCache(10_000, AGAIN, ports.clock.monotonic)
 
     async def answer(self, hook: Hook, call: SyncCall, deadline: Deadline) -> Reply:
         if self._resource is COMPONENT:
-            self._ports.teller.counters.began()
+            self._ports.recorder.counters.began()
         if self._ports.options().mode == "observe":
             return await self._observe(call, deadline)
         reply = await hook(call, deadline)
@@ -68,12 +68,12 @@ class Changeover:
             if failure := await self._remove(ours, live, deadline):
                 return failure
         version = meta["uid"], meta.get("generation"), status.get("processingDigest"), status.get("state")
-        if self._resource is COMPONENT and version not in self._told:
+        if self._resource is COMPONENT and version not in self._reported:
             text = await _would(read_component(live), self._ports, deadline)
             if isinstance(text, KubeFailure):
                 text = f"Cannot tell what would change: {text.text}"
             else:
-                self._told[version] = None
+                self._reported[version] = None
             self._ports.kube.record_event(live, COMPONENT.kind, text != NOTHING, "Observing", text)
         return OBSERVING
 
@@ -102,27 +102,34 @@ async def _would(component: Component | Unreadable, ports: Ports, deadline: Dead
         return f"Would stop: {component.fault or 'spec.suspend is true'}"
     target = await ports.clusters.target(component, deadline)
     if not isinstance(target, Target):
-        return target if isinstance(target, KubeFailure) else f"Would stop: {target.text}"
+        return _would_stop(target)
     async with ports.clusters.turn(component, target) as free:
         return await _would_in(target, component, ports, deadline) if free else KubeFailure("its cluster is busy")
 
 
+def _would_stop(fault: Fault | KubeFailure) -> str | KubeFailure:
+    return fault if isinstance(fault, KubeFailure) else f"Would stop: {fault.text}"
+
+
 async def _would_in(target: Target, component: Component, ports: Ports, deadline: Deadline) -> str | KubeFailure:
-    wanted: Wanted = {}
+    desired: Desired = {}
     parts = []
     if not component.deleting:
-        inputs = await resolve_inputs(component, target, ports, deadline)
-        found = await find_wanted(component, inputs, target, ports, deadline) if isinstance(inputs, Inputs) else inputs
+        inputs = await fetch(component, target, ports, deadline)
+        if not isinstance(inputs, Inputs):
+            return _would_stop(inputs)
+        objects = await render(component, inputs, target, ports, deadline)
+        found = await validate(component, objects, inputs, target, deadline) if isinstance(objects, list) else objects
         if not isinstance(found, dict):
-            return found if isinstance(found, KubeFailure) else f"Would stop: {found.text}"
-        wanted = found
-        if isinstance(inputs, Inputs) and inputs.digest != component.status.processingDigest:
+            return _would_stop(found)
+        desired = found
+        if inputs.digest != component.status.processingDigest:
             parts.append(f"start revision {(component.status.revision or 0) + 1}")
     cluster = await ports.kube.cluster_id(deadline)
     if isinstance(cluster, KubeFailure):
         return cluster
     owner = owner_id(cluster, component.namespace, component.name)
-    verbs = await forecast(component, wanted, owner, target.objects, deadline)
+    verbs = await forecast(component, desired, owner, target.objects, deadline)
     if isinstance(verbs, KubeFailure):
         return verbs
     for verb in sorted(set(verbs.values())):

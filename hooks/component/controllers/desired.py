@@ -1,4 +1,4 @@
-"""Finds out which objects a Component asks for: its source, rendered and validated."""
+"""Finds out which objects a Component asks for: fetches its source, renders it, and validates the objects."""
 
 from __future__ import annotations
 
@@ -8,28 +8,28 @@ from datetime import datetime
 from typing import NamedTuple
 
 from hooks.component.clusters.target import Target
-from hooks.component.controllers.lookups import Answers
+from hooks.component.controllers.lookups import Lookups
 from hooks.component.controllers.ports import Ports
 from hooks.component.engine.read.component import Component
 from hooks.component.engine.read.dependent import Dependent
-from hooks.component.engine.read.sap_status import inherit
+from hooks.component.engine.read.sap_status import continued_digest, continued_source, inherit
 from hooks.component.engine.read.validation import check_against, read_defaults, read_dependents
 from hooks.component.engine.report.outcome import Attempt
 from hooks.component.engine.report.status import attempted
-from hooks.component.model.faults import Faults
+from hooks.component.model.faults import Fault, invalid
 from hooks.component.model.spec import ComponentSpec, PostBuild
 from hooks.component.model.status import Key
 from hooks.component.render.fault import BadInput
 from hooks.component.render.files import entry_folder, selected
 from hooks.component.render.job import Job
-from hooks.component.sources.secrets import Secrets
+from hooks.component.sources.secrets import Secrets, read_secrets
 from hooks.component.sources.source import Source
 from hooks.meta.deadline import Deadline
 from hooks.meta.objects import Raw
 from hooks.meta.outcomes import KubeFailure
 from hooks.meta.times import parse_time
 
-Wanted = dict[Key, Dependent]
+Desired = dict[Key, Dependent]
 
 
 class Inputs(NamedTuple):
@@ -41,34 +41,26 @@ class Inputs(NamedTuple):
     """Of the Component and of all that."""
 
 
-async def find_wanted(
-    component: Component, inputs: Inputs, target: Target, ports: Ports, deadline: Deadline
-) -> Wanted | Faults | KubeFailure:
-    """Returns the dependents by key."""
-    spec = component.spec
-    assert spec is not None, "the caller has checked the spec"
-    objects = await _render(component, inputs, target, ports, deadline)
-    if not isinstance(objects, list):
-        return objects
-    defaults = read_defaults(spec, component.namespace, inputs.digest, component.annotations)
-    if isinstance(defaults, Faults):
-        return defaults
-    faults = Faults(())
-    for fresh in (False, True):  # a kind that is unknown may have been installed a moment ago
-        resources = await target.objects.resources(deadline, fresh)
-        if isinstance(resources, KubeFailure):
-            return resources
-        dependents = read_dependents(objects, defaults, resources)
-        if not isinstance(dependents, Faults):
-            faulty = check_against(component.status.inventory, dependents, component.namespace)
-            return faulty or inherit(dependents, component.status.inventory, inputs.digest)
-        faults = dependents
-    return faults
+async def fetch(component: Component, target: Target, ports: Ports, deadline: Deadline) -> Inputs | Fault | KubeFailure:
+    """Reads the source and the Secrets, with the operator's own rights."""
+    assert component.spec is not None, "the caller has checked the spec"
+    kept = component.kept_source(ports.clock.now())
+    source = await ports.sources.resolve(component.namespace, component.spec, deadline, kept)
+    if not isinstance(source, Source):
+        return source
+    secrets = await read_secrets(component.namespace, component.spec, ports.objects, deadline)
+    if not isinstance(secrets, Secrets):
+        return secrets
+    if component.spec.sourceRef.httpRepository:
+        source = source._replace(status=continued_source(component.status, source.status))
+    references = {"source": source.status.digest or "", **secrets.digests, **target.digests}
+    return Inputs(source, secrets, continued_digest(component.raw, component.status, references))
 
 
-async def _render(
+async def render(
     component: Component, inputs: Inputs, target: Target, ports: Ports, deadline: Deadline
-) -> list[Raw] | Faults | KubeFailure:
+) -> list[Raw] | Fault | KubeFailure:
+    """Returns the objects of the source, as its templates make them."""
     source, secrets, digest = inputs
     now = ports.clock.now()
     # Templates see the status with the version that they are rendered for, also in the first pass.
@@ -78,15 +70,36 @@ async def _render(
         job = build_job(raw, source.files, secrets, now)
         async with asyncio.timeout(deadline.remaining(ports.clock.monotonic())):
             result = await ports.renderer.render(
-                component.uid, job, Answers(raw, source.files, target, ports, deadline).ask
+                component.uid, job, Lookups(raw, source.files, target, ports, deadline).ask
             )
     except BadInput as fault:
-        return Faults((str(fault),))
+        return invalid(str(fault))
     except TimeoutError:
         return KubeFailure("the render workers are busy with other Components")
     if isinstance(result, KubeFailure):
         return result
-    return Faults((f"cannot render the manifests: {result.fault}",)) if result.fault else result.objects
+    return invalid(f"cannot render the manifests: {result.fault}") if result.fault else result.objects
+
+
+async def validate(
+    component: Component, objects: list[Raw], inputs: Inputs, target: Target, deadline: Deadline
+) -> Desired | Fault | KubeFailure:
+    """Returns the rendered objects as dependents, by key."""
+    assert component.spec is not None, "the caller has checked the spec"
+    defaults = read_defaults(component.spec, component.namespace, inputs.digest, component.annotations)
+    if isinstance(defaults, Fault):
+        return defaults
+    fault = invalid()
+    for fresh in (False, True):  # a kind that is unknown may have been installed a moment ago
+        resources = await target.objects.resources(deadline, fresh)
+        if isinstance(resources, KubeFailure):
+            return resources
+        dependents = read_dependents(objects, defaults, resources)
+        if not isinstance(dependents, Fault):
+            faulty = check_against(component.status.inventory, dependents, component.namespace)
+            return faulty or inherit(dependents, component.status.inventory, inputs.digest)
+        fault = dependents
+    return fault
 
 
 def build_job(component: Raw, files: Mapping[str, str | bytes], secrets: Secrets, now: datetime) -> Job:

@@ -30,7 +30,7 @@ LISTED = 2000
 """Largest number of objects in a list for a template."""
 
 
-class Answers(NamedTuple):
+class Lookups(NamedTuple):
     component: Raw
     files: Mapping[str, str | bytes]
     target: Target

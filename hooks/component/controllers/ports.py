@@ -9,7 +9,7 @@ from hooks.component.clusters.target import Clusters
 from hooks.component.controllers.dependencies import Dependencies
 from hooks.component.engine.observe.readiness import Assess, assess
 from hooks.component.model.options import Options
-from hooks.component.monitoring.recorder import Teller
+from hooks.component.monitoring.recorder import Recorder
 from hooks.component.render.renderer import Renderer
 from hooks.component.sources.resolve import Sources
 from hooks.kube import Kube
@@ -28,7 +28,7 @@ class Ports(NamedTuple):
     clusters: Clusters
     dependencies: Dependencies
     options: Callable[[], Options]
-    teller: Teller
+    recorder: Recorder
     readiness: Assess = assess
     """The command `plan` takes all objects for ready."""
 

@@ -1,8 +1,9 @@
-"""What prevents that manifests are applied."""
+"""Why a pass cannot go on. Sources, Secrets, clusters and manifests all return the same type."""
 
 from __future__ import annotations
 
 import json
+from enum import Enum, auto
 from typing import NamedTuple
 
 from hooks.meta.text import NAMED, one_line, sentence
@@ -10,18 +11,40 @@ from hooks.meta.text import NAMED, one_line, sentence
 _LONGEST = 60
 
 
-class Faults(NamedTuple):
-    """All faults of a set of manifests, one sentence each. `text` is for the status."""
+class Cause(Enum):
+    MISSING = auto()
+    """The source or a Secret is not there yet, or not in the version that the spec asks for."""
+    VERSION_GONE = auto()
+    """The server of the source does not have this version."""
+    SOURCE_UNREACHABLE = auto()
+    CLUSTER_UNAVAILABLE = auto()
+    """The other cluster does not answer, or does not accept the credentials."""
+    REFUSED = auto()
+    """The Component, its source or its manifests are wrong. Only a change of one of them helps."""
 
-    texts: tuple[str, ...]
-    retry: bool = False
-    """True if the manifests may be right: the API server cannot say now which kinds it serves."""
 
-    @property
-    def text(self) -> str:
-        more = len(self.texts) - NAMED
-        end = () if more <= 0 else (f"{more} more {'fault' if more == 1 else 'faults'}",)
-        return ". ".join((*map(sentence, self.texts[:NAMED]), *end))
+class Fault(NamedTuple):
+    """`text` is for the status."""
+
+    reason: Cause
+    text: str
+    details: tuple[str, ...] = ()
+    """Every fault of a set of manifests. `text` names only the first few."""
+
+
+def missing(text: str) -> Fault:
+    return Fault(Cause.MISSING, text)
+
+
+def refused(text: str) -> Fault:
+    return Fault(Cause.REFUSED, text)
+
+
+def invalid(*texts: str) -> Fault:
+    """Returns all faults of a set of manifests, one sentence each."""
+    more = len(texts) - NAMED
+    end = () if more <= 0 else (f"{more} more {'fault' if more == 1 else 'faults'}",)
+    return Fault(Cause.REFUSED, ". ".join((*map(sentence, texts[:NAMED]), *end)), texts)
 
 
 def shown(value: object) -> str:

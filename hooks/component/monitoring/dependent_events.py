@@ -52,7 +52,7 @@ class DependentEvents:
         self._counters = counters
         self.outboxes: dict[str, Outbox[_Queued]] = {}
 
-    def tell(self, uid: str, target: Target, about: Raw, news: News) -> None:
+    def record(self, uid: str, target: Target, about: Raw, news: News) -> None:
         """Queues an Event about a dependent of the Component with this UID."""
         period, now = self._periods.setdefault(uid, _Period()), self._clock.now()
         # Each write is news, but a refusal is the same in each attempt.
@@ -86,8 +86,8 @@ class DependentEvents:
             closed.add(EVERYWHERE)
 
 
-class PassWitness(NamedTuple):
-    """Counts and tells what one pass does to dependents."""
+class PassListener(NamedTuple):
+    """Counts and records what one pass does to dependents."""
 
     component: Component
     target: Target
@@ -111,4 +111,4 @@ class PassWitness(NamedTuple):
         else:
             news = News(False, f"{verb.title()}d", f"{who} {verb}d this object")
         about = {"apiVersion": step.item.api_version, "kind": step.item.kind, "metadata": live["metadata"]}
-        self.events.tell(component.uid, self.target, about, news)
+        self.events.record(component.uid, self.target, about, news)

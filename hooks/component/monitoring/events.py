@@ -19,7 +19,7 @@ from hooks.meta.objects import Raw
 from hooks.meta.times import parse_time
 
 REPEAT_AFTER = 300.0
-"""Seconds until an error that lasts is told again. Kubernetes forgets Events, and notifications can get lost."""
+"""Seconds until an error that lasts is recorded again. Kubernetes forgets Events, and notifications can get lost."""
 REMEMBERED = 10_000
 
 
@@ -31,7 +31,7 @@ class ComponentEvents:
         self.notifications = notifications
         self.outbox = Outbox(self._send, QUEUE_LENGTH)
 
-    def tell(self, component: Raw, status: Raw) -> None:
+    def record(self, component: Raw, status: Raw) -> None:
         """Records an Event and sends a notification, if the next status of the live Component has news."""
         uid, stored, now = component["metadata"]["uid"], component.get("status") or {}, self._wire.time.now()
         news, annotations = _says(uid, status)
@@ -48,7 +48,7 @@ class ComponentEvents:
         event["metadata"]["annotations"] = annotations
         if not self.outbox.put(event, uid):
             self._counters.event("component", "dropped")
-        self.notifications.tell(component, event, news.message)
+        self.notifications.record(component, event, news.message)
 
     async def _send(self, event: Raw) -> None:
         status = await create(self._wire, event)

@@ -38,7 +38,7 @@ class Notifications:
         self._fault = ""
         self.outbox = Outbox(self._send, QUEUE_LENGTH)
 
-    def tell(self, component: Raw, event: Raw, message: str) -> None:
+    def record(self, component: Raw, event: Raw, message: str) -> None:
         """Queues the notification for an Event. `message` is its text in full length."""
         if not self._address():
             return

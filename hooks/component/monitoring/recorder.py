@@ -1,4 +1,4 @@
-"""What a pass uses to tell what it did."""
+"""What a pass uses to record what it did."""
 
 from __future__ import annotations
 
@@ -8,25 +8,25 @@ from dataclasses import dataclass
 from hooks.component.clusters.target import Target
 from hooks.component.engine.read.component import Component
 from hooks.component.monitoring.counters import Counters
-from hooks.component.monitoring.dependent_events import DependentEvents, PassWitness
+from hooks.component.monitoring.dependent_events import DependentEvents, PassListener
 from hooks.component.monitoring.events import ComponentEvents
 
-LAST_WORDS = 2.0
+DRAIN_TIME = 2.0
 """Seconds for which a replica that stops still sends Events and notifications."""
 
 
 @dataclass
-class Teller:
+class Recorder:
     counters: Counters
     components: ComponentEvents
     dependents: DependentEvents
 
-    def witness(self, component: Component, target: Target) -> PassWitness | None:
-        return PassWitness(component, target, self.dependents, self.counters)
+    def listener(self, component: Component, target: Target) -> PassListener | None:
+        return PassListener(component, target, self.dependents, self.counters)
 
     async def drain(self, seconds: float) -> None:
         """Sends what is queued for at most this time, and drops the rest."""
-        seconds = min(seconds, LAST_WORDS)
+        seconds = min(seconds, DRAIN_TIME)
         await asyncio.gather(
             self.components.outbox.drain(seconds),
             self.components.notifications.outbox.drain(seconds),

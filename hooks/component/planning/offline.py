@@ -1,4 +1,4 @@
-"""Renders and validates a Component as a pass does, without a cluster. Faults are raised as BadInput."""
+"""Renders and validates a Component as a pass does, without a cluster. Wrong input is raised as BadInput."""
 
 from __future__ import annotations
 
@@ -17,7 +17,7 @@ from hooks.component.engine.read.validation import read_defaults, read_dependent
 from hooks.component.engine.report.outcome import Attempt
 from hooks.component.engine.report.status import attempted
 from hooks.component.model.blueprint import BlueprintSpec
-from hooks.component.model.faults import Faults
+from hooks.component.model.faults import Cause, Fault, invalid
 from hooks.component.model.resources import BLUEPRINT, COMPONENT
 from hooks.component.model.spec import ComponentSpec
 from hooks.component.model.status import Artifact
@@ -28,7 +28,7 @@ from hooks.component.render.job import Answer, Question
 from hooks.component.render.process import Rendered
 from hooks.component.render.renderer import Renderer
 from hooks.component.sources.secrets import Secrets, read_secrets
-from hooks.component.sources.source import Missing, identified
+from hooks.component.sources.source import identified
 from hooks.meta.deadline import Deadline
 from hooks.meta.objects import Raw
 from hooks.meta.times import format_time
@@ -77,19 +77,19 @@ class Offline(NamedTuple):
     cluster: OfflineCluster
     circumstances: Circumstances
 
-    async def preview(self, renderer: Renderer) -> Preview | Faults:
+    async def preview(self, renderer: Renderer) -> Preview | Fault:
         """Returns the objects to apply, or the faults that the status of the Component would show."""
         result = await self.render(renderer)
         if result.fault:
-            return Faults((result.fault,))
+            return invalid(result.fault)
         digest = self.component["status"]["processingDigest"]
         defaults = read_defaults(self.spec, self.component["metadata"]["namespace"], digest)
-        if isinstance(defaults, Faults):
+        if isinstance(defaults, Fault):
             return defaults
         manifests = [one for raw in result.objects if isinstance(one := read_manifest(raw, 0), Manifest)]
         resources, assumed = self.cluster.resources_for(manifests)
         dependents = read_dependents(result.objects, defaults, resources)
-        if isinstance(dependents, Faults):
+        if isinstance(dependents, Fault):
             return dependents
         notes = [
             f"{one.kind} in {one.api_version} is not known, and is taken for a namespaced kind: add its CRD with -f"
@@ -141,7 +141,8 @@ async def prepare(given: Sequence[Manifest], files: Files | None, circumstances:
     except ValueError:
         raise BadInput("a value in `data` of a Secret is not base64: encode it, or use `stringData`") from None
     if not isinstance(secrets, Secrets):
-        raise BadInput(secrets.text + " (this command reads Secrets only from -f)" * isinstance(secrets, Missing))
+        absent = isinstance(secrets, Fault) and secrets.reason is Cause.MISSING
+        raise BadInput(secrets.text + " (this command reads Secrets only from -f)" * absent)
     attempt = Attempt(component_digest(raw, secrets.digests), _SOURCE)
     raw["status"] = attempted({"revision": circumstances.revision - 1}, attempt, circumstances.now)
     source = await _blueprint_files(spec, home, cluster) if files is None else files

@@ -101,7 +101,7 @@ class Planner:
             clusters=PlannedClusters(self._own, self._kube, self._remotes, lambda: managing),
             dependencies=Dependencies(self._kube, lambda: managing),
             options=lambda: managing,
-            teller=Silent(),
+            recorder=Silent(),
         )
 
     async def aclose(self) -> None:

@@ -7,17 +7,18 @@ from dataclasses import dataclass, field
 from datetime import datetime, timedelta
 
 from hooks.clock import Clock
-from hooks.component.clusters.target import Away, Clusters, Target
+from hooks.component.clusters.target import Clusters, Target
 from hooks.component.engine.observe.kstatus import Assessment
 from hooks.component.engine.observe.readiness import assess
 from hooks.component.engine.read.component import Component
 from hooks.component.engine.read.hints import HintFault
 from hooks.component.engine.read.location import LOCAL
+from hooks.component.model.faults import Cause, Fault
 from hooks.component.model.names import GROUP, NAME, VERSION
 from hooks.component.model.resources import BLUEPRINT_VERSION, COMPONENT
 from hooks.component.model.spec import ComponentSpec
 from hooks.component.model.status import Artifact, Key, Readiness, SourceStatus
-from hooks.component.monitoring.recorder import Teller
+from hooks.component.monitoring.recorder import Recorder
 from hooks.component.names import KEY_SECRET
 from hooks.component.planning.hiding import Hider, is_secret
 from hooks.component.planning.offline import Files
@@ -29,7 +30,7 @@ from hooks.component.render.renderer import Ask, Renderer
 from hooks.component.sources.cache import RUNNING
 from hooks.component.sources.resolve import Sources
 from hooks.component.sources.secrets import Reader
-from hooks.component.sources.source import Missing, Refused, Resolved, Unreachable, loaded
+from hooks.component.sources.source import Resolved, loaded
 from hooks.http import AsyncClient
 from hooks.kube import Kube
 from hooks.kube.objects import Objects, Written
@@ -114,13 +115,13 @@ class PlannedKube(Kube):
         return await self._own.list(COMPONENT, deadline, selector=selector)
 
 
-class Silent(Teller):
-    """Records no Events and counts nothing. `apply_component` only asks for a witness."""
+class Silent(Recorder):
+    """Records no Events and counts nothing. `apply_component` only asks for a listener."""
 
     def __init__(self) -> None:
         pass
 
-    def witness(self, component: Component, target: Target) -> None:
+    def listener(self, component: Component, target: Target) -> None:
         return None
 
 
@@ -129,11 +130,11 @@ class PlannedClusters(Clusters):
 
     async def target(
         self, component: Component, deadline: Deadline, secrets: Reader | None = None
-    ) -> Target | Missing | Refused | KubeFailure:
+    ) -> Target | Fault | KubeFailure:
         why = ""
         for _ in range(ATTEMPTS):
             found = await super().target(component, deadline, secrets)
-            if not isinstance(found, Away):
+            if not isinstance(found, Fault) or found.reason is not Cause.CLUSTER_UNAVAILABLE:
                 return await self._shadowed(found, deadline) if isinstance(found, Target) else found
             why = found.text
             await self.kube.sleep(1)
@@ -165,9 +166,9 @@ class PlannedSources(Sources):
             return self.refusal(namespace, spec) or loaded(artifact, self.files)
         while True:
             found = await super().resolve(namespace, spec, deadline, keep)
-            if isinstance(found, Unreachable):
+            if isinstance(found, Fault) and found.reason is Cause.SOURCE_UNREACHABLE:
                 raise Impossible(f"{found.text}. If only the cluster reaches the source, name a copy of it in --files")
-            if not isinstance(found, Missing) or not found.text.endswith(RUNNING):
+            if not isinstance(found, Fault) or not found.text.endswith(RUNNING):
                 return found
 
 

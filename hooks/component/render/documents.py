@@ -8,7 +8,7 @@ from typing import TYPE_CHECKING, Any
 
 from hooks.component.render.fault import BadInput
 from hooks.component.render.files import as_text
-from hooks.component.render.parser import Fault, parse
+from hooks.component.render.parser import ParseFault, parse
 
 if TYPE_CHECKING:
     from hooks.meta.objects import Raw  # pydantic would double the worker's start time
@@ -30,8 +30,8 @@ def read_objects(files: Mapping[str, str]) -> list[Raw]:
 def read_map(name: str, content: bytes, secret: bool = False) -> Raw:
     """Reads a file with one YAML map. The parser may quote a value, so its words are not shown for a `secret`."""
     text = as_text(content)
-    found = Fault(wrong) if (wrong := _no_text(text)) else parse(text)
-    if isinstance(found, Fault):
+    found = ParseFault(wrong) if (wrong := _no_text(text)) else parse(text)
+    if isinstance(found, ParseFault):
         near = f", near line {found.line}" if found.line else ""
         raise BadInput(f"{name}{near}: {'this is no valid YAML object' if secret else found.text}")
     return found
@@ -51,7 +51,7 @@ def read(files: Mapping[str, str]) -> tuple[list[Raw], list[str]]:
         for number, (line, document) in enumerate(_documents(text), 1):
             found = parse(document)
             where = f"{name}, document {number}"
-            if isinstance(found, Fault):
+            if isinstance(found, ParseFault):
                 near = f", near line {line + found.line - 1}" if found.line else ""
                 faults.append(f"{where}{near}: {found.text}")
             elif found:

@@ -27,17 +27,17 @@ _WORDS = {
 }
 
 
-class Fault(NamedTuple):
+class ParseFault(NamedTuple):
     """What the parser says about a document, and the line, if it names one."""
 
     text: str
     line: int | None = None
 
 
-_TOO_DEEP = Fault(f"the object has more than {DEPTH} levels")
+_TOO_DEEP = ParseFault(f"the object has more than {DEPTH} levels")
 
 
-def parse(text: str) -> Raw | Fault:
+def parse(text: str) -> Raw | ParseFault:
     """Returns the object in the text; it is empty if the document is."""
     # The parser ignores what follows after a closing brace. Below a key, it reports it.
     wrapped = _FLOW.sub(r"\1root: {", text)
@@ -54,7 +54,7 @@ def parse(text: str) -> Raw | Fault:
     if wrapped != text:
         value, *rest = value.values()
         if rest:
-            return Fault("text follows after the closing brace; begin a new document with ---")
+            return ParseFault("text follows after the closing brace; begin a new document with ---")
     if _too_deep(value):
         return _TOO_DEEP
     read: Raw = _with_integers(value) if kept != wrapped else value
@@ -87,11 +87,11 @@ def _with_integers(value: Any) -> Any:
     return int(digits) if re.fullmatch(r"-?\d+", digits) else value.replace(_MARK, "")
 
 
-def _in_plain_words(error: str) -> Fault:
+def _in_plain_words(error: str) -> ParseFault:
     """Removes Go's own words: `error converting YAML to JSON: yaml: line 2: ...`."""
     said = error.replace(_MARK, "").removeprefix("error converting YAML to JSON: ")
     start = _LINE.match(said)
     assert start is not None
     text = said[start.end() :]
     plain = next((words for go, words in _WORDS.items() if go in text), text)
-    return Fault(plain, int(start[1]) if start[1] else None)
+    return ParseFault(plain, int(start[1]) if start[1] else None)

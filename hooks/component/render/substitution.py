@@ -12,7 +12,7 @@ from typing import TYPE_CHECKING, Any
 from hooks.component.model.names import DISABLE_SUBSTITUTION
 from hooks.component.render.envsubst import expand
 from hooks.component.render.fault import BadInput
-from hooks.component.render.parser import Fault, parse
+from hooks.component.render.parser import ParseFault, parse
 
 if TYPE_CHECKING:
     from hooks.meta.objects import Raw  # pydantic would double the worker's start time
@@ -102,4 +102,4 @@ def _typed(text: str) -> Any:
     if not line.isprintable() or not _ONE_VALUE.fullmatch(line):
         return text
     read = parse(f"value: {line}")
-    return text if isinstance(read, Fault) or read["value"] == line else read["value"]
+    return text if isinstance(read, ParseFault) or read["value"] == line else read["value"]

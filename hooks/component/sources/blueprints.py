@@ -10,10 +10,11 @@ from collections.abc import Mapping
 from pathlib import PurePosixPath
 
 from hooks.component.model.blueprint import BlueprintSpec, BlueprintVersionSpec
+from hooks.component.model.faults import Fault, missing, refused
 from hooks.component.model.resources import BLUEPRINT, BLUEPRINT_VERSION
 from hooks.component.model.spec import ComponentSpec
 from hooks.component.model.status import Artifact
-from hooks.component.sources.source import Missing, Refused, Resolved, Source, loaded, unmet_pin
+from hooks.component.sources.source import Resolved, Source, loaded, unmet_pin
 from hooks.component.sources.versions import Version
 from hooks.kube.objects import Objects
 from hooks.meta.deadline import Deadline
@@ -31,13 +32,13 @@ async def current(
     if isinstance(live, KubeFailure):
         return live
     if live is None:
-        return Missing(f"Blueprint {namespace}/{name} does not exist: create it, or change spec.sourceRef")
+        return missing(f"Blueprint {namespace}/{name} does not exist: create it, or change spec.sourceRef")
     if live["metadata"].get("deletionTimestamp"):
-        return Missing(f"Blueprint {namespace}/{name} is being deleted: change spec.sourceRef to another source")
+        return missing(f"Blueprint {namespace}/{name} is being deleted: change spec.sourceRef to another source")
     content = BlueprintSpec.model_validate(live.get("spec") or {})
     files = content.files or {}
     if fault := _fault(files):
-        return Refused(f"Blueprint {namespace}/{name}: {fault}")
+        return refused(f"Blueprint {namespace}/{name}: {fault}")
     version = Version.of(namespace, name, content)
     revision = f"generation:{live['metadata'].get('generation', 0)}"
     artifact = Artifact(url=version.url, digest=version.digest, revision=revision)
@@ -69,7 +70,7 @@ async def _read(version: Version, objects: Objects, deadline: Deadline) -> dict[
 
 async def _store(
     version: Version, revision: str, files: dict[str, str], objects: Objects, deadline: Deadline
-) -> Refused | KubeFailure | None:
+) -> Fault | KubeFailure | None:
     """Makes sure that the BlueprintVersion exists. Two Components can do this at once: both apply the same content."""
     existing = await _read(version, objects, deadline)
     if existing is not None:
@@ -86,7 +87,7 @@ async def _store(
         return None
     where = f"Blueprint {version.namespace}/{version.blueprint}"
     if TOO_LARGE.search(answer.text):
-        return Refused(f"{where} is too large to store a copy of this version: use several Blueprints ({answer.text})")
+        return refused(f"{where} is too large to store a copy of this version: use several Blueprints ({answer.text})")
     text = f"cannot store a copy of this version of {where}: {answer.text}"
     return answer._replace(text=text) if isinstance(answer, KubeFailure) else KubeFailure(text)
 

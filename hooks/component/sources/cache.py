@@ -9,8 +9,8 @@ from cachetools import TTLCache
 
 from hooks.clock import Clock
 from hooks.component.archive import UNPACKED, Files
+from hooks.component.model.faults import Cause, Fault, missing
 from hooks.component.sources.download import Address, Downloaded
-from hooks.component.sources.source import Missing, Refused
 from hooks.meta.deadline import Deadline
 
 UNUSED = 15 * 60.0
@@ -33,7 +33,7 @@ class Cache:
         self._files: TTLCache[Address, tuple[Files, int]] = TTLCache(
             size, UNUSED, clock.monotonic, getsizeof=lambda entry: entry[1]
         )
-        self._faults: TTLCache[Address, Missing | Refused] = TTLCache(1000, REFUSED, clock.monotonic)
+        self._faults: TTLCache[Address, Fault] = TTLCache(1000, REFUSED, clock.monotonic)
         self._running: dict[Address, asyncio.Task[Downloaded]] = {}
 
     async def files(self, address: Address, deadline: Deadline) -> Downloaded:
@@ -42,8 +42,8 @@ class Cache:
             self._files[address] = entry  # starts its time again
             return entry[0]
         result = self._faults.get(address) or await self._wait(address, deadline)
-        if isinstance(result, Missing):  # a pass has heard of it, and the next one tries again
-            self._faults.pop(address, None)
+        if isinstance(result, Fault) and result.reason is not Cause.REFUSED:
+            self._faults.pop(address, None)  # a pass has heard of it, and the next one tries again
         return result
 
     async def aclose(self) -> None:
@@ -56,7 +56,7 @@ class Cache:
             self._running[address] = asyncio.create_task(self._load(address))
         task = self._running[address]
         await asyncio.wait([task], timeout=min(WAIT, deadline.remaining(self._clock.monotonic())))
-        return task.result() if task.done() else Missing(RUNNING)
+        return task.result() if task.done() else missing(RUNNING)
 
     async def _load(self, address: Address) -> Downloaded:
         try:

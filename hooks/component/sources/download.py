@@ -11,7 +11,7 @@ from typing import NamedTuple
 
 from hooks.component import archive
 from hooks.component.archive import MIB, Files
-from hooks.component.sources.source import Missing, Refused, Unreachable
+from hooks.component.model.faults import Cause, Fault, refused
 from hooks.component.sources.web import FAILURES, requested, why
 from hooks.http import AsyncClient, Response
 
@@ -33,11 +33,7 @@ class Address(NamedTuple):
     """The header that has the digest. Without one, the digest is a checksum of the form `sha256:<hex>`."""
 
 
-class Gone(Missing):
-    """The server does not have this version."""
-
-
-Downloaded = Files | Missing | Refused
+Downloaded = Files | Fault
 
 
 class Downloader:
@@ -49,51 +45,55 @@ class Downloader:
 
     async def download(self, address: Address) -> Downloaded:
         if not address.header and address.digest.partition(":")[0] not in ALGORITHMS:
-            return Refused(f"the digest {address.digest} cannot be checked: let Flux use sha256, sha384 or sha512")
+            return refused(f"the digest {address.digest} cannot be checked: let Flux use sha256, sha384 or sha512")
         async with AsyncExitStack() as held:
             try:
                 async with asyncio.timeout(DOWNLOAD_TIME), requested(self._client, "GET", address.url) as responses:
                     data = _unusable(address, responses) or await self._read(address, responses[-1], held)
             except FAILURES as failure:
-                return Unreachable(f"the download failed ({why(failure)}): check the server and the network policies")
+                return Fault(
+                    Cause.SOURCE_UNREACHABLE,
+                    f"the download failed ({why(failure)}): check the server and the network policies",
+                )
             return await self._unpack(data) if isinstance(data, bytes) else data
 
-    async def _read(self, address: Address, response: Response, held: AsyncExitStack) -> bytes | Refused:
+    async def _read(self, address: Address, response: Response, held: AsyncExitStack) -> bytes | Fault:
         data = io.BytesIO()
         checksum = hashlib.new("sha256" if address.header else address.digest.partition(":")[0])
         async for chunk in response.aiter_raw():  # the library would decode a Content-Encoding without a limit
             size = data.tell() + len(chunk)
             if size > archive.PACKED:
-                return Refused(f"the archive is larger than {archive.PACKED // MIB} MiB: leave files out")
+                return refused(f"the archive is larger than {archive.PACKED // MIB} MiB: leave files out")
             if data.tell() <= SMALL < size:
                 await held.enter_async_context(self._large)
             data.write(chunk)
             checksum.update(chunk)
         found = f"{checksum.name}:{checksum.hexdigest()}"
         if not address.header and found != address.digest:
-            return Refused(f"the archive has the digest {found}, not {address.digest}: let Flux fetch the source again")
+            return refused(f"the archive has the digest {found}, not {address.digest}: let Flux fetch the source again")
         return data.getvalue()
 
-    async def _unpack(self, data: bytes) -> Files | Refused:
+    async def _unpack(self, data: bytes) -> Files | Fault:
         steps = archive.unpacking(data)
         try:
             async with self._unpacking, asyncio.timeout(UNPACK_TIME):
                 while True:
                     for result in islice(steps, STEPS):
                         if result is not None:
-                            return Refused(result) if isinstance(result, str) else result
+                            return refused(result) if isinstance(result, str) else result
                     await asyncio.sleep(0)
         except TimeoutError:
-            return Refused(f"the archive takes more than {UNPACK_TIME:.0f} s to unpack: leave files out")
+            return refused(f"the archive takes more than {UNPACK_TIME:.0f} s to unpack: leave files out")
 
 
-def _unusable(address: Address, responses: list[Response]) -> Missing | None:
+def _unusable(address: Address, responses: list[Response]) -> Fault | None:
     """Finds out before the download whether the server sends the wanted version."""
     status = responses[-1].status_code
     if status != 200:
-        fault = Gone if status in (404, 410) else Missing
-        return fault(f"the server answered {status} to the download: waiting until it serves the archive")
+        reason = Cause.VERSION_GONE if status in (404, 410) else Cause.MISSING
+        return Fault(reason, f"the server answered {status} to the download: waiting until it serves the archive")
     sent = next(filter(None, (response.headers.get(address.header) for response in responses)), address.digest)
     if sent != address.digest:
-        return Gone(f"{address.header} was {address.digest}, but the download has {sent}: waiting until they are equal")
+        text = f"{address.header} was {address.digest}, but the download has {sent}: waiting until they are equal"
+        return Fault(Cause.VERSION_GONE, text)
     return None

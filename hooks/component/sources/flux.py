@@ -4,9 +4,10 @@ from __future__ import annotations
 
 from typing import NamedTuple
 
+from hooks.component.model.faults import Fault, missing
 from hooks.component.model.spec import SourceRef
 from hooks.component.model.status import Artifact, SourceStatus
-from hooks.component.sources.source import Missing, identified
+from hooks.component.sources.source import identified
 from hooks.kube.objects import Objects
 from hooks.meta.conditions import by_type
 from hooks.meta.deadline import Deadline
@@ -64,34 +65,34 @@ async def served(kind: str, objects: Objects, deadline: Deadline, fresh: bool = 
 
 async def current(
     source: FluxSource, objects: Objects, deadline: Deadline, fresh: bool = False
-) -> SourceStatus | Missing | KubeFailure:
+) -> SourceStatus | Fault | KubeFailure:
     """Returns the version that the source has now, if it is ready."""
     resource = await served(source.kind, objects, deadline, fresh)
     if resource is None:
-        return Missing(f"the cluster has no kind {source.kind} in {GROUP}: install Flux, or change spec.sourceRef")
+        return missing(f"the cluster has no kind {source.kind} in {GROUP}: install Flux, or change spec.sourceRef")
     if isinstance(resource, KubeFailure):
         return resource
     live = await objects.get(resource, source.namespace, source.name, deadline)
     if isinstance(live, KubeFailure):  # the kind, or this version of it, may have been removed a moment ago
         return live if fresh else await current(source, objects, deadline, fresh=True)
     if live is None:
-        return Missing(f"{source} does not exist: create it, or change spec.sourceRef")
+        return missing(f"{source} does not exist: create it, or change spec.sourceRef")
     return _version(source, live)
 
 
-def _version(source: FluxSource, live: Raw) -> SourceStatus | Missing:
+def _version(source: FluxSource, live: Raw) -> SourceStatus | Fault:
     meta, status = live["metadata"], live.get("status") or {}
     ready = by_type(status.get("conditions")).get("Ready")
     if ready is None:
-        return Missing(f"{source} has no condition Ready: waiting for Flux")
+        return missing(f"{source} has no condition Ready: waiting for Flux")
     seen, generation = ready.get("observedGeneration", 0), meta.get("generation")
     if seen != generation:
-        return Missing(f"{source} has generation {generation}, but its condition Ready is for {seen}: waiting for Flux")
+        return missing(f"{source} has generation {generation}, but its condition Ready is for {seen}: waiting for Flux")
     if ready.get("status") != "True":
-        return Missing(f"{source} is not ready ({ready.get('message') or ready.get('reason')}): waiting for Flux")
+        return missing(f"{source} is not ready ({ready.get('message') or ready.get('reason')}): waiting for Flux")
     if not status.get("artifact"):
-        return Missing(f"{source} has no status.artifact: waiting for Flux")
+        return missing(f"{source} has no status.artifact: waiting for Flux")
     parts = {name: status["artifact"].get(name) for name in ("url", "digest", "revision")}
-    if missing := [f"status.artifact.{name}" for name, value in parts.items() if not value]:
-        return Missing(f"{source} has no {' and no '.join(missing)}: waiting for Flux")
+    if lacking := [f"status.artifact.{name}" for name, value in parts.items() if not value]:
+        return missing(f"{source} has no {' and no '.join(lacking)}: waiting for Flux")
     return identified(Artifact(**parts), meta["uid"], generation, meta.get("annotations") or None)

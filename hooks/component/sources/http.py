@@ -4,9 +4,10 @@ from __future__ import annotations
 
 import asyncio
 
+from hooks.component.model.faults import Cause, Fault, refused
 from hooks.component.model.spec import HttpRepository
 from hooks.component.model.status import Artifact, SourceStatus
-from hooks.component.sources.source import Missing, Refused, Unreachable, identified
+from hooks.component.sources.source import identified
 from hooks.component.sources.web import FAILURES, is_url, requested, why
 from hooks.http import AsyncClient
 
@@ -20,27 +21,29 @@ def digest_header(repository: HttpRepository) -> str:
     return repository.digestHeader or "ETag"
 
 
-async def current(repository: HttpRepository, client: AsyncClient) -> SourceStatus | Missing | Refused:
+async def current(repository: HttpRepository, client: AsyncClient) -> SourceStatus | Fault:
     """Returns the version that the server has now.
 
     Its URL is that of the spec: the target of a redirect is often signed, and then another one at each request.
     """
     if not is_url(repository.url):
-        return Refused(f"{FIELD}.url is no valid URL: write it as https://host/path")
+        return refused(f"{FIELD}.url is no valid URL: write it as https://host/path")
     header = digest_header(repository)
     headers = {"digest": header, "revision": repository.revisionHeader or header}
     if not all(name.isascii() for name in headers.values()):
-        return Refused(f"{FIELD}.digestHeader or revisionHeader is no name of a header: use only ASCII characters")
+        return refused(f"{FIELD}.digestHeader or revisionHeader is no name of a header: use only ASCII characters")
     try:
         async with asyncio.timeout(HEAD_TIME), requested(client, "HEAD", repository.url, until=header) as responses:
             response = responses[-1]
     except FAILURES as failure:
-        return Unreachable(f"{FIELD}.url cannot be reached ({why(failure)}): check the URL and the server")
+        return Fault(
+            Cause.SOURCE_UNREACHABLE, f"{FIELD}.url cannot be reached ({why(failure)}): check the URL and the server"
+        )
     if response.is_error:
-        return Refused(f"{FIELD}.url: the server answered {response.status_code} to HEAD: check the URL and the server")
+        return refused(f"{FIELD}.url: the server answered {response.status_code} to HEAD: check the URL and the server")
     found = {part: response.headers.get(name, "") for part, name in headers.items()}
     for part, value in found.items():
         if not 0 < len(value) <= LONGEST:
             fault = f"more than {LONGEST} characters in the" if value else "no"
-            return Refused(f"the server sent {fault} header {headers[part]}: name another one in {FIELD}.{part}Header")
+            return refused(f"the server sent {fault} header {headers[part]}: name another one in {FIELD}.{part}Header")
     return identified(Artifact(url=repository.url, **found), header)

@@ -5,13 +5,14 @@ from __future__ import annotations
 from collections.abc import Callable, Iterable
 
 from hooks.clock import Clock
+from hooks.component.model.faults import Cause, Fault, refused
 from hooks.component.model.resources import BLUEPRINT
 from hooks.component.model.spec import ComponentSpec, SourceRef
 from hooks.component.model.status import SourceStatus
 from hooks.component.sources import blueprints, flux, http
 from hooks.component.sources.cache import Cache
-from hooks.component.sources.download import Address, Downloader, Gone
-from hooks.component.sources.source import Refused, Resolved, Source, unmet_pin
+from hooks.component.sources.download import Address, Downloader
+from hooks.component.sources.source import Resolved, Source, unmet_pin
 from hooks.component.sources.versions import Version
 from hooks.contract.replies import RelatedRule
 from hooks.http import AsyncClient
@@ -59,11 +60,11 @@ class Sources:
         kept = await self._kept(namespace, spec, keep, deadline) if keep else None
         return kept or await self._current(namespace, spec, deadline)
 
-    def refusal(self, namespace: str, spec: ComponentSpec) -> Refused | None:
+    def refusal(self, namespace: str, spec: ComponentSpec) -> Fault | None:
         """Says why the settings do not allow this source."""
         named = _object_of(namespace, spec.sourceRef)
         if named and named[0] != namespace and not self.cross_namespace():
-            return Refused(
+            return refused(
                 f"spec.sourceRef names a source in Namespace {named[0]}, but the operator's setting "
                 f"cross-namespace-sources is false: use a source in {namespace}"
             )
@@ -89,7 +90,7 @@ class Sources:
         ref = spec.sourceRef
         if blueprint := blueprint_of(namespace, ref):
             return await blueprints.current(*blueprint, spec, self._objects, deadline, self._stores())
-        version: SourceStatus | Resolved = Refused("spec.sourceRef names no source: set one of its fields")
+        version: SourceStatus | Resolved = refused("spec.sourceRef names no source: set one of its fields")
         if source := flux.source_of(namespace, ref):
             version = await flux.current(source, self._objects, deadline)
         elif ref.httpRepository:
@@ -105,7 +106,8 @@ class Sources:
         if spec.sourceRef.blueprint:
             return await blueprints.stored(artifact, self._objects, deadline)
         found = await self._load(namespace, spec, keep, deadline)
-        return None if isinstance(found, Gone | Refused) else found
+        lost = isinstance(found, Fault) and found.reason in (Cause.VERSION_GONE, Cause.REFUSED)
+        return None if lost else found
 
     async def _load(self, namespace: str, spec: ComponentSpec, version: SourceStatus, deadline: Deadline) -> Resolved:
         """Returns the files of a version that is an archive on a server."""

@@ -6,9 +6,9 @@ from base64 import b64decode
 from collections.abc import Iterator, Mapping
 from typing import NamedTuple, Protocol
 
+from hooks.component.model.faults import Fault, missing, refused
 from hooks.component.model.gojson import checksum, sha256
 from hooks.component.model.spec import ComponentSpec, SecretKeyRef, SecretRef
-from hooks.component.sources.source import Missing, Refused
 from hooks.meta.deadline import Deadline
 from hooks.meta.objects import Raw
 from hooks.meta.outcomes import KubeFailure
@@ -40,10 +40,10 @@ class Reader(Protocol):
 
 async def read_secrets(
     namespace: str, spec: ComponentSpec, objects: Reader, deadline: Deadline
-) -> Secrets | Missing | Refused | KubeFailure:
+) -> Secrets | Fault | KubeFailure:
     """Reads each Secret once from the API server, in the Namespace of the Component."""
     if spec.decryption and spec.decryption.provider not in (None, "", "sops"):
-        return Refused(f"spec.decryption.provider is {spec.decryption.provider!r}, which is unknown: set it to sops")
+        return refused(f"spec.decryption.provider is {spec.decryption.provider!r}, which is unknown: set it to sops")
     data: dict[str, Mapping[str, str]] = {}
     for field, ref in _references(spec):
         if ref.name in data:
@@ -52,24 +52,24 @@ async def read_secrets(
         if isinstance(live, KubeFailure):
             return live
         if live is None:
-            return Missing(f"Secret {namespace}/{ref.name} does not exist: create it, or change {field}")
+            return missing(f"Secret {namespace}/{ref.name} does not exist: create it, or change {field}")
         data[ref.name] = live.get("data") or {}
     return _decoded(namespace, spec, data)
 
 
 async def read_kubeconfig(
     namespace: str, ref: SecretKeyRef, objects: Reader, deadline: Deadline
-) -> str | Missing | KubeFailure:
+) -> str | Fault | KubeFailure:
     """Returns the text of the kubeconfig."""
     secret, field = f"Secret {namespace}/{ref.name}", "spec.kubeConfig.secretRef"
     live = await objects.get(SECRET, namespace, ref.name, deadline)
     if not isinstance(live, dict):
-        return live or Missing(f"{secret} does not exist: create it, or change {field}")
+        return live or missing(f"{secret} does not exist: create it, or change {field}")
     data, wanted = live.get("data") or {}, (ref.key,) if ref.key else KUBECONFIG_KEYS
     for key in wanted:
         if key in data:
             return b64decode(data[key] or "").decode(errors="replace")
-    return Missing(f"{secret} has no key {' or '.join(wanted)}: add it, or change {field}.key")
+    return missing(f"{secret} has no key {' or '.join(wanted)}: add it, or change {field}.key")
 
 
 def secret_names(spec: ComponentSpec) -> set[str]:
@@ -90,7 +90,7 @@ def _substitutes(spec: ComponentSpec) -> Iterator[tuple[str, SecretRef]]:
     return ((f"spec.postBuild.substituteFrom[{index}]", ref) for index, ref in enumerate(refs or ()))
 
 
-def _decoded(namespace: str, spec: ComponentSpec, data: Mapping[str, Mapping[str, str]]) -> Secrets | Missing | Refused:
+def _decoded(namespace: str, spec: ComponentSpec, data: Mapping[str, Mapping[str, str]]) -> Secrets | Fault:
     digests = {field: sha256(data[ref.name] or None) for field, ref in _references(spec)}
     values: list[tuple[str, bytes]] = []
     for index, item in enumerate(spec.valuesFrom or ()):
@@ -98,7 +98,7 @@ def _decoded(namespace: str, spec: ComponentSpec, data: Mapping[str, Mapping[str
         wanted = (item.key,) if item.key else VALUES_KEYS
         key = next((key for key in wanted if key in data[item.name]), None)
         if key is None:
-            return Missing(f"{secret} has no key {' or '.join(wanted)}: add it, or change {field}.key")
+            return missing(f"{secret} has no key {' or '.join(wanted)}: add it, or change {field}.key")
         values.append((f"{secret}, key {key}", b64decode(data[item.name][key] or "")))
         digests[field] = checksum(values[-1][1])  # the other keys do not matter
     variables: dict[str, str] = {}
@@ -107,6 +107,6 @@ def _decoded(namespace: str, spec: ComponentSpec, data: Mapping[str, Mapping[str
             try:
                 variables[name] = b64decode(value or "").decode()
             except UnicodeDecodeError:
-                return Refused(f"key {name} of Secret {namespace}/{ref.name} is no text: remove it, or change {field}")
+                return refused(f"key {name} of Secret {namespace}/{ref.name} is no text: remove it, or change {field}")
     keys = data[spec.decryption.secretRef.name] if spec.decryption else {}
     return Secrets(tuple(values), variables, {name: b64decode(value or "") for name, value in keys.items()}, digests)

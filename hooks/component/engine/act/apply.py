@@ -59,7 +59,7 @@ RESERVE = 3.0
 """Seconds of a pass in which nothing is written any more, so that the status is stored in time."""
 
 
-class Witness(Protocol):
+class ApplyListener(Protocol):
     """Learns what a pass does to dependents."""
 
     def read(self, count: int) -> None: ...
@@ -86,7 +86,7 @@ class Writer:
         self._create_namespaces = create_namespaces
         self._deadline = deadline
 
-    async def apply(self, steps: Sequence[Step], witness: Witness | None = None) -> Applied:
+    async def apply(self, steps: Sequence[Step], listener: ApplyListener | None = None) -> Applied:
         """Makes the steps, those with the same priority at the same time. Stops if one cannot be made."""
         applied = Applied()
         for _, group in groupby(steps, key=lambda step: step.priority):
@@ -94,8 +94,8 @@ class Writer:
             results = await side_by_side(map(self._make, some))
             for step, result in zip(some, results, strict=True):
                 _note(applied, step, result)
-                if witness and not isinstance(result, Blocked | Changed):
-                    witness.wrote(step, result)
+                if listener and not isinstance(result, Blocked | Changed):
+                    listener.wrote(step, result)
             if applied.faults or applied.waits:
                 break
         return applied

@@ -5,7 +5,7 @@ from __future__ import annotations
 from collections import Counter
 from collections.abc import Mapping, Sequence
 
-from hooks.component.engine.act.apply import Applied, Witness, Writer
+from hooks.component.engine.act.apply import Applied, ApplyListener, Writer
 from hooks.component.engine.decide.steps import Plan, View
 from hooks.component.engine.decide.waves import plan
 from hooks.component.engine.observe.live import find_instance, observe
@@ -34,7 +34,7 @@ async def advance(
     objects: Objects,
     kube: Kube,
     deadline: Deadline,
-    witness: Witness | None = None,
+    listener: ApplyListener | None = None,
     readiness: Assess = assess,
 ) -> Plan | KubeFailure:
     """Plans and writes in turn, until all is done or something must be waited for. Returns the last plan.
@@ -49,8 +49,8 @@ async def advance(
     found = await observe(component.status.inventory, dependents, owner, resources, objects, deadline)
     if isinstance(found, KubeFailure):
         return found
-    if witness:
-        witness.read(len(found))
+    if listener:
+        listener.read(len(found))
     live: dict[Key, Raw] = found
     inventory: Sequence[Item] = component.status.inventory
     create_namespaces = component.spec is not None and (
@@ -63,7 +63,7 @@ async def advance(
         planned = plan(inventory, view)
         if not planned.steps:
             return planned
-        applied = await writer.apply(planned.steps, witness)
+        applied = await writer.apply(planned.steps, listener)
         inventory = [applied.items.get(item.key, item) for item in planned.inventory]
         live = _updated(live, applied)
         written.update(step.item.key for step in planned.steps)

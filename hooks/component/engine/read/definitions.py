@@ -32,7 +32,7 @@ class Definition(NamedTuple):
     versions: tuple[str, ...] = ()
 
 
-class Missing(NamedTuple):
+class UnknownKind(NamedTuple):
     """A kind that does not exist."""
 
     text: str
@@ -98,7 +98,7 @@ class Kinds:
             else:
                 self._defined[found.managed.group, found.managed.kind] = found
 
-    def scope(self, manifest: Manifest) -> Scope | Missing:
+    def scope(self, manifest: Manifest) -> Scope | UnknownKind:
         """Returns the scope of the object's kind in the object's version."""
         group, version, kind = manifest.group, manifest.version, manifest.kind
         own = self._defined.get((group, kind))
@@ -106,7 +106,7 @@ class Kinds:
             if version in own.versions:
                 return own.scope
             served = " and ".join(own.versions) or "no version"
-            return Missing(
+            return UnknownKind(
                 f"its CustomResourceDefinition in these manifests serves {served}, not {version}: correct one"
             )
         found = self._resources.find(group, kind, version)
@@ -116,11 +116,11 @@ class Kinds:
             return Scope.UNKNOWN
         api_version = f"{group}/{version}" if group else version
         if group in self._resources.unavailable:
-            return Missing(f"the API server cannot say now whether it serves {kind} in {api_version}", retry=True)
+            return UnknownKind(f"the API server cannot say now whether it serves {kind} in {api_version}", retry=True)
         other = self._resources.find(group, kind)
         if other is not None:
-            return Missing(f"the cluster has no {kind} in apiVersion {api_version}: write {other.api_version}")
-        return Missing(
+            return UnknownKind(f"the cluster has no {kind} in apiVersion {api_version}: write {other.api_version}")
+        return UnknownKind(
             f"the cluster has no {kind} in apiVersion {api_version}: correct apiVersion and kind, "
             "or install the CustomResourceDefinition, which can be in these manifests"
         )

@@ -8,13 +8,13 @@ from datetime import timedelta
 from typing import NamedTuple
 
 from hooks.component.engine.read.annotations import Annotations, read_interval
-from hooks.component.engine.read.definitions import Definition, Kinds, Missing, Scope, read_definition
+from hooks.component.engine.read.definitions import Definition, Kinds, Scope, UnknownKind, read_definition
 from hooks.component.engine.read.dependent import Dependent
 from hooks.component.engine.read.digest import object_digest
 from hooks.component.engine.read.hints import check_hints
 from hooks.component.engine.read.manifest import Manifest, read_manifest
 from hooks.component.model import names
-from hooks.component.model.faults import Faults, shown
+from hooks.component.model.faults import Fault, invalid, shown
 from hooks.component.model.kinds import API_SERVICE, CRD, NAMESPACE, manages, selected_types
 from hooks.component.model.policies import AdoptionPolicy, DeletePolicy, DriftPolicy, ReconcilePolicy, UpdatePolicy
 from hooks.component.model.spec import ComponentSpec
@@ -46,17 +46,17 @@ class Defaults(NamedTuple):
 
 def read_defaults(
     spec: ComponentSpec, namespace: str, component_digest: str, annotations: Mapping[str, str] | None = None
-) -> Defaults | Faults:
+) -> Defaults | Fault:
     """Returns the defaults of a Component in this Namespace. The CRD has checked all fields but `reapplyInterval`."""
     text = spec.reapplyInterval or "0"
     try:
         interval = read_interval(text) or REAPPLY
     except ValueError as error:
-        return Faults((f"spec.reapplyInterval is {shown(text)}: {error}",))
+        return invalid(f"spec.reapplyInterval is {shown(text)}: {error}")
     read = Annotations(annotations or {})
     drift = read.policy(names.DRIFT, DriftPolicy.REAPPLY)
     if read.faults:
-        return Faults(tuple(read.faults))
+        return invalid(*read.faults)
     return Defaults(
         namespace=spec.namespace or namespace,
         component_digest=component_digest,
@@ -69,10 +69,10 @@ def read_defaults(
     )
 
 
-def read_dependents(objects: Sequence[Raw], defaults: Defaults, resources: Resources) -> tuple[Dependent, ...] | Faults:
+def read_dependents(objects: Sequence[Raw], defaults: Defaults, resources: Resources) -> tuple[Dependent, ...] | Fault:
     """Returns the dependents in the order of the manifests, or all faults. The objects can be any JSON."""
     if len(objects) > MOST:
-        return Faults((f"the manifests have {len(objects)} objects: use several Components with at most {MOST} each",))
+        return invalid(f"the manifests have {len(objects)} objects: use several Components with at most {MOST} each")
     manifests, faults = _read(objects)
     kinds = Kinds(resources, [definition for _, definition in manifests if definition], defaults.additional_types)
     dependents: list[Dependent] = []
@@ -80,7 +80,7 @@ def read_dependents(objects: Sequence[Raw], defaults: Defaults, resources: Resou
     unavailable: list[str] = []
     for manifest, definition in manifests:
         scope = kinds.scope(manifest)
-        if isinstance(scope, Missing):
+        if isinstance(scope, UnknownKind):
             (unavailable if scope.retry else faults).append(f"{manifest}: {scope.text}")
             scope = Scope.UNKNOWN
         dependent, wrong = _dependent(manifest, scope, definition, defaults)
@@ -92,11 +92,11 @@ def read_dependents(objects: Sequence[Raw], defaults: Defaults, resources: Resou
     faults += _duplicates(dependents)
     faults += _misplaced(valid)
     if faults or unavailable:
-        return Faults(tuple(faults or unavailable), retry=not faults)
+        return invalid(*(faults or unavailable))
     return tuple(dependents)
 
 
-def check_against(inventory: Sequence[Item], dependents: Sequence[Dependent], home: str = "") -> Faults | None:
+def check_against(inventory: Sequence[Item], dependents: Sequence[Dependent], home: str = "") -> Fault | None:
     """Compares the set with the stored inventory, whose other objects will be deleted.
 
     `home` is the Namespace of the Component.
@@ -124,7 +124,7 @@ def check_against(inventory: Sequence[Item], dependents: Sequence[Dependent], ho
             f"{len(wanted)} objects in the manifests and {len(dropped)} that are still to be deleted are too many: "
             f"change fewer objects at once, so that both are at most {MOST}"
         )
-    return Faults(tuple(faults)) if faults else None
+    return invalid(*faults) if faults else None
 
 
 def _read(objects: Sequence[Raw]) -> tuple[list[tuple[Manifest, Definition | None]], list[str]]:

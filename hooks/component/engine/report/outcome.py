@@ -6,12 +6,17 @@ from datetime import datetime
 from typing import NamedTuple
 
 from hooks.component.engine.decide.steps import Plan
-from hooks.component.engine.read.location import Location
+from hooks.component.engine.read.component import Component
+from hooks.component.engine.read.location import Location, has_moved, refuse_move
+from hooks.component.model.faults import Cause, Fault
 from hooks.component.model.status import Item, Key, Reason, SourceStatus, State
+from hooks.meta.outcomes import KubeFailure
 from hooks.meta.text import NAMED, sentence
 
 AT_ONCE = 0.01
 """Seconds until a pass that only needs the stored status. Metacontroller ignores 0."""
+RETRY = 10.0
+"""Seconds until the next attempt after a fault that can end without a change of the Component."""
 
 
 class Attempt(NamedTuple):
@@ -43,6 +48,8 @@ class Outcome(NamedTuple):
     """The dependents with `drift: correct`."""
 
 
+Result = Outcome | KubeFailure
+
 FIRST_SEEN = Outcome(State.PENDING, Reason.FIRST_SEEN, "First seen", AT_ONCE)
 SUSPENDED = Outcome(State.PENDING, Reason.SUSPENDED, "Nothing is applied while spec.suspend is true")
 RESTARTING = Outcome(
@@ -59,6 +66,25 @@ def failed(text: str) -> Outcome:
 def retrying(text: str, after: float) -> Outcome:
     """Returns the outcome of a pass for which something is missing that the Component refers to."""
     return Outcome(State.PENDING, Reason.RETRYING, sentence(text), after)
+
+
+def stopped(fault: Fault | KubeFailure) -> Result:
+    """Returns the result of a pass that ends at this fault."""
+    if isinstance(fault, KubeFailure):
+        return fault
+    if fault.reason is Cause.REFUSED:
+        return failed(fault.text)
+    if fault.reason is Cause.CLUSTER_UNAVAILABLE:
+        return failed(fault.text)._replace(after=RETRY)
+    return retrying(fault.text, RETRY)
+
+
+def moved(component: Component, location: Location) -> Outcome | None:
+    """Returns the outcome of a pass whose cluster is not the one of the inventory."""
+    if not has_moved(component, location):
+        return None
+    refusal = refuse_move(component, location)
+    return failed(refusal) if refusal else MOVED
 
 
 def deletion_pending(text: str, after: float) -> Outcome:

@@ -15,7 +15,7 @@ from typing import Any
 
 from hooks.component.render.fault import BadInput
 from hooks.component.render.job import HOME, Reads, Unanswered
-from hooks.component.render.parser import Fault, parse
+from hooks.component.render.parser import ParseFault, parse
 
 Table = dict[str, Callable[..., Any]]
 _GLOB = {"**": ".*", "*": "[^/]*", "?": "[^/]", "{": "(?:", "}": ")", ",": "|"}
@@ -163,7 +163,7 @@ def _from_yaml(text: str) -> Any:
     """Reads any YAML value. The parser reads only maps, so the text is put below a key."""
     first = re.split(r"(?m)^---(?=\s|\Z)", re.sub(r"\A(?:\s|#.*)*+---(?=\s|\Z)", "", text))[0]
     found = parse("value:\n" + indent(first, " ", lambda _: True))
-    if isinstance(found, Fault):
+    if isinstance(found, ParseFault):
         raise BadInput(f"the text is no valid YAML: {found.text}")
     return _with_floats(found["value"])
 

@@ -7,7 +7,7 @@ from typing import Any
 from hooks.component.engine.observe.ownership import OwnerId
 from hooks.component.engine.read.dependent import Dependent
 from hooks.component.engine.read.validation import Defaults, read_defaults, read_dependents
-from hooks.component.model.faults import Faults
+from hooks.component.model.faults import Fault
 from hooks.component.model.names import DIGEST, OWNER_ID, PREFIX
 from hooks.component.model.spec import ComponentSpec
 from hooks.component.model.status import Item
@@ -69,14 +69,14 @@ def defaults(**spec: Any) -> Defaults:
 def read(*objects: Any, cluster: Resources = CLUSTER, **spec: Any) -> tuple[Dependent, ...]:
     """Returns the dependents of valid manifests."""
     found = read_dependents(objects, defaults(**spec), cluster)
-    assert not isinstance(found, Faults), found.text
+    assert not isinstance(found, Fault), found.text
     return found
 
 
-def faults(*objects: Any, cluster: Resources = CLUSTER, **spec: Any) -> Faults:
+def faults(*objects: Any, cluster: Resources = CLUSTER, **spec: Any) -> Fault:
     """Returns the faults of invalid manifests."""
     found = read_dependents(objects, defaults(**spec), cluster)
-    assert isinstance(found, Faults), found
+    assert isinstance(found, Fault), found
     return found
 
 

@@ -10,7 +10,7 @@ from hypothesis import given
 from hypothesis import strategies as st
 
 from hooks.component.engine.read.validation import check_against, read_dependents
-from hooks.component.model.faults import Faults
+from hooks.component.model.faults import Fault
 from hooks.component.model.names import PREFIX
 from tests.unit.component.engine.manifests import CLUSTER, api_service, config_map, crd, defaults, faults, manifest
 
@@ -60,7 +60,7 @@ def changed(**meta):
 )
 def test_fields_of_wrong_types(raw, text):
     """A label that is no text is an error that names the object (R#407)."""
-    assert faults(raw).texts == (text,)
+    assert faults(raw).details == (text,)
 
 
 @pytest.mark.parametrize("name", ["", ".", "..", "a/b", "a%b", "a\nb", "\ud800", "a" * 254, None, {}])
@@ -70,7 +70,7 @@ def test_invalid_names(name):
 
 def test_unusual_names_that_kubernetes_accepts():
     role = manifest("ClusterRole", "system:a b_C", "rbac.authorization.k8s.io/v1")
-    assert not isinstance(read_dependents([role], defaults(), CLUSTER), Faults)
+    assert not isinstance(read_dependents([role], defaults(), CLUSTER), Fault)
 
 
 @pytest.mark.parametrize("namespace", ["A", "a.b", "-a", "a/b", "a" * 64, [], False])
@@ -158,7 +158,7 @@ def check(objects):
     before = repr(objects)
     found = read_dependents(objects, defaults(), CLUSTER)
     assert repr(objects) == before
-    if isinstance(found, Faults):
+    if isinstance(found, Fault):
         assert found.text.isprintable()
     else:
         check_against([], found)

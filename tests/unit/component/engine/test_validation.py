@@ -9,7 +9,7 @@ from datetime import timedelta
 import pytest
 
 from hooks.component.engine.read.validation import MOST, check_against, read_defaults
-from hooks.component.model.faults import Faults
+from hooks.component.model.faults import invalid
 from hooks.component.model.names import DIGEST, OWNER_ID, PREFIX
 from hooks.component.model.policies import AdoptionPolicy, DeletePolicy, ReconcilePolicy, UpdatePolicy
 from hooks.component.model.spec import ComponentSpec
@@ -75,14 +75,14 @@ def test_objects_of_additional_types_can_come_before_their_kind():
 
 
 def test_unknown_kinds():
-    assert faults(widget(), manifest("Deployment", "d", "apps/v1beta1")).texts == (
+    assert faults(widget(), manifest("Deployment", "d", "apps/v1beta1")).details == (
         (
             "Widget w: the cluster has no Widget in apiVersion x.io/v1: correct apiVersion and kind, "
             "or install the CustomResourceDefinition, which can be in these manifests"
         ),
         "Deployment d: the cluster has no Deployment in apiVersion apps/v1beta1: write apps/v1",
     )
-    assert faults(crd(), manifest("Widget", "w", "x.io/v0")).texts == (
+    assert faults(crd(), manifest("Widget", "w", "x.io/v0")).details == (
         "Widget w: its CustomResourceDefinition in these manifests serves v1, not v0: correct one",
     )
 
@@ -90,8 +90,8 @@ def test_unknown_kinds():
 def test_a_kind_that_the_api_server_cannot_describe_now_is_no_fault_of_the_manifests():
     cluster = Resources(SERVED, frozenset({"y.io"}))
     found = faults(gadget(), config_map(), cluster=cluster)
-    assert found == Faults(("Gadget g: the API server cannot say now whether it serves Gadget in y.io/v1",), retry=True)
-    assert not faults(gadget(), config_map(apply_order="x"), cluster=cluster).retry
+    assert found == invalid("Gadget g: the API server cannot say now whether it serves Gadget in y.io/v1")
+    assert "cannot say now" not in faults(gadget(), config_map(apply_order="x"), cluster=cluster).text
     assert read(gadget(), api_service(), cluster=cluster)  # else the set could not install the server of the kind
 
 
@@ -125,8 +125,8 @@ def test_defaults_without_any_policy():
 
 def test_a_wrong_reapply_interval_of_the_component():
     spec = ComponentSpec.model_validate({"sourceRef": {}, "reapplyInterval": "soon"})
-    assert read_defaults(spec, "home", "") == Faults(
-        ('spec.reapplyInterval is "soon": expected a duration such as 90s, 10m or 1h30m, at most 8760h',)
+    assert read_defaults(spec, "home", "") == invalid(
+        'spec.reapplyInterval is "soon": expected a duration such as 90s, 10m or 1h30m, at most 8760h'
     )
 
 
@@ -138,7 +138,7 @@ def test_orders():
 @pytest.mark.parametrize("order", ["40000", "-32769", "abc", "1.0", "1_0", "٣", "9" * 5000])
 @pytest.mark.parametrize("name", ["apply-order", "delete-order", "purge-order"])
 def test_cs_52_invalid_orders(order, name):
-    (text,) = faults(config_map(**{name.replace("-", "_"): order})).texts
+    (text,) = faults(config_map(**{name.replace("-", "_"): order})).details
     assert text.startswith(f'ConfigMap a: the annotation {PREFIX}{name} is "{order[:50]}')
     assert text.endswith(": expected an integer from -32768 to 32767")
     assert len(text) < 250
@@ -155,21 +155,21 @@ def test_cs_52_invalid_orders(order, name):
     ],
 )
 def test_invalid_policies(name, expected):
-    assert faults(config_map(**{name.replace("-", "_"): "Foo"})).texts == (
+    assert faults(config_map(**{name.replace("-", "_"): "Foo"})).details == (
         f'ConfigMap a: the annotation {PREFIX}{name} is "Foo": expected {expected}',
     )
 
 
 def test_cs_49_unknown_status_hints():
     read(config_map(status_hint="has-ready-condition,conditions=Synced;Healthy"))
-    (text,) = faults(config_map(status_hint="has-ready-condition,ready")).texts
+    (text,) = faults(config_map(status_hint="has-ready-condition,ready")).details
     assert text.startswith(f'ConfigMap a: the annotation {PREFIX}status-hint contains "ready": expected ')
 
 
 def test_cs_51_purge_orders_of_objects_that_others_need():
     assert read(config_map(purge_order="0"))[0].purge_order == 0
     for needed in (manifest("Namespace", "n", purge_order="0"), crd(purge_order="0"), api_service(purge_order="0")):
-        (text,) = faults(needed).texts
+        (text,) = faults(needed).details
         assert text.endswith(f"objects of this kind cannot have the annotation {PREFIX}purge-order: remove it")
 
 
@@ -188,7 +188,7 @@ def test_the_reconcile_policy_decides_about_the_digest():
 def test_cs_63_duplicate_objects():
     # The second one has no Namespace, and the third one another version.
     found = faults(config_map(namespace="home"), config_map(), crd(), crd())
-    assert found.texts == (
+    assert found.details == (
         "ConfigMap home/a is a duplicate object, 2 times in the manifests: remove or rename all but one",
         (
             "CustomResourceDefinition widgets.x.io is a duplicate object, 2 times in the manifests: "
@@ -218,14 +218,14 @@ def test_one_object_in_two_versions_is_a_duplicate():
 def test_cs_48_orders_upside_down(needed, member, names):
     read(needed(apply_order="1", delete_order="1"), member(apply_order="1", delete_order="1"))
     read(needed(apply_order="0", delete_order="1"), member(apply_order="1", delete_order="0"))
-    assert faults(needed(), member(apply_order="-1", delete_order="1")).texts == (
+    assert faults(needed(), member(apply_order="-1", delete_order="1")).details == (
         f"{names}, but has apply order -1: set its annotation {PREFIX}apply-order to at least 0",
         f"{names}, but has delete order 1: set its annotation {PREFIX}delete-order to at most 0",
     )
 
 
 def test_a_wrong_order_is_reported_once():
-    assert len(faults(crd(apply_order="abc"), widget(apply_order="-5")).texts) == 1
+    assert len(faults(crd(apply_order="abc"), widget(apply_order="-5")).details) == 1
 
 
 def test_definitions_in_the_set():
@@ -237,7 +237,7 @@ def test_definitions_in_the_set():
 def test_a_definition_that_defines_nothing():
     broken = crd()
     broken["spec"] |= {"scope": "namespaced", "names": {}}
-    assert faults(broken).texts == (
+    assert faults(broken).details == (
         (
             "CustomResourceDefinition widgets.x.io: the object does not say which kinds it defines: "
             "set or correct spec.names.kind, spec.scope"
@@ -254,17 +254,17 @@ def test_no_objects_are_a_valid_set():
 
 def test_too_many_objects():
     many = [config_map(f"a{number}") for number in range(MOST + 1)]
-    assert faults(*many).texts == ("the manifests have 3501 objects: use several Components with at most 3500 each",)
+    assert faults(*many).details == ("the manifests have 3501 objects: use several Components with at most 3500 each",)
     assert len(read(*many[1:])) == MOST
 
 
 def test_all_faults_come_together_and_the_status_names_the_first_ones():
     found = faults(*[config_map(f"a{number}", apply_order="x", delete_order="y") for number in range(4)])
-    assert len(found.texts) == 8
+    assert len(found.details) == 8
     assert found.text.count("expected an integer") == 5
     assert found.text.startswith("ConfigMap a0: the annotation")
     assert found.text.endswith(". 3 more faults")
-    assert Faults(("one", "two")).text == "One. Two"
+    assert invalid("one", "two").text == "One. Two"
 
 
 # The stored inventory
@@ -279,7 +279,7 @@ def test_what_others_need_cannot_be_dropped(needed):
     inventory = [stored(dependent) for dependent in read(needed, *members, cluster=known)]
     found = check_against(inventory, read(*members, cluster=known))
     assert found is not None
-    assert len(found.texts) == 1
+    assert len(found.details) == 1
     assert (
         f"{inventory[0].key} is no longer in the manifests, but objects that need it are: add it again, or remove "
         in found.text

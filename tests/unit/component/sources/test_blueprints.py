@@ -7,9 +7,10 @@ import asyncio
 import pytest
 from starlette.responses import JSONResponse
 
+from hooks.component.model.faults import Cause
 from hooks.component.model.resources import BLUEPRINT, BLUEPRINT_VERSION
 from hooks.component.model.spec import ComponentSpec
-from hooks.component.sources.source import Missing, Refused, Source
+from hooks.component.sources.source import Source
 from hooks.meta.outcomes import KubeFailure
 from tests.support.component.cluster import KUBE, Cluster
 
@@ -105,7 +106,7 @@ async def test_a_blueprint_in_another_namespace():
 async def test_a_missing_blueprint_is_waited_for():
     cluster = await Cluster().prepare()
     missing = await look(cluster)
-    assert isinstance(missing, Missing)
+    assert missing.reason is Cause.MISSING
     assert "Blueprint default/web does not exist" in missing.text
     await cluster.blueprint("web", a="1")
     assert isinstance(await look(cluster), Source)
@@ -117,7 +118,7 @@ async def test_a_blueprint_that_is_being_deleted_is_no_source():
     await cluster.objects.patch(BLUEPRINT, live, {"metadata": {"finalizers": ["example.com/wait"]}}, cluster.soon())
     await cluster.delete(BLUEPRINT, "web")
     missing = await look(cluster)
-    assert isinstance(missing, Missing)
+    assert missing.reason is Cause.MISSING
     assert "being deleted" in missing.text
     assert await cluster.versions() == []
 
@@ -127,7 +128,7 @@ async def test_cs_15_and_16_a_pin_waits_for_its_version_and_names_both(field, fo
     cluster = await Cluster().prepare()
     await cluster.blueprint("web", a="1")
     missing = await look(cluster, spec(**{field: "another"}))
-    assert isinstance(missing, Missing)
+    assert missing.reason is Cause.MISSING
     assert f"spec.{field} is another, but the source has {found}" in missing.text
     assert await cluster.versions() == []
     artifact = (await look(cluster)).status.artifact
@@ -143,7 +144,7 @@ async def test_a_kept_version_is_read_again_after_the_blueprint_has_changed_or_i
     assert await look(cluster, keep=keep) == first
     await cluster.delete(BLUEPRINT, "web")
     assert await look(cluster, keep=keep) == first
-    assert isinstance(await look(cluster), Missing)
+    assert (await look(cluster)).reason is Cause.MISSING
 
 
 async def test_a_kept_version_yields_to_another_source_another_pin_and_its_own_deletion():
@@ -165,7 +166,7 @@ async def test_a_path_outside_of_the_source_is_refused(path):
     cluster = await Cluster().prepare()
     await cluster.create(BLUEPRINT, "web", {"files": {"good/a.yaml": "1", path: "2"}})
     refused = await look(cluster)
-    assert isinstance(refused, Refused)
+    assert refused.reason is Cause.REFUSED
     assert f"Blueprint default/web: {path!r} in spec.files" in refused.text
 
 
@@ -173,7 +174,7 @@ async def test_a_file_cannot_be_a_folder():
     cluster = await Cluster().prepare()
     await cluster.create(BLUEPRINT, "web", {"files": {"a": "1", "a/b/c": "2"}})
     refused = await look(cluster)
-    assert isinstance(refused, Refused)
+    assert refused.reason is Cause.REFUSED
     assert "'a' in spec.files is a file and the folder of 'a/b/c'" in refused.text
 
 
@@ -193,8 +194,8 @@ def refusing(app, code, message):
 @pytest.mark.parametrize(
     ("code", "message", "result", "told"),
     [
-        (500, "etcdserver: request is too large", Refused, "Blueprint default/web is too large"),
-        (413, "Request entity too large: limit is 3145728", Refused, "Blueprint default/web is too large"),
+        (500, "etcdserver: request is too large", Cause.REFUSED, "Blueprint default/web is too large"),
+        (413, "Request entity too large: limit is 3145728", Cause.REFUSED, "Blueprint default/web is too large"),
         (403, "quota", KubeFailure, "cannot store a copy of this version of Blueprint default/web"),
         (409, "busy", KubeFailure, "cannot store a copy of this version of Blueprint default/web"),
     ],
@@ -204,7 +205,7 @@ async def test_without_a_stored_version_no_files_are_handed_out(code, message, r
     await cluster.blueprint("web", a="1")
     cluster.net.hosts[KUBE] = refusing(cluster.api.app, code, message)
     answer = await look(cluster)
-    assert isinstance(answer, result)
+    assert getattr(answer, "reason", type(answer)) is result
     assert told in answer.text
     assert message in answer.text
     if isinstance(answer, KubeFailure):

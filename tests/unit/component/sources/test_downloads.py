@@ -10,10 +10,10 @@ from starlette.responses import Response, StreamingResponse
 
 from hooks import stack
 from hooks.component import archive
+from hooks.component.model.faults import Cause
 from hooks.component.sources import download
 from hooks.component.sources.cache import REFUSED, UNUSED, Cache
-from hooks.component.sources.download import Address, Downloader, Gone
-from hooks.component.sources.source import Missing, Refused
+from hooks.component.sources.download import Address, Downloader
 from hooks.http import AsyncClient
 from hooks.meta.deadline import Deadline
 from tests.support.artifacts import Artifacts, digest_of, listening, pack
@@ -79,7 +79,7 @@ async def test_large_downloads_take_turns_and_small_ones_pass(monkeypatch):
     server.put("/large", DATA)
     server.put("/small", small)
     await server.files()
-    assert isinstance(await server.files("/large"), Missing)
+    assert (await server.files("/large")).reason is Cause.MISSING
     assert await server.files("/small", digest_of(small)) == {"b": b""}
     async with asyncio.timeout(1):
         await server.cache.aclose()
@@ -103,7 +103,7 @@ async def test_a_wrong_digest_is_refused_and_remembered_for_a_while():
     server = Server()
     server.put("/a", pack({"b": ""}))
     refused = await server.files()
-    assert isinstance(refused, Refused)
+    assert refused.reason is Cause.REFUSED
     assert f"not {DIGEST}" in refused.text
     server.put("/a", DATA)
     assert await server.files() == refused
@@ -118,8 +118,8 @@ async def test_an_etag_counts_only_for_its_url_and_never_as_a_checksum():
     server.put("/a", DATA, etag=DIGEST)
     assert await server.files("/evil", header="ETag") == {"evil": b""}
     assert await server.files("/a", header="ETag") == FILES
-    assert isinstance(await server.files("/evil"), Refused)
-    assert isinstance(await server.files("/a", "an older one", "ETag"), Gone)
+    assert (await server.files("/evil")).reason is Cause.REFUSED
+    assert (await server.files("/a", "an older one", "ETag")).reason is Cause.VERSION_GONE
 
 
 @pytest.mark.parametrize("target", ["/a", "file:///etc/passwd", "http://artifacts.test:99999/b", "http://[", "//xn--"])

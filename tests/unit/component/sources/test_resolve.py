@@ -7,9 +7,9 @@ import asyncio
 import pytest
 from starlette.responses import RedirectResponse, Response
 
+from hooks.component.model.faults import Cause
 from hooks.component.model.spec import ComponentSpec, SourceRef
 from hooks.component.sources.resolve import Sources
-from hooks.component.sources.source import Missing, Refused
 from tests.support.artifacts import GROUP, Artifacts, Flux, minimal_definition, pack
 from tests.support.component.app import AppUser
 from tests.support.component.cluster import KUBE, Cluster
@@ -75,7 +75,7 @@ async def test_a_kept_version_yields_to_another_source_and_its_removal_but_not_t
         assert (await world.look(other, first.status)).files == {"a": b"2"}
     await world.restart()
     world.server.answers[world.server.downloads[0]] = Response(status_code=503)
-    assert isinstance(await world.look(ref, first.status), Missing)
+    assert (await world.look(ref, first.status)).reason is Cause.MISSING
     del world.server.answers[world.server.downloads[0]]
     assert (await world.look(ref, first.status)).files == {"a": b"2"}
 
@@ -105,12 +105,12 @@ async def test_redirects_and_other_headers():
 @pytest.mark.parametrize(
     ("ref", "result", "text"),
     [
-        (at(url="file:///etc/passwd"), Refused, "no valid URL"),
-        (at(url="http://nobody.test"), Missing, "cannot be reached"),
-        (at(url=f"{URL}/silent"), Missing, "no complete answer in time"),
-        (at(revisionHeader="Release"), Refused, "no header Release"),
-        (at(digestHeader="Long"), Refused, "more than 512 characters"),
-        (at(digestHeader="ü"), Refused, "no name of a header"),
+        (at(url="file:///etc/passwd"), Cause.REFUSED, "no valid URL"),
+        (at(url="http://nobody.test"), Cause.SOURCE_UNREACHABLE, "cannot be reached"),
+        (at(url=f"{URL}/silent"), Cause.SOURCE_UNREACHABLE, "no complete answer in time"),
+        (at(revisionHeader="Release"), Cause.REFUSED, "no header Release"),
+        (at(digestHeader="Long"), Cause.REFUSED, "more than 512 characters"),
+        (at(digestHeader="ü"), Cause.REFUSED, "no name of a header"),
     ],
 )
 async def test_faults_of_a_url(ref, result, text):
@@ -118,5 +118,5 @@ async def test_faults_of_a_url(ref, result, text):
     world.server.put("/a", ONE, etag="1", long="a" * 513)
     world.server.answers["/a/silent"] = silent
     fault = await world.look(ref)
-    assert isinstance(fault, result)
+    assert fault.reason is result
     assert text in fault.text

@@ -6,9 +6,9 @@ from base64 import b64encode
 
 import pytest
 
+from hooks.component.model.faults import Cause
 from hooks.component.model.spec import ComponentSpec
 from hooks.component.sources.secrets import SECRET, read_secrets
-from hooks.component.sources.source import Missing, Refused
 from tests.support.component.cluster import Cluster
 
 A, B = {"name": "a"}, {"name": "b"}
@@ -50,13 +50,13 @@ async def test_digests_follow_what_is_used(fields):
 @pytest.mark.parametrize(
     ("fields", "result", "text"),
     [
-        ({"valuesFrom": [{**A, "key": "k"}]}, Missing, "has no key k: add it, or change spec.valuesFrom[0].key"),
-        ({"decryption": {"secretRef": B}}, Missing, "change spec.decryption.secretRef"),
-        ({"decryption": {"secretRef": A, "provider": "kms"}}, Refused, "spec.decryption.provider is 'kms'"),
-        ({"postBuild": {"substituteFrom": [A]}}, Refused, "key values of Secret default/a is no text"),
+        ({"valuesFrom": [{**A, "key": "k"}]}, Cause.MISSING, "has no key k: add it, or change spec.valuesFrom[0].key"),
+        ({"decryption": {"secretRef": B}}, Cause.MISSING, "change spec.decryption.secretRef"),
+        ({"decryption": {"secretRef": A, "provider": "kms"}}, Cause.REFUSED, "spec.decryption.provider is 'kms'"),
+        ({"postBuild": {"substituteFrom": [A]}}, Cause.REFUSED, "key values of Secret default/a is no text"),
     ],
 )
 async def test_faults(fields, result, text):
     fault = await read({"a": {"values": b"\xff"}}, **fields)
-    assert isinstance(fault, result)
+    assert fault.reason is result
     assert text in fault.text
