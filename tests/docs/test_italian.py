@@ -14,7 +14,6 @@ ORIGINALS = {
     "first-steps.md": "tutorial/first-steps.md",
     "web-server.md": "tutorial/web-server.md",
     "how-it-works.md": "explanation/how-it-works.md",
-    "messages.md": "reference/messages.md",
 }
 
 
@@ -32,7 +31,7 @@ def test_a_translation_follows_its_original(name):
     assert untranslated(DOCS / "it" / name) == untranslated(DOCS / ORIGINALS[name])
 
 
-def test_pictures_and_messages_are_up_to_date():
+def test_pictures_are_up_to_date():
     assert [name for name, text in files().items() if (DOCS / name).read_text() != text] == [], "run `make generate`"
 
 
