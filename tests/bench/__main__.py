@@ -9,15 +9,17 @@ import asyncio
 import gc
 import sys
 from argparse import ArgumentParser
+from pathlib import Path
 
 import uvloop
 
-from tests.bench import page
 from tests.bench.figures import Figure
-from tests.bench.record import Record
 from tests.bench.scenarios import SCENARIOS, Scenario
 from tests.e2e.installed import BINARY, DEFINITIONS
 from tests.support.time import virtual_loop
+
+ROOT = Path(__file__).parents[2]
+OUTPUT = Path("dist/bench")
 
 
 def chosen(only: str) -> list[tuple[str, int]]:
@@ -40,25 +42,33 @@ def measure(scenario: Scenario, size: int, real: bool) -> list[Figure]:
         return runner.run(scenario.measure(*([size] if size else []), **({"real": True} if real else {})))
 
 
+def save(run: str, lines: list[str]) -> None:
+    file = OUTPUT / f"{run}.txt"
+    (ROOT / OUTPUT).mkdir(parents=True, exist_ok=True)
+    (ROOT / file).write_text("".join(f"{line}\n" for line in lines))
+    print(f"bench: wrote {file}")
+
+
 def main() -> int:
     parser = ArgumentParser(prog="python -m tests.bench")
     parser.add_argument("--only", default="", help=f"NAME or NAME:SIZE, with commas between: {', '.join(SCENARIOS)}")
-    parser.add_argument("--write", action="store_true", help="update the page in docs, not its copy in dist")
+    parser.add_argument(
+        "--write", action="store_true", help=f"also write the figures of each run to a file in {OUTPUT}"
+    )
     args = parser.parse_args()
     if bool(BINARY) != bool(DEFINITIONS):
         sys.exit("bench: only one of METACONTROLLER and METACONTROLLER_CRDS is set: set both or none")
-    record, folder, missed = Record(page.DOCS / page.DATA), page.DOCS if args.write else page.DIST, []
+    missed = []
     for name, size in chosen(args.only):
         real = bool(BINARY) and SCENARIOS[name].either_plane
         series = f"real_{name}" if real else name
         figures = measure(SCENARIOS[name], size, real)
-        for figure in figures:
-            prefix = f"{series}_{size}_" if size else ""
-            print(f"{prefix}{figure}", flush=True)
-            missed += [prefix + figure.name] if figure.missed else []
-        record.put(series, size, figures)
-        page.write(record, folder)  # now, because a later scenario may fail
-    print(f"bench: wrote {(folder / page.PAGE).relative_to(page.ROOT)}")
+        prefix = f"{series}_{size}_" if size else ""
+        lines = [f"{prefix}{figure}" for figure in figures]
+        print(*lines, sep="\n", flush=True)
+        missed += [prefix + figure.name for figure in figures if figure.missed]
+        if args.write:
+            save(f"{series}_{size}" if size else series, lines)
     if missed:
         print(f"bench: limits missed: {', '.join(missed)}")
     print("bench: done")

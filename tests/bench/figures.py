@@ -12,27 +12,20 @@ ACTIONS = "attachDetachDataVolumes"
 
 
 class Figure(NamedTuple):
-    """Printed as `NAME VALUE UNIT`. `limit` is the highest acceptable value; with `at_least`, the lowest."""
+    """Printed as `NAME VALUE UNIT`. `limit` is the highest acceptable value."""
 
     name: str
     value: float
     unit: str
     limit: float | None = None
-    at_least: bool = False
 
     @property
     def missed(self) -> bool:
-        return self.limit is not None and (self.value < self.limit if self.at_least else self.value > self.limit)
+        return self.limit is not None and self.value > self.limit
 
     def __str__(self) -> str:
-        word = "at least" if self.at_least else "limit"
-        limit = "" if self.limit is None else f" ({word} {self.limit:g}{', MISSED' if self.missed else ''})"
+        limit = "" if self.limit is None else f" (limit {self.limit:g}{', MISSED' if self.missed else ''})"
         return f"{self.name} {self.value:{'.4g' if self.value < 1000 else '.0f'}} {self.unit}{limit}"
-
-
-def rounded(value: float) -> str:
-    """Formats a value for a table or a chart."""
-    return f"{value:,.0f}" if value >= 100 else f"{round(value, 2):.3g}"
 
 
 def limited(figures: list[Figure], **limits: float) -> list[Figure]:

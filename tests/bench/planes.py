@@ -32,7 +32,7 @@ Report = Callable[[], Awaitable[list[Figure]]]
 """Returns the figures of Metacontroller since its start."""
 WORKERS = 20
 FLAGS = ("--zap-log-level=4", "--discovery-interval=20s", "--client-go-qps=500", "--client-go-burst=1000")
-"""With `WORKERS`, the flags that docs/how-to/operate.md gives for many changes at once."""
+"""With `WORKERS`, the flags that docs/explanation/performance.md gives for many changes at once."""
 FAILED_CALL = re.compile("http error:|unsupported status code:|can't read response body|webhookResponse")
 SECRET = SecretKey(NAMESPACE, "aruba-hook-token", "token")
 

@@ -67,8 +67,8 @@ class Process(NamedTuple):
 
 
 @asynccontextmanager
-async def running(command: list[str], log: Path, metrics_port: int, cwd: Path | None = None) -> AsyncIterator[Process]:
-    child = _start(command, log, cwd)
+async def running(command: list[str], log: Path, metrics_port: int) -> AsyncIterator[Process]:
+    child = _start(command, log)
     try:
         yield Process(child, log, metrics_port)
     finally:
@@ -76,12 +76,11 @@ async def running(command: list[str], log: Path, metrics_port: int, cwd: Path | 
         await asyncio.to_thread(child.wait)
 
 
-def _start(command: list[str], log: Path, cwd: Path | None) -> subprocess.Popen[bytes]:
+def _start(command: list[str], log: Path) -> subprocess.Popen[bytes]:
     with log.open("wb") as file:
         return subprocess.Popen(
             command,
             stdout=file,
             stderr=file,
-            cwd=cwd,
             preexec_fn=die_with_us,  # noqa: PLW1509 - it makes one system call and takes no lock
         )

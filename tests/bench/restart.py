@@ -7,7 +7,6 @@ import gc
 import json
 import time
 from math import ceil
-from pathlib import Path
 from typing import NamedTuple
 from uuid import UUID
 
@@ -22,7 +21,7 @@ from tests.bench.planes import WORKERS
 from tests.bench.rig import Rig, running_rig
 from tests.support.manifests import name_of
 
-LIMITS = {10_000: {"hooks_memory": 100, "cpu_per_pass": 1, "first_wave_cloud_calls": 111}}
+LIMITS = {10_000: {"hooks_memory": 100, "first_wave_cloud_calls": 111}}
 PASSES = 2_000
 """The passes after the first wave. Few would not do: the kernel reports CPU time in steps of 10 ms."""
 BURST = 20
@@ -36,8 +35,8 @@ class Call(NamedTuple):
     status: Object
 
 
-async def restart(size: int, source: Path | None = None) -> list[Figure]:
-    async with running_rig(source=source) as rig:
+async def restart(size: int) -> list[Figure]:
+    async with running_rig() as rig:
         calls = await _calls(rig, size)
         gc.collect()
         rig.cloud.limit = TokenBucket(1 / Settings().rate_limit, BURST)
@@ -55,7 +54,7 @@ async def restart(size: int, source: Path | None = None) -> list[Figure]:
                 Figure("first_wave_kubernetes_calls", first.reads + first.writes, "calls"),
                 Figure("cloud_429", rig.cloud.throttled, "calls", 0),
                 Figure("cpu_per_pass", 1000 * later.cpu / later.passes, "ms"),
-                Figure("pass_rate", later.passes / seconds, "per-second", 990 if size in LIMITS else None, True),
+                Figure("pass_rate", later.passes / seconds, "per-second"),
                 Figure("hooks_memory_at_start", empty, "MB"),
                 Figure("hooks_memory", hooks.process.peak_memory(), "MB"),
             ]

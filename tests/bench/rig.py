@@ -112,8 +112,6 @@ class Rig(NamedTuple):
     cloud: Cloud
     plane: SmallPlane | RealPlane
     objects: Objects
-    source: Path | None
-    """The folder with another version of the package `hooks` for the webhooks."""
 
     @asynccontextmanager
     async def hooks(self) -> AsyncIterator[Hooks]:
@@ -122,7 +120,7 @@ class Rig(NamedTuple):
         command = [sys.executable, "-m", "hooks", "serve", f"--port={port}", f"--metrics-port={metrics}"]
         command += [f"--{name}-dir={self.folder / name}" for name in ("config", "secret")]
         command += [f"--kubeconfig={self.plane.kubeconfig}"]
-        async with running(command, self.folder / "hooks.log", metrics, self.source) as process:
+        async with running(command, self.folder / "hooks.log", metrics) as process:
             await process.ready("serving")
             yield Hooks(process, port, self.cloud)
 
@@ -134,13 +132,13 @@ class Rig(NamedTuple):
 
 
 @asynccontextmanager
-async def running_rig(real: bool = False, source: Path | None = None) -> AsyncIterator[Rig]:
+async def running_rig(real: bool = False) -> AsyncIterator[Rig]:
     """Starts an empty cloud and an empty control plane."""
     async with AsyncExitStack() as opened:
         folder, cloud = Path(opened.enter_context(TemporaryDirectory(prefix="bench-"))), Cloud()
         _mount(folder, await served(opened, cloud))
         plane = await (RealPlane if real else SmallPlane).start(opened, folder)
-        yield Rig(folder, cloud, plane, Objects(plane.kube), source)
+        yield Rig(folder, cloud, plane, Objects(plane.kube))
 
 
 def _mount(folder: Path, cloud: str) -> None:

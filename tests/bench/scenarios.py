@@ -8,7 +8,6 @@ from typing import Any, NamedTuple
 from tests.bench.component import large_component
 from tests.bench.components import many_components
 from tests.bench.deletion import delete_all, delete_project
-from tests.bench.earlier import earlier
 from tests.bench.fairness import FAILING, crowd, fairness
 from tests.bench.figures import Figure
 from tests.bench.hostile import hostile
@@ -37,7 +36,6 @@ SCENARIOS = {
     "rest": Scenario(restart, (100, 1_000, 10_000)),
     "delete_all": Scenario(delete_all, (2_000,), either_plane=True, default=False),
     "delete_project": Scenario(delete_project, (5_000,), either_plane=True, default=False),
-    "earlier": Scenario(earlier, either_plane=True, default=False),
     "fairness": Scenario(fairness, virtual_time=True),
     "crowd": Scenario(crowd, (FAILING,), either_plane=True, default=False),
     "hostile": Scenario(hostile),

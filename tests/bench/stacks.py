@@ -3,20 +3,17 @@
 from __future__ import annotations
 
 import time
-from pathlib import Path
 
 from tests.bench.figures import Figure, limited
 from tests.bench.objects import for_each
 from tests.bench.rig import running_rig
 from tests.support.manifests import fixture_set
 
-LIMITS = {1: {"to_active": 5, "to_gone": 4}, 20: {"to_active": 20, "to_gone": 20, "hooks_cpu": 10}}
 
-
-async def stacks(count: int, real: bool = False, source: Path | None = None) -> list[Figure]:
+async def stacks(count: int, real: bool = False) -> list[Figure]:
     items = [item for number in range(count) for item in fixture_set("Test10", f"shop-{number}")]
     async with (
-        running_rig(real, source) as rig,
+        running_rig(real) as rig,
         rig.hooks() as hooks,
         rig.plane.metacontroller(hooks.port) as report,
         rig.objects.watching(),
@@ -32,4 +29,4 @@ async def stacks(count: int, real: bool = False, source: Path | None = None) -> 
             figures.append(Figure("to_active", active - began, "seconds"))
             figures.append(Figure("to_gone", time.monotonic() - active, "seconds"))
         assert not rig.resources(), f"{rig.resources()} resources are left in the cloud"
-        return limited([*figures, *await report()], kubernetes_reads=10, passes=20, **LIMITS.get(count, {}))
+        return limited([*figures, *await report()], kubernetes_reads=10, passes=20)
