@@ -59,21 +59,23 @@ async def test_cs_38_with_a_client_certificate(cluster: Cluster, other: Cluster,
         await scenarios.lookups_in_two_clusters(scene, remote, other.certified("visitor", "visitors"))
 
 
-async def _walk(page: str, cluster: Cluster, folder: Path) -> str:
-    """Follows all steps of a page, and returns the output."""
+async def _walk(cluster: Cluster, folder: Path, *, remote: bool) -> str:
+    """Follows the page's section on other clusters, or all its other sections. Returns the output."""
     path = f"{Path(sys.executable).parent}:{os.environ['PATH']}"
     reader = Newcomer(folder, KUBECONFIG=str(cluster.admin), HOME=str(folder), PATH=path)
-    return "".join([await asyncio.to_thread(reader.follow, step) for step in steps(f"docs/how-to/{page}")])
+    page = steps("docs/how-to/component-rights.md")
+    chosen = [step for step in page if (step.section == "Deploy to another cluster") == remote]
+    return "".join([await asyncio.to_thread(reader.follow, step) for step in chosen])
 
 
 async def test_the_page_on_rights(cluster: Cluster, tmp_path: Path) -> None:
     async with real_components(cluster, tmp_path):
-        said = await _walk("component-rights.md", cluster, tmp_path)
+        said = await _walk(cluster, tmp_path, remote=False)
     assert f'User "{username("deployer", "blue")}" cannot get resource "secrets"' in said
 
 
 async def test_the_page_on_remote_clusters(cluster: Cluster, other: Cluster, tmp_path: Path) -> None:
     (tmp_path / "admin.kubeconfig").symlink_to(other.admin)
     async with real_components(cluster, tmp_path) as user, other.client() as admin:
-        assert "greeting   1" in await _walk("component-remote.md", cluster, tmp_path)
+        assert "greeting   1" in await _walk(cluster, tmp_path, remote=True)
         assert await User(admin, user.clock).get("ConfigMap", "greeting", "shop") is None

@@ -63,7 +63,7 @@ async def test_install_restrict_upgrade_and_every_way_to_uninstall(tmp_path: Pat
         assert await here.sh(PASSWORD) == ""
         rest = await here.sh("kubectl get crd,compositecontrollers,clusterroles,roles,deployments -A -o name")
         assert "component" not in rest
-        assert left == {"1. An image", "Monitoring"}, "tests/manifests renders the values for monitoring"
+        assert left == {"1. An image", "Monitoring", "Events and notifications"}, "other tests use the last two"
 
 
 def _one_replica(name: str, text: str) -> str:

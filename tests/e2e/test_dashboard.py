@@ -1,4 +1,4 @@
-"""Follows docs/how-to/dashboard.md in a real browser. Its picture is `dashboard.png` in the folder of this test."""
+"""Follows docs/how-to/daily.md in a real browser. Its picture is `dashboard.png` in the folder of this test."""
 
 from __future__ import annotations
 
@@ -50,7 +50,7 @@ async def fail_in_the_cloud(terminal: Newcomer, name: str, reason: str) -> None:
 
 
 async def test_the_page_follows_a_stack_from_apply_to_deletion(newcomer, second, tmp_path):
-    start, create, dashboard = (step.text for step in steps("docs/how-to/dashboard.md"))
+    start, create, dashboard = (step.text for step in steps("docs/how-to/daily.md") if step.section == "The live page")
     source = create.splitlines()[0]
     newcomer.start(start)
     newcomer.export(source)

@@ -9,8 +9,14 @@ import pytest
 from tests.support.pages import TOP, steps
 
 PAGES = {
-    "docs/how-to/alerts.md": ("test_install",),
-    "docs/how-to/install.md": ("test_install", "test_upgrade", "test_trust", "test_vault"),
+    "docs/how-to/operate.md": ("test_install",),
+    "docs/how-to/install.md": (
+        "test_install",
+        "test_upgrade",
+        "test_trust",
+        "test_vault",
+        "../process/local/test_guides",
+    ),
     "docs/how-to/kustomize.md": ("test_kustomize",),
     "docs/how-to/migrate.md": ("test_migrate",),
 }

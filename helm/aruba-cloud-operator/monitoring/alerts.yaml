@@ -1,4 +1,4 @@
-# Rules for Prometheus; docs/how-to/alerts.md explains them. The metrics aruba_object_* come from kube-state-metrics.
+# Rules for Prometheus; docs/how-to/operate.md explains them. The metrics aruba_object_* come from kube-state-metrics.
 groups:
   - name: aruba-cloud-operator
     rules:

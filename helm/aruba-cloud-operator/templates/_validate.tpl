@@ -17,9 +17,9 @@
 {{- $theirs := dig "manager" "image" "repository" "" .Values.controller -}}
 {{- $repository := .Values.image.repository | default $theirs -}}
 {{- if not $repository -}}
-{{- $wrong = append $wrong "image.repository is required: there is no public image. Build one with `make image IMAGE=registry.example/team/aruba-cloud-operator:0.1.0`, push it to your registry, and set image.repository: registry.example/team/aruba-cloud-operator (docs/how-to/image.md)" -}}
+{{- $wrong = append $wrong "image.repository is required: there is no public image. Build one with `make image IMAGE=registry.example/team/aruba-cloud-operator:0.1.0`, push it to your registry, and set image.repository: registry.example/team/aruba-cloud-operator (docs/how-to/install.md)" -}}
 {{- else if hasSuffix "arubacloud-resource-operator" $repository -}}
-{{- $wrong = append $wrong (printf "image.repository: %s is the Go operator's image, which this chart cannot run: build this operator's image with `make image` and set image.repository to it (docs/how-to/image.md)" $repository) -}}
+{{- $wrong = append $wrong (printf "image.repository: %s is the Go operator's image, which this chart cannot run: build this operator's image with `make image` and set image.repository to it (docs/how-to/install.md)" $repository) -}}
 {{- end -}}
 {{- toJson $wrong -}}
 {{- end }}
@@ -33,7 +33,7 @@
 {{- $wrong = append $wrong "config.existingSecret is set, and config.auth.single.clientId or clientSecret too: remove one of the two" -}}
 {{- else if and (not $config.existingSecret) (not (and .clientId .clientSecret)) -}}
 {{- $missing := ternary "clientId" (ternary "clientSecret" "clientId and clientSecret" (ne .clientId "")) (and (eq .clientId "") (ne .clientSecret "")) -}}
-{{- $wrong = append $wrong (printf "config.auth.single: %s missing. Put client-id and client-secret into a Secret and set config.existingSecret to its name, or set both values here (docs/how-to/direct-mode.md)" $missing) -}}
+{{- $wrong = append $wrong (printf "config.auth.single: %s missing. Put client-id and client-secret into a Secret and set config.existingSecret to its name, or set both values here (docs/how-to/install.md)" $missing) -}}
 {{- end -}}
 {{- end -}}
 {{- end -}}

@@ -1,4 +1,4 @@
-"""What happens to the data of a Snapshot and a Backup, with the manifests of docs/how-to/snapshots.md."""
+"""What happens to the data of a Snapshot and a Backup, with the manifests of docs/how-to/manifests.md."""
 
 from __future__ import annotations
 
@@ -14,14 +14,15 @@ from tests.support.manifests import make, ref
 from tests.support.samples import sample, with_needs
 from tests.support.system import System, running_system
 
-PAGE = Path(__file__).parents[3] / "docs" / "how-to" / "snapshots.md"
+PAGE = Path(__file__).parents[3] / "docs" / "how-to" / "manifests.md"
 PROJECT, VOLUME = ("Project", "shop-prod"), ("BlockStorage", "shop-web1-data")
 SNAPSHOT, BACKUP = ("Snapshot", "before-upgrade"), ("Backup", "year-end")
 RECREATING = {"ARUBA_LISTING_AGE": "30s", "ARUBA_ON_EXTERNAL_DELETE": "recreate"}
 
 
 async def up(system: System) -> None:
-    copies = yaml.safe_load_all(PAGE.read_text().split("```yaml\n")[1].split("```")[0])
+    section = PAGE.read_text().split("## Snapshots and backups\n")[1]
+    copies = yaml.safe_load_all(section.split("```yaml\n")[1].split("```")[0])
     await system.apply(*with_needs("BlockStorage"), *copies)
     await system.until(lambda: all_settled(system))
 

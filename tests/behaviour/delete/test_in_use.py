@@ -244,7 +244,7 @@ async def test_a_set_in_use_comes_to_rest() -> None:
 
 
 async def test_the_deletion_of_a_volume_in_use_can_be_taken_back() -> None:
-    """As docs/how-to/operate.md says. The server runs on, and nothing is sent to the cloud."""
+    """As docs/how-to/daily.md says. The server runs on, and nothing is sent to the cloud."""
     async with running_system() as system:
         since = await up(system)
         [volume] = [item for item in fixture_set("Test10") if item["metadata"]["name"] == "shop-data"]

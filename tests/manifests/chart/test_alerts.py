@@ -12,7 +12,7 @@ from tests.support.alerts import check_names, queries
 from tests.support.pages import steps
 from tools.charts import CHART, TOP, mixed
 
-PAGE = "docs/how-to/alerts.md"
+PAGE = "docs/how-to/operate.md"
 
 
 def test_the_values_of_the_page_install_its_alerts_and_the_dashboard():

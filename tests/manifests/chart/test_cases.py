@@ -116,13 +116,13 @@ def test_case_111_defaults_are_those_of_the_settings():
 
 def test_case_111_the_pages_have_the_charts_defaults():
     said = loaded().values["config"]
-    direct = (TOP / "docs" / "how-to" / "direct-mode.md").read_text()
+    settings = (TOP / "docs" / "reference" / "settings.md").read_text()
     for key, value in (
         ("api-gateway", said["gateway"]),
         ("keycloak-url", said["auth"]["idp"]),
         ("realm-api", said["auth"]["realm"]),
     ):
-        assert f"--from-literal={key}={value}" in direct
+        assert f"| `{key}` | `ARUBA_{key.upper().replace('-', '_')}` | `{value}` |" in settings
     assert (
         f"kv-mount: {said['auth']['multi']['vault']['kvMount']}" in (TOP / "docs" / "how-to" / "vault.md").read_text()
     )

@@ -50,10 +50,11 @@ def test_the_command_of_the_readme_renders():
     assert refusal(values) == ""
 
 
-def test_the_page_uses_the_charts_names():
+def test_the_pages_use_the_charts_names():
+    operate = (TOP / "docs" / "how-to" / "operate.md").read_text()
     found = objects(MODES["token"])
     for name in (f"{NAME}-kube-state-metrics", "aruba-cloud-operator-view", NAME):
-        assert name in PAGE
+        assert name in operate + PAGE
         assert [item for item in found if item["metadata"]["name"] == name]
     assert f"deployment/{NAME}" in PAGE
 

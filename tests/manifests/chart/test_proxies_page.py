@@ -1,4 +1,4 @@
-"""The values in docs/how-to/proxies.md reach the Pods."""
+"""The values for a proxy in docs/how-to/install.md reach the Pods."""
 
 from __future__ import annotations
 
@@ -10,9 +10,9 @@ from tests.support.pages import steps
 from tools.charts import mixed
 
 
-@pytest.mark.parametrize("step", steps("docs/how-to/proxies.md"), ids=lambda step: step.file)
-def test_the_values_reach_the_container(step):
-    values = yaml.safe_load(step.text)
+@pytest.mark.parametrize("file", ["proxy.yaml", "inspecting-proxy.yaml"])
+def test_the_values_reach_the_container(file):
+    (values,) = [yaml.safe_load(step.text) for step in steps("docs/how-to/install.md") if step.file == file]
     pod = only("Deployment", objects(mixed(next(iter(MODES.values())), values)))["spec"]["template"]["spec"]
     container = pod["containers"][0]
     present = [*container["env"], *container["volumeMounts"], *pod["volumes"]]

@@ -15,6 +15,7 @@ from tests.support.pages import steps
 pytestmark = pytest.mark.real_time
 
 PAGE = "docs/how-to/component.md"
+FURTHER = ("Dependencies", "Drift")
 
 
 def _children(pid: int) -> list[int]:
@@ -45,7 +46,7 @@ def test_the_printed_commands_work_and_no_process_outlives_a_kill(tmp_path: Path
 
 
 def test_the_page_works(newcomer: Newcomer) -> None:
-    start, export, *rest = steps(PAGE)
+    start, export, *rest = (step for step in steps(PAGE) if step.section not in FURTHER)
     newcomer.start(start.text)
     newcomer.export(export.text)
     said: dict[str, str] = {}
@@ -62,12 +63,11 @@ def test_the_page_works(newcomer: Newcomer) -> None:
 
 
 @pytest.mark.sweep
-def test_the_pages_on_dependencies_and_drift_work(newcomer: Newcomer) -> None:
+def test_the_sections_on_dependencies_and_drift_work(newcomer: Newcomer) -> None:
     start, export, *_ = steps(PAGE)
     newcomer.start(start.text)
     newcomer.export(export.text)
-    pages = (steps(f"docs/how-to/component-{name}.md") for name in ("dependencies", "drift"))
-    said = "".join(newcomer.follow(step) for page in pages for step in page)
+    said = "".join(newcomer.follow(step) for step in steps(PAGE) if step.section in FURTHER)
     assert "cycle, default/web -> default/database -> default/web" in said
     assert newcomer.run("kubectl get components,blueprints,configmaps") == ""
     newcomer.interrupt()

@@ -1,4 +1,4 @@
-"""Runs every command of docs/how-to/daily.md with the real kubectl."""
+"""Runs the commands of docs/how-to/daily.md with the real kubectl. tests/e2e runs those of the live page."""
 
 from __future__ import annotations
 
@@ -21,7 +21,7 @@ def test_the_page_works_and_fits_the_terminal(checkout: Path) -> None:
     environ = {"KUBECONFIG": local.endpoints["kubeconfig"], "PATH": f"{KUBECTL.parent}:{os.environ['PATH']}"}
     user = Newcomer(checkout, **environ, XDG_STATE_HOME=str(checkout), COLUMNS="120", PYTHONPATH=str(TOP))
     try:
-        printed = [user.follow(step) for step in steps(PAGE)]
+        printed = [user.follow(step) for step in steps(PAGE) if step.section != "The live page"]
     finally:
         local.stop()
     _, tree, why, paused, undeleted, _ = printed

@@ -39,8 +39,10 @@ def cloud(newcomer: Newcomer, checkout: Path) -> str:
     return json.loads((checkout / STATE / "endpoints.json").read_text())["cloud"]
 
 
-def commands(page: str) -> list[str]:
-    return [step.text for step in steps(f"docs/{page}.md") if not step.file]
+def commands(page: str, section: str = "") -> list[str]:
+    found = [step.text for step in steps(f"docs/{page}.md") if not step.file and section in ("", step.section)]
+    assert found
+    return found
 
 
 def in_cloud(address: str, action):
@@ -61,11 +63,11 @@ def test_the_server_of_the_readme_survives_a_restore_and_a_move(newcomer: Newcom
     assert "cloudserver.arubacloud.com/shop condition met" in newcomer.run(CREATE)
     newcomer.run("kubectl wait --for=condition=Ready aruba --all --timeout=2m")
     before = newcomer.run(IDS).split()
-    for block in commands("explanation/faq") + commands("how-to/openshift"):
+    for block in commands("explanation/faq") + commands("how-to/install", "OpenShift"):
         assert "Active" in newcomer.run(block)
 
-    save, restore, _, hand_over = commands("how-to/backup")
-    for block in (save, LOSE_THE_OBJECTS, restore, TWO_CONTEXTS, *commands("how-to/several-clusters"), hand_over):
+    save, restore, _, hand_over, *move = commands("how-to/backup")
+    for block in (save, LOSE_THE_OBJECTS, restore, TWO_CONTEXTS, *move, hand_over):
         newcomer.run(block)
     assert newcomer.run(IDS).split() == before
 
@@ -75,7 +77,7 @@ def test_the_server_of_the_readme_survives_a_restore_and_a_move(newcomer: Newcom
 
 
 def test_a_project_is_restored_from_git(newcomer: Newcomer, cloud: str) -> None:
-    _, restore, own_again, _ = commands("how-to/backup")
+    _, restore, own_again, *_ = commands("how-to/backup")
     project = "{apiVersion: arubacloud.com/v1alpha1, kind: Project, metadata: {name: shop}, spec: {tenant: mine}}"
     newcomer.run(f"printf -- '---\\n{project}' > backup.yaml\n{restore}")
     created = newcomer.run(IDS)
@@ -87,7 +89,7 @@ def test_a_project_is_restored_from_git(newcomer: Newcomer, cloud: str) -> None:
 def test_a_project_comes_from_terraform(newcomer: Newcomer, cloud: str) -> None:
     foreign = in_cloud(cloud, lambda http: make_foreign_project(http, server=False))
     before = resources(cloud)
-    for block in commands("how-to/terraform"):
+    for block in commands("how-to/adopt-a-project", "Coming from Terraform"):
         newcomer.run(f"PROJECT_ID={foreign.project}\n{block}")
     assert set(newcomer.run(IDS).split()) == before
     newcomer.run("kubectl delete -f shop/elasticip-spare-ip.yaml")

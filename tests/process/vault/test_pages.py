@@ -1,4 +1,4 @@
-"""Runs every shell command of the pages about Vault against a real server."""
+"""Runs every shell command of the page about Vault against a real server."""
 
 from __future__ import annotations
 
@@ -21,10 +21,10 @@ from tests.process.vault.clock import AdjustableClock
 
 PAGES = Path(__file__).parents[3] / "docs" / "how-to"
 HOOKS = PAGES.parent.parent / "hooks"
+SETUP, ROTATION = (PAGES / "vault.md").read_text().split("\n## Rotate credentials\n")
 
 
-def blocks(page: str, language: str) -> list[str]:
-    text = (PAGES / page).read_text()
+def blocks(text: str, language: str) -> list[str]:
     found = re.findall(rf"^ *```{language}\n(.*?)^ *```$", text, re.MULTILINE | re.DOTALL)
     return [textwrap.dedent(block) for block in found]
 
@@ -40,11 +40,11 @@ class Desk:
         (folder / "client-secret.new").write_text("secret-two\n")
         (folder / "ca.crt").write_bytes(trustme.CA().cert_pem.bytes())
 
-    def type(self, page: str) -> None:
-        for block in blocks(page, "sh"):
+    def type(self, text: str) -> None:
+        for block in blocks(text, "sh"):
             words = ["bash", "-euo", "pipefail", "-c", block]
             done = subprocess.run(words, cwd=self.folder, env=self._env, capture_output=True, text=True, check=False)
-            assert done.returncode == 0, f"{page}:\n{block}\n{done.stderr}"
+            assert done.returncode == 0, f"{block}\n{done.stderr}"
 
     def read(self, file: str) -> str:
         return (self.folder / file).read_text()
@@ -52,7 +52,7 @@ class Desk:
 
 def settings(bao: Bao, **secret: str) -> Settings:
     """Returns the settings of the page's ConfigMap, with the address of this server."""
-    objects = [yaml.safe_load(text) for text in blocks("vault.md", "yaml")]
+    objects = [yaml.safe_load(text) for text in blocks(SETUP, "yaml")]
     [config] = [item["data"] for item in objects if item["kind"] == "ConfigMap"]
     named = {key.replace("_", "-"): text for key, text in secret.items()}
     loaded = Settings.load({**config, "vault-address": bao.url}, named, {})
@@ -64,7 +64,7 @@ def settings(bao: Bao, **secret: str) -> Settings:
 @pytest.mark.real_time
 async def test_the_pages_for_setup_and_rotation_work(own: Bao, tmp_path: Path) -> None:
     desk = Desk(own, tmp_path)
-    desk.type("vault.md")
+    desk.type(SETUP)
     role, first = desk.read("role-id"), desk.read("role-secret")
     now = settings(own, role_id=role, role_secret=first)
     source = sources(lambda: now, clock := AdjustableClock())
@@ -72,7 +72,7 @@ async def test_the_pages_for_setup_and_rotation_work(own: Bao, tmp_path: Path) -
     other = settings(own, vault_auth="token", vault_token_file=str(tmp_path / "token"))
     by_file = sources(lambda: other, AdjustableClock())
     assert await by_file.credential("ARU-000001") == Credential("cmp-5a1b7c", "secret-one")
-    desk.type("rotate-credentials.md")
+    desk.type(ROTATION)
     own.call("GET", "kv/data/aruba/ARU-000001?version=2")
     now = settings(own, role_id=role, role_secret=desk.read("role-secret.new"))
     clock.off = 301
@@ -91,7 +91,7 @@ async def test_the_pages_for_setup_and_rotation_work(own: Bao, tmp_path: Path) -
 
 def test_the_policy_of_the_page_allows_only_reads(own: Bao, tmp_path: Path) -> None:
     desk = Desk(own, tmp_path)
-    desk.type("vault.md")
+    desk.type(SETUP)
     token = desk.read("token").strip()
     assert own.asked("GET", "kv/data/aruba/ARU-000001", token=token).status_code == 200
     for method, path in [
@@ -111,7 +111,7 @@ def test_every_message_of_the_table_exists_in_the_code() -> None:
     code = "".join(path.read_text() for room in rooms for path in room.glob("*.py"))
     code = code.replace("{_NOT_KV2}", vault._NOT_KV2).replace("{state}", "deleted")
     vaults = ("Vault is sealed", "invalid role or secret ID")
-    table = (PAGES / "vault.md").read_text().split("| The message says |")[1].split("\n\n")[0]
+    table = SETUP.split("| The message says |")[1].split("\n\n")[0]
     firsts = [line.split(" | ")[0] for line in table.splitlines() if line.startswith("| `")]
     said = [message for first in firsts for message in re.findall(r"`(.+?)`", first)]
     assert len(said) > 12
