@@ -483,14 +483,14 @@ spec:
                         description: How the object is updated.
                         type: string
                       deletePolicy:
-                        description: What happens to the object when it is no longer needed.
+                        description: Whether the object is deleted or kept once it is not needed.
                         type: string
                       applyOrder:
-                        description: Wave in which the object is applied.
+                        description: Number of its apply wave.
                         type: integer
                         format: int64
                       deleteOrder:
-                        description: Wave in which the object is deleted.
+                        description: Number of its delete wave.
                         type: integer
                         format: int64
                       managedTypes:

@@ -97,3 +97,10 @@ def test_the_words_are_explained() -> None:
     for page in (page for pages in PAGES.values() for page in pages):
         assert headings(page)
         assert f"]({page})" in readme
+
+
+def test_the_product_cites_no_list_of_cases() -> None:
+    """These lists are beside the tests. A comment in the product states the fact."""
+    texts = {path: path.read_text() for path in (ROOT / "hooks").rglob("*.py")}
+    cited = {str(path) for path, text in texts.items() if any(one.search(text) for one in (CASES, SCENARIOS, FAULT))}
+    assert cited == set()

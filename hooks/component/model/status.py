@@ -115,11 +115,11 @@ class Item(Part):
     updatePolicy: UpdatePolicy
     """How the object is updated."""
     deletePolicy: DeletePolicy
-    """What happens to the object when it is no longer needed."""
+    """Whether the object is deleted or kept once it is not needed."""
     applyOrder: int
-    """Wave in which the object is applied."""
+    """Number of its apply wave."""
     deleteOrder: int
-    """Wave in which the object is deleted."""
+    """Number of its delete wave."""
     managedTypes: tuple[ManagedType, ...] = ()
     """Kinds that this object defines."""
     digest: str

@@ -1,4 +1,4 @@
-"""Records Events on dependents: in their cluster, and with the rights of their Component (CS 90)."""
+"""Records Events on dependents: in their cluster, and with the rights of their Component."""
 
 from __future__ import annotations
 

@@ -1,4 +1,4 @@
-"""Records the Events of Components, with the operator's own rights (CS 88).
+"""Records the Events of Components, with the operator's own rights.
 
 Another replica may have sent the previous Event. So the stored status says what is new, not this replica's memory.
 """

@@ -1,4 +1,4 @@
-"""Sends the Events of Components to the notification controller of Flux (CS 89)."""
+"""Sends the Events of Components to the notification controller of Flux."""
 
 from __future__ import annotations
 
