@@ -7,11 +7,11 @@ from pathlib import Path
 
 import yaml
 
+from tests.kinds.samples import sample, with_needs
 from tests.support import kinds
 from tests.support.apply_and_delete import all_settled
 from tests.support.checks import condition
 from tests.support.manifests import make, ref
-from tests.support.samples import sample, with_needs
 from tests.support.system import System, running_system
 
 PAGE = Path(__file__).parents[3] / "docs" / "how-to" / "manifests.md"

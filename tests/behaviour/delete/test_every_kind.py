@@ -7,10 +7,10 @@ from typing import Any
 
 import pytest
 
+from tests.kinds.samples import BOOT, KINDS, NAMES, with_needs
 from tests.support.apply_and_delete import all_settled, ended
 from tests.support.checks import condition, no_duplicates, no_refusals, settled
 from tests.support.manifests import name_of
-from tests.support.samples import BOOT, KINDS, NAMES, with_needs
 from tests.support.system import System, running_system
 
 pytestmark = pytest.mark.every_kind

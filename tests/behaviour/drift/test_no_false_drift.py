@@ -7,11 +7,11 @@ from typing import Any
 
 import pytest
 
+from tests.kinds.samples import NAMES, with_needs
 from tests.support import kinds
 from tests.support.checks import OWNER_TAG, condition, settled
 from tests.support.manual_calls import Caller, manual_calls
 from tests.support.running_system import running_system
-from tests.support.samples import NAMES, with_needs
 
 pytestmark = pytest.mark.every_kind
 

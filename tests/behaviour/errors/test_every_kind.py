@@ -11,10 +11,10 @@ import pytest
 from hooks.aruba.kinds import discover
 from hooks.http import AsyncClient
 from hooks.simulator import token_path
+from tests.kinds.samples import KINDS, NAMES, with_needs
 from tests.support.apply_and_delete import all_settled, apply_all, delete_all, order
 from tests.support.checks import condition, no_duplicates
 from tests.support.manifests import fixture_set, name_of, project
-from tests.support.samples import KINDS, NAMES, with_needs
 from tests.support.system import CLOUD, HOOKS, System, running_system
 
 pytestmark = pytest.mark.every_kind

@@ -8,10 +8,10 @@ from typing import Any
 import pytest
 
 from hooks.aruba.kinds import discover
+from tests.kinds.samples import KINDS, with_needs
 from tests.support.apply_and_delete import all_settled, delete_all, order
 from tests.support.checks import no_duplicates, no_refusals, owner_tags, settled
 from tests.support.manifests import name_of, references
-from tests.support.samples import KINDS, with_needs
 from tests.support.system import HOOKS, System, running_system
 
 pytestmark = pytest.mark.every_kind
