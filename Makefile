@@ -15,11 +15,12 @@ unexport PYTHONDONTWRITEBYTECODE
 
 RUN := $(VENV)/bin/python
 BIN := $(VENV)/bin
+PYTEST = $(RUN) -m pytest -n $(WORKERS) --dist worksteal
 COMMANDS := $(BIN)/aruba-hooks $(BIN)/kubectl-aruba $(BIN)/kubectl_complete-aruba
 INSTALL := $(RUN) -m pip install --quiet --disable-pip-version-check --require-hashes
 
 .DEFAULT_GOAL := help
-.PHONY: help demo demo-component demo-environment local test check sweep generate e2e compare-charts bench campaign fmt requirements wheel image release sbom audit clean
+.PHONY: help demo demo-component demo-environment local install test check sweep all-kinds generate e2e compare-charts bench campaign fmt requirements wheel image release sbom audit clean
 
 help: ## this list
 	@sed -n 's/^\([a-z0-9-]*\):.*## /\1\t/p' $(MAKEFILE_LIST) | expand -t 18
@@ -36,11 +37,16 @@ demo-environment: $(VENV)/.component ## both operators: one Component with a clo
 local: $(VENV)/$(if $(filter component both,$(OPERATOR)),.component,.local) ## stay up for hands-on use with kubectl: make local [OPERATOR=component|both] [TIMINGS=realistic]
 	@$(RUN) -m hooks local --operator $(OPERATOR) --state-dir .local-state/$(OPERATOR) --timings "$(TIMINGS)" --live
 
-test: check ## everything that a change must pass
-	$(RUN) -m pytest -n $(WORKERS) --dist worksteal -m "not sweep"
+install: $(VENV)/.test ## only make the virtual environment with all that the tests need
 
-sweep: $(VENV)/.test ## what `test` leaves out: field cases for the other kinds, and the longest
-	$(RUN) -m pytest -n $(WORKERS) --dist worksteal -m sweep
+test: check ## the quick stage: checks, single modules, main paths and guards against data loss
+	$(PYTEST) -m "not sweep"
+
+sweep: $(VENV)/.test ## all other tests of the CI: the whole system, searches and fuzzing
+	$(PYTEST) -m sweep
+
+all-kinds: $(VENV)/.test ## every test that takes a kind, for each kind: make all-kinds [KIND=Snapshot]
+	$(PYTEST) --kind $(or $(KIND),all)
 
 check: $(VENV)/.test ## lint, types, import contracts, drift of generated files
 	$(BIN)/ruff check

@@ -1,14 +1,18 @@
-"""Runs `async def` tests in virtual time, or in real time if they are marked `real_time`."""
+"""Selects the tests of each stage, and runs `async def` tests in virtual time unless they are marked `real_time`."""
 
 from __future__ import annotations
 
 import asyncio
 import gc
 import inspect
+from collections import defaultdict
+from collections.abc import Iterator
 
 import pytest
 from hypothesis import settings
 
+from tests.selection import WHOLE_SYSTEM, few
+from tests.support.system import NEEDED, PLURALS, STACK
 from tests.support.time import virtual_loop
 
 # Every run uses the same inputs. There is no deadline, since test machines can be busy.
@@ -18,39 +22,61 @@ settings.load_profile("system")
 gc.set_threshold(50_000)
 
 
-def pytest_configure(config: pytest.Config) -> None:
-    config.addinivalue_line("markers", "real_time: needs real sockets or processes, so real time")
-    config.addinivalue_line("markers", "slow: takes more than a few seconds")
-    config.addinivalue_line(
-        "markers", "every_kind(*kinds): the same for each kind; only these, or CORE, run outside of `make sweep`"
+def pytest_addoption(parser: pytest.Parser) -> None:
+    parser.addoption(
+        "--kind", choices=("all", *PLURALS), help="run every test that takes a kind, for this kind or for all"
     )
-    config.addinivalue_line("markers", "sweep: runs only with `make sweep`, for long tests and the remaining kinds")
 
 
-CORE = ("Project", "BlockStorage")
-"""One kind without a parent, and one that keeps data. These run in `make test`."""
-LIMITED = {"Backup": ("adopt", "create", "update"), "Snapshot": ("update",)}
-"""These kinds are almost the same. To save time, they run only in these folders and in each test_every_kind.py."""
+def pytest_configure(config: pytest.Config) -> None:
+    for line in (
+        "real_time: needs real sockets or processes, so real time",
+        "every_kind(*preferred): tests the engine, so only `make all-kinds` runs it for more than three kinds",
+        "kinds(*names): the kinds that its systems start, besides its parameter `kind`",
+        "quick: runs in `make test` although it starts the whole system; only for one kind if it takes several",
+        "sweep: runs in `make sweep`, not in `make test`",
+    ):
+        config.addinivalue_line("markers", line)
 
 
-def _kind(item: pytest.Item) -> object:
-    return getattr(item, "callspec", None) and item.callspec.params.get("kind")
+def _kind(item: pytest.Item) -> str | None:
+    kind = item.callspec.params.get("kind") if hasattr(item, "callspec") else None
+    return kind if isinstance(kind, str) and kind in PLURALS else None
 
 
-def _left_out(item: pytest.Item) -> bool:
-    folders = LIMITED.get(str(_kind(item)))
-    if folders is None or item.get_closest_marker("every_kind") is None:
-        return False
-    return item.path.parent.name not in folders and item.path.name != "test_every_kind.py"
+def _function(item: pytest.Item) -> str:
+    return item.nodeid.partition("[")[0]
 
 
-def pytest_collection_modifyitems(items: list[pytest.Item]) -> None:
-    items[:] = [item for item in items if not _left_out(item)]
+@pytest.hookimpl(tryfirst=True)
+def pytest_collection_modifyitems(config: pytest.Config, items: list[pytest.Item]) -> None:
+    """Drops the kinds that a test of the engine does not need, and marks what belongs to the sweep."""
+    if asked := config.getoption("kind"):
+        items[:] = [item for item in items if _kind(item) and asked in ("all", _kind(item))]
+        return
+    offered = defaultdict(set)
     for item in items:
-        kind = _kind(item)
-        marked = item.get_closest_marker("every_kind")
-        if isinstance(kind, str) and marked is not None and kind not in (marked.args or CORE):
+        offered[_function(item)].add(_kind(item))
+    kept = []
+    for item in items:
+        kind, engine = _kind(item), item.get_closest_marker("every_kind")
+        chosen = few(item.originalname, offered[_function(item)] - {None}, engine.args if engine else ())
+        if kind and engine and kind not in chosen:
+            continue
+        quick = item.get_closest_marker("quick") and (kind is None or kind == chosen[0])
+        if item.nodeid.split("/")[1] in WHOLE_SYSTEM and not quick:
             item.add_marker(pytest.mark.sweep)
+        kept.append(item)
+    items[:] = kept
+
+
+@pytest.fixture(autouse=True)
+def _needed_kinds(request: pytest.FixtureRequest) -> Iterator[None]:
+    """Lets the test's systems start only its own kinds, and those that they refer to."""
+    named = [kind for marker in request.node.iter_markers("kinds") for kind in marker.args]
+    before = NEEDED.set([*named, *filter(None, [_kind(request.node)])] or STACK)
+    yield
+    NEEDED.reset(before)
 
 
 def pytest_collection_finish() -> None:

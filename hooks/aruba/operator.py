@@ -15,6 +15,7 @@ from hooks.aruba.engine.pause import Pauses
 from hooks.aruba.engine.read.policies import EngineSettings
 from hooks.aruba.engine.read.summary import summary
 from hooks.aruba.kinds import discover
+from hooks.aruba.model.catalog import Catalog
 from hooks.aruba.model.phases import GROUP, VERSION
 from hooks.aruba.model.ports import Ports
 from hooks.aruba.monitoring import Monitoring
@@ -38,7 +39,7 @@ async def serve(settings: Watched[Settings], args: Namespace) -> int:
     return await stack.serve(settings, args, assemble, user_agent=NAME, metrics=METRICS)
 
 
-def assemble(
+def assemble(  # noqa: PLR0913 - the assembly gets every port by name
     settings: Watched[Settings] | Settings,
     *,
     kube: AsyncClient,
@@ -48,14 +49,15 @@ def assemble(
     telemetry: Telemetry,
     front: Front = OPEN,
     vault: VaultPort | None = None,
+    catalog: Catalog | None = None,
 ) -> stack.Operator:
     """Returns the operator. `kube` is the client for Kubernetes, `http` the one for the cloud and its token endpoint.
 
-    `front` authenticates callers; `vault` replaces the calls to Vault in tests.
+    `front` authenticates callers; `vault` replaces the calls to Vault in tests; `catalog` is all kinds by default.
     """
     now = stack.reader(settings)
     current = now()
-    catalog = discover()
+    catalog = catalog or discover()
     monitoring = Monitoring(catalog, telemetry, clock, now)
     kube_port = Kube(kube, clock, GROUP, VERSION, NAME, monitoring.kubernetes, partial(summary, catalog))
     limits = Limits(rate=current.rate_limit / current.replicas)

@@ -81,7 +81,7 @@ spec:
   tenant: ARU-000001
   region: ITBG-Bergamo
   # An example. For a real server, use your own public key.
-  value: ssh-ed25519 AAAAC3NzaC1lZDI1NTE5AAAAIN2gewMCH4bZ1q+Y7+CHs7SHrRCTmwJmi3dANUlrTGmC
+  value: ssh-ed25519 AAAAC3NzaC1lZDI1NTE5AAAAIEXAMPLEEXAMPLEEXAMPLEEXAMPLEEXAMPLEEXAMPLE0
   projectReference: {name: shop-prod, namespace: default}
 ---
 apiVersion: arubacloud.com/v1alpha1

@@ -8,12 +8,8 @@ from tests.support.results import check_result, expected
 from tests.support.shared_scenarios import SCENARIOS
 from tests.support.system import running_system
 
-ALWAYS = {"08-ComputeWithDataVolumes", "namespace alone", "changes"}
 
-
-@pytest.mark.parametrize(
-    "name", [pytest.param(name, marks=[] if name in ALWAYS else pytest.mark.sweep) for name in SCENARIOS]
-)
+@pytest.mark.parametrize("name", SCENARIOS)
 async def test_scenario(name: str) -> None:
     async with running_system() as system:
         await check_result(system, name)

@@ -1,4 +1,4 @@
-"""Creates and deletes the set Test10 at realistic timings: the time it needs, and all calls."""
+"""Creates and deletes the set full at realistic timings: the time it needs, and all calls."""
 
 from __future__ import annotations
 
@@ -11,7 +11,7 @@ from tests.bench.figures import Figure, collection, limited, purposes
 from tests.support import shortest_time
 from tests.support.apply_and_delete import apply_all, delete_all
 from tests.support.checks import refused, twins
-from tests.support.manifests import fixture_set
+from tests.support.stacks import stack_of
 from tests.support.system import running_system
 
 SEED = 1
@@ -19,7 +19,7 @@ LIMITS = {"apply_to_active_ratio": 1.1, "delete_to_gone_ratio": 1.1, "cloud_call
 
 
 async def whole_life() -> list[Figure]:
-    items, chance = fixture_set("Test10"), seeded(SEED)
+    items, chance = stack_of("full"), seeded(SEED)
     async with running_system(timings=REALISTIC, seed=SEED) as system:
         created = await apply_all(system, items, chance)
         before = len(await system.admin("GET", "calls"))

@@ -1,4 +1,4 @@
-"""The life of several stacks at once, in real time. A stack is the set Test10: a server and all that it needs."""
+"""The life of several stacks at once, in real time. A stack is the set full: a server and all that it needs."""
 
 from __future__ import annotations
 
@@ -7,11 +7,11 @@ import time
 from tests.bench.figures import Figure, limited
 from tests.bench.objects import for_each
 from tests.bench.rig import running_rig
-from tests.support.manifests import fixture_set
+from tests.support.stacks import stack_of
 
 
 async def stacks(count: int, real: bool = False) -> list[Figure]:
-    items = [item for number in range(count) for item in fixture_set("Test10", f"shop-{number}")]
+    items = [item for number in range(count) for item in stack_of("full", f"shop-{number}")]
     async with (
         running_rig(real) as rig,
         rig.hooks() as hooks,

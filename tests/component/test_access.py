@@ -49,6 +49,7 @@ async def test_cs_85_the_component_continues_when_its_account_gets_the_rights() 
         await scenarios.rights_come_and_go(scene)
 
 
+@pytest.mark.quick
 async def test_cs_85_an_account_for_config_maps_creates_nothing_else() -> None:
     async with two_clusters() as (scene, _):
         await scenarios.only_config_maps(scene)
@@ -60,6 +61,7 @@ async def test_cs_86_the_default_account() -> None:
         await scenarios.default_account(scene)
 
 
+@pytest.mark.quick
 async def test_cs_87_objects_in_a_remote_cluster() -> None:
     async with two_clusters() as (scene, remote):
         await scenarios.objects_in_a_remote_cluster(scene, remote, kubeconfig(FAR))

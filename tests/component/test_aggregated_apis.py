@@ -6,6 +6,8 @@ import json
 from collections.abc import Awaitable, Callable
 from typing import Any
 
+import pytest
+
 from tests.support.component.running import BEHIND, RunningCluster, running_components
 from tests.support.component.user import User, blueprint, component, definition, instance
 
@@ -68,6 +70,7 @@ async def test_the_server_is_deleted_before_the_component_is_gone() -> None:
         assert await user.get("APIService", f"v1.{GROUP}") is None
 
 
+@pytest.mark.quick
 async def test_nothing_is_deleted_while_the_server_is_down() -> None:
     async with running_components() as cluster:
         down = True

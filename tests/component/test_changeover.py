@@ -68,6 +68,7 @@ async def hand_back(cluster: RunningCluster) -> int:
     return await examine(Cluster(cluster.client, cluster.clock), remove=False, hand_back=True)
 
 
+@pytest.mark.quick
 async def test_nothing_is_written_and_a_reapply_changes_nothing() -> None:
     async with observed() as (cluster, user):
         before, status = await sap.dependents(user), await user.status()
@@ -141,6 +142,7 @@ async def test_a_rollout_under_way_with_old_spellings() -> None:
         assert written(cluster) == {"shown"}
 
 
+@pytest.mark.quick
 @pytest.mark.parametrize(
     ("status", "inherited"),
     [({}, True), ({"state": "Pending"}, False), ({"state": "Error", "processingSince": "2026-01-01T00:00:00Z"}, True)],
@@ -158,6 +160,7 @@ async def test_the_revision_is_the_one_that_saps_operator_would_use(old: Object,
         assert (await user.status())["revision"] == revision
 
 
+@pytest.mark.quick
 @pytest.mark.parametrize("early", [True, False])
 async def test_a_deletion_is_left_to_saps_operator_until_the_switch(early: bool) -> None:
     async with observed() as (cluster, user):

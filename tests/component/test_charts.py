@@ -40,6 +40,7 @@ async def test_cs_22_only_a_folder_with_chart_yaml_is_a_chart() -> None:
         await until_text(user, "false")
 
 
+@pytest.mark.quick
 async def test_cs_23_values_are_merged_in_their_order() -> None:
     files = chart(a=showing(".Values.m")) | {"values.yaml": "m: {a: 0, b: 0, c: 0, d: 0, l: [0]}"}
     async with running_user() as user:
@@ -85,6 +86,7 @@ async def test_cs_28_only_a_patch_may_add_annotations_of_the_operator() -> None:
         assert (await user.item("a"))["applyOrder"] == 3
 
 
+@pytest.mark.quick
 async def test_cs_29_a_post_install_hook_runs_once() -> None:
     hook = helm(
         job("hook", ready_after="5s"), hook="post-install", hook_weight="5", hook_delete_policy="hook-succeeded"
@@ -139,6 +141,7 @@ async def test_cs_31_a_pre_upgrade_hook_runs_before_each_upgrade() -> None:
             ran.add((await user.live("Job", "hook"))["metadata"]["uid"])
 
 
+@pytest.mark.quick
 async def test_cs_32_kept_objects_stay() -> None:
     spec = {"accessModes": ["ReadWriteOnce"], "resources": {"requests": {"storage": "1Gi"}}}
     claims = {name: helm(manifest("PersistentVolumeClaim", name, spec=spec), resource_policy="keep") for name in "ab"}
@@ -165,7 +168,6 @@ webhooks: [{name: web.example.org, clientConfig: {caBundle: {{ $ca.Cert | b64enc
 """
 
 
-@pytest.mark.sweep
 async def test_generated_certificates_agree_across_waves_replicas_and_revisions() -> None:
     files = chart(tls=CERTIFICATES, web=deployment("web"))
     spec = {"postBuild": {"patches": [in_wave("Secret", -1), in_wave("ValidatingWebhookConfiguration", 1)]}}

@@ -2,6 +2,8 @@
 
 from __future__ import annotations
 
+import pytest
+
 from hooks.component.model.names import NAME, OWNER_ID
 from tests.support.component.running import running_user
 from tests.support.component.user import Object, User, blueprint, component, config_map, definition, instance
@@ -10,6 +12,7 @@ GROUP = "shop.example.com"
 CRD = ("CustomResourceDefinition", f"widgets.{GROUP}")
 
 
+@pytest.mark.quick
 async def test_an_instance_that_came_seconds_after_its_definition_blocks_too() -> None:
     async with running_user() as user:
         await user.apply(blueprint("app", definition(GROUP)), component("app"))
@@ -83,6 +86,7 @@ async def test_a_definition_and_its_instances_are_gone_within_seconds() -> None:
         await user.until_gone("Component", "app", within=5)
 
 
+@pytest.mark.quick
 async def test_a_copied_label_does_not_cost_an_object() -> None:
     async with running_user() as user:
         await user.apply(blueprint("app", definition(GROUP), config_map("controller")), component("app"))

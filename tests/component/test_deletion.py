@@ -16,6 +16,7 @@ SHOP = {"apiVersion": "v1", "kind": "Namespace", "metadata": {"name": "shop"}}
 RELEASED = {"metadata": {"finalizers": None}}
 
 
+@pytest.mark.quick
 async def test_cs_71_foreign_instance() -> None:
     async with running_user() as user:
         await cs_71_foreign_instance(user)
@@ -31,6 +32,7 @@ async def _existing(user: User, *names: str) -> list[str]:
     return [name for name in names if await user.get("ConfigMap", name)]
 
 
+@pytest.mark.quick
 async def test_cs_69_delete_waves() -> None:
     """Unneeded objects are deleted last, in waves, and as their policy says (R#180)."""
     async with running_user() as user:
@@ -53,6 +55,7 @@ async def test_cs_69_delete_waves() -> None:
         await user.until_gone("Component", "app")
 
 
+@pytest.mark.quick
 async def test_cs_70_namespace_after_its_contents() -> None:
     async with running_user() as user:
         namespace = "{apiVersion: v1, kind: Namespace, metadata: {name: shop}}"
@@ -67,6 +70,7 @@ async def test_cs_70_namespace_after_its_contents() -> None:
         await user.until_gone("Namespace", "shop")
 
 
+@pytest.mark.quick
 async def test_cs_72_orphans_do_not_block() -> None:
     async with running_user() as user:
         await user.apply(blueprint("app", definition(GROUP), config_map("kept")))
@@ -80,6 +84,7 @@ async def test_cs_72_orphans_do_not_block() -> None:
         assert await user.get("ConfigMap", "kept")
 
 
+@pytest.mark.quick
 async def test_cs_73_additional_managed_types() -> None:
     """Kinds that an installed operator defines can block a deletion (R#225)."""
     async with running_user() as user:
@@ -136,6 +141,7 @@ async def test_cs_76_foreign_finalizer(theirs: str) -> None:
         assert await _existing(user, "one") == []
 
 
+@pytest.mark.quick
 async def test_cs_78_object_recreated_by_somebody_else() -> None:
     """An object of somebody else is not deleted, and blocks nothing (R#219, R#236)."""
     async with running_user() as user:
@@ -175,6 +181,7 @@ def _own_namespace(*manifests: str) -> list[Object]:
     return [SHOP, *({**each, "metadata": {"name": "app", "namespace": "shop"}} for each in objects)]
 
 
+@pytest.mark.quick
 async def test_the_namespace_of_the_component_itself() -> None:
     async with running_user() as user:
         namespace = "{apiVersion: v1, kind: Namespace, metadata: {name: shop}}"
@@ -204,6 +211,7 @@ async def test_namespaces_deleted_by_hand() -> None:
         assert await user.get("ConfigMap", "outside", "other") is None
 
 
+@pytest.mark.quick
 async def test_an_edited_status() -> None:
     async with running_user() as user:
         await user.apply(config_map("foreign"), blueprint("app", config_map("one")))
@@ -221,6 +229,7 @@ async def test_an_edited_status() -> None:
         assert await _existing(user, "one", "foreign") == ["foreign"]
 
 
+@pytest.mark.quick
 async def test_what_a_kept_object_needs_stays_too() -> None:
     async with running_user() as user:
         namespace = "{apiVersion: v1, kind: Namespace, metadata: {name: shop}}"

@@ -14,6 +14,7 @@ from tests.support.component.scenarios_watching import a_chain_and_a_cycle, depe
 from tests.support.component.user import blueprint, component, config_map
 
 
+@pytest.mark.quick
 async def test_a_chain_and_a_cycle() -> None:
     async with running_user() as user:
         await a_chain_and_a_cycle(user, within=5)
@@ -48,6 +49,7 @@ async def test_cs_80_a_dependency_with_the_same_source_goes_first() -> None:
         await user.until_live("ConfigMap", "b", lambda live: live["data"]["text"] == "new", within=1)
 
 
+@pytest.mark.quick
 @pytest.mark.parametrize("way", ["deleted", "edited"])
 async def test_cs_81_a_dependency_is_deleted_after_its_depender(way: str) -> None:
     async with running_components() as cluster:

@@ -28,6 +28,7 @@ def refuse(cluster: RunningCluster, *methods: str) -> set[str]:
     return refused
 
 
+@pytest.mark.quick
 async def test_cs_88_events_tell_what_happened_and_only_an_error_is_repeated_after_five_minutes() -> None:
     """R#242: each pass recorded the same Event again."""
     async with running_user() as user:
@@ -150,7 +151,7 @@ async def test_a_cluster_that_hangs_gets_one_event_for_each_component_and_delays
         assert values(await scrape(cluster), "clients_total") == [1, 1]
 
 
-@pytest.mark.parametrize("count", [110, pytest.param(1000, marks=pytest.mark.sweep)])
+@pytest.mark.parametrize("count", [110, 1000])
 async def test_many_objects_get_a_hundred_events_and_still_their_warnings(count: int) -> None:
     async with running_components() as cluster:
         user, many = cluster.user(), "---\n".join(config_map(f"c{number}") for number in range(1, count))

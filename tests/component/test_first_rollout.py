@@ -5,6 +5,7 @@ from __future__ import annotations
 import asyncio
 import re
 
+import pytest
 import yaml
 
 from hooks.component.model.names import API_VERSION
@@ -74,6 +75,7 @@ def _config(name: str) -> str:
     return f"apiVersion: v1\nkind: ConfigMap\nmetadata: {{name: {name}}}\n"
 
 
+@pytest.mark.quick
 async def test_cs_33_all_yaml_files_of_the_folder_are_applied() -> None:
     files = {
         "app/one.yaml": f"{_config('one')}---\n{_config('two')}",
@@ -98,6 +100,7 @@ async def test_cs_33_a_source_without_manifests_is_ready() -> None:
         assert await user.message() == "The manifests have no objects"
 
 
+@pytest.mark.quick
 async def test_the_example_in_the_readme_works() -> None:
     blocks = re.findall(r"```yaml\n(.*?)```", (TOP / "README.md").read_text(), re.DOTALL)
     (example,) = [block for block in blocks if API_VERSION in block and "kind: Blueprint" in block]

@@ -93,6 +93,7 @@ async def test_cs_39_variables_are_replaced() -> None:
         assert (await user.live("ConfigMap", "script"))["data"]["text"] == text
 
 
+@pytest.mark.quick
 async def test_cs_40_images_and_patches_follow_the_substitution() -> None:
     """Patches and images change the rendered objects (R#399, O#87)."""
     patch = {"target": {"name": "web"}, "patch": "- {op: replace, path: /spec/replicas, value: 3}"}
@@ -108,6 +109,7 @@ async def test_cs_40_images_and_patches_follow_the_substitution() -> None:
         assert (spec["replicas"], spec["template"]["spec"]["containers"][0]["image"]) == (3, "example.org/app:2")
 
 
+@pytest.mark.quick
 async def test_cs_41_encrypted_files() -> None:
     key = age_key()
     files = {

@@ -5,8 +5,6 @@ from __future__ import annotations
 import asyncio
 from collections import Counter
 
-import pytest
-
 from tests.support.component.running import RunningCluster, running_components
 from tests.support.component.user import config_map
 from tests.support.watched import COMPONENTS
@@ -22,7 +20,6 @@ def _since_the_last_look(cluster: RunningCluster) -> tuple[int, Counter[str]]:
     return requests.count(SELF), Counter(method for method, _ in requests)
 
 
-@pytest.mark.slow
 async def test_a_thousand_config_maps_in_ten_waves() -> None:
     async with running_components() as cluster:
         user = cluster.user()

@@ -94,6 +94,7 @@ async def test_a_cluster_that_hangs_delays_no_other_component(answered: str) -> 
             await user.until_state("Ready", name)
 
 
+@pytest.mark.quick
 async def test_a_move_to_another_cluster_must_be_confirmed() -> None:
     async with running_components() as cluster:
         user, far = cluster.user(), add_cluster(cluster)

@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+import pytest
 import yaml
 
 from hooks.component.engine.observe.ownership import owner_id
@@ -33,16 +34,19 @@ async def test_cs_65_scopes() -> None:
         await cs_65_scopes(user)
 
 
+@pytest.mark.quick
 async def test_cs_66_existing_object() -> None:
     async with running_user() as user:
         await cs_66_existing_object(user)
 
 
+@pytest.mark.quick
 async def test_cs_67_object_of_another_component() -> None:
     async with running_user() as user:
         await cs_67_object_of_another_component(user)
 
 
+@pytest.mark.quick
 async def test_cs_62_dropped_objects_go_last_and_follow_their_policy() -> None:
     """Unneeded objects are deleted last, in waves, and as their policy says (R#174, R#221)."""
     async with running_user() as user:
@@ -79,6 +83,7 @@ async def test_cs_63_duplicate_object() -> None:
         assert await user.get("ConfigMap", "two") is None
 
 
+@pytest.mark.quick
 async def test_cs_68_component_with_the_same_name_in_another_cluster() -> None:
     async with running_user() as user:
         other = owner_id("uid-of-the-other-cluster", "default", "app")

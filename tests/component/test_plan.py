@@ -27,6 +27,7 @@ async def version_of(user: User) -> str:
     return (await user.client.get("/api/v1/namespaces")).json()["metadata"]["resourceVersion"]
 
 
+@pytest.mark.quick
 async def test_the_operator_does_what_the_plan_says() -> None:
     async with running_user() as user:
         await a_life_is_predicted(user)
@@ -152,6 +153,7 @@ async def test_a_folder_stands_for_a_source_that_is_out_of_reach() -> None:
             await plan(user, component("app", postBuild={"typo": 1}))
 
 
+@pytest.mark.quick
 async def test_secrets_are_hidden_in_diffs_and_errors() -> None:
     uses = config_map("a", text="db://me:{{ .word }}@host"), RANDOM.replace("a{{ randAlpha 20 }}", "{{ .word }}")
     async with running_user() as user:

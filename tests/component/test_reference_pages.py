@@ -2,6 +2,8 @@
 
 from __future__ import annotations
 
+import pytest
+
 from hooks.component.model import names
 from hooks.component.model.status import Reason, State
 from tests.support.pages import TOP
@@ -9,11 +11,13 @@ from tests.support.pages import TOP
 PAGES = TOP / "docs/reference/component-operator"
 
 
+@pytest.mark.quick
 def test_every_state_and_reason_has_a_row() -> None:
     text = (PAGES / "states.md").read_text()
     assert [word for word in (*State, *Reason) if f"| `{word}` |" not in text] == []
 
 
+@pytest.mark.quick
 def test_every_annotation_has_a_row() -> None:
     text = (PAGES / "annotations.md").read_text()
     known = {value.partition(names.PREFIX)[2] for value in vars(names).values() if isinstance(value, str)} - {""}

@@ -14,6 +14,7 @@ async def test_cs_05_a_dependent_has_the_marks_of_its_owner() -> None:
         await scenarios.one_config_map(user)
 
 
+@pytest.mark.quick
 async def test_cs_07_hooks_killed_between_record_and_object() -> None:
     async with running_user() as user:
         await scenarios.killed_between_record_and_object(user)
@@ -29,6 +30,7 @@ async def test_cs_47_an_api_service_is_applied_late() -> None:
         await scenarios.api_service_and_instance(user)
 
 
+@pytest.mark.quick
 async def test_cs_53_drift_is_reverted() -> None:
     async with running_user() as user:
         await scenarios.drift_is_reverted(user)

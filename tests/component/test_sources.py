@@ -5,6 +5,8 @@ from __future__ import annotations
 from collections.abc import AsyncIterator
 from contextlib import asynccontextmanager
 
+import pytest
+
 from tests.support.artifacts import GROUP, Artifacts, Flux, pack
 from tests.support.component import scenarios_sources as scenarios
 from tests.support.component.app import deployment
@@ -40,6 +42,7 @@ async def test_cs_12_the_source_has_no_artifact() -> None:
         await scenarios.no_artifact(flux)
 
 
+@pytest.mark.quick
 async def test_cs_14_the_folder_does_not_exist() -> None:
     async with running_flux() as flux:
         await scenarios.no_such_folder(flux)
@@ -56,6 +59,7 @@ async def test_cs_16_a_component_that_waits_for_its_source_is_deleted() -> None:
         await scenarios.deleted_while_pinned(flux)
 
 
+@pytest.mark.quick
 async def test_cs_17_a_new_version_is_applied_at_once() -> None:
     async with running_flux() as flux:
         await scenarios.new_version(flux, within=0.5)
@@ -76,6 +80,7 @@ async def test_cs_20_the_file_behind_a_url_changes() -> None:
         await scenarios.file_behind_a_url(flux, interval="10m")
 
 
+@pytest.mark.quick
 async def test_cs_21_an_archive_contains_a_dangerous_path() -> None:
     """Links in an archive are never followed (R#303)."""
     async with running_flux() as flux:

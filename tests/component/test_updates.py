@@ -4,6 +4,8 @@ from __future__ import annotations
 
 import asyncio
 
+import pytest
+
 from hooks.component.model.names import DIGEST, UPDATE_POLICY
 from tests.support.component.app import job
 from tests.support.component.running import RunningCluster, running_components
@@ -90,6 +92,7 @@ async def test_cs_60_an_object_follows_the_component() -> None:
         assert (_writes(cluster, "follows"), _writes(cluster, "other")) == (1, 0)
 
 
+@pytest.mark.quick
 async def test_a_field_that_cannot_change_needs_recreate() -> None:
     async with running_components() as cluster:
         user = cluster.user()

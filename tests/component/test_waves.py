@@ -14,6 +14,7 @@ from tests.support.component.user import config_map, definition
 from tests.support.watched import watched
 
 
+@pytest.mark.quick
 async def test_cs_42_a_wave_starts_when_the_one_before_is_ready() -> None:
     async with running_components() as cluster:
         user = cluster.user()

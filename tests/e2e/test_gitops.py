@@ -26,7 +26,7 @@ from tests.e2e.waiting import PATIENCE
 from tests.support.apply_and_delete import all_settled, ended
 from tests.support.argo import health
 from tests.support.checks import no_refusals, settled
-from tests.support.manifests import fixture_set
+from tests.support.stacks import stack_of
 from tests.support.watch_events import Event, watching
 
 pytestmark = pytest.mark.real_time
@@ -103,7 +103,7 @@ async def test_case_99_a_tree_from_apply_to_pruned(mode: str, cluster: Cluster, 
 
     Then the set becomes Active and is pruned.
     """
-    async with at_a_desk(cluster, tmp_path, fixture_set("Test10"), mode) as desk:
+    async with at_a_desk(cluster, tmp_path, stack_of("full"), mode) as desk:
         system = desk.system
         async with watching(system) as events:
             await system.quirks(neverSettle="VPC")
@@ -126,7 +126,7 @@ async def test_case_99_a_tree_from_apply_to_pruned(mode: str, cluster: Cluster, 
 @pytest.mark.parametrize("mode", APPLYING)
 async def test_case_99_what_is_left_out_is_no_difference(mode: str, cluster: Cluster, tmp_path: Path) -> None:
     """Defaults of the API server and fields written by the operator must not appear as a difference."""
-    tree = [_bare(item) for item in fixture_set("Test10")]
+    tree = [_bare(item) for item in stack_of("full")]
     async with at_a_desk(cluster, tmp_path, tree, mode) as desk:
         await desk.apply()
         await desk.system.until(lambda: all_settled(desk.system))

@@ -24,7 +24,8 @@ from tests.e2e.waiting import until
 from tests.support import kinds
 from tests.support.apply_and_delete import all_settled, delete_all
 from tests.support.checks import condition, current, settled
-from tests.support.manifests import fixture_set, make, name_of, ref
+from tests.support.manifests import make, name_of, ref
+from tests.support.stacks import stack_of
 from tests.support.system import API, PLURALS
 
 pytestmark = pytest.mark.real_time
@@ -95,7 +96,7 @@ SPOILT: dict[str, Object] = {
 
 async def test_case_113_stored_before_the_operator_came(cluster: Cluster, tmp_path: Path) -> None:
     """Valid objects become Active. The others name the violated rule, send nothing, and can be edited and deleted."""
-    good = _strange(fixture_set("Test10"))
+    good = _strange(stack_of("full"))
     async with cluster.client() as kube:
         await install(kube)
         await loosen(kube)
@@ -120,7 +121,7 @@ async def test_case_113_live_objects_through_an_upgrade(cluster: Cluster, tmp_pa
     """The schemas become strict while everything is running. Nothing is lost or sent, and edits still work."""
     async with real_system(cluster, tmp_path) as system:
         await loosen(system.kube)
-        await system.apply(*_strange(fixture_set("Test10")))
+        await system.apply(*_strange(stack_of("full")))
         await system.until(lambda: all_settled(system))
         before, writes = {key(item): item for item in await system.objects()}, len(await system.writes())
         assert all(item["spec"].get("colour") == "blue" for item in before.values())
@@ -145,7 +146,7 @@ async def test_case_113_live_objects_through_an_upgrade(cluster: Cluster, tmp_pa
 async def test_case_113_live_objects_spoilt_under_looser_schemas(cluster: Cluster, tmp_path: Path) -> None:
     """Objects whose spec has become unreadable keep their resources, say so, and can be deleted with them."""
     async with real_system(cluster, tmp_path) as system:
-        await system.apply(*fixture_set("Test10"))
+        await system.apply(*stack_of("full"))
         await system.until(lambda: all_settled(system))
         await loosen(system.kube)
         writes = len(await system.writes())

@@ -4,11 +4,10 @@ from __future__ import annotations
 
 from hooks.aruba.names import operator_names
 from hooks.manifests import HOOK_TIMEOUT, composite_controllers, hooks_rbac, metacontroller_rbac
+from tests.kinds.data import data
+from tests.support.kinds import ALL
 
-PLURALS = (
-    "backups blockstorages cloudservers elasticips keypairs projects securitygroups securityrules snapshots"
-    " subnets vpcs"
-).split()
+PLURALS = sorted(data(kind).plural for kind in ALL)
 
 
 def test_each_kind_has_one_controller_with_a_fixed_name(catalog):

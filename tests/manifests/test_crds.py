@@ -9,6 +9,7 @@ import pytest
 
 from hooks.aruba.kinds import discover
 from hooks.aruba.manifests import crd
+from tests.kinds.data import data
 from tests.manifests.objects import part, schema_of
 from tests.manifests.structural import complaints
 
@@ -16,8 +17,15 @@ KINDS = [kind.names.kind for kind in discover()]
 
 
 @pytest.mark.parametrize("kind", KINDS)
-def test_kubernetes_accepts_every_crd(crd_of, kind):
+def test_a_crd_is_valid_and_complete(catalog, crd_of, kind):
     kubernetes_validate.validate(crd_of[kind], kubernetes_validate.latest_version(), strict=True)
+    assert complaints(schema_of(crd_of[kind])) == []
+    spec, status = (part(crd_of[kind], name)["properties"] for name in ("spec", "status"))
+    assert [name for name, node in (*spec.items(), *status.items()) if not node.get("description", "").strip()] == []
+    assert status["conditions"]["x-kubernetes-list-type"] == "map"
+    assert status["conditions"]["x-kubernetes-list-map-keys"] == ["type"]
+    for field in catalog[kind].references:
+        assert status[field.id_field]["type"] == ("array" if field.many else "string")
 
 
 def test_the_validation_finds_a_misspelt_field(crd_of):
@@ -25,11 +33,6 @@ def test_the_validation_finds_a_misspelt_field(crd_of):
     schema_of(broken)["propertes"] = {}
     with pytest.raises(kubernetes_validate.ValidationError):
         kubernetes_validate.validate(broken, kubernetes_validate.latest_version(), strict=True)
-
-
-@pytest.mark.parametrize("kind", KINDS)
-def test_the_schema_is_structural(crd_of, kind):
-    assert complaints(schema_of(crd_of[kind])) == []
 
 
 @pytest.mark.parametrize(
@@ -78,56 +81,10 @@ def test_names_and_scope(crd_of):
     assert version["subresources"] == {"status": {}}
 
 
-@pytest.mark.parametrize("kind", KINDS)
-def test_every_field_is_described(crd_of, kind):
-    for name in ("spec", "status"):
-        for field, node in part(crd_of[kind], name)["properties"].items():
-            assert node.get("description", "").strip(), f"{kind}.{name}.{field}"
-
-
-@pytest.mark.parametrize("kind", KINDS)
-def test_conditions_merge_by_type(crd_of, kind):
-    conditions = part(crd_of[kind], "status")["properties"]["conditions"]
-    assert conditions["x-kubernetes-list-type"] == "map"
-    assert conditions["x-kubernetes-list-map-keys"] == ["type"]
-
-
-@pytest.mark.parametrize("kind", KINDS)
-def test_the_status_has_an_id_field_for_each_reference(catalog, crd_of, kind):
-    status = part(crd_of[kind], "status")["properties"]
-    for field in catalog[kind].references:
-        assert status[field.id_field]["type"] == ("array" if field.many else "string")
-
-
 def test_numbers_and_times_have_a_format(crd_of):
     assert part(crd_of["BlockStorage"], "spec")["properties"]["sizeGB"]["format"] == "int32"
     assert part(crd_of["VPC"], "status")["properties"]["observedGeneration"]["format"] == "int64"
     assert part(crd_of["VPC"], "status")["properties"]["phaseStartTime"]["format"] == "date-time"
-
-
-COLUMNS = {
-    "Backup": [("Type", ".spec.type", 1), ("Volume", ".status.volumeName", 0), ("Expires", ".status.expiryTime", 0)],
-    "Snapshot": [("Volume", ".status.volumeName", 0), ("Size", ".status.sizeGB", 0)],
-    "Project": [],
-    "VPC": [],
-    "Subnet": [("CIDR", ".spec.cidr", 0), ("Gateway", ".status.gateway", 1)],
-    "SecurityGroup": [],
-    "SecurityRule": [
-        ("Protocol", ".spec.protocol", 1),
-        ("Port", ".spec.port", 0),
-        ("Direction", ".spec.direction", 1),
-        ("Target", ".spec.target.value", 0),
-        ("Target group", ".spec.target.securityGroupReference.name", 1),
-    ],
-    "KeyPair": [],
-    "ElasticIP": [("Address", ".status.address", 0), ("Used By", ".status.usedBy", 1)],
-    "BlockStorage": [("Size", ".spec.sizeGB", 0), ("Used By", ".status.usedBy", 1)],
-    "CloudServer": [
-        ("Flavor", ".spec.flavorName", 0),
-        ("Addresses", ".status.addresses", 1),
-        ("Public IP", ".status.publicIP", 0),
-    ],
-}
 
 
 @pytest.mark.parametrize("kind", KINDS)
@@ -138,7 +95,7 @@ def test_printer_columns(crd_of, kind):
         ("Ready", '.status.conditions[?(@.type=="Ready")].status', 0),
         ("Reason", '.status.conditions[?(@.type=="Ready")].reason', 0),
         ("State", ".status.cloudState", 1),
-        *COLUMNS[kind],
+        *data(kind).columns,
         ("Resource ID", ".status.resourceID", 1),
         ("Age", ".metadata.creationTimestamp", 0),
         ("Message", ".status.message", 1),

@@ -3,17 +3,16 @@
 from __future__ import annotations
 
 from collections.abc import Mapping
-from pathlib import Path
 from types import MappingProxyType
 from typing import Any, NamedTuple
 
 import pytest
-import yaml
 
 from hooks.aruba.model.tenant import TENANT
 from tests.manifests.objects import faults, part
+from tests.support.go_samples import sample_names, samples
+from tests.support.kinds import OF_GO
 
-SAMPLES = Path(__file__).parents[1] / "support" / "fixtures" / "samples"
 CIDR = r"^([0-9]{1,3}\.){3}[0-9]{1,3}\/[0-9]{1,2}$"
 
 
@@ -179,23 +178,10 @@ def test_an_object_without_a_spec_is_accepted_as_by_the_go_operator(crd_of):
     assert faults(crd_of["Project"], bare) == []
 
 
-def manifests() -> dict[str, list[dict[str, Any]]]:
-    """Returns the Go operator's sample manifests by their names in the fixture sets."""
-    found = SAMPLES.glob("arubacloud.com_v1alpha1_*.yaml")
-    return {path.stem.split("v1alpha1_")[1]: [d for d in yaml.safe_load_all(path.read_text()) if d] for path in found}
-
-
-@pytest.mark.parametrize("name", sorted(manifests()))
-def test_the_go_operators_samples_are_accepted(crd_of, name):
-    for thing in manifests()[name]:
-        assert faults(crd_of[thing["kind"]], thing) == []
-
-
-def test_every_sample_in_a_fixture_set_exists():
-    sets = yaml.safe_load((SAMPLES / "fixture-sets.yaml").read_text())
-    named = {name for group in sets.values() for names in group.values() for name in names}
-    assert named <= set(manifests())
-    assert len(sets["fixtureSets"]) == 15
+def test_the_go_operators_samples_are_accepted(crd_of):
+    things = samples(sample_names())
+    assert {thing["kind"] for thing in things} == set(OF_GO)
+    assert [fault for thing in things for fault in faults(crd_of[thing["kind"]], thing)] == []
 
 
 @pytest.mark.parametrize(

@@ -10,24 +10,16 @@ from hooks.manifests.schema import node_at
 from tests.manifests.objects import faults, part
 
 CATALOG = discover()
-SIZES = [(str(kind), size) for kind in CATALOG for size in ("minimal", "full")]
-
-
-@pytest.mark.parametrize(("kind", "size"), SIZES)
-def test_the_schema_accepts_every_sample(crd_of, kind, size):
-    sample = samples(CATALOG[kind])[size]
-    assert faults(crd_of[kind], sample) == []
-    assert sample["metadata"] == {"name": f"{kind.lower()}-sample", "namespace": "default"}
-
-
-@pytest.mark.parametrize(("kind", "size"), SIZES)
-def test_the_model_accepts_every_sample(kind, size):
-    spec = CATALOG[kind].spec.model_validate(samples(CATALOG[kind])[size]["spec"])
-    assert [said for check in CATALOG[kind].checks if (said := check.test(spec))] == []
 
 
 @pytest.mark.parametrize("kind", [str(kind) for kind in CATALOG])
-def test_the_full_sample_has_every_field(crd_of, kind):
+def test_the_samples_are_valid_and_the_full_one_has_every_field(crd_of, kind):
+    for size in ("minimal", "full"):
+        sample = samples(CATALOG[kind])[size]
+        assert faults(crd_of[kind], sample) == []
+        assert sample["metadata"] == {"name": f"{kind.lower()}-sample", "namespace": "default"}
+        read = CATALOG[kind].spec.model_validate(sample["spec"])
+        assert [said for check in CATALOG[kind].checks if (said := check.test(read))] == []
     spec = part(crd_of[kind], "spec")
     shown = samples(CATALOG[kind])["full"]["spec"]
     assert set(shown) == set(spec["properties"]) - {"userDataFrom"}  # it excludes userData

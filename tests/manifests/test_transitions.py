@@ -10,30 +10,12 @@ import pytest
 from hooks.aruba.kinds import discover
 from hooks.aruba.manifests import samples
 from hooks.aruba.manifests.rules import Freedom, freedom
+from tests.kinds.data import data
 from tests.manifests import objects
 from tests.manifests.objects import part, schema_of
 
 CATALOG = discover()
-# Written by hand: the fields that no change of the kind covers (go §1, api §8).
-BOUND = {
-    "Backup": {"region", "projectReference", "volumeReference", "type", "retentionDays"},
-    "Snapshot": {"region", "projectReference", "volumeReference"},
-    "Project": set(),
-    "VPC": {"region", "projectReference"},
-    "Subnet": {"region", "projectReference", "type", "cidr", "vpcReference"},
-    "SecurityGroup": {"region", "projectReference", "vpcReference"},
-    "SecurityRule": {
-        *("region", "projectReference", "vpcReference", "securityGroupReference"),
-        *("protocol", "port", "direction", "target.type", "target.value", "target.securityGroupReference"),
-    },
-    "KeyPair": {"tags", "region", "projectReference", "value"},
-    "ElasticIP": {"region", "projectReference"},
-    "BlockStorage": {"region", "projectReference", "zone", "type", "bootable", "image"},
-    "CloudServer": {
-        *("tags", "region", "projectReference", "zone", "flavorName"),
-        *("vpcReference", "keyPairReference", "bootVolumeReference", "userData", "userDataFrom.secretKeyRef"),
-    },
-}
+KINDS = [str(kind) for kind in CATALOG]
 OTHERS = {
     "string": "other",
     "integer": 9000,
@@ -79,50 +61,56 @@ def another(crd: dict[str, Any], made: dict[str, Any], path: str) -> Any:
     return next((word for word in node.get("enum", ()) if word != (now or node.get("default"))), OTHERS[node["type"]])
 
 
-def fields(freed: Freedom) -> list[tuple[str, str]]:
-    return [(str(kind), field.name) for kind in CATALOG for field in kind.fields if freedom(kind, field) is freed]
+@pytest.mark.parametrize("kind", KINDS)
+def test_the_immutable_fields_have_a_rule_with_a_message(crd_of, kind):
+    rules = {
+        rule["fieldPath"].removeprefix(".spec."): rule
+        for rule in schema_of(crd_of[kind]).get("x-kubernetes-validations", [])
+    }
+    assert set(rules) - {"sizeGB"} == set(data(kind).fixed)
+    for name, rule in rules.items():
+        end = "can only grow" if name == "sizeGB" else "cannot be changed"
+        assert rule["message"].startswith(f"{name} {end} once the resource exists")
+        assert rule["reason"] == "FieldValueForbidden"
 
 
-@pytest.mark.parametrize("kind", BOUND)
-def test_the_immutable_fields_of_each_kind(crd_of, kind):
-    rules = schema_of(crd_of[kind]).get("x-kubernetes-validations", [])
-    paths = {rule["fieldPath"].removeprefix(".spec.") for rule in rules}
-    assert paths - {"sizeGB"} == BOUND[kind]
+@pytest.mark.parametrize("kind", KINDS)
+def test_the_rules_refuse_only_edits_of_immutable_fields(crd_of, kind, subtests):
+    for field in CATALOG[kind].fields:
+        with subtests.test(field.name):
+            if freedom(CATALOG[kind], field) is Freedom.FREE:
+                can_always_change(crd_of[kind], kind, field.name)
+            elif freedom(CATALOG[kind], field) is Freedom.BOUND:
+                can_change_only_before_the_resource_exists(crd_of[kind], kind, field.name)
+                if field.optional:
+                    cannot_be_added_or_removed(crd_of[kind], kind, field.name)
+    bare = {"apiVersion": "arubacloud.com/v1alpha1", "kind": kind, "metadata": {}, "status": {"resourceID": "abc"}}
+    for old in (bare, {**bare, "spec": {}}):
+        assert refusals(crd_of[kind], old, copy.deepcopy(old)) == [], "a stored object with an incomplete spec"
 
 
-@pytest.mark.parametrize(("kind", "name"), fields(Freedom.BOUND))
-def test_an_immutable_field_cannot_change_once_the_resource_exists(crd_of, kind, name):
+def can_change_only_before_the_resource_exists(crd, kind, name):
+    without_status = {part: value for part, value in thing(kind).items() if part != "status"}
+    for old in (without_status, thing(kind), thing(kind, resourceID="")):
+        assert refusals(crd, old, with_field(old, name, another(crd, old, name))) == []
     old = thing(kind, resourceID="abc")
-    new = with_field(old, name, another(crd_of[kind], old, name))
-    assert refusals(crd_of[kind], old, new) == [f".spec.{name}"]
+    assert refusals(crd, old, with_field(old, name, another(crd, old, name))) == [f".spec.{name}"]
 
 
-@pytest.mark.parametrize("status", [{}, {"resourceID": ""}, None])
-@pytest.mark.parametrize(("kind", "name"), fields(Freedom.BOUND))
-def test_an_immutable_field_can_change_before_the_resource_exists(crd_of, kind, name, status):
-    old = thing(kind, **(status or {}))
-    if status is None:
-        del old["status"]
-    new = with_field(old, name, another(crd_of[kind], old, name))
-    assert refusals(crd_of[kind], old, new) == []
-
-
-@pytest.mark.parametrize(("kind", "name"), fields(Freedom.FREE))
-def test_other_fields_can_always_change(crd_of, kind, name):
+def can_always_change(crd, kind, name):
     old = thing(kind, resourceID="abc")
-    for new in (with_field(old, name, another(crd_of[kind], old, name)), with_field(old, name, None)):
-        assert refusals(crd_of[kind], old, new) == []
-        assert refusals(crd_of[kind], new, old) == []
+    for new in (with_field(old, name, another(crd, old, name)), with_field(old, name, None)):
+        assert refusals(crd, old, new) == []
+        assert refusals(crd, new, old) == []
 
 
-@pytest.mark.parametrize(("kind", "name"), [(k, n) for k, n in fields(Freedom.BOUND) if CATALOG[k].by_name[n].optional])
-def test_an_immutable_field_cannot_be_added_or_removed(crd_of, kind, name):
+def cannot_be_added_or_removed(crd, kind, name):
     full = thing(kind, resourceID="abc")
     less = with_field(full, name, None)
-    full = with_field(full, name, another(crd_of[kind], less, name))
-    assert refusals(crd_of[kind], full, less) == [f".spec.{name}"]
-    assert refusals(crd_of[kind], less, full) == [f".spec.{name}"]
-    assert refusals(crd_of[kind], less, less) == []
+    full = with_field(full, name, another(crd, less, name))
+    assert refusals(crd, full, less) == [f".spec.{name}"]
+    assert refusals(crd, less, full) == [f".spec.{name}"]
+    assert refusals(crd, less, less) == []
 
 
 def test_an_existing_volume_can_grow_but_not_shrink(crd_of):
@@ -151,23 +139,7 @@ def test_a_project_without_a_tenant_can_be_updated(crd_of):
     assert refusals(crd_of["Project"], old, with_field(old, "tenant", "ARU-000001")) == []
 
 
-@pytest.mark.parametrize("kind", BOUND)
-def test_stored_objects_with_an_incomplete_spec_can_be_updated(crd_of, kind):
-    bare = {"apiVersion": "arubacloud.com/v1alpha1", "kind": kind, "metadata": {}, "status": {"resourceID": "abc"}}
-    for old in (bare, {**bare, "spec": {}}):
-        assert refusals(crd_of[kind], old, copy.deepcopy(old)) == []
-
-
 def test_the_spec_cannot_be_removed(crd_of):
     old = thing("VPC", resourceID="abc")
     new = {name: value for name, value in old.items() if name != "spec"}
     assert sorted(refusals(crd_of["VPC"], old, new)) == [".spec.projectReference", ".spec.region"]
-
-
-@pytest.mark.parametrize("kind", BOUND)
-def test_the_messages_of_the_rules(crd_of, kind):
-    for rule in schema_of(crd_of[kind]).get("x-kubernetes-validations", []):
-        name = rule["fieldPath"].removeprefix(".spec.")
-        end = "can only grow" if name == "sizeGB" else "cannot be changed"
-        assert rule["message"].startswith(f"{name} {end} once the resource exists")
-        assert rule["reason"] == "FieldValueForbidden"

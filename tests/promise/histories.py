@@ -10,7 +10,8 @@ from collections.abc import Awaitable, Callable
 
 from hooks.simulator import REALISTIC
 from tests.support.history import History, recording
-from tests.support.manifests import fixture_set, make, project, ref, vpc
+from tests.support.manifests import make, project, ref, vpc
+from tests.support.stacks import stack_of
 from tests.support.system import System, running_system
 from tests.support.time import virtual_loop
 
@@ -31,7 +32,7 @@ async def _finish(history: Callable[[], Awaitable[History]]) -> History:
 async def whole_life() -> History:
     """Runs the nine published kinds at the platform's pace and deletes them through their Project."""
     async with running_system(timings=REALISTIC) as system, recording(system) as history:
-        await system.apply(*reversed(fixture_set("Test10")))
+        await system.apply(*reversed(stack_of("full")))
         await system.until(system.all_active, every=1)
         history.marks["active"] = system.clock.now()
         await asyncio.sleep(REST)

@@ -14,7 +14,8 @@ from tests.promise.test_conditions import calls_of
 from tests.promise.test_ownership import OWNERS
 from tests.support.checks import no_refusals
 from tests.support.history import History, first, when
-from tests.support.manifests import fixture_set, make, project, ref, spread, vpc
+from tests.support.manifests import make, project, ref, spread, vpc
+from tests.support.stacks import stack_of
 from tests.support.system import System, running_system
 
 Object = dict[str, Any]
@@ -102,7 +103,7 @@ async def test_en_46_a_deep_hierarchy_may_take_minutes_and_still_ends(tmp_path: 
     file = tmp_path / "slow.yaml"
     file.write_text(yaml.safe_dump({kind: {"create": "1s", "update": "1s", "delete": "240s"} for kind in kinds}))
     async with running_system(timings=load_timings(str(file))) as system:
-        await system.apply(*fixture_set("Test4"))
+        await system.apply(*stack_of("rules"))
         await system.until(system.all_active)
         await system.delete("Project", "shop")
         seen: set[str] = set()
@@ -149,13 +150,13 @@ async def test_en_48_everything_beneath_the_project_goes() -> None:
     """This includes other Namespaces. Objects of another Project stay, even in the same Namespaces."""
     async with running_system() as system:
         spaces = ["blue", "green", "red"]
-        await system.apply(*spread(fixture_set("Test5"), spaces), *spread(fixture_set("Test5", "other"), spaces))
+        await system.apply(*spread(stack_of("network"), spaces), *spread(stack_of("network", "other"), spaces))
         await system.until(system.all_active)
         home = next(o["metadata"]["namespace"] for o in await system.list("Project") if o["metadata"]["name"] == "shop")
         await system.delete("Project", "shop", home)
         await system.until(lambda: _only_other(system))
         left = {(o["kind"], o["metadata"]["name"]) for o in await system.objects()}
-        assert left == {(o["kind"], o["metadata"]["name"]) for o in fixture_set("Test5", "other")}
+        assert left == {(o["kind"], o["metadata"]["name"]) for o in stack_of("network", "other")}
         assert {o["status"]["phase"] for o in await system.objects()} == {"Active"}
         assert len(await system.resources()) == len(left)
 

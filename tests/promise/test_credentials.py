@@ -8,7 +8,8 @@ from hooks.aruba.settings import Settings
 from hooks.simulator import token_path
 from tests.promise.histories import has_phase
 from tests.support.history import History, first
-from tests.support.manifests import fixture_set, name_of, project, ref, vpc
+from tests.support.manifests import name_of, project, ref, vpc
+from tests.support.stacks import stack_of
 from tests.support.system import API, PLURALS, System, running_system
 from tests.support.vault import FakeVault, of_vault
 
@@ -96,7 +97,7 @@ async def test_en_54_tenant_can_be_changed_except_on_a_project() -> None:
     system = System()
     await system.prepare()
     try:
-        items = [*fixture_set("Test10")]
+        items = [*stack_of("full")]
         await system.apply(*items)
         for made in (False, True):
             for item in items:

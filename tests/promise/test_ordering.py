@@ -9,7 +9,8 @@ from typing import Any
 from tests.promise.histories import has_phase
 from tests.promise.test_conditions import calls_of
 from tests.support.history import History, first
-from tests.support.manifests import TARGETS, fixture_set, project, references, vpc
+from tests.support.manifests import TARGETS, project, references, vpc
+from tests.support.stacks import stack_of
 from tests.support.system import running_system
 
 Object = dict[str, Any]
@@ -55,7 +56,7 @@ async def test_en_36_the_project_comes_first(life: History) -> None:
     assert posts[0]["path"] == "/projects"
     async with running_system() as system:
         await system.faults({"match": {"method": "POST", "path": "projects$"}, "times": None, "then": {"status": 503}})
-        await system.apply(*reversed(fixture_set("Test8")))
+        await system.apply(*reversed(stack_of("no-server")))
         await asyncio.sleep(90)
         assert {call["path"] for call in await system.calls()} == {"/projects"}
         others = [item for item in await system.objects() if item["kind"] != "Project"]
@@ -95,7 +96,7 @@ def test_en_38_five_kinds_wait_for_their_parents_and_start_in_parallel(life: His
 
 async def test_en_39_a_rule_waits_for_its_group() -> None:
     async with running_system() as system:
-        items = fixture_set("Test4")
+        items = stack_of("rules")
         group = next(item for item in items if item["kind"] == "SecurityGroup")
         await system.apply(*[item for item in items if item is not group])
         await system.until(lambda: has_phase(system, "VPC", "shop", "Active"))
@@ -119,7 +120,7 @@ SEVEN = ["Project", "KeyPair", "BlockStorage", "VPC", "Subnet", "SecurityGroup",
 async def test_en_40_a_server_waits_for_all_it_refers_to() -> None:
     """The server names each of the seven missing objects. A server without an elastic IP does not wait for one."""
     async with running_system() as system:
-        items = [*fixture_set("Test9"), *_server_without_address()]
+        items = [*stack_of("server"), *_server_without_address()]
         await system.apply(*[item for item in items if item["kind"] == "CloudServer"])
         for kind in SEVEN:
             await asyncio.sleep(10)
@@ -142,6 +143,6 @@ def _server_without_address() -> list[Object]:
 
 
 def _named(name: str, kind: str) -> Object:
-    item = next(item for item in fixture_set("Test9") if item["kind"] == kind)
+    item = next(item for item in stack_of("server") if item["kind"] == kind)
     item["metadata"]["name"] = name
     return item

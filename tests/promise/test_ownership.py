@@ -9,7 +9,7 @@ from hooks.aruba.manifests import crds
 from hooks.aruba.model.annotations import user_label
 from tests.promise.histories import has_phase
 from tests.support.history import Frame, History, when
-from tests.support.manifests import fixture_set
+from tests.support.stacks import stack_of
 from tests.support.system import System, running_system
 
 OWNERS = {
@@ -93,7 +93,7 @@ def test_en_05_cascade_delete_removes_children_before_the_parent(life: History) 
 
 async def test_en_06_each_owner_takes_its_children_with_it() -> None:
     async with running_system() as system:
-        await system.apply(*fixture_set("Test6"))
+        await system.apply(*stack_of("network-and-volume"))
         await system.until(system.all_active)
         left = ["Project", "VPC", "Subnet", "SecurityGroup", "SecurityRule", "BlockStorage"]
         for parent, taken in [
@@ -152,7 +152,7 @@ def test_en_08_a_server_uses_network_group_key_volume_and_address(life: History)
 async def test_en_09_deleting_what_a_server_uses_leaves_the_server() -> None:
     """Everything that the server uses waits in Deleting and names the server."""
     async with running_system() as system:
-        await system.apply(*fixture_set("Test10"))
+        await system.apply(*stack_of("full"))
         await system.until(system.all_active)
         (server,) = await system.resources("CloudServer")
         for kind in ("VPC", "KeyPair", "BlockStorage", "ElasticIP"):

@@ -12,7 +12,8 @@ from tests.promise.histories import has_phase
 from tests.promise.test_ownership import schemas
 from tests.support.checks import condition, phases
 from tests.support.history import History, first
-from tests.support.manifests import TARGETS, fixture_set, make, name_of, project, ref, references, spread, vpc
+from tests.support.manifests import TARGETS, make, name_of, project, ref, references, spread, vpc
+from tests.support.stacks import stack_of
 from tests.support.system import API, System, running_system
 
 Object = dict[str, Any]
@@ -34,7 +35,7 @@ async def test_en_27_a_reference_is_a_name_and_a_namespace() -> None:
             assert set(schema["properties"]) == {"name", "namespace"}
             assert schema["required"] == ["name"]
             seen.add(name)
-    assert seen == set(TARGETS)
+    assert seen == {name for name in TARGETS if "." not in name}
 
 
 def _references(spec: Object) -> dict[str, Object]:
@@ -77,7 +78,7 @@ def test_en_29_the_referenced_resource_id_goes_into_the_call(life: History) -> N
 async def test_en_30_references_and_ownership_cross_namespaces() -> None:
     """Each object is in another Namespace than its references. Deleting the Project deletes all."""
     async with running_system() as system:
-        items = spread(fixture_set("Test6"), ["blue", "green", "red"])
+        items = spread(stack_of("network-and-volume"), ["blue", "green", "red"])
         crossing = [one for item in items for _, one in references(item) if one["namespace"] != _home(item)]
         assert len(crossing) >= 8
         await system.apply(*reversed(items))
@@ -161,7 +162,7 @@ CHILDREN = ["VPC", "Subnet", "SecurityGroup", "SecurityRule", "KeyPair", "Elasti
 async def test_en_33_a_mismatch_fails_before_any_api_call() -> None:
     """Children of all kinds refer to a Project of another tenant. The operator sends no request for them."""
     async with running_system() as system:
-        items = fixture_set("Test10")
+        items = stack_of("full")
         for item in items:
             item["spec"]["tenant"] = "ARU-000001" if item["kind"] == "Project" else "ARU-000002"
         await system.apply(*reversed(items))

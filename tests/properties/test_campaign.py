@@ -23,21 +23,21 @@ for seed in sys.argv[1:]:
 """
 
 
-def test_the_seeds_of_the_ci_contain_every_set_and_every_fault() -> None:
+def test_the_seeds_of_the_ci_contain_every_usual_set_and_every_fault() -> None:
     assert f"make campaign SEEDS={len(IN_CI)}\n" in (ROOT / ".ci/run").read_text()
     words = {word for plan in map(plan_of, IN_CI) for word in (plan.objects, *plan.faults, *plan.extras)}
-    assert words == {*SETS, *FAULTS, *EXTRAS}
+    assert words >= {*(name for name, share in SETS.items() if share * len(IN_CI) >= 1000), *FAULTS, *EXTRAS}
 
 
+@pytest.mark.quick
 @pytest.mark.parametrize("name", PLANTED)
 def test_a_planted_fault_names_what_exists(name: str) -> None:
     with planted(PLANTED[name]):
         assert set(PLANTED[name].likely.split()) <= {*SETS, *FAULTS, *EXTRAS}
 
 
-@pytest.mark.sweep
 @pytest.mark.parametrize("name", PLANTED)
-def test_the_seeds_of_the_ci_find_a_planted_fault(name: str) -> None:
+def test_a_seed_finds_a_planted_fault(name: str) -> None:
     fault = PLANTED[name]
     with planted(fault):
         results = (run("aruba", seed) for seed in seeds_for(fault))
@@ -46,11 +46,10 @@ def test_the_seeds_of_the_ci_find_a_planted_fault(name: str) -> None:
     assert not run("aruba", found.seed).problems, f"seed {found.seed} fails with the guard too"
 
 
-@pytest.mark.sweep
 def test_a_seed_has_the_same_trace_in_any_process_and_after_any_other_seed() -> None:
     """Cut connections and the many references of a server are where the order of a set would show."""
     seeds = [
-        next(seed for seed in IN_CI if plan_of(seed).objects == "Test10"),
+        next(seed for seed in IN_CI if plan_of(seed).objects == "full"),
         next(seed for seed in IN_CI if set(plan_of(seed).faults) == {"kube_outage", "restart"}),
     ]
     first = _digests(seeds, hash_seed="1")

@@ -7,7 +7,7 @@ import pytest
 from tests.properties.component_campaign import trial
 
 
-@pytest.mark.parametrize("seed", [1, 4, *(pytest.param(seed, marks=pytest.mark.sweep) for seed in range(5, 25))])
+@pytest.mark.parametrize("seed", [1, *range(4, 25)])
 async def test_components_survive_two_periods_with_faults(seed: int) -> None:
     result = await trial(seed)
     assert not result.problems, "\n".join([*result.story, *result.problems])

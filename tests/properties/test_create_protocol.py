@@ -102,8 +102,7 @@ def test_without_a_protection_of_the_lookup_the_search_finds_a_fault(
 BLIND = (ResourceState.NOT_FOUND, ResourceState.NOT_CHECKED)
 
 
-@pytest.mark.slow
-@pytest.mark.parametrize("rule", [pytest.param(None, marks=pytest.mark.sweep), *Rules._fields])
+@pytest.mark.parametrize("rule", [None, *Rules._fields])
 def test_the_model_needs_each_of_its_rules(rule: str | None, monkeypatch: pytest.MonkeyPatch) -> None:
     """With all rules the model has no fault. Without any one of them it has a fault."""
     monkeypatch.setattr(model, "CALLS", 3)

@@ -15,7 +15,7 @@ from tests.support.manual_calls import HAND
 from tests.support.system import HOOKS, running_system
 
 
-@pytest.mark.parametrize(("kind", "count"), [("VPC", 400), pytest.param("CloudServer", 3000, marks=pytest.mark.sweep)])
+@pytest.mark.parametrize(("kind", "count"), [("VPC", 400), ("CloudServer", 3000)])
 async def test_forged_calls_cause_no_5xx_and_no_write(kind: str, count: int) -> None:
     async with running_system() as system:
         recorder = Recorder()
@@ -36,7 +36,7 @@ async def test_forged_calls_cause_no_5xx_and_no_write(kind: str, count: int) -> 
         assert min(codes[200], codes[400]) > count / 10
 
 
-@pytest.mark.parametrize("count", [150, pytest.param(1500, marks=pytest.mark.sweep)])
+@pytest.mark.parametrize("count", [150, 1500])
 async def test_forged_calls_cause_no_5xx_in_the_component_operator(count: int) -> None:
     async with running_components() as cluster:
         recorder = Recorder()

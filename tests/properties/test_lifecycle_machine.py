@@ -20,16 +20,12 @@ from hypothesis.stateful import run_state_machine_as_test
 from tests.properties.lifecycle import FIRST
 from tests.properties.lifecycle.life import STEPS, Life
 
-pytestmark = pytest.mark.every_kind
-
 SEEDS = int(os.environ.get("SEEDS") or 2)
 LIVES = 4
 Object = dict[str, Any]
 
 
-@pytest.mark.sweep
-@pytest.mark.slow
-@pytest.mark.parametrize("number", [0, *(pytest.param(n, marks=pytest.mark.sweep) for n in range(1, SEEDS))])
+@pytest.mark.parametrize("number", range(SEEDS))
 def test_after_any_events_every_message_becomes_true(number: int) -> None:
     """A failing life is not shortened: it is short already, and each attempt would take long."""
     checks = [HealthCheck.too_slow, HealthCheck.data_too_large, HealthCheck.filter_too_much]
@@ -52,8 +48,6 @@ LIVED: dict[str, list[tuple[str, Object]]] = {
 """Lives that failed before."""
 
 
-@pytest.mark.sweep
-@pytest.mark.slow
 @pytest.mark.parametrize("steps", LIVED.values(), ids=list(LIVED))
 def test_lives_that_failed_before(steps: list[tuple[str, Object]]) -> None:
     life = Life()

@@ -5,7 +5,7 @@ everything that can happen: the result of each call of a pass, time, changes by 
 references, lost metadata or status, and deletion. From every state that they find, they follow both ways. The user does
 only what the message asks for.
 
-The search for one kind ends after 1200 states. `SEEDS=N` in the environment (or `make test SEEDS=N`) makes it 100 N.
+The search for one kind ends after 1200 states. `SEEDS=N` in the environment (or `make sweep SEEDS=N`) makes it 100 N.
 """
 
 from __future__ import annotations
@@ -19,8 +19,6 @@ from tests.properties.no_dead_ends.reasons import pairs, words
 from tests.properties.no_dead_ends.search import Found, Search
 from tests.properties.no_dead_ends.world import SPECS
 
-pytestmark = pytest.mark.every_kind
-
 STATES = 100 * int(os.environ.get("SEEDS") or 12)
 FIRST = 1200
 """The number of states per kind that are enough to find every reason."""
@@ -31,8 +29,6 @@ def found(kind: str, states: int) -> Found:
     return Search(kind, states).run()
 
 
-@pytest.mark.sweep
-@pytest.mark.slow
 @pytest.mark.parametrize("kind", SPECS)
 def test_every_state_has_a_way_to_active_and_a_way_to_deletion(kind: str) -> None:
     """In the end the object is Active, Ready and matches the cloud, or its message and Stalled ask for a person's help.
@@ -45,8 +41,6 @@ def test_every_state_has_a_way_to_active_and_a_way_to_deletion(kind: str) -> Non
     assert result.states >= STATES
 
 
-@pytest.mark.sweep
-@pytest.mark.slow
 def test_the_search_finds_every_reason_that_the_engine_can_report() -> None:
     """The reasons are read from the engine's source code. A new one needs a move that leads to it."""
     met = set.union(*(found(kind, FIRST).pairs for kind in SPECS))

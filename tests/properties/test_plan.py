@@ -29,11 +29,12 @@ from hooks.clock import Random, seeded
 from hooks.http import AsyncClient
 from hooks.meta.times import format_time
 from tests.support.adoption import key, orphaned_resources, with_resource_id
-from tests.support.manifests import fixture_set, spread
+from tests.support.manifests import spread
+from tests.support.stacks import stack_of
 from tests.support.system import System, running_system
 
 Object = dict[str, Any]
-SEEDS = [*range(6), *(pytest.param(seed, marks=pytest.mark.sweep) for seed in range(6, 30))]
+SEEDS = range(30)
 EDITS: dict[str, list[Object]] = {
     "Project": [{"description": "edited"}, {"tags": ["edited"]}],
     "VPC": [{"tags": ["edited"]}],
@@ -137,11 +138,10 @@ def edited(chance: Random, items: list[Object]) -> list[Object]:
     return chosen
 
 
-@pytest.mark.sweep
 @pytest.mark.parametrize("seed", SEEDS)
 async def test_a_plan_matches_the_calls_and_results_that_follow(seed: int) -> None:
     chance = seeded(seed)
-    items = fixture_set(chance.choice(["Test10", "Test9", "Test5", "Test8"]))
+    items = stack_of(chance.choice(["full", "server", "network", "no-server"]))
     async with running_system(seed=seed) as system:
         if chance.random() < 0.3:
             spread(items, ["default", "team-b"])

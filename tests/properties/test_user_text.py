@@ -70,7 +70,7 @@ async def scribble(system: System, chance: Random, keys: list[str]) -> None:
     await asyncio.sleep(2)
 
 
-@pytest.mark.parametrize("seed", [pytest.param(n, marks=[pytest.mark.sweep] if n >= 2 else []) for n in range(12)])
+@pytest.mark.parametrize("seed", range(12))
 async def test_no_text_raises_an_exception(seed: int) -> None:
     """Six seeds cover all annotations. Those that pause an object come last, because they hide the others."""
     chance = seeded(seed)

@@ -22,6 +22,8 @@ from hooks.http import AsyncClient
 from tests.supply.containerfile import stages
 from tools.release.pins import read
 
+pytestmark = pytest.mark.sweep
+
 ROOT = Path(__file__).parents[2]
 RUNTIME = stages((ROOT / "Containerfile").read_text("utf-8"))[1][-1]
 

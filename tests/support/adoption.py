@@ -7,8 +7,9 @@ from typing import Any
 
 from tests.support import kinds
 from tests.support.checks import owner_tags
-from tests.support.manifests import fixture_set
-from tests.support.system import System
+from tests.support.edits import laid, uris
+from tests.support.stacks import stack_of
+from tests.support.system import STACK, System
 
 Object = dict[str, Any]
 Key = tuple[str, str]
@@ -16,11 +17,11 @@ Key = tuple[str, str]
 
 
 async def orphaned_resources(system: System, *items: Object, tags: bool = False) -> dict[Key, str]:
-    """Creates resources for these objects (Test10 by default), removes the objects, and returns the resource IDs.
+    """Creates resources for these objects (by default the full stack), removes the objects, and returns the IDs.
 
     The operator's tags are removed too, unless `tags` is set.
     """
-    items = items or tuple(fixture_set("Test10"))
+    items = items or tuple(stack_of("full"))
     await system.apply(*items)
     await system.until(system.all_active)
     ids = {key(item): item["status"]["resourceID"] for item in await system.objects()}
@@ -72,15 +73,22 @@ def _server(rows: list[Object], boot: Object) -> Object:
     return {"dataCenter": "ITBG-1", "flavorName": "CSO2A4", "bootVolume": {"uri": boot["uri"]}, **network}
 
 
+async def _properties(system: System, kind: str) -> Object:
+    """Returns the subject's values in the form of the API."""
+    spec, found = kinds.subject(kind)["spec"], {}
+    for field in kinds.KINDS[kind].fields:
+        if field.at is not None and field.name in spec and field.name not in ("bootable", "image"):
+            value = spec[field.name]
+            found |= laid(field.at.path, {"uri": (await uris(system, field.name, value))[0]} if field.to else value)
+    return found
+
+
 async def foreign_resource(system: System, kind: str, tags: list[str]) -> str:
     """Creates a resource with the subject's name, in the place of the subject's, that the operator did not create."""
     project = (await system.status("Project", "shop")).get("resourceID", "")
     made = {"kind": kind, "name": kinds.name(kind), "tags": tags, **({"projectId": project} if project else {})}
-    if kind == "BlockStorage":
-        made["properties"] = {"sizeGb": 40, "billingPeriod": "Hour", "dataCenter": "ITBG-1"}
-    if kind in kinds.COPIES:
-        volume = (await system.resources("BlockStorage"))[0]
-        made["properties"] = {"volume" if kind == "Snapshot" else "sourceVolume": {"uri": volume["uri"]}}
+    if kind not in STACK or kind == "BlockStorage":  # the simulator has no defaults for these
+        made["properties"] = await _properties(system, kind)
     if kind == "CloudServer":
         image = {"bootable": True, "image": "LU24-001", "sizeGb": 20, "billingPeriod": "Hour", "dataCenter": "ITBG-1"}
         disk = {"kind": "BlockStorage", "projectId": project, "name": "other-disk", "properties": image}

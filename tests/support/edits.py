@@ -1,8 +1,4 @@
-"""Edits of specs: for every mutable field, new values and the request that the cloud must receive.
-
-The fields come from the declarations of the kinds. Values and requests are written by hand from the API's documentation
-(api §8), so that a wrong declaration fails. Tests of updates and of immutable fields share them.
-"""
+"""Edits of specs: for every mutable field, new values and the request that the cloud must receive."""
 
 from __future__ import annotations
 
@@ -10,35 +6,23 @@ from copy import deepcopy
 from typing import Any, NamedTuple
 
 from hooks.http import Response
+from tests.kinds.data import data
 from tests.support import kinds
 from tests.support.checks import OWNER_TAG, settled
-from tests.support.manifests import TARGETS, make, ref
+from tests.support.manifests import TARGETS, make
 from tests.support.system import System
 
 Object = dict[str, Any]
 MERGE = {"Content-Type": "application/merge-patch+json"}
 MUTABLE = [(kind, field) for kind in kinds.ALL for field in sorted(kinds.KINDS[kind].mutable)]
 """Every field of every kind that a request can change."""
-VALUES: dict[tuple[str, str], tuple[Any, ...]] = {
-    ("Project", "description"): ("other words", "quite other words"),
-    ("Subnet", "dhcp.enabled"): (False, True),
-    ("ElasticIP", "billingPeriod"): ("Month", "Hour"),
-    ("BlockStorage", "sizeGB"): (50, 60),
-    ("CloudServer", "subnetReferences"): ([ref("shop"), ref("next")], [ref("next")]),
-    ("CloudServer", "securityGroupReferences"): ([ref("shop"), ref("next")], [ref("next")]),
-    ("CloudServer", "elasticIPReference"): (ref("next"), None, ref("shop")),
-    ("CloudServer", "dataVolumeReferences"): ([ref("next"), ref("third")], [ref("third")]),
-}
-"""At least two new values per field. Each differs from the one before it."""
-TAGS = (["blue-tag", "green-tag"], ["green-tag"])
-HOURLY = ("BlockStorage", "billingPeriod")
-"""The API can change this field, but accepts only one value."""
-EDITS = [edit for edit in MUTABLE if edit != HOURLY]
+EDITS = [(kind, field) for kind, field in MUTABLE if data(kind).edits.get(field) != ()]
+"""Those that have more than one valid value."""
 
 
 def values(kind: str, field: str) -> tuple[Any, ...]:
-    """Returns values to change a field to. A new field needs at least two entries in `VALUES`."""
-    return TAGS if field == "tags" else VALUES[kind, field]
+    """Returns values to change a field to."""
+    return deepcopy(data(kind).edits[field])
 
 
 def laid(field: str, value: Any) -> Object:

@@ -17,7 +17,7 @@ from typing import Any, NamedTuple
 
 from tests.support.checks import phases
 from tests.support.loopback import App
-from tests.support.system import API, CLOUD, PLURALS, System
+from tests.support.system import API, CLOUD, System
 
 LATENCY = 0.004
 Object = dict[str, Any]
@@ -118,7 +118,7 @@ async def recording(system: System) -> AsyncIterator[History]:
     """Records until the end of the block. `calls` and `resources` are filled at the end."""
     system.net.hosts[CLOUD] = _distant(system.net.hosts[CLOUD])
     history = History()
-    tasks = [asyncio.ensure_future(_follow(system, plural, history)) for plural in PLURALS.values()]
+    tasks = [asyncio.ensure_future(_follow(system, plural, history)) for plural in system.plurals.values()]
     await asyncio.sleep(0.1)
     try:
         yield history

@@ -1,49 +1,33 @@
-"""One object of each kind, called the subject, and the objects that it needs to become Active.
-
-Most come from the Go operator's fixture sets, so the tests run on manifests that users have.
-"""
+"""One object of each kind, called the subject, and the objects that it needs to become Active."""
 
 from __future__ import annotations
 
+import json
 from collections.abc import Iterator
-from copy import deepcopy
 from typing import Any
 
 from hooks.aruba.kinds import discover
+from tests.kinds.data import data
 from tests.support.checks import condition
-from tests.support.manifests import fixture_set, make, ref
-from tests.support.system import System
+from tests.support.manifests import make
+from tests.support.system import STACK, System
 
 Object = dict[str, Any]
 KINDS = {kind.names.kind: kind for kind in discover()}
 ALL = sorted(KINDS)
 CHILDREN = [name for name in ALL if name != "Project"]
-STATEFUL = [name for name in ALL if name not in ("Project", "KeyPair")]
+STATEFUL = [name for name in ALL if data(name).rest is not None]
 """Kinds whose resources report a state. The others are ready as soon as they exist."""
-TAGGED = [name for name in ALL if name not in ("KeyPair", "CloudServer")]
+TAGGED = [name for name in ALL if "tags" in data(name).edits]
 """Kinds whose tags can be changed."""
-COPIES = ["Backup", "Snapshot"]
-"""Kinds that are made from a volume. The Go operator does not have them."""
-OF_GO = [name for name in ALL if name not in COPIES]
-_COPY = {
-    "tenant": "ARU-000001",
-    "region": "ITBG-Bergamo",
-    "tags": ["nightly", "of-the-shop"],
-    "projectReference": ref("shop"),
-    "volumeReference": ref("shop"),
-}
-_POOL = [
-    *fixture_set("Test9"),
-    make("Snapshot", "shop", _COPY),
-    make("Backup", "shop", _COPY | {"type": "Full", "retentionDays": 7}),
-]
+OF_GO = sorted(STACK)
+"""The kinds that the Go operator has."""
 
 
 def subject(kind: str, **spec: Any) -> Object:
-    """Returns the set's object of this kind, with some fields of the spec replaced."""
-    item = deepcopy(next(item for item in _POOL if item["kind"] == kind))
-    item["spec"] |= spec
-    return item
+    """Returns the object of this kind, with some fields of the spec replaced."""
+    own = json.loads(json.dumps(data(kind).spec))  # unlike deepcopy, this separates references that are one object
+    return make(kind, name(kind), own | spec)
 
 
 def needs(kind: str) -> list[Object]:
@@ -68,7 +52,7 @@ def _referenced(item: Object) -> Iterator[Object]:
 
 
 def name(kind: str) -> str:
-    return str(subject(kind)["metadata"]["name"])
+    return data(kind).name
 
 
 def collection(kind: str) -> str:
@@ -111,7 +95,7 @@ async def deletes(system: System, kind: str = "") -> list[str]:
 
 def rest(kind: str) -> str:
     """Returns the final state of the kind's resources in the simulated cloud."""
-    return "NotUsed" if kind in ("ElasticIP", "BlockStorage") else "Active"
+    return data(kind).rest or "Active"
 
 
 async def shown(system: System, kind: str) -> Object:

@@ -9,12 +9,12 @@ from __future__ import annotations
 from collections.abc import Awaitable, Callable
 from typing import Any
 
-import yaml
-
 from hooks.clock import seeded
 from tests.support.apply_and_delete import apply_all, delete_all, ended
 from tests.support.checks import no_refusals, settled
-from tests.support.manifests import SAMPLES, TARGETS, filled, fixture_set, name_of, references, spread
+from tests.support.go_samples import sample_sets, samples
+from tests.support.manifests import TARGETS, name_of, references, spread
+from tests.support.stacks import stack_of
 from tests.support.system import System
 
 Object = dict[str, Any]
@@ -68,9 +68,8 @@ async def whole(system: System, items: list[Object], seed: int) -> None:
 
 def acceptance_test(name: str) -> list[Object]:
     """Returns the manifests of one of the Go operator's end-to-end tests, in the Namespace that the test uses."""
-    files = yaml.safe_load((SAMPLES / "fixture-sets.yaml").read_text())["e2e"][name]
     space = "default" if name in ("07-Compute", "08-ComputeWithDataVolumes") else "aruba-system"
-    return [item for file in files for item in filled(file, "aruba-test", space, "ARU-000001")]
+    return samples(sample_sets("e2e")[name], "aruba-test", space)
 
 
 async def one_by_one(system: System, items: list[Object]) -> None:
@@ -109,17 +108,17 @@ async def _gone(system: System, item: Object) -> bool:
     return await system.get(item["kind"], name_of(item), item["metadata"]["namespace"]) is None
 
 
-async def set_test10(system: System) -> None:
-    await whole(system, fixture_set("Test10"), 10)
+async def full_stack(system: System) -> None:
+    await whole(system, stack_of("full"), 10)
 
 
 async def three_namespaces(system: System) -> None:
-    await whole(system, spread(fixture_set("Test10"), ["net", "apps", "keys"]), 4)
+    await whole(system, spread(stack_of("full"), ["net", "apps", "keys"]), 4)
 
 
 async def project_alone(system: System) -> None:
     """S21: deleting the Project deletes all its children first, in two Namespaces."""
-    await apply_all(system, spread(fixture_set("Test10"), ["net", "apps"]), seeded(21))
+    await apply_all(system, spread(stack_of("full"), ["net", "apps"]), seeded(21))
     project = next(item for item in await system.objects() if item["kind"] == "Project")
     await system.delete("Project", name_of(project), project["metadata"]["namespace"])
     await ended(system)
@@ -128,7 +127,7 @@ async def project_alone(system: System) -> None:
 
 async def namespace_alone(system: System) -> None:
     """Cases 10, 61: deleting the Namespace deletes all its objects. It is gone when the cloud resources are gone."""
-    items = spread(fixture_set("Test5"), ["team-a"])
+    items = spread(stack_of("network"), ["team-a"])
     await apply_all(system, items, seeded(61))
     answer = await system.kube.delete("/api/v1/namespaces/team-a")
     assert answer.status_code in (200, 202), answer.text
@@ -142,7 +141,7 @@ async def namespace_alone(system: System) -> None:
 
 async def changes(system: System) -> None:
     """An edit reaches the cloud and the object is Active again. An edit of an immutable field is rejected."""
-    await apply_all(system, fixture_set("Test6"), seeded(16))
+    await apply_all(system, stack_of("network-and-volume"), seeded(16))
     before = len(await system.writes())
     await system.patch("VPC", "shop", {"spec": {"tags": ["edited-tag"]}})
 
@@ -164,7 +163,7 @@ async def changes(system: System) -> None:
 SCENARIOS: dict[str, Scenario] = {
     **{name: (lambda system, name=name: one_by_one(system, acceptance_test(name))) for name in ONE_BY_ONE},
     **{name: (lambda system, name=name: together(system, acceptance_test(name))) for name in TOGETHER},
-    "set Test10": set_test10,
+    "full stack": full_stack,
     "three namespaces": three_namespaces,
     "project alone": project_alone,
     "namespace alone": namespace_alone,

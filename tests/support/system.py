@@ -8,13 +8,16 @@ from __future__ import annotations
 
 import asyncio
 import io
-from collections.abc import AsyncIterator, Callable, Mapping
+from collections.abc import AsyncIterator, Callable, Iterable, Mapping
 from contextlib import asynccontextmanager
+from contextvars import ContextVar
+from functools import cache
 from typing import Any
 
 from hooks import stack
 from hooks.aruba.kinds import discover
 from hooks.aruba.manifests import crds
+from hooks.aruba.model.catalog import Catalog
 from hooks.aruba.names import operator_names
 from hooks.aruba.operator import assemble
 from hooks.aruba.settings import Settings
@@ -38,12 +41,19 @@ BEHIND = "behind.cloud.test"
 """A second host name of the simulated cloud, for the tests. It stays reachable when `CLOUD` is cut."""
 GROUP = "arubacloud.com"
 API = f"/apis/{GROUP}/v1alpha1"
-PLURALS = {kind.names.kind: kind.names.plural for kind in discover()}
+_ALL = discover()
+PLURALS = {kind.names.kind: kind.names.plural for kind in _ALL}
+STACK = tuple("Project VPC Subnet SecurityGroup SecurityRule KeyPair ElasticIP BlockStorage CloudServer".split())
+"""The kinds of a server and its network. A new kind does not join them, so it costs other tests nothing."""
+NEEDED: ContextVar[Iterable[str]] = ContextVar("NEEDED", default=STACK)
+"""The kinds that a system starts by default. tests/conftest.py sets them for each test."""
 Object = dict[str, Any]
 
 
 class System:
     """One complete system. Faults go through `net`: hosts can be cut and brought back."""
+
+    catalog = _ALL
 
     def __init__(
         self,
@@ -53,7 +63,9 @@ class System:
         delivery: Delivery | None = None,
         vault: Any = None,
         kubernetes: KubernetesApi | None = None,
+        kinds: Iterable[str] | None = None,
     ) -> None:
+        self.catalog = _catalog(with_referenced(kinds or NEEDED.get()))
         self.clock = LoopClock()
         self.vault = vault
         self.seed = seed
@@ -75,6 +87,11 @@ class System:
         self.operator = self.start_hooks()
         self.metacontroller = self.new_metacontroller()
 
+    @property
+    def plurals(self) -> dict[str, str]:
+        """The kinds that run, with their plurals."""
+        return {kind.names.kind: kind.names.plural for kind in self.catalog}
+
     def start_hooks(self, host: str = HOOKS) -> stack.Operator:
         """Starts a new replica of the webhooks under a host name."""
         settings = Settings.load({}, {}, self.environ).settings
@@ -87,6 +104,7 @@ class System:
             clock=self.clock,
             chance=seeded(self.seed),
             telemetry=telemetry,
+            catalog=self.catalog,
             vault=VaultPort(self.vault, _at_once) if self.vault is not None else None,
         )
         self.net.hosts[host] = operator.app
@@ -94,7 +112,7 @@ class System:
 
     def new_metacontroller(self) -> Metacontroller:
         return Metacontroller(
-            composite_controllers(operator_names(discover(), f"http://{HOOKS}")),
+            composite_controllers(operator_names(self.catalog, f"http://{HOOKS}")),
             kube=LeanClient(transport=self.net, base_url=f"http://{KUBE}", timeout=30),
             hooks=LeanClient(transport=self.net, timeout=None),
             clock=self.clock,
@@ -103,7 +121,7 @@ class System:
 
     async def prepare(self) -> None:
         """Installs the CRDs. Call it before Metacontroller starts."""
-        for crd in _crds():
+        for crd in _crds(self.catalog):
             answer = await self.kube.post("/apis/apiextensions.k8s.io/v1/customresourcedefinitions", json=crd)
             assert answer.status_code == 201, answer.text
 
@@ -112,6 +130,7 @@ class System:
     async def apply(self, *objects: Object) -> None:
         """Creates the objects in this order. Fails if the API server rejects one."""
         for item in objects:
+            assert item["kind"] in self.plurals, f"{item['kind']} is not started: name it in the marker `kinds`"
             await self.namespace(item["metadata"].setdefault("namespace", "default"))
             answer = await self.kube.post(_path(item["kind"], item["metadata"]["namespace"]), json=item)
             assert answer.status_code == 201, answer.text
@@ -178,7 +197,7 @@ class System:
     async def objects(self) -> list[Object]:
         """Returns all objects of the operator's kinds. Reads the store directly, since tests poll this often."""
         store = self.kubernetes._store
-        return [item for plural in PLURALS.values() for item in store.objects(f"{plural}.{GROUP}")]
+        return [item for plural in self.plurals.values() for item in store.objects(f"{plural}.{GROUP}")]
 
     async def told(self) -> str:
         """Returns every object's phase and message, the last calls and the log, for a failing test."""
@@ -227,16 +246,19 @@ async def _at_once(read: Callable[[str], Any], tenant: str) -> Any:
     return read(tenant)
 
 
-_CRDS: dict[tuple[str, ...], list[Object]] = {}
+def with_referenced(kinds: Iterable[str]) -> frozenset[str]:
+    """Returns these kinds and all that they refer to, directly or not."""
+    found = frozenset(kinds)
+    more = found | {field.to.kind for name in found for field in _ALL[name].references if field.to is not None}
+    return found if more == found else with_referenced(more)
 
 
-def _crds() -> list[Object]:
-    """Generates the CRDs once per set of kinds, since every system needs them."""
-    kinds = discover()
-    names = tuple(kind.names.kind for kind in kinds)
-    if names not in _CRDS:
-        _CRDS[names] = crds(kinds)
-    return _CRDS[names]
+@cache
+def _catalog(kinds: frozenset[str]) -> Catalog:
+    return Catalog(kind for kind in _ALL if kind.names.kind in kinds)
+
+
+_crds = cache(crds)
 
 
 def _path(kind: str, namespace: str) -> str:

@@ -11,7 +11,7 @@ from collections.abc import AsyncIterator
 from contextlib import asynccontextmanager
 from typing import Any, NamedTuple
 
-from tests.support.system import API, PLURALS, System
+from tests.support.system import API, System
 
 Object = dict[str, Any]
 
@@ -36,7 +36,7 @@ class Event(NamedTuple):
 async def watching(system: System) -> AsyncIterator[list[Event]]:
     """Records every change of the operator's objects until the block ends and all deletions have been seen."""
     seen: list[Event] = []
-    starts = {plural: await _version(system, plural) for plural in PLURALS.values()}
+    starts = {plural: await _version(system, plural) for plural in system.plurals.values()}
     tasks = [asyncio.ensure_future(_follow(system, plural, start, seen)) for plural, start in starts.items()]
 
     async def caught_up() -> bool:

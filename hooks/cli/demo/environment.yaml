@@ -35,7 +35,7 @@ spec:
       flavor: CSO4A8
       diskGB: 40
       clients: 198.51.100.0/24   # the addresses from which the cluster reaches the server
-      publicKey: ssh-ed25519 AAAAC3NzaC1lZDI1NTE5AAAAIN2gewMCH4bZ1q+Y7+CHs7SHrRCTmwJmi3dANUlrTGmC
+      publicKey: ssh-ed25519 AAAAC3NzaC1lZDI1NTE5AAAAIEXAMPLEEXAMPLEEXAMPLEEXAMPLEEXAMPLEEXAMPLE0
       image: registry.example/web:1
     templates/_helpers.tpl: |
       {{/* All objects have the name of the Component, so this is their metadata and a reference to any of them. */}}

@@ -6,10 +6,8 @@ metadata:
   namespace: default
 spec:
   tenant: ARU-000001
-  description: Test project for local development
-  tags:
-  - test-ciao
-  - local
+  description: Everything of the web shop
+  tags: [shop, demo]
 ---
 apiVersion: arubacloud.com/v1alpha1
 kind: VPC
@@ -18,13 +16,9 @@ metadata:
   namespace: default
 spec:
   tenant: ARU-000001
-  tags:
-  - tag-4
-  - tag-3
   region: ITBG-Bergamo
-  projectReference:
-    name: shop
-    namespace: default
+  tags: [shop, network]
+  projectReference: {name: shop, namespace: default}
 ---
 apiVersion: arubacloud.com/v1alpha1
 kind: SecurityGroup
@@ -33,16 +27,10 @@ metadata:
   namespace: default
 spec:
   tenant: ARU-000001
-  tags:
-  - tag-1
-  - tag-2
   region: ITBG-Bergamo
-  vpcReference:
-    name: shop
-    namespace: default
-  projectReference:
-    name: shop
-    namespace: default
+  tags: [shop, firewall]
+  projectReference: {name: shop, namespace: default}
+  vpcReference: {name: shop, namespace: default}
 ---
 apiVersion: arubacloud.com/v1alpha1
 kind: SecurityRule
@@ -51,25 +39,15 @@ metadata:
   namespace: default
 spec:
   tenant: ARU-000001
-  tags:
-  - tag-1
-  - tag-2
   region: ITBG-Bergamo
-  protocol: TCP
-  port: 80-90
+  tags: [shop, firewall]
   direction: Egress
-  target:
-    type: Ip
-    value: 0.0.0.0/0
-  securityGroupReference:
-    name: shop
-    namespace: default
-  vpcReference:
-    name: shop
-    namespace: default
-  projectReference:
-    name: shop
-    namespace: default
+  protocol: TCP
+  port: "443"
+  target: {type: Ip, value: 0.0.0.0/0}
+  projectReference: {name: shop, namespace: default}
+  vpcReference: {name: shop, namespace: default}
+  securityGroupReference: {name: shop, namespace: default}
 ---
 apiVersion: arubacloud.com/v1alpha1
 kind: SecurityRule
@@ -78,25 +56,15 @@ metadata:
   namespace: default
 spec:
   tenant: ARU-000001
-  tags:
-  - tag-1
-  - tag-2
   region: ITBG-Bergamo
-  protocol: TCP
-  port: 80-90
+  tags: [shop, firewall]
   direction: Ingress
-  target:
-    type: Ip
-    value: 0.0.0.0/0
-  securityGroupReference:
-    name: shop
-    namespace: default
-  vpcReference:
-    name: shop
-    namespace: default
-  projectReference:
-    name: shop
-    namespace: default
+  protocol: TCP
+  port: "443"
+  target: {type: Ip, value: 0.0.0.0/0}
+  projectReference: {name: shop, namespace: default}
+  vpcReference: {name: shop, namespace: default}
+  securityGroupReference: {name: shop, namespace: default}
 ---
 apiVersion: arubacloud.com/v1alpha1
 kind: Subnet
@@ -105,20 +73,13 @@ metadata:
   namespace: default
 spec:
   tenant: ARU-000001
-  tags:
-  - aruba-operator
-  - sample
   region: ITBG-Bergamo
+  tags: [shop, network]
   type: Advanced
   cidr: 192.168.1.0/24
-  dhcp:
-    enabled: true
-  vpcReference:
-    name: shop
-    namespace: default
-  projectReference:
-    name: shop
-    namespace: default
+  dhcp: {enabled: true}
+  projectReference: {name: shop, namespace: default}
+  vpcReference: {name: shop, namespace: default}
 ---
 apiVersion: arubacloud.com/v1alpha1
 kind: BlockStorage
@@ -127,18 +88,15 @@ metadata:
   namespace: default
 spec:
   tenant: ARU-000001
-  tags:
-  - tag-1
   region: ITBG-Bergamo
+  tags: [shop, system]
+  zone: ITBG-1
   sizeGB: 40
   billingPeriod: Hour
-  zone: ITBG-1
+  type: Standard
   bootable: true
   image: LU20-001
-  type: Standard
-  projectReference:
-    name: shop
-    namespace: default
+  projectReference: {name: shop, namespace: default}
 ---
 apiVersion: arubacloud.com/v1alpha1
 kind: ElasticIP
@@ -147,15 +105,10 @@ metadata:
   namespace: default
 spec:
   tenant: ARU-000001
-  tags:
-  - sample
-  - elastic-ip
-  - test
   region: ITBG-Bergamo
+  tags: [shop, public]
   billingPeriod: Hour
-  projectReference:
-    name: shop
-    namespace: default
+  projectReference: {name: shop, namespace: default}
 ---
 apiVersion: arubacloud.com/v1alpha1
 kind: KeyPair
@@ -164,13 +117,10 @@ metadata:
   namespace: default
 spec:
   tenant: ARU-000001
-  tags:
-  - tag-1
   region: ITBG-Bergamo
-  value: ssh-ed25519 AAAAC3NzaC1lZDI1NTE5AAAAIN2gewMCH4bZ1q+Y7+CHs7SHrRCTmwJmi3dANUlrTGmC
-  projectReference:
-    name: shop
-    namespace: default
+  tags: [shop]
+  value: ssh-ed25519 AAAAC3NzaC1lZDI1NTE5AAAAIEXAMPLEEXAMPLEEXAMPLEEXAMPLEEXAMPLEEXAMPLE0
+  projectReference: {name: shop, namespace: default}
 ---
 apiVersion: arubacloud.com/v1alpha1
 kind: BlockStorage
@@ -179,16 +129,13 @@ metadata:
   namespace: default
 spec:
   tenant: ARU-000001
-  tags:
-  - tag-1
   region: ITBG-Bergamo
+  tags: [shop, data]
+  zone: ITBG-1
   sizeGB: 40
   billingPeriod: Hour
-  zone: ITBG-1
   bootable: false
-  projectReference:
-    name: shop
-    namespace: default
+  projectReference: {name: shop, namespace: default}
 ---
 apiVersion: arubacloud.com/v1alpha1
 kind: CloudServer
@@ -197,34 +144,15 @@ metadata:
   namespace: default
 spec:
   tenant: ARU-000001
-  tags:
-  - aruba-operator
-  - sample
-  - data-volume
   region: ITBG-Bergamo
+  tags: [shop, web-server]
   zone: ITBG-1
-  vpcReference:
-    name: shop
-    namespace: default
   flavorName: CSO4A8
-  subnetReferences:
-  - name: shop
-    namespace: default
-  elasticIPReference:
-    name: shop
-    namespace: default
-  securityGroupReferences:
-  - name: shop
-    namespace: default
-  keyPairReference:
-    name: shop
-    namespace: default
-  bootVolumeReference:
-    name: shop
-    namespace: default
-  projectReference:
-    name: shop
-    namespace: default
-  dataVolumeReferences:
-  - name: shop-data
-    namespace: default
+  projectReference: {name: shop, namespace: default}
+  vpcReference: {name: shop, namespace: default}
+  subnetReferences: [{name: shop, namespace: default}]
+  securityGroupReferences: [{name: shop, namespace: default}]
+  elasticIPReference: {name: shop, namespace: default}
+  keyPairReference: {name: shop, namespace: default}
+  bootVolumeReference: {name: shop, namespace: default}
+  dataVolumeReferences: [{name: shop-data, namespace: default}]

@@ -19,7 +19,7 @@ from tests.support.adoption import (
 from tests.support.checks import condition
 from tests.support.console import last_call
 from tests.support.kinds import absent
-from tests.support.manifests import fixture_set
+from tests.support.stacks import stack_of
 from tests.support.system import System, running_system
 
 pytestmark = pytest.mark.every_kind("VPC")
@@ -37,13 +37,13 @@ async def refused(system: System, kind: str, reason: str, namespace: str = "defa
     return condition(item, "Ready").get("reason") == reason and condition(item, "Stalled").get("status") == "True"
 
 
-@pytest.mark.sweep
+@pytest.mark.quick
 async def test_case_20_a_whole_set_is_adopted_and_released_without_a_write() -> None:
     """Adopted resources are managed without any write. They stay in the cloud when their objects are deleted."""
     async with running_system() as system:
         ids = await orphaned_resources(system)
         since = await last_call(system)
-        await system.apply(*(with_resource_id(item, ids[key(item)]) for item in fixture_set("Test10")))
+        await system.apply(*(with_resource_id(item, ids[key(item)]) for item in stack_of("full")))
         await system.until(system.all_active)
         assert {key(item): item["status"]["resourceID"] for item in await system.objects()} == ids
         assert {item["status"]["origin"] for item in await system.objects()} == {"Adopted"}
@@ -55,6 +55,7 @@ async def test_case_20_a_whole_set_is_adopted_and_released_without_a_write() -> 
         assert {row["id"] for row in await system.resources()} == set(ids.values())
 
 
+@pytest.mark.quick
 @pytest.mark.parametrize("kind", kinds.ALL)
 async def test_case_20_an_adopted_resource_is_deleted_only_with_delete_policy_delete(kind: str) -> None:
     """An adopted resource stays when its object is deleted, unless the object has `delete-policy: delete`."""
@@ -163,6 +164,7 @@ async def test_case_20_the_id_to_adopt_does_not_exist(kind: str) -> None:
         assert await system.writes(since) == []
 
 
+@pytest.mark.quick
 @pytest.mark.parametrize("kind", kinds.ALL)
 async def test_case_20_a_second_object_with_the_same_id_is_rejected(kind: str) -> None:
     """A second object with the same ID, such as a copied manifest, is rejected and the message names the first object.
@@ -214,6 +216,7 @@ async def test_two_objects_adopt_one_resource_at_the_same_time(kind: str) -> Non
         assert await system.writes(since) == []
 
 
+@pytest.mark.quick
 @pytest.mark.parametrize("kind", kinds.ALL)
 async def test_two_resources_of_the_same_name_are_ambiguous(kind: str) -> None:
     """Even with the policy `always`, the operator adopts neither of them. The message names both; an ID decides."""
@@ -283,6 +286,7 @@ async def test_a_later_object_of_the_same_name_is_rejected(kind: str) -> None:
         assert await system.writes(since) == []
 
 
+@pytest.mark.quick
 @pytest.mark.parametrize("kind", kinds.ALL)
 async def test_a_lost_adopted_resource_is_recreated_only_if_the_policy_allows_it(kind: str) -> None:
     """The operator reports the loss. With `on-external-delete: recreate` it creates a new resource for the object."""

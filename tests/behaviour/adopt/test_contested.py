@@ -27,8 +27,8 @@ from tests.support.adoption import (
 )
 from tests.support.checks import condition
 from tests.support.console import last_call
-from tests.support.manifests import fixture_set
 from tests.support.manual_calls import kill_operator, restart_operator
+from tests.support.stacks import stack_of
 from tests.support.system import HOOKS, PLURALS, System, running_system
 
 pytestmark = pytest.mark.every_kind("BlockStorage")
@@ -136,6 +136,7 @@ async def test_case_20_an_adopted_object_loses_its_metadata_or_its_status(kind: 
         assert resource in {row["id"] for row in await system.resources()}
 
 
+@pytest.mark.quick
 @pytest.mark.parametrize("kind", FEW)
 async def test_case_20_an_adopted_object_loses_metadata_and_status(kind: str) -> None:
     """Nothing connects the object to its resource any more. The operator reports `AlreadyExists` with the annotation to
@@ -217,7 +218,6 @@ async def _claimed(system: System, kind: str) -> bool:
     return "arubacloud.com/adopting" in (await shown(system, kind))["metadata"].get("annotations", {})
 
 
-@pytest.mark.sweep
 async def test_case_20_a_whole_set_adopted_by_two_replicas_with_stale_caches() -> None:
     """Events reach Metacontroller late, and its calls alternate between two replicas."""
 
@@ -234,7 +234,7 @@ async def test_case_20_a_whole_set_adopted_by_two_replicas_with_stale_caches() -
 
         system.net.hosts[HOOKS] = turn
         since = await last_call(system)
-        await system.apply(*(with_resource_id(item, ids[key(item)]) for item in fixture_set("Test10")))
+        await system.apply(*(with_resource_id(item, ids[key(item)]) for item in stack_of("full")))
         await system.until(system.all_active, within=300)
         assert {key(item): item["status"]["resourceID"] for item in await system.objects()} == ids
         assert await system.writes(since) == []
@@ -281,6 +281,7 @@ async def test_case_20_the_id_to_adopt_belongs_to_another_parent(kind: str) -> N
         assert await system.writes(since) == []
 
 
+@pytest.mark.quick
 async def test_case_20_volumes_attached_by_others_stay_after_an_adoption_by_id() -> None:
     """The message names the additional volume. The operator does not detach it."""
     async with running_system() as system:
@@ -307,6 +308,7 @@ async def attach_by_hand(system: System, ids: dict[tuple[str, str], str]) -> str
     return str(volume["id"])
 
 
+@pytest.mark.quick
 @pytest.mark.parametrize("kind", ["BlockStorage", "ElasticIP", "Project"])
 async def test_case_20_a_single_404_does_not_end_an_adoption(kind: str) -> None:
     """After one 404 and a restart, the resource still counts as adopted and is not deleted with its object."""
@@ -484,6 +486,7 @@ async def test_one_name_in_two_namespaces_with_adoption_by_name(kind: str, polic
         assert {row["id"] for row in await kinds.ever(system, kind) if row["deletedAt"] is None} == made
 
 
+@pytest.mark.quick
 @pytest.mark.parametrize("kind", kinds.ALL)
 async def test_a_copied_object_does_not_take_the_resource(kind: str) -> None:
     """An object is copied to another Namespace with all annotations and labels. The copy adopts and deletes nothing."""
@@ -584,6 +587,7 @@ async def test_suspended_or_observed_after_the_delete_was_sent(kind: str, words:
         assert resource not in {row["id"] for row in await system.resources()}
 
 
+@pytest.mark.quick
 @pytest.mark.parametrize("child", ["VPC", "BlockStorage", "Subnet"])
 async def test_deletion_protection_is_set_while_the_project_is_being_deleted(child: str) -> None:
     """A child whose deletion has not started stays and says why. Its parent waits until the protection is removed."""
@@ -622,11 +626,12 @@ async def test_a_protected_object_can_be_released_with_orphan(kind: str) -> None
 # Namespaces and CRDs are deleted
 
 
+@pytest.mark.quick
 async def test_a_namespace_with_adopted_and_created_objects_is_deleted() -> None:
     """Created resources are deleted, adopted ones stay. The Namespace is gone afterwards."""
     async with running_system() as system:
         ids = await ground(system, "BlockStorage")
-        [project] = [item for item in fixture_set("Test10") if item["kind"] == "Project"]
+        [project] = [item for item in stack_of("full") if item["kind"] == "Project"]
         await system.namespace("team-b")
         mine = elsewhere(kinds.subject("BlockStorage"))
         mine["metadata"]["name"] = "mine"
@@ -647,13 +652,14 @@ async def _no_namespace(system: System, name: str) -> bool:
     return bool((await system.kube.get(f"/api/v1/namespaces/{name}")).status_code == 404)
 
 
+@pytest.mark.quick
 async def test_all_crds_are_deleted_at_once() -> None:
     """All objects are removed, and nothing is sent to the cloud."""
     async with running_system() as system:
-        await system.apply(*fixture_set("Test10"))
+        await system.apply(*stack_of("full"))
         await system.until(system.all_active)
         since = await last_call(system)
-        for plural in PLURALS.values():
+        for plural in system.plurals.values():
             await undefine(system, plural)
         await system.until(system.all_gone)
         assert await system.writes(since) == []
@@ -664,6 +670,7 @@ async def undefine(system: System, plural: str) -> None:
     assert (await system.kube.delete(path)).status_code in (200, 202)
 
 
+@pytest.mark.quick
 @pytest.mark.parametrize("kind", kinds.ALL)
 async def test_the_crd_of_an_active_object_is_deleted(kind: str) -> None:
     """The object is removed and its resource stays, even if the object is protected or suspended."""

@@ -30,9 +30,9 @@ from tests.support.adoption import (
 from tests.support.checks import condition
 from tests.support.console import last_call
 from tests.support.kinds import reason_is
-from tests.support.manifests import fixture_set
 from tests.support.manual_calls import kill_operator, restart_operator
-from tests.support.system import API, PLURALS, System, running_system
+from tests.support.stacks import stack_of
+from tests.support.system import API, System, running_system
 
 Object = dict[str, Any]
 BLIND = {"status": 404, "body": {"title": "Not Found", "status": 404}}
@@ -49,6 +49,7 @@ async def _adopted_project(system: System, *inside: Object) -> int:
     return await last_call(system)
 
 
+@pytest.mark.quick
 async def test_a_protected_adopted_project_keeps_its_children() -> None:
     """An adopted and protected Project also keeps the resources that were created in it."""
     async with running_system() as system:
@@ -81,20 +82,20 @@ async def test_case_107_the_crd_of_an_adopted_parent_is_deleted() -> None:
         assert not (await shown(system, "VPC"))["metadata"].get("deletionTimestamp")
 
 
-@pytest.mark.sweep
 async def test_case_107_all_crds_of_adopted_objects_are_deleted() -> None:
     """A cache may still show children that are already gone. They must not block their parents."""
     async with running_system() as system:
         ids = await orphaned_resources(system)
-        await system.apply(*(with_resource_id(item, ids[key(item)]) for item in fixture_set("Test10")))
+        await system.apply(*(with_resource_id(item, ids[key(item)]) for item in stack_of("full")))
         await system.until(system.all_active)
         since = await last_call(system)
-        for plural in PLURALS.values():
+        for plural in system.plurals.values():
             await undefine(system, plural)
         await system.until(system.all_gone)
         assert await system.writes(since) == []
 
 
+@pytest.mark.quick
 async def test_case_20_a_rejected_object_adopts_nothing_when_it_is_deleted() -> None:
     """The owner released the resource. A rejected object with `delete-policy: delete` must not delete it."""
     async with running_system() as system:
@@ -141,6 +142,7 @@ class Lag:
             await asyncio.sleep(5)
 
 
+@pytest.mark.quick
 async def test_the_namespace_is_protected_one_second_before_a_deletion() -> None:
     """The cache does not show the protection yet. The operator reads the Namespace again before it deletes anything."""
     lag = Lag("namespaces")
@@ -157,6 +159,7 @@ async def test_the_namespace_is_protected_one_second_before_a_deletion() -> None
         assert await system.writes(since) == []
 
 
+@pytest.mark.quick
 async def test_a_child_is_protected_one_second_before_its_parent_is_deleted() -> None:
     """The cache does not show the protection yet. The operator lists all children again before it deletes anything."""
     lag = Lag("vpcs")

@@ -38,6 +38,7 @@ async def remains(system: System, resource: str) -> bool:
     return resource in {one["id"] for one in await system.resources()}
 
 
+@pytest.mark.quick
 @pytest.mark.parametrize("kind", kinds.ALL)
 async def test_a_copy_outlives_the_object_of_the_original(kind: str) -> None:
     async with running_system() as system:
@@ -71,6 +72,7 @@ async def _left(system: System, kind: str, original: str) -> bool:
     return gone or status.get("resourceID") not in (None, original)
 
 
+@pytest.mark.quick
 @pytest.mark.parametrize("kind", kinds.ALL)
 async def test_a_copy_with_the_same_name_is_a_question(kind: str) -> None:
     """It could be the original's successor. The operator asks, and a deletion waits for the answer."""
@@ -96,6 +98,7 @@ async def _waits(system: System, kind: str) -> bool:
     return bool(status["phase"] == "Deleting" and "The deletion waits" in status["message"])
 
 
+@pytest.mark.quick
 @pytest.mark.parametrize("kind", kinds.ALL)
 async def test_a_resource_with_a_computed_tag_is_not_taken(kind: str) -> None:
     """Somebody made it before the object could create its own. The operator neither uses nor deletes it."""
@@ -123,6 +126,7 @@ async def test_tags_of_the_operators_form_are_refused(kind: str) -> None:
         assert await kinds.posts(system, kind) == []
 
 
+@pytest.mark.quick
 @pytest.mark.parametrize("kind", kinds.ALL)
 async def test_the_tag_is_replaced_just_before_the_deletion(kind: str) -> None:
     """The last lookup is minutes old. The resource belongs to another object now and stays."""
@@ -176,6 +180,7 @@ async def _has(system: System, kind: str, resource: str) -> bool:
     return bool((await shown(system, kind))["status"].get("resourceID") == resource)
 
 
+@pytest.mark.quick
 @pytest.mark.parametrize("kind", kinds.TAGGED)
 async def test_the_records_of_another_object_are_copied(kind: str) -> None:
     """Somebody writes the ID and the tag of the subject's resource on another object. It can neither change nor delete

@@ -13,9 +13,9 @@ from tests.support import kinds
 from tests.support.adoption import adopted_subject, annotations_patch
 from tests.support.checks import condition
 from tests.support.console import last_call
-from tests.support.manifests import fixture_set
 from tests.support.running_system import running_system
 from tests.support.second_cluster import GROUP, apply_backup, restore_database, second_cluster
+from tests.support.stacks import stack_of
 from tests.support.system import System
 
 pytestmark = pytest.mark.every_kind("VPC")
@@ -38,12 +38,11 @@ async def annotate_namespace(system: System, **annotations: str | None) -> None:
     assert answer.status_code == 200, answer.text
 
 
-@pytest.mark.sweep
 @pytest.mark.parametrize("names", [{}, {"ARUBA_CLUSTER_NAME": "test"}])
 async def test_a_restored_database_in_a_second_cluster_changes_nothing(names: dict[str, str]) -> None:
     """The objects say which installation manages them. One annotation hands them over."""
     async with running_system(environ={"ARUBA_CLUSTER_NAME": "prod"} if names else {}) as first:
-        await first.apply(*fixture_set("Test10"))
+        await first.apply(*stack_of("full"))
         await first.until(first.all_active)
         since = await last_call(first)
         async with second_cluster(first, **names) as second:
@@ -59,6 +58,7 @@ async def test_a_restored_database_in_a_second_cluster_changes_nothing(names: di
             assert await first.resources() == []
 
 
+@pytest.mark.quick
 async def test_a_copy_stays_one_when_its_objects_are_replaced() -> None:
     """`kubectl replace` removes all annotations, also in the second cluster, for example by a GitOps tool."""
     async with running_system() as first:
@@ -77,6 +77,7 @@ async def test_a_copy_stays_one_when_its_objects_are_replaced() -> None:
             assert await first.writes(since) == []
 
 
+@pytest.mark.quick
 @pytest.mark.parametrize("kind", kinds.CHILDREN)
 async def test_a_new_object_creates_nothing_below_a_copy(kind: str) -> None:
     """It refers to objects that another installation manages. When they are handed over, it continues."""
@@ -98,7 +99,7 @@ async def test_a_new_object_creates_nothing_below_a_copy(kind: str) -> None:
 async def test_a_cluster_is_restored_under_its_name() -> None:
     """The first cluster is lost. With the same `cluster-name` the new one continues at once, deletions included."""
     async with running_system(environ={"ARUBA_CLUSTER_NAME": "prod"}) as first:
-        await first.apply(*fixture_set("Test10"))
+        await first.apply(*stack_of("full"))
         await first.until(first.all_active)
         async with second_cluster(first, ARUBA_CLUSTER_NAME="prod") as second:
             await restore_database(first, second)
@@ -109,11 +110,11 @@ async def test_a_cluster_is_restored_under_its_name() -> None:
             assert await first.resources() == []
 
 
-@pytest.mark.sweep
+@pytest.mark.quick
 async def test_a_backup_of_manifests_is_applied_to_a_new_cluster() -> None:
     """One annotation on the Namespace is the way back. What the operator created is then deleted with its object."""
     async with running_system() as first:
-        await first.apply(*fixture_set("Test10"))
+        await first.apply(*stack_of("full"))
         await first.until(first.all_active)
         since = await last_call(first)
         async with second_cluster(first) as second:

@@ -26,6 +26,7 @@ def said(capsys, monkeypatch):
     return run
 
 
+@pytest.mark.quick
 async def test_why_names_a_shared_root_cause_once(said):
     async with running_system() as system:
         await system.apply(*(one for one in kinds.needs("CloudServer") if one["kind"] != "VPC"))

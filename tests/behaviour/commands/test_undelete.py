@@ -76,9 +76,7 @@ async def test_everything_that_a_running_server_uses_comes_back_twice():
         await as_before(system, writes)
 
 
-@pytest.mark.parametrize(
-    "step", [step if step == 5 else pytest.param(step, marks=pytest.mark.sweep) for step in range(12)]
-)
+@pytest.mark.parametrize("step", range(12))
 async def test_a_second_run_finishes_an_interrupted_one(step, tmp_path):
     async with network() as system:
         writes, counter = await system.writes(), count()
@@ -110,6 +108,7 @@ async def test_a_delete_in_flight_is_too_late_but_the_owner_stays(fault, capsys)
         await as_before(system, await system.writes())
 
 
+@pytest.mark.quick
 async def test_a_pass_that_is_about_to_delete_is_stopped():
     async with network() as system:
         writes = await system.writes()
@@ -135,6 +134,7 @@ async def test_an_object_that_gitops_creates_first_gets_the_resource():
         await as_before(system, writes)
 
 
+@pytest.mark.quick
 async def test_the_object_stays_if_it_cannot_be_replaced():
     async with network() as system:
         ours = (await system.list("VPC"))[0]["metadata"]["finalizers"]
@@ -180,6 +180,7 @@ async def test_suspended_objects_stay_suspended_and_keep_their_owner():
         await as_before(system, writes)
 
 
+@pytest.mark.quick
 async def test_an_adopted_resource_stays_adopted():
     async with network() as system:
         await system.admin("POST", "resources", {"kind": "Project", "name": "theirs"})

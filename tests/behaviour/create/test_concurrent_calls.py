@@ -17,9 +17,9 @@ from hooks.meta.times import parse_duration
 from tests.support import kinds
 from tests.support.checks import condition, twins
 from tests.support.kinds import absent, posted
-from tests.support.manifests import fixture_set
 from tests.support.manual_calls import HAND, kill_operator, manual_calls, restart_operator
 from tests.support.running_system import running_system
+from tests.support.stacks import stack_of
 from tests.support.system import HOOKS, PLURALS, System
 
 pytestmark = pytest.mark.every_kind
@@ -107,6 +107,7 @@ async def test_case_01_a_second_call_during_the_post_gets_a_429(kind: str) -> No
         assert len(await kinds.posts(hand.system, kind)) == 1
 
 
+@pytest.mark.quick
 @pytest.mark.parametrize("kind", kinds.ALL)
 async def test_case_02_a_crash_between_post_and_status(kind: str) -> None:
     """The next replica lists the collection, finds the owner tag, and sends no second POST (protocol §6)."""
@@ -237,7 +238,7 @@ async def test_case_49_two_replicas_and_late_caches() -> None:
 
     async with running_system(delivery=Late()) as system:
         _RoundRobin(system)
-        objects = fixture_set("Test9")
+        objects = stack_of("server")
         await system.apply(*objects)
         await system.until(system.all_active, within=300)
         made = await system.resources(everything=True)
@@ -246,6 +247,7 @@ async def test_case_49_two_replicas_and_late_caches() -> None:
         assert len(await system.calls(method="POST")) == len(objects)
 
 
+@pytest.mark.quick
 @pytest.mark.parametrize("kind", kinds.ALL)
 async def test_case_49_two_replicas_get_the_same_call(kind: str) -> None:
     """Two replicas get the same parent object at the same moment. Only one of them may create."""
@@ -258,6 +260,7 @@ async def test_case_49_two_replicas_get_the_same_call(kind: str) -> None:
         assert len(await kinds.posts(hand.system, kind)) == 1
 
 
+@pytest.mark.quick
 @pytest.mark.parametrize("delay", [10, 40], ids=["in the pass", "beyond the pass"])
 @pytest.mark.parametrize("kind", kinds.ALL)
 async def test_case_51_the_object_is_deleted_during_the_post(kind: str, delay: float) -> None:

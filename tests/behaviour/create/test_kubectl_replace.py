@@ -15,7 +15,8 @@ import pytest
 from hooks.local.kubernetes.registry.store import Change
 from tests.support.apply_and_delete import all_settled, apply_all, ended, order
 from tests.support.checks import owner_tags, settled
-from tests.support.manifests import fixture_set, make, name_of, ref
+from tests.support.manifests import make, name_of, ref
+from tests.support.stacks import stack_of
 from tests.support.system import HOOKS, System, running_system
 
 Object = dict[str, Any]
@@ -102,7 +103,7 @@ def labelled(item: Object) -> Object:
 async def test_a_vpc_is_replaced_after_each_write_of_its_create() -> None:
     async with running_system() as system:
         replacer = Replacer(system)
-        await apply_all(system, fixture_set("Test1"), order(0))
+        await apply_all(system, stack_of("project"), order(0))
         spec = {"projectReference": ref("shop"), "tenant": "ARU-000001"}
         vpcs = [labelled(make("VPC", f"net-{k}", spec)) for k in STEPS]
         for k, vpc in zip(STEPS, vpcs, strict=True):
@@ -116,11 +117,11 @@ async def test_a_vpc_is_replaced_after_each_write_of_its_create() -> None:
         await ended(system)
 
 
-@pytest.mark.parametrize("gap", [2, *(pytest.param(one, marks=pytest.mark.sweep) for one in (1, 3))])
+@pytest.mark.parametrize("gap", [2, 1, 3])
 async def test_a_vpc_is_replaced_twice_during_its_create(gap: int) -> None:
     async with running_system() as system:
         replacer = Replacer(system)
-        await apply_all(system, fixture_set("Test1"), order(0))
+        await apply_all(system, stack_of("project"), order(0))
         spec = {"projectReference": ref("shop"), "tenant": "ARU-000001"}
         vpcs = [labelled(make("VPC", f"net-{k}", spec)) for k in STEPS]
         for k, vpc in zip(STEPS, vpcs, strict=True):
@@ -133,13 +134,11 @@ async def test_a_vpc_is_replaced_twice_during_its_create(gap: int) -> None:
         await ended(system)
 
 
-@pytest.mark.slow
-@pytest.mark.sweep
 async def test_a_server_is_replaced_after_each_write_of_its_create() -> None:
     """Each server has its own boot and data volume. All share one network."""
     async with running_system() as system:
         replacer = Replacer(system)
-        items = fixture_set("Test10")
+        items = stack_of("full")
         template = items.pop()
         assert template["kind"] == "CloudServer"
         volumes = [item for item in items if item["kind"] == "BlockStorage"]
@@ -164,7 +163,7 @@ async def test_a_server_is_replaced_after_each_write_of_its_create() -> None:
 async def test_the_project_is_deleted_before_a_replaced_child_has_its_labels_again() -> None:
     """The child has a resource inside the project, so it is deleted with the project even without the label."""
     async with running_system() as system:
-        items = fixture_set("Test2")
+        items = stack_of("vpc")
         await apply_all(system, items, order(0))
         system.net.cut(HOOKS)
         assert await system.replace(labelled(items[1])) == 200

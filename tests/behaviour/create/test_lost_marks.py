@@ -15,6 +15,7 @@ from tests.support.running_system import running_system
 pytestmark = pytest.mark.every_kind
 
 
+@pytest.mark.quick
 @pytest.mark.parametrize("kind", kinds.CHILDREN)
 async def test_an_older_mark_is_applied_during_a_create(kind: str) -> None:
     """The manifest was saved before the request was sent. The lists do not show the resource yet."""

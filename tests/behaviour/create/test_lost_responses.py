@@ -36,6 +36,7 @@ async def cut(system: System, kind: str, side: str) -> None:
     await system.apply(item)
 
 
+@pytest.mark.quick
 @pytest.mark.parametrize("kind", kinds.ALL)
 async def test_case_41_the_response_to_the_post_is_lost(kind: str) -> None:
     """The operator finds the resource by its owner tag within seconds and sends no second POST."""
@@ -77,6 +78,7 @@ async def test_case_41_the_response_to_the_post_is_incomplete(kind: str) -> None
         assert (await shown(system, kind))["status"]["resourceID"] == made["id"]
 
 
+@pytest.mark.quick
 @pytest.mark.parametrize("kind", kinds.ALL)
 async def test_case_41_the_post_never_arrives(kind: str) -> None:
     """Nothing was created. The operator searches for the whole propagation window before it sends one more POST."""

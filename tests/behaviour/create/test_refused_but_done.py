@@ -47,6 +47,7 @@ async def refuse_but_create(system: System, kind: str, refusal: str) -> None:
 CASES = [(kind, "409") for kind in kinds.ALL] + [("ElasticIP", refusal) for refusal in REFUSALS if refusal != "409"]
 
 
+@pytest.mark.quick
 @pytest.mark.parametrize(("kind", "refusal"), CASES)
 async def test_a_refused_create_request_had_an_effect(kind: str, refusal: str) -> None:
     """The object gets this resource, and it goes with the object."""
@@ -62,6 +63,7 @@ async def test_a_refused_create_request_had_an_effect(kind: str, refusal: str) -
         assert made["deletedAt"]
 
 
+@pytest.mark.quick
 @pytest.mark.parametrize(("kind", "refusal"), CASES)
 async def test_the_object_is_deleted_right_after_the_refusal(kind: str, refusal: str) -> None:
     async with running_system() as system:
@@ -75,6 +77,7 @@ async def test_the_object_is_deleted_right_after_the_refusal(kind: str, refusal:
         assert made["deletedAt"]
 
 
+@pytest.mark.quick
 @pytest.mark.parametrize("refusal", ["401", "422", "422 from a gateway"])
 @pytest.mark.parametrize("then", ["wait", "edit", "reconcile", "replace", "delete"])
 async def test_lists_show_the_resource_of_a_refused_request_late(then: str, refusal: str) -> None:
@@ -119,6 +122,7 @@ async def test_the_reply_names_a_resource_of_somebody_else(kind: str) -> None:
         assert not [row for row in await system.calls(since) if "f" * 24 in row["path"]]
 
 
+@pytest.mark.quick
 @pytest.mark.parametrize("kind", kinds.CHILDREN)
 async def test_the_cloud_shows_a_new_resource_after_more_than_a_minute(kind: str) -> None:
     """The cloud gave the ID, so the operator waits for this resource and creates no other one."""
@@ -131,6 +135,7 @@ async def test_the_cloud_shows_a_new_resource_after_more_than_a_minute(kind: str
         assert len(await kinds.ever(system, kind)) == 1
 
 
+@pytest.mark.quick
 @pytest.mark.parametrize("kind", kinds.CHILDREN)
 async def test_an_object_is_deleted_before_the_cloud_shows_its_resource(kind: str) -> None:
     async with running_system() as system:

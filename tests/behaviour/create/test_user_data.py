@@ -5,6 +5,8 @@ from __future__ import annotations
 import json
 from base64 import b64encode
 
+import pytest
+
 from hooks.aruba.engine.act.confidential import SECRET_TYPE
 from hooks.http import Request, Response
 from tests.support import kinds
@@ -42,6 +44,7 @@ async def secret(system: System, namespace: str, kind: str) -> None:
     assert (await system.kube.post(f"/api/v1/namespaces/{namespace}/secrets", json=body)).status_code == 201
 
 
+@pytest.mark.quick
 async def test_inline_data_is_not_shown_even_if_the_cloud_quotes_it() -> None:
     async with running_system(environ={"ARUBA_LOG_LEVEL": "debug"}) as system:
         sent = listen(system, f"cannot use {ENCODED[:30]}")

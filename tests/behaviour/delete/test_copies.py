@@ -5,6 +5,7 @@ from __future__ import annotations
 import asyncio
 from pathlib import Path
 
+import pytest
 import yaml
 
 from tests.kinds.samples import sample, with_needs
@@ -13,6 +14,8 @@ from tests.support.apply_and_delete import all_settled
 from tests.support.checks import condition
 from tests.support.manifests import make, ref
 from tests.support.system import System, running_system
+
+pytestmark = pytest.mark.kinds("Snapshot", "Backup")
 
 PAGE = Path(__file__).parents[3] / "docs" / "how-to" / "manifests.md"
 PROJECT, VOLUME = ("Project", "shop-prod"), ("BlockStorage", "shop-web1-data")
@@ -23,7 +26,7 @@ RECREATING = {"ARUBA_LISTING_AGE": "30s", "ARUBA_ON_EXTERNAL_DELETE": "recreate"
 async def up(system: System) -> None:
     section = PAGE.read_text().split("## Snapshots and backups\n")[1]
     copies = yaml.safe_load_all(section.split("```yaml\n")[1].split("```")[0])
-    await system.apply(*with_needs("BlockStorage"), *copies)
+    await system.apply(*with_needs("BlockStorage", name=VOLUME[1]), *copies)
     await system.until(lambda: all_settled(system))
 
 
@@ -62,6 +65,7 @@ async def test_copies_show_their_volume_and_do_not_occupy_it() -> None:
         assert post["requestBody"]["properties"] == sent
 
 
+@pytest.mark.quick
 async def test_a_volume_waits_for_its_copies_and_leaves_an_orphaned_backup() -> None:
     async with running_system() as system:
         await up(system)
@@ -79,6 +83,7 @@ async def test_a_volume_waits_for_its_copies_and_leaves_an_orphaned_backup() -> 
         assert {row["kind"] for row in await system.resources()} == {"Project", "Backup"}
 
 
+@pytest.mark.quick
 async def test_a_project_deletes_copies_first_and_nothing_while_one_is_protected() -> None:
     async with running_system() as system:
         await up(system)
@@ -92,6 +97,7 @@ async def test_a_project_deletes_copies_first_and_nothing_while_one_is_protected
         assert (sorted(order[:2]), order[2:]) == (["backups", "snapshots"], ["blockStorages", "projects"])
 
 
+@pytest.mark.quick
 async def test_only_its_own_annotation_replaces_a_lost_copy() -> None:
     async with running_system(environ=RECREATING) as system:
         await up(system)

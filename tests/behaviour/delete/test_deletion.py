@@ -11,12 +11,13 @@ import pytest
 from hooks.aruba.cloud import paths
 from hooks.simulator import FAST, Timings
 from hooks.simulator.transitions import AfterReads
+from tests.kinds.data import data
 from tests.support import kinds
 from tests.support.checks import condition
 from tests.support.kinds import absent
-from tests.support.manifests import fixture_set
 from tests.support.manual_calls import manual_calls
 from tests.support.running_system import running_system
+from tests.support.stacks import stack_of
 from tests.support.system import System
 
 pytestmark = pytest.mark.every_kind
@@ -30,6 +31,7 @@ def slow_to_go(*names: str) -> Timings:
     return Timings({**FAST.paces, **paces})
 
 
+@pytest.mark.quick
 async def test_case_05_a_parent_is_deleted_after_its_child_is_gone() -> None:
     """Subnet and VPC are deleted together. The operator deletes the VPC only after the subnet is really gone."""
     async with running_system(timings=slow_to_go("Subnet")) as system:
@@ -47,6 +49,7 @@ async def test_case_05_a_parent_is_deleted_after_its_child_is_gone() -> None:
         assert len(await kinds.deletes(system, "Subnet")) == 1
 
 
+@pytest.mark.quick
 @pytest.mark.parametrize("kind", kinds.ALL)
 async def test_case_05_the_object_stays_until_its_resource_is_gone(kind: str) -> None:
     """The operator sends one DELETE and keeps the object until a read shows that the resource is gone."""
@@ -110,6 +113,7 @@ async def _ending(system: System, kind: str, deleted: str, ended: str) -> tuple[
     return outcome, methods
 
 
+@pytest.mark.quick
 @pytest.mark.parametrize("kind", kinds.STATEFUL)
 async def test_case_06_state_deleting_is_not_gone(kind: str) -> None:
     """As long as a GET shows the state `Deleting`, the object stays."""
@@ -168,6 +172,7 @@ async def _failed(system: System, kind: str) -> bool:
 BAD = ["", ".", "..", "a/b", "../x", "a b", "%2e%2e", "a?b", "a#b", "\n"]
 
 
+@pytest.mark.quick
 @pytest.mark.parametrize("kind", kinds.ALL)
 async def test_case_09_an_invalid_id_in_the_status_causes_no_wrong_delete(kind: str) -> None:
     """The status has an ID that cannot name a resource. Finalize must not send a DELETE to another path."""
@@ -193,6 +198,7 @@ def test_case_09_paths_with_invalid_segments_are_rejected(bad: str) -> None:
                 paths.item(kind.collection.at(ids), ids["own"])
 
 
+@pytest.mark.quick
 @pytest.mark.parametrize("kind", kinds.ALL)
 async def test_case_11_finalize_without_a_deletion_timestamp_releases_the_object(kind: str) -> None:
     """The labels no longer match. The operator releases the object without a call and keeps its status."""
@@ -219,15 +225,14 @@ async def test_case_11_finalize_with_a_deletion_timestamp_deletes_the_resource(k
 
 
 def across_namespaces() -> list[Object]:
-    """Returns the set Test10 with its server in another Namespace, parents first."""
-    objects = fixture_set("Test10")
+    """Returns the set full with its server in another Namespace, parents first."""
+    objects = stack_of("full")
     for item in objects:
         if item["kind"] == "CloudServer":
             item["metadata"]["namespace"] = "team-green"
     return objects
 
 
-@pytest.mark.sweep
 async def test_case_18_all_objects_are_deleted_at_once() -> None:
     """The operator deletes the children first. A waiting parent shows `ChildrenExist` and names its children."""
     async with running_system() as system:
@@ -285,10 +290,7 @@ async def _gone(system: System, kind: str, name: str) -> bool:
     return await system.get(kind, name) is None
 
 
-KEPT = {"BlockStorage", "CloudServer", "ElasticIP", *kinds.COPIES}
-"""Kinds whose lost resource is reported. Resources of other kinds are recreated (annotation on-external-delete)."""
-
-
+@pytest.mark.quick
 @pytest.mark.parametrize("kind", kinds.STATEFUL)
 async def test_case_57_a_resource_is_deleted_outside_of_kubernetes(kind: str) -> None:
     """While the resource is `Deleting`, the operator creates nothing. If it comes back, the object is Ready again.
@@ -308,7 +310,7 @@ async def test_case_57_a_resource_is_deleted_outside_of_kubernetes(kind: str) ->
         await system.until(lambda: _ready_is(system, kind, "False"), within=30)
         assert await system.writes(since) == []
         await system.admin("DELETE", f"resources/{resource}")
-        if kind in KEPT:
+        if not data(kind).recreated:
             await system.until(lambda: _failed(system, kind), within=60)
             shown = await system.get(kind, kinds.name(kind)) or {}
             assert condition(shown, "Ready")["reason"] == "ExternallyDeleted"
@@ -323,6 +325,7 @@ async def _ready_is(system: System, kind: str, status: str) -> bool:
     return condition(await system.get(kind, kinds.name(kind)) or {}, "Ready").get("status") == status
 
 
+@pytest.mark.quick
 async def test_a_new_resource_is_not_given_up_after_its_mark_was_lost() -> None:
     """A listing has shown the resource, but later reads do not yet. Only the status still says how young it is."""
     async with running_system() as system:

@@ -28,6 +28,7 @@ async def still_waits(system: System, kind: str) -> None:
     assert (await phase_and_conditions(system, kind))[:3] == ("Deleting", "False", "TenantUnreadable")
 
 
+@pytest.mark.quick
 @pytest.mark.parametrize(("kind", "way"), [*((kind, "problem") for kind in kinds.ALL), ("VPC", "bare")])
 async def test_case_14_a_deletion_waits_while_the_whole_tenant_looks_empty(kind: str, way: str) -> None:
     """The object stays for two propagation windows. If the tenant is visible again, the resource is deleted."""
@@ -73,6 +74,7 @@ async def test_case_14_a_deletion_waits_two_windows_if_only_its_project_is_missi
         assert await taken(system, since) == []
 
 
+@pytest.mark.quick
 @pytest.mark.parametrize("kind", kinds.CHILDREN)
 async def test_case_14_a_deletion_waits_while_the_projects_cannot_be_listed(kind: str) -> None:
     """A 404 proves nothing without the list of projects. The deletion continues when the list is available."""

@@ -11,9 +11,10 @@ from hooks.aruba.model.annotations import USED_BY
 from tests.support.adoption import annotations_patch, with_resource_id
 from tests.support.checks import condition, no_leftovers, settled
 from tests.support.console import last_call
-from tests.support.manifests import fixture_set, ref
+from tests.support.manifests import ref
 from tests.support.running_system import running_system
-from tests.support.system import System
+from tests.support.stacks import stack_of
+from tests.support.system import STACK, System
 
 Object = dict[str, Any]
 SERVER = "CloudServer default/shop"
@@ -26,14 +27,14 @@ USED = [
     ("BlockStorage", "shop-data"),
     ("ElasticIP", "shop"),
 ]
-"""Everything that the server of Test10 uses."""
+"""Everything that the server of full uses."""
 LOOSE = {"dataVolumeReferences": ("BlockStorage", "shop-data"), "elasticIPReference": ("ElasticIP", "shop")}
 """What a server can let go, by the field of its spec."""
 
 
 async def up(system: System) -> int:
-    """Creates Test10. Returns the number of the last call to the cloud."""
-    await system.apply(*fixture_set("Test10"))
+    """Creates full. Returns the number of the last call to the cloud."""
+    await system.apply(*stack_of("full"))
     await system.until(system.all_active)
     await asyncio.sleep(20)
     return await last_call(system)
@@ -53,6 +54,8 @@ async def used_by(system: System, kind: str, name: str) -> str | None:
     return found
 
 
+@pytest.mark.quick
+@pytest.mark.kinds(*STACK)
 @pytest.mark.every_kind("BlockStorage", "ElasticIP")
 @pytest.mark.parametrize(("kind", "name"), USED)
 async def test_a_resource_in_use_stays(kind: str, name: str) -> None:
@@ -76,7 +79,6 @@ async def test_a_resource_in_use_stays(kind: str, name: str) -> None:
         await system.until(lambda: gone(system, kind, name), within=30)
 
 
-@pytest.mark.sweep
 @pytest.mark.parametrize("first", ["edit", "deletion"])
 @pytest.mark.parametrize("field", sorted(LOOSE))
 async def test_a_deletion_goes_on_when_the_server_lets_go(field: str, first: str) -> None:
@@ -96,13 +98,12 @@ async def test_a_deletion_goes_on_when_the_server_lets_go(field: str, first: str
         await system.until(system.all_active)
 
 
-@pytest.mark.sweep
 @pytest.mark.parametrize("field", sorted(LOOSE))
 async def test_a_resource_in_deletion_is_not_attached(field: str) -> None:
     """An edit names an address or volume that is being deleted. The server says so and keeps running."""
     kind, name = LOOSE[field]
     async with running_system() as system:
-        items = fixture_set("Test10")
+        items = stack_of("full")
         [server] = [item for item in items if item["kind"] == "CloudServer"]
         wish = server["spec"].pop(field)
         await system.apply(*items)
@@ -125,7 +126,7 @@ async def test_an_address_is_not_replaced_by_one_in_deletion() -> None:
     """The server keeps its address until the new one can be attached."""
     async with running_system() as system:
         await up(system)
-        [address] = [item for item in fixture_set("Test10") if item["kind"] == "ElasticIP"]
+        [address] = [item for item in stack_of("full") if item["kind"] == "ElasticIP"]
         await system.apply({**address, "metadata": {"name": "next", "namespace": "default"}})
         await system.until(system.all_active)
         since = await last_call(system)
@@ -137,7 +138,6 @@ async def test_an_address_is_not_replaced_by_one_in_deletion() -> None:
         assert "ElasticIP default/next is being deleted" in (await system.status("CloudServer", "shop"))["message"]
 
 
-@pytest.mark.sweep
 @pytest.mark.parametrize("order", [1, -1])
 async def test_server_and_resources_are_deleted_together(order: int) -> None:
     """In any order, nothing is detached first and nothing is left."""
@@ -151,7 +151,6 @@ async def test_server_and_resources_are_deleted_together(order: int) -> None:
         await no_leftovers(system)
 
 
-@pytest.mark.sweep
 @pytest.mark.parametrize("deleted", [False, True])
 async def test_a_protected_server_protects_what_it_uses(deleted: bool) -> None:
     """Also while the server itself is in deletion and its protection holds it."""
@@ -190,7 +189,7 @@ async def test_volumes_and_addresses_name_their_users() -> None:
 async def test_a_volume_names_all_servers_that_want_it() -> None:
     """The second server waits for the volume, which would otherwise be deleted before it gets it."""
     async with running_system() as system:
-        items = fixture_set("Test10")
+        items = stack_of("full")
         await system.apply(*items)
         await system.until(system.all_active)
         [server] = [item for item in items if item["kind"] == "CloudServer"]
@@ -208,7 +207,7 @@ async def test_a_volume_names_all_servers_that_want_it() -> None:
 async def test_state_and_user_are_shown_within_seconds() -> None:
     """`kubectl get -o wide` shows who uses a volume or address, and that nobody does when the server let go."""
     async with running_system() as system:
-        await system.apply(*fixture_set("Test10"))
+        await system.apply(*stack_of("full"))
         await system.until(system.all_active)
         await asyncio.sleep(3)
         shown = {one: await _use(system, *one) for one in (*LOOSE.values(), ("BlockStorage", "shop"))}
@@ -247,7 +246,7 @@ async def test_the_deletion_of_a_volume_in_use_can_be_taken_back() -> None:
     """As docs/how-to/daily.md says. The server runs on, and nothing is sent to the cloud."""
     async with running_system() as system:
         since = await up(system)
-        [volume] = [item for item in fixture_set("Test10") if item["metadata"]["name"] == "shop-data"]
+        [volume] = [item for item in stack_of("full") if item["metadata"]["name"] == "shop-data"]
         resource = (await system.status("BlockStorage", "shop-data"))["resourceID"]
         await system.delete("BlockStorage", "shop-data")
         await system.until(lambda: waits(system, "BlockStorage", "shop-data"), within=5)
@@ -264,7 +263,7 @@ async def test_the_deletion_of_a_volume_in_use_can_be_taken_back() -> None:
 async def test_a_namespace_is_deleted_with_everything_in_it() -> None:
     """Server, volumes and network are deleted at the same moment. Nothing is detached, and nothing is left."""
     async with running_system() as system:
-        await system.apply(*fixture_set("Test10", namespace="shop"))
+        await system.apply(*stack_of("full", namespace="shop"))
         await system.until(system.all_active)
         since = await last_call(system)
         answer = await system.kube.delete("/api/v1/namespaces/shop")

@@ -5,6 +5,8 @@ from __future__ import annotations
 import asyncio
 from typing import Any
 
+import pytest
+
 from hooks.simulator import REALISTIC
 from tests.support.checks import condition
 from tests.support.kubernetes_faults import is_selection, refuse
@@ -12,6 +14,7 @@ from tests.support.manifests import project, vpc
 from tests.support.system import KUBE, running_system
 
 
+@pytest.mark.quick
 async def test_a_deletion_waits_while_kubernetes_denies_its_lists() -> None:
     async with running_system(timings=REALISTIC) as system:
         await system.apply(project(), vpc())

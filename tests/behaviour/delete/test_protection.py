@@ -12,7 +12,7 @@ from tests.support import kinds
 from tests.support.adoption import annotations_patch
 from tests.support.checks import condition
 from tests.support.kinds import absent, reason_is, shown
-from tests.support.manifests import fixture_set
+from tests.support.stacks import stack_of
 from tests.support.system import KUBE, System, running_system
 
 pytestmark = pytest.mark.every_kind
@@ -23,19 +23,13 @@ BELOW = {
     "VPC": ("Subnet", "SecurityRule"),
     "SecurityGroup": ("SecurityRule",),
 }
-LIKE_NONE = [("Project", "SecurityRule"), ("SecurityGroup", "SecurityRule")]
-"""The deepest and the shallowest pair. The others run only with `make sweep`."""
-OWNED = [
-    pytest.param(parent, child, marks=[] if (parent, child) in LIKE_NONE else [pytest.mark.sweep])
-    for parent, children in BELOW.items()
-    for child in children
-]
+OWNED = [(parent, child) for parent, children in BELOW.items() for child in children]
 """Pairs of a deleted object and one of its direct or indirect children."""
 
 
 async def set_of(system: System, *without: str) -> int:
     """Creates the set except for some kinds. Returns the number of calls so far."""
-    items = [item for item in fixture_set("Test9") if item["kind"] not in without]
+    items = [item for item in stack_of("server") if item["kind"] not in without]
     await system.apply(*items)
     await system.until(system.all_active)
     return int((await system.calls())[-1]["n"])
@@ -56,6 +50,7 @@ async def held(system: System, parent: str, since: int, *words: str) -> None:
     assert await system.writes(since) == []
 
 
+@pytest.mark.quick
 @pytest.mark.parametrize("kind", kinds.ALL)
 async def test_a_protected_object_is_not_deleted(kind: str) -> None:
     async with running_system() as system:
@@ -67,7 +62,6 @@ async def test_a_protected_object_is_not_deleted(kind: str) -> None:
         await system.until(lambda: absent(system, kind), within=60)
 
 
-@pytest.mark.sweep
 @pytest.mark.parametrize(("parent", "child"), OWNED)
 async def test_a_protected_child_blocks_the_whole_deletion(parent: str, child: str) -> None:
     async with running_system() as system:
@@ -78,6 +72,7 @@ async def test_a_protected_child_blocks_the_whole_deletion(parent: str, child: s
         await system.until(lambda: absent(system, parent), within=200)
 
 
+@pytest.mark.quick
 @pytest.mark.parametrize("where", ["namespace", "everywhere"])
 async def test_protection_of_a_namespace_or_of_all_objects(where: str) -> None:
     async with running_system(environ={"ARUBA_DELETION_PROTECTION": "true"} if where == "everywhere" else {}) as system:
@@ -96,7 +91,6 @@ async def test_protection_of_a_namespace_or_of_all_objects(where: str) -> None:
         await held(system, "Project", since, f"VPC team-b/{kinds.name('VPC')} is protected")
 
 
-@pytest.mark.sweep
 @pytest.mark.parametrize(("parent", "child"), OWNED)
 async def test_a_child_with_delete_policy_orphan_blocks_its_parent(parent: str, child: str) -> None:
     async with running_system() as system:
@@ -107,6 +101,7 @@ async def test_a_child_with_delete_policy_orphan_blocks_its_parent(parent: str, 
         await system.until(lambda: absent(system, parent), within=200)
 
 
+@pytest.mark.quick
 @pytest.mark.parametrize("parent", ["Project", "VPC", "SecurityGroup"])
 async def test_children_inherit_delete_policy_orphan(parent: str) -> None:
     """All objects below are removed and all resources stay, even if a child has `delete-policy: delete`."""
@@ -139,7 +134,6 @@ async def test_orphan_releases_an_object_without_credentials(kind: str) -> None:
         assert resource in {row["id"] for row in await system.resources()}
 
 
-@pytest.mark.sweep
 @pytest.mark.parametrize("network", ["VPC", "Subnet", "SecurityGroup"])
 async def test_a_running_server_blocks_the_deletion_of_its_network(network: str) -> None:
     """The server is named before any child is deleted. When it is gone, the network is deleted."""

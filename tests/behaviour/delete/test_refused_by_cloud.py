@@ -14,7 +14,7 @@ from tests.support.checks import condition
 from tests.support.console import last_call
 from tests.support.kinds import absent, shown
 from tests.support.running_system import running_system
-from tests.support.system import System
+from tests.support.system import STACK, System
 
 pytestmark = pytest.mark.every_kind
 
@@ -57,6 +57,7 @@ async def at_growing_intervals(system: System, since: int) -> None:
     assert 240 <= max(pauses) <= 365
 
 
+@pytest.mark.kinds(*STACK)
 @pytest.mark.parametrize("kind", sorted(PARENTS))
 async def test_case_28_resources_without_an_object_are_named(kind: str) -> None:
     """The operator never deletes them. When a person has, the deletion finishes automatically."""
@@ -140,7 +141,6 @@ LISTED = {
 }
 
 
-@pytest.mark.sweep
 @pytest.mark.parametrize("kind", kinds.ALL)
 async def test_case_29_a_rejected_delete_with_field_errors(kind: str) -> None:
     """The message has field and text at once. The operator retries at growing intervals until the DELETE succeeds."""

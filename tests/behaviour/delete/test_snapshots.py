@@ -64,6 +64,7 @@ async def absent(system: System) -> bool:
     return await system.get("BlockStorage", "shop") is None
 
 
+@pytest.mark.quick
 async def test_case_31_snapshots_on_the_second_page() -> None:
     """The volume's snapshots are on later pages, after those of another volume.
 
@@ -119,6 +120,7 @@ async def test_case_31_the_snapshots_cannot_be_listed(failure: str) -> None:
         assert [row["status"] for row in await system.writes(since)] == [202]
 
 
+@pytest.mark.quick
 async def test_case_31_the_list_of_snapshots_changes_between_its_pages() -> None:
     """The only snapshot moves to another page while the operator reads. It sends no DELETE until two reads agree."""
     async with running_system() as system:
@@ -147,6 +149,7 @@ async def test_case_31_a_404_for_an_empty_list_of_snapshots() -> None:
         await system.until(lambda: absent(system), within=30)
 
 
+@pytest.mark.quick
 async def test_case_31_a_project_waits_for_a_volume_with_snapshots() -> None:
     """The project names the volume and is deleted when the snapshot is gone."""
     async with running_system() as system:

@@ -107,7 +107,6 @@ async def continues_when_free(system: System, field: str, since: int) -> None:
     assert [row["status"] // 100 for row in await system.writes(since) if row["method"] == "POST"] == [2]
 
 
-@pytest.mark.sweep
 @pytest.mark.parametrize("field", sorted(KINDS))
 async def test_case_45_another_server_uses_the_referenced_resource(field: str) -> None:
     """The message names the other server and no call is sent. When that server is gone, the second continues.

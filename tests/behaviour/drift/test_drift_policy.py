@@ -67,6 +67,7 @@ async def sent(system: System, since: int) -> list[tuple[str, int]]:
     return [(row["method"], row["status"] // 100) for row in await system.writes(since)]
 
 
+@pytest.mark.quick
 @pytest.mark.parametrize(("kind", "field", "policy"), PUT_BACK)
 async def test_drift_is_corrected(kind: str, field: str, policy: str | None) -> None:
     """By default, and with the policy `correct`, one PUT restores the value of the spec."""
@@ -94,6 +95,7 @@ def told(kind: str, field: str, value: Any) -> str:
     return f"[{', '.join(sorted(value))}]" if field == "tags" else "none" if value is None else str(value)
 
 
+@pytest.mark.quick
 @pytest.mark.parametrize(("kind", "field", "policy"), TOLD)
 async def test_drift_is_only_reported(kind: str, field: str, policy: str) -> None:
     """With the policy `report`, and with an invalid one, nothing is sent. The message has the field and both values.

@@ -109,7 +109,6 @@ async def told_cleanly(system: System) -> None:
 MOMENTS = [("VPC", "create"), ("BlockStorage", "change"), ("ElasticIP", "delete")]
 
 
-@pytest.mark.sweep
 @pytest.mark.parametrize(("kind", "moment"), MOMENTS)
 async def test_case_35_error_bodies_of_rejected_writes(kind: str, moment: str) -> None:
     """The message has field, text and trace ID if there are any. The HTTP status counts, not the one in the body."""

@@ -12,9 +12,9 @@ from tests.support.apply_and_delete import all_settled
 from tests.support.checks import condition, no_duplicates, settled
 from tests.support.console import last_call
 from tests.support.empty_tenant import EMPTY_TENANT, active_with_contents, another_project, phase_and_conditions, reason
-from tests.support.manifests import fixture_set
 from tests.support.manual_calls import kill_operator, restart_operator
 from tests.support.running_system import running_system
+from tests.support.stacks import stack_of
 from tests.support.system import System
 
 pytestmark = pytest.mark.every_kind
@@ -50,7 +50,7 @@ async def while_empty(system: System, kind: str, way: str) -> None:
     assert await system.writes(since) == []
 
 
-@pytest.mark.sweep
+@pytest.mark.kinds("VPC")
 @pytest.mark.parametrize(("kind", "others"), [*((kind, False) for kind in kinds.ALL), ("Project", True), ("VPC", True)])
 async def test_case_14_a_tenant_that_looks_empty_is_not_believed(kind: str, others: bool) -> None:
     """The object stays Active with Ready Unknown. The reason is `ApiUnreachable` or `TenantUnreadable`.
@@ -66,11 +66,11 @@ async def test_case_14_a_tenant_that_looks_empty_is_not_believed(kind: str, othe
         assert [row["deletedAt"] for row in await kinds.ever(system, kind)] == [None]
 
 
-@pytest.mark.sweep
+@pytest.mark.quick
 async def test_case_14_a_proxy_answers_404_for_ten_minutes() -> None:
     """A server and everything it needs are Ready again afterwards, without a write."""
     async with running_system(environ={"ARUBA_LISTING_AGE": "60s"}) as system:
-        await system.apply(*fixture_set("Test10"))
+        await system.apply(*stack_of("full"))
         await system.until(system.all_active)
         await asyncio.sleep(30)
         since = await last_call(system)
@@ -83,6 +83,7 @@ async def test_case_14_a_proxy_answers_404_for_ten_minutes() -> None:
         assert await system.writes(since) == []
 
 
+@pytest.mark.kinds("VPC")
 @pytest.mark.parametrize("kind", kinds.ALL)
 async def test_case_14_the_operator_restarts_while_all_lists_are_empty(kind: str) -> None:
     """A new replica without a cache must not recreate anything, even with the policy `recreate`."""
@@ -112,6 +113,7 @@ async def lost(system: System, kind: str) -> bool:
     return (await phase_and_conditions(system, kind))[2] == "ExternallyDeleted"
 
 
+@pytest.mark.kinds("VPC")
 @pytest.mark.parametrize("kind", kinds.ALL)
 async def test_case_14_a_resource_is_really_lost_after_the_fault(kind: str) -> None:
     """The rest of the project still answers. The policy of the kind decides, and at most one resource is created."""

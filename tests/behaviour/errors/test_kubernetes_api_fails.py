@@ -22,7 +22,8 @@ from tests.support.apply_and_delete import all_settled, apply_all, ended, order
 from tests.support.checks import condition, no_duplicates, settled
 from tests.support.console import last_call
 from tests.support.kubernetes_faults import READS, WRITES, FaultyKubernetes, Trouble, refused
-from tests.support.manifests import fixture_set, make, name_of, project, ref
+from tests.support.manifests import make, name_of, project, ref
+from tests.support.stacks import stack_of
 from tests.support.system import System, running_system
 
 Object = dict[str, Any]
@@ -101,13 +102,12 @@ async def finishes(system: System, moment: str) -> None:
     await matches_the_cloud(system)
 
 
-@pytest.mark.sweep
 @pytest.mark.parametrize("moment", MOMENTS)
 @pytest.mark.parametrize("kind", ALL)
 async def test_the_kubernetes_api_fails(kind: str, moment: str) -> None:
     """During the failure nothing unverified is written. Afterwards everything finishes."""
     async with running_system() as system:
-        front, items = FaultyKubernetes(system), fixture_set("Test10")
+        front, items = FaultyKubernetes(system), stack_of("full")
         await bring_to(system, moment, items)
         before = await system.objects()
         front.begin(ALL[kind])
@@ -125,12 +125,12 @@ async def test_the_kubernetes_api_fails(kind: str, moment: str) -> None:
         await finishes(system, moment)
 
 
-@pytest.mark.parametrize("moment", ["create", pytest.param("delete", marks=pytest.mark.sweep)])
+@pytest.mark.parametrize("moment", ["create", "delete"])
 async def test_the_kubernetes_api_fails_repeatedly(moment: str) -> None:
     """Short failures follow each other, so that different requests succeed in between."""
     async with running_system() as system:
         front = FaultyKubernetes(system)
-        await bring_to(system, moment, fixture_set("Test10"))
+        await bring_to(system, moment, stack_of("full"))
         for turn in range(40):
             front.begin([trouble.lost, trouble.done_and_lost][turn % 2])
             await asyncio.sleep(0.7)
@@ -155,13 +155,12 @@ def apart(monkeypatch: pytest.MonkeyPatch) -> Any:
     return separate
 
 
-@pytest.mark.sweep
 @pytest.mark.parametrize("moment", MOMENTS)
 @pytest.mark.parametrize("kind", ["away", "too many requests", "errors"])
 async def test_only_the_webhooks_cannot_reach_the_kubernetes_api(kind: str, moment: str, apart: Any) -> None:
     """A network policy can cause this. Nothing is written to the cloud, and the status claims nothing new."""
     async with running_system() as system:
-        front, items = apart(system), fixture_set("Test10")
+        front, items = apart(system), stack_of("full")
         await bring_to(system, moment, items)
         front.begin(ALL[kind])
         began = system.clock.monotonic()
@@ -193,6 +192,7 @@ def _shortest_wait(front: FaultyKubernetes, since: float) -> float:
 # lists that end early
 
 
+@pytest.mark.quick
 @pytest.mark.parametrize("how", ["expired", "errors"])
 async def test_an_incomplete_list_of_children_blocks_a_deletion(how: str, monkeypatch: pytest.MonkeyPatch) -> None:
     """The last page has a protected child. While the page is missing, nothing is deleted.

@@ -29,6 +29,7 @@ def restart(system: System, environ: dict[str, str]) -> None:
     system.operator = system.start_hooks()
 
 
+@pytest.mark.quick
 @pytest.mark.parametrize("kind", kinds.CHILDREN)
 async def test_a_resource_outlives_a_minute_with_a_wrong_key(kind: str) -> None:
     """The project is invisible and another one is listed. The deletion waits, and finishes with the right key."""
@@ -60,6 +61,7 @@ async def test_a_wanted_resource_keeps_its_id_with_a_wrong_key(kind: str) -> Non
         await no_duplicates(system)
 
 
+@pytest.mark.quick
 @pytest.mark.parametrize("kind", kinds.ALL)
 async def test_the_key_of_another_account_never_proves_that_a_resource_is_gone(kind: str) -> None:
     """However long it is in use. The deletion finishes when the right key is back."""

@@ -17,7 +17,7 @@ from tests.support.checks import condition
 from tests.support.kinds import absent, reason_is, shown
 from tests.support.manual_calls import restart_operator
 from tests.support.running_system import running_system
-from tests.support.system import System
+from tests.support.system import STACK, System
 
 pytestmark = pytest.mark.every_kind
 
@@ -185,6 +185,6 @@ async def _place(system: System, kind: str) -> Object:
     if kind == "Project":
         return {}
     place = {"projectId": (await system.status("Project", kinds.name("Project")))["resourceID"]}
-    if kind not in ("CloudServer", *kinds.COPIES):
+    if kind in STACK and kind != "CloudServer":
         return place
     return {**place, "properties": (await kinds.posts(system, kind))[0]["requestBody"]["properties"]}

@@ -15,8 +15,9 @@ from tests.support.console import last_call
 from tests.support.edits import attempt, up_to_date
 from tests.support.history import recording, walk
 from tests.support.kinds import shown
-from tests.support.manifests import fixture_set, name_of, spread
+from tests.support.manifests import name_of, spread
 from tests.support.running_system import running_system
+from tests.support.stacks import stack_of
 
 pytestmark = pytest.mark.every_kind
 
@@ -111,11 +112,9 @@ async def test_s20_a_new_generation_without_a_difference(kind: str) -> None:
         assert await system.writes(since) == []
 
 
-@pytest.mark.sweep
-@pytest.mark.slow
 async def test_s21_a_project_with_children_in_two_namespaces_is_deleted() -> None:
     """The operator deletes all children before their parent, in an order in which the cloud rejects nothing."""
-    items = spread(fixture_set("Test10"), ["team-blue", "team-green"])
+    items = spread(stack_of("full"), ["team-blue", "team-green"])
     async with running_system(timings=REALISTIC) as system:
         await system.apply(*items)
         await system.until(lambda: all_settled(system))

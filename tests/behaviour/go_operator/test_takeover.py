@@ -146,6 +146,7 @@ async def test_an_object_without_an_id_gets_the_resource_of_its_name(kind: str, 
         assert await system.writes(since) == []
 
 
+@pytest.mark.quick
 @pytest.mark.parametrize("kind", kinds.ALL)
 async def test_an_object_without_an_id_and_two_resources_of_its_name(kind: str) -> None:
     async with left_by_go(kind, FOUND["creating, Synchronizing"]) as (system, resource, since):
@@ -176,6 +177,7 @@ async def test_an_object_without_a_resource_creates_one(kind: str) -> None:
         assert [row["method"] for row in await system.writes(since)] == ["POST"]
 
 
+@pytest.mark.quick
 @pytest.mark.parametrize("kind", kinds.TAGGED)
 async def test_drift_from_the_go_operator_is_reported_and_edits_are_applied(kind: str) -> None:
     """The operator does not correct this drift by default. The user's next edit is sent as usual."""
@@ -234,6 +236,7 @@ async def test_an_object_in_deletion_without_a_resource_is_removed(kind: str) ->
             assert await system.writes(since) == []
 
 
+@pytest.mark.quick
 async def test_two_objects_share_one_resource_of_the_go_operator() -> None:
     """The second object never had an ID (W10). The first keeps the resource, and the second names the first."""
     async with left_by_go("VPC", ACTIVE) as (system, resource, since):

@@ -1,4 +1,4 @@
-"""Time and calls for the set Test10 at realistic timings.
+"""Time and calls for the set full at realistic timings.
 
 The limits are 1.1 times the shortest possible time in each direction, 80 calls including token requests, and 23 writes.
 """
@@ -13,7 +13,7 @@ from hooks.simulator import REALISTIC
 from tests.support import shortest_time
 from tests.support.apply_and_delete import apply_all, delete_all, order
 from tests.support.checks import no_refusals
-from tests.support.manifests import fixture_set
+from tests.support.stacks import stack_of
 from tests.support.system import running_system
 
 WRITES = {"POST": 12, "DELETE": 11}
@@ -22,14 +22,13 @@ WRITES = {"POST": 12, "DELETE": 11}
 
 def test_shortest_possible_time_of_the_set() -> None:
     """Boot volume 15 s, server 30 s, attach 4 s; deleting the server 20 s, subnet or group 5 s, VPC 5 s."""
-    assert shortest_time.to_active(fixture_set("Test10"), REALISTIC) == 15 + 30 + 4
-    assert shortest_time.to_gone(fixture_set("Test10"), REALISTIC) == 20 + 5 + 5
+    assert shortest_time.to_active(stack_of("full"), REALISTIC) == 15 + 30 + 4
+    assert shortest_time.to_gone(stack_of("full"), REALISTIC) == 20 + 5 + 5
 
 
-@pytest.mark.slow
-@pytest.mark.parametrize("seed", [1, *(pytest.param(seed, marks=pytest.mark.sweep) for seed in (2, 3, 4))])
+@pytest.mark.parametrize("seed", [1, 2, 3, 4])
 async def test_a_set_is_created_and_deleted_within_its_limits(seed: int) -> None:
-    chance, items = order(seed), fixture_set("Test10")
+    chance, items = order(seed), stack_of("full")
     async with running_system(timings=REALISTIC, seed=seed) as system:
         created = await apply_all(system, items, chance)
         gone = await delete_all(system, chance)

@@ -9,7 +9,8 @@ from hooks.aruba.engine.report.progress import QUIET
 from hooks.simulator import FAST, REALISTIC
 from tests.support.apply_and_delete import apply_all, delete_all, order
 from tests.support.kubernetes_faults import FaultyKubernetes, late, straight
-from tests.support.manifests import fixture_set, make, project, ref, vpc
+from tests.support.manifests import make, project, ref, vpc
+from tests.support.stacks import stack_of
 from tests.support.system import System, running_system
 from tests.support.watch_events import watching
 
@@ -25,7 +26,7 @@ def reads(system: System) -> float:
 
 
 async def test_a_quick_stack_needs_few_seconds_passes_and_reads() -> None:
-    chance, items = order(1), fixture_set("Test10")
+    chance, items = order(1), stack_of("full")
     async with running_system() as system:
         assert await apply_all(system, items, chance) <= 3.5
         assert await delete_all(system, chance) <= 3.25
@@ -36,7 +37,7 @@ async def test_a_quick_stack_needs_few_seconds_passes_and_reads() -> None:
 
 async def test_waiting_objects_are_written_once_and_a_phase_starts_once() -> None:
     async with running_system(timings=REALISTIC) as system, watching(system) as seen:
-        await system.apply(*fixture_set("Test10"))
+        await system.apply(*stack_of("full"))
         await system.until(system.all_active)
         await system.delete("Project", "shop")
         await system.until(system.all_gone)
@@ -52,7 +53,7 @@ async def test_waiting_objects_are_written_once_and_a_phase_starts_once() -> Non
 async def test_a_long_wait_names_only_what_is_left_and_reads_nothing() -> None:
     async with running_system() as system:
         await system.quirks(neverSettle="Subnet")
-        await system.apply(*fixture_set("Test10"))
+        await system.apply(*stack_of("full"))
         await asyncio.sleep(QUIET.total_seconds() + 35)
         message = (await system.status("CloudServer", "shop"))["message"]
         assert message == "Waiting until Subnet default/shop is Active. No action is needed"

@@ -11,15 +11,14 @@ from tests.support.crowding import CROWD, OTHER, Crowding
 from tests.support.system import running_system
 
 LOW_RATE = {"ARUBA_RATE_LIMIT": "30"}
-SWEEP = pytest.mark.sweep
 
 
 @pytest.mark.parametrize(
     ("failing", "projects", "namespace", "project"),
     [
         pytest.param(True, 1, OTHER, "prj-0", id="two Namespaces in one project"),
-        pytest.param(True, 20, OTHER, "prj-other", id="a Namespace with many projects", marks=SWEEP),
-        pytest.param(False, 1, CROWD, "prj-other", id="two projects of one Namespace", marks=SWEEP),
+        pytest.param(True, 20, OTHER, "prj-other", id="a Namespace with many projects"),
+        pytest.param(False, 1, CROWD, "prj-other", id="two projects of one Namespace"),
     ],
 )
 async def test_a_crowd_does_not_delay_another_user(failing: bool, projects: int, namespace: str, project: str) -> None:
@@ -32,7 +31,6 @@ async def test_a_crowd_does_not_delay_another_user(failing: bool, projects: int,
             await asyncio.sleep(1)
 
 
-@SWEEP
 async def test_failing_objects_leave_half_of_the_rate_and_recover() -> None:
     async with running_system(environ={"ARUBA_RATE_LIMIT": "2"}) as system:
         crowd = Crowding(system)

@@ -99,7 +99,6 @@ async def throttled(system: System) -> bool:
     return any(row["status"] == 429 for row in await system.calls())
 
 
-@pytest.mark.sweep
 async def test_case_89_creates_and_deletes_have_priority_over_periodic_reads() -> None:
     """With one request per second and forty idle objects, a create and a delete do not wait for them."""
     async with running_system(environ={"ARUBA_RATE_LIMIT": "1", "ARUBA_LISTING_AGE": "10s"}) as system:
@@ -126,7 +125,7 @@ async def has(system: System, method: str, name: str = "") -> bool:
     return any(name in ("", (row["requestBody"] or {}).get("metadata", {}).get("name")) for row in rows)
 
 
-@pytest.mark.parametrize("lifetime", [5, *(pytest.param(one, marks=pytest.mark.sweep) for one in (3600, 20, 1))])
+@pytest.mark.parametrize("lifetime", [5, 3600, 20, 1])
 async def test_case_76_tokens_with_a_short_lifetime(lifetime: int) -> None:
     """The operator replaces a token before it expires and does not request one per call.
 
@@ -144,7 +143,6 @@ async def test_case_76_tokens_with_a_short_lifetime(lifetime: int) -> None:
         assert len(await token_calls(system)) <= spent / max(lifetime / 2, 1) + 10
 
 
-@pytest.mark.sweep
 async def test_case_77_all_tokens_are_revoked() -> None:
     """A hundred objects need only one new token, and none of them shows an error."""
     async with whole.running_system() as system:
@@ -286,7 +284,6 @@ async def timed(clock: Any, call: Any) -> float:
     return float(clock.monotonic() - began)
 
 
-@pytest.mark.sweep
 async def test_case_95_a_list_with_thousands_of_resources() -> None:
     """The operator reads the whole list once for all objects and keeps only a few fields per resource."""
     async with running_system() as system:

@@ -89,8 +89,7 @@ async def hung_in_time(system: System) -> None:
     assert max(spent) < 1000 * HOOK_TIMEOUT
 
 
-@pytest.mark.sweep
-@pytest.mark.parametrize("busy", [False, pytest.param(True, marks=pytest.mark.sweep)], ids=["at rest", "busy"])
+@pytest.mark.parametrize("busy", [False, True], ids=["at rest", "busy"])
 async def test_case_52_the_cloud_does_not_answer_for_one_project(busy: bool) -> None:
     """Its objects show `ApiUnreachable`. Objects of the other project are created, changed and deleted as usual."""
     async with whole.running_system(environ={"ARUBA_LISTING_AGE": "20s"}) as system:
@@ -128,8 +127,6 @@ class Watch:
             self.seen.append(event["object"])
 
 
-@pytest.mark.slow
-@pytest.mark.sweep
 async def test_case_91_webhooks_and_metacontroller_restart() -> None:
     """Metacontroller syncs 150 Active objects at once. The operator reads each collection only a few times.
 
@@ -168,8 +165,6 @@ async def _wave(system: System) -> None:
 REFUSALS = {"with errors": ("invalid", 200), "without": ("not ready", 6)}
 
 
-@pytest.mark.slow
-@pytest.mark.sweep
 @pytest.mark.parametrize("refusal", sorted(REFUSALS))
 async def test_case_92_the_cloud_rejects_every_create_for_an_hour(refusal: str) -> None:
     """An invalid request is sent once. Other requests are repeated with pauses that grow to five minutes."""

@@ -14,9 +14,10 @@ from hooks.simulator.resource import unlink
 from hooks.simulator.transitions import AfterSeconds
 from tests.support import kinds
 from tests.support.checks import condition
-from tests.support.manifests import fixture_set, make, ref
+from tests.support.manifests import make, ref
 from tests.support.manual_calls import kill_operator, restart_operator
 from tests.support.running_system import running_system
+from tests.support.stacks import stack_of
 from tests.support.system import System
 
 pytestmark = pytest.mark.every_kind
@@ -94,7 +95,6 @@ MISSING = {"title": "Not Found", "status": 404, "detail": "volume not found"}
 UNREADY = {"title": "CloudServer.Create.InvalidStatus", "status": 400, "detail": "bootVolume not found"}
 
 
-@pytest.mark.sweep
 @pytest.mark.parametrize("body", [MISSING, UNREADY], ids=["404", "400"])
 async def test_case_32_a_new_volume_is_not_visible_to_another_service(body: Object) -> None:
     """The compute service answers "not found" for 90 s. The operator retries with growing pauses."""
@@ -240,7 +240,7 @@ async def test_case_40_another_spelling_of_uris_is_no_drift() -> None:
     """The operator sends no change, and always uses the same spelling in its requests."""
     async with running_system(environ={"ARUBA_LISTING_AGE": "20s"}) as system:
         await system.quirks(uriCasing=True)
-        await system.apply(*fixture_set("Test10"))
+        await system.apply(*stack_of("full"))
         await system.until(system.all_active)
         [create] = await kinds.posts(system, "CloudServer")
         [attach] = await system.calls(method="POST", path="/attachDetachDataVolumes")
@@ -256,8 +256,8 @@ async def test_case_40_another_spelling_of_uris_is_no_drift() -> None:
 
 
 def two_volumes() -> list[Object]:
-    """Returns the set Test9 with two data volumes for its server."""
-    objects = fixture_set("Test9")
+    """Returns the set server with two data volumes for its server."""
+    objects = stack_of("server")
     server = next(item for item in objects if item["kind"] == "CloudServer")
     server["spec"]["dataVolumeReferences"] = [ref("vol-a"), ref("vol-b")]
     spec = {**kinds.subject("BlockStorage")["spec"], "bootable": False}

@@ -23,6 +23,7 @@ async def events(system: System, kind: str, *reasons: str) -> list[str]:
     return sorted(("Warning: " if e["type"] == "Warning" else "") + e["message"] for e in found)
 
 
+@pytest.mark.quick
 async def test_changes_have_their_values() -> None:
     """Two changes of one field within a few minutes are two Events."""
     async with running_system() as system:

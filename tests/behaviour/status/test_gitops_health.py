@@ -44,6 +44,7 @@ def agree(history: History, kind: str) -> None:
         assert found.message == frame.status.get("message", "") or found.message.startswith("Waiting ")
 
 
+@pytest.mark.quick
 @pytest.mark.parametrize("kind", kinds.ALL)
 async def test_case_99_health_of_a_new_object(kind: str) -> None:
     """It is Progressing from the first write, and Healthy only when the cloud is ready. Sync waves rely on this."""

@@ -16,8 +16,9 @@ import pytest
 from starlette.responses import JSONResponse
 
 from hooks.simulator import REALISTIC
-from tests.support.manifests import fixture_set, project, vpc
+from tests.support.manifests import project, vpc
 from tests.support.manual_calls import HAND, Caller, manual_calls
+from tests.support.stacks import stack_of
 from tests.support.system import CLOUD, HOOKS, System, running_system
 from tests.support.tenants import last
 
@@ -57,7 +58,7 @@ async def test_a_parent_that_waits_for_its_children_causes_few_calls() -> None:
     """The server needs about twenty seconds to be deleted. Nothing changes in this time, so nothing is written."""
     async with running_system(timings=REALISTIC) as system:
         system.net.latency = LATENCY
-        await system.apply(*fixture_set("Test9"))
+        await system.apply(*stack_of("server"))
         await system.until(system.all_active, every=1)
         counter = Counter(system, 300)
         await system.delete("Project", "shop")
@@ -108,7 +109,8 @@ async def _phase(system: System, phase: str) -> bool:
     return (await system.status("VPC", "net-a")).get("phase") == phase
 
 
-@pytest.mark.parametrize("kind", ["VPC", pytest.param("CloudServer", marks=pytest.mark.sweep)])
+@pytest.mark.quick
+@pytest.mark.parametrize("kind", ["VPC", "CloudServer"])
 async def test_case_17_a_hundred_passes_change_nothing(kind: str) -> None:
     """The passes span several readings of the cloud. Only the time until the next pass may differ."""
     async with manual_calls(kind, settled=True, environ={"ARUBA_LISTING_AGE": "20s"}) as caller:

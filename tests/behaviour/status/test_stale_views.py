@@ -6,7 +6,7 @@ import asyncio
 from typing import Any
 
 from hooks.local.metacontroller import Resource
-from tests.support.manifests import fixture_set
+from tests.support.stacks import stack_of
 from tests.support.system import System, running_system
 
 
@@ -24,7 +24,7 @@ async def versions(system: System) -> dict[str, str]:
 async def test_the_status_is_stable_while_metacontrollers_cache_lags() -> None:
     async with running_system(delivery=Lagging()) as system:
         system.net.latency = 0.3  # slow enough that calls for one object fall into different seconds
-        await system.apply(*fixture_set("Test3"))
+        await system.apply(*stack_of("group"))
         await system.until(system.all_active)
         await asyncio.sleep(5)
         before, calls = await versions(system), system.metacontroller.calls.total()

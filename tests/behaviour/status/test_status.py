@@ -94,7 +94,6 @@ async def _start_fault(hand: Caller, where: str, then: Object) -> None:
     hand.system.start_hooks(HAND)
 
 
-@pytest.mark.sweep
 @pytest.mark.parametrize("finalizing", [False, True], ids=["sync", "finalize"])
 @pytest.mark.parametrize("kind", kinds.ALL)
 async def test_case_12_no_error_erases_an_id_from_the_status(kind: str, finalizing: bool) -> None:

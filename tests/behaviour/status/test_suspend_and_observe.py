@@ -85,6 +85,7 @@ async def test_case_59_an_object_is_suspended_before_its_create(kind: str) -> No
         await system.until(system.all_active)
 
 
+@pytest.mark.quick
 @pytest.mark.parametrize("kind", kinds.ALL)
 async def test_case_59_a_suspended_object_is_deleted(kind: str) -> None:
     """The deletion waits and the message says so. With `delete-policy: orphan` the object is released."""
@@ -142,6 +143,7 @@ async def test_an_observed_object_reports_its_create_without_sending_it(kind: st
         assert len(await kinds.posts(system, kind)) == 1
 
 
+@pytest.mark.quick
 @pytest.mark.parametrize("kind", ["Project", "VPC", "SecurityRule", "BlockStorage"])
 async def test_an_observed_object_reports_updates_and_deletes_without_sending_them(kind: str) -> None:
     async with running_system() as system:
@@ -167,7 +169,6 @@ async def _told(system: System, kind: str, text: str) -> bool:
     return text in str((await shown(system, kind)).get("status", {}).get("message"))
 
 
-@pytest.mark.sweep
 @pytest.mark.parametrize("way", ["namespace", "everywhere"])
 async def test_observe_mode_for_a_namespace_or_all_objects(way: str) -> None:
     """Existing resources are adopted by ID. No edit or deletion is sent."""

@@ -52,6 +52,7 @@ async def clients(system: System, since: int = 0) -> set[str]:
     return {str(row["clientId"]) for row in await system.calls(since)}
 
 
+@pytest.mark.quick
 @pytest.mark.parametrize("kind", kinds.ALL)
 async def test_case_3_a_namespace_may_use_only_its_tenants(kind: str) -> None:
     """The object fails with `TenantNotAllowed` and without any call. It continues when the tenant is allowed."""
@@ -365,6 +366,7 @@ async def test_case_81_a_project_needs_a_tenant_in_vault_mode() -> None:
         await system.until(system.all_gone)
 
 
+@pytest.mark.quick
 @pytest.mark.parametrize("kind", kinds.CHILDREN)
 async def test_case_81_a_404_for_another_tenant_does_not_prove_a_deletion(kind: str) -> None:
     """The recorded tenant is lost, and the one in the spec cannot see the resource (protocol §11).
@@ -382,6 +384,7 @@ async def test_case_81_a_404_for_another_tenant_does_not_prove_a_deletion(kind: 
         assert there != await absent(system, kind), await system.told()
 
 
+@pytest.mark.quick
 async def test_case_81_each_project_uses_the_credentials_of_its_tenant() -> None:
     """This applies to reads, creates and deletes."""
     async with two_tenants() as system:

@@ -116,6 +116,7 @@ def recorded(parent: Object, resource_id: str, **more: Any) -> Object:
     return {**parent, "status": {**parent.get("status", {}), "resourceID": resource_id, **more}}
 
 
+@pytest.mark.quick
 @pytest.mark.parametrize("kind", kinds.ALL)
 async def test_case_19_a_forged_deletion_timestamp(kind: str) -> None:
     """The object is real, but only the request body has a deletionTimestamp."""
@@ -123,6 +124,7 @@ async def test_case_19_a_forged_deletion_timestamp(kind: str) -> None:
         await forger.repeats("finalize", leaving(await forger.parent()))
 
 
+@pytest.mark.quick
 @pytest.mark.parametrize("kind", kinds.ALL)
 async def test_case_19_a_forged_id_in_a_real_deletion(kind: str) -> None:
     """The object is really being deleted, but the status in the body has the ID of another resource."""
@@ -300,6 +302,7 @@ async def test_case_19_a_forged_id_of_a_resource_without_an_owner_tag(kind: str)
         await forger.repeats("finalize", recorded(await forger.parent(), victim))
 
 
+@pytest.mark.quick
 @pytest.mark.parametrize("words", [{"deletion_protection": "true"}, {"mode": "observe"}, {"suspend": "true"}])
 @pytest.mark.parametrize("kind", kinds.ALL)
 async def test_case_19_the_body_hides_a_protection(kind: str, words: Object) -> None:

@@ -72,9 +72,7 @@ def found(text: str, more: set[str]) -> set[str]:
 
 
 @pytest.mark.parametrize("place", ["token", "cloud"])
-@pytest.mark.parametrize(
-    "status", [400, 401, 500, *(pytest.param(one, marks=pytest.mark.sweep) for one in (403, 404, 409, 422, 429, 503))]
-)
+@pytest.mark.parametrize("status", [400, 401, 500, 403, 404, 409, 422, 429, 503])
 @pytest.mark.parametrize("html", [False, True], ids=["json", "html"])
 async def test_case_83_secrets_in_responses_are_masked(place: str, status: int, html: bool) -> None:
     """The token endpoint or the API returns all secrets it received, during reads, creates and deletes."""
@@ -125,6 +123,7 @@ async def nine_active(system: System) -> None:
     await system.until(system.all_active, within=120)
 
 
+@pytest.mark.quick
 async def test_case_83_secrets_in_an_unexpected_exception_are_masked(monkeypatch: pytest.MonkeyPatch) -> None:
     """The exception has secrets in its text and arguments."""
     vault = VaultWithPlantedToken(**{TENANT: (CLIENT, SECRET)})

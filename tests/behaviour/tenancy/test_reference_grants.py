@@ -40,6 +40,7 @@ async def permitted(system: System, kind: str) -> str:
     return str((await system.status(kind, kinds.name(kind), GREEN))["resourceID"])
 
 
+@pytest.mark.quick
 @pytest.mark.parametrize("kind", kinds.CHILDREN)
 async def test_case_84_a_reference_without_permission_is_rejected(kind: str) -> None:
     """The message names the reference and the annotation to set. Nothing is created."""

@@ -11,8 +11,9 @@ from hooks.aruba.model.annotations import user_label
 from hooks.meta.times import format_time
 from tests.support import kinds
 from tests.support.adoption import annotations_patch, orphaned_resources, with_resource_id
-from tests.support.manifests import fixture_set, ref
+from tests.support.manifests import ref
 from tests.support.running_system import running_system
+from tests.support.stacks import stack_of
 from tests.support.system import System
 from tests.support.tenants import OTHER, moved, say, tell, until_ready
 
@@ -63,11 +64,10 @@ async def assert_unused(system: System) -> None:
     await system.until(lambda: kinds.absent(system, "ElasticIP"))
 
 
-@pytest.mark.sweep
 @pytest.mark.parametrize("policy", ["granted", "same-tenant"])
 async def test_a_real_server_does_not_use_an_address_that_it_may_not_name(policy: str) -> None:
     async with running_system(environ={"ARUBA_REFERENCE_POLICY": policy}) as system:
-        await system.apply(*fixture_set("Test10", "theirs", EVIL, OTHER))
+        await system.apply(*stack_of("full", "theirs", EVIL, OTHER))
         await kinds.active(system, "ElasticIP")
         patch: dict[str, Any] = {"metadata": {"labels": await labels_for(system, "ElasticIP")}}
         await system.patch("CloudServer", "theirs", patch | {"spec": {"elasticIPReference": ref("shop")}}, EVIL)
@@ -103,7 +103,6 @@ async def test_the_status_names_the_project_in_which_the_resource_was_seen() -> 
         assert (await system.status("VPC", "shop"))["projectID"] == own
 
 
-@pytest.mark.sweep
 async def test_a_stranger_with_the_id_of_an_address_does_not_keep_it_attached() -> None:
     async with running_system(environ={"ARUBA_REFERENCE_POLICY": "granted"}) as system:
         await kinds.active(system, "CloudServer")

@@ -179,7 +179,6 @@ async def revocation(system: System) -> None:
         await system.admin("POST", "tokens", {"revoke": "all"})
 
 
-@pytest.mark.sweep
 @pytest.mark.parametrize(("seed", "trouble"), list(enumerate([nothing, expiry, cut_short, revocation])))
 async def test_case_04_every_call_carries_the_token_of_its_own_tenant(
     barrier: Barrier, seed: int, trouble: Trouble

@@ -15,6 +15,7 @@ from tests.support.running_system import running_system
 pytestmark = pytest.mark.every_kind
 
 
+@pytest.mark.quick
 @pytest.mark.parametrize("kind", sorted(CHANGED))
 async def test_a_resource_that_got_the_tag_of_another_object_is_not_changed(kind: str) -> None:
     """The last lookup is minutes old when the spec is edited."""

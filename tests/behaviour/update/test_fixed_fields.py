@@ -13,9 +13,8 @@ from typing import Any
 
 import pytest
 
-from hooks.aruba.kinds import discover
 from hooks.aruba.manifests import crds
-from tests.behaviour.update.test_every_field import right_call
+from tests.kinds.test_update import right_call
 from tests.support import kinds
 from tests.support.checks import OWNER_TAG, condition
 from tests.support.console import last_call
@@ -32,7 +31,7 @@ from tests.support.edits import (
     up_to_date,
     values,
 )
-from tests.support.fixed_fields import FIXED, extras, other, resource_of
+from tests.support.fixed_fields import FIXED, extras, fixed_of, other, resource_of
 from tests.support.kinds import shown
 from tests.support.manifests import TARGETS, name_of, ref
 from tests.support.running_system import running_system
@@ -46,10 +45,6 @@ RULES = "x-kubernetes-validations"
 KINDS = [kind for kind in kinds.ALL if any(of == kind for of, _ in FIXED)]
 TIED = ("region", "zone", "projectReference", "vpcReference")
 """Fields that must agree with the referenced objects (S13), so tests edit all of these objects."""
-
-
-def fixed_of(kind: str) -> list[str]:
-    return [field for of, field in FIXED if of == kind]
 
 
 async def with_others(system: System, kind: str, fields: list[str]) -> str:
@@ -68,33 +63,12 @@ def other_name(kind: str, field: str) -> str:
     return value["name"] if isinstance(value, dict) else ""
 
 
-@pytest.mark.parametrize("kind", kinds.ALL)
-async def test_case_69_the_api_server_rejects_an_edit_of_an_immutable_field(kind: str) -> None:
-    """It answers 422 with the field's name, also if the value is removed. Nothing is sent."""
-    async with running_system() as system:
-        await system.apply(*kinds.needs(kind), kinds.subject(kind))
-        await system.until(system.all_active)
-        before, since = await shown(system, kind), await last_call(system)
-        edits = [(field, other(kind, field)) for field in fixed_of(kind)]
-        edits += [(f, None) for f, _ in edits if kinds.KINDS[kind].by_name[f].optional and present(kind, f) is not None]
-        edits += {"Project": [("tenant", "ARU-000002")], "BlockStorage": [("sizeGB", 39)]}.get(kind, [])
-        for field, value in edits:
-            if value is None and present(kind, field) == kinds.KINDS[kind].by_name[field].default:
-                continue  # the schema's default is the subject's value
-            answer = await attempt(system, kind, laid(field, value))
-            assert answer.status_code == 422, (field, value)
-            assert f"spec.{field}" in answer.json()["message"]
-        await asyncio.sleep(60)
-        assert await shown(system, kind) == before
-        assert await system.writes(since) == []
-
-
 @asynccontextmanager
 async def unguarded(kind: str, fields: list[str]) -> AsyncIterator[tuple[System, str]]:
     """Creates the subject and removes the transition rules from the CRDs, as with an old API server."""
     async with running_system() as system:
         made = await with_others(system, kind, fields)
-        for crd in crds(discover()):
+        for crd in crds(system.catalog):
             crd["spec"]["versions"][0]["schema"]["openAPIV3Schema"].pop(RULES, None)
             url = f"{DEFINITIONS}/{crd['metadata']['name']}"
             live = (await system.kube.get(url)).json()["metadata"]
@@ -184,6 +158,7 @@ DEFAULTS = {"type": "Standard"}
 """The platform's default if the subject has no value."""
 
 
+@pytest.mark.quick
 async def test_case_69_a_smaller_size_gets_through() -> None:
     """It is reported like an immutable field. The tags of the same edit are sent with the real size."""
     async with unguarded("BlockStorage", []) as (system, made):
@@ -236,7 +211,7 @@ async def test_case_23_a_security_rule_changes_only_its_metadata() -> None:
         await edit(system, "SecurityRule", "port", "443")
         await system.until(lambda: tells(system, "SecurityRule", REFUSED), within=20)
         message = (await shown(system, "SecurityRule"))["status"]["message"]
-        assert "spec.port is 443, the cloud has 80-90" in message
+        assert "spec.port is 443, the cloud has 8080-8090" in message
         await asyncio.sleep(120)
         assert len(await system.writes(since)) == 1
         assert [row["id"] for row in await kinds.ever(system, "SecurityRule")] == [made]

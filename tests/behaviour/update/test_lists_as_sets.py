@@ -55,7 +55,6 @@ def shown_round(system: System, made: str) -> Object:
     }
 
 
-@pytest.mark.sweep
 @pytest.mark.parametrize("field", LISTS)
 async def test_case_68_another_order_is_no_difference(field: str) -> None:
     """The order changes in the cloud and in the spec. Nothing is sent."""
@@ -72,7 +71,6 @@ async def test_case_68_another_order_is_no_difference(field: str) -> None:
         assert await system.writes(since) == []
 
 
-@pytest.mark.sweep
 @pytest.mark.parametrize("field", LISTS)
 async def test_case_68_a_duplicate_in_a_list_is_rejected(field: str) -> None:
     """The message names it and nothing is created. An existing server does not get the edit either."""

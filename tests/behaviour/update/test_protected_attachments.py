@@ -75,6 +75,7 @@ async def test_a_protected_resource_stays_attached(field: str, where: str) -> No
         assert call["path"].endswith(ACTIONS[field].name)
 
 
+@pytest.mark.quick
 async def test_a_protected_volume_does_not_hold_up_others() -> None:
     """Of two volumes that an edit drops, only the protected one stays, and a new one is attached."""
     async with running_system() as system:
@@ -108,6 +109,7 @@ async def test_a_protected_address_is_not_replaced() -> None:
         assert await system.writes(since) == []
 
 
+@pytest.mark.quick
 async def test_nothing_is_detached_while_the_protection_is_unknown() -> None:
     """An old role lacks the right to read the Namespace, which may protect the volume."""
     async with running_system() as system:

@@ -65,7 +65,6 @@ async def has_all(system: System, server: str, field: str) -> bool:
     return cloud_has(system, SERVER, server, field) == await uris(system, field, wanted)
 
 
-@pytest.mark.sweep
 @pytest.mark.parametrize("field", ATTACHED)
 async def test_case_64_a_detached_resource_is_attached_again(field: str) -> None:
     """One action attaches exactly what was detached in the console, and an Event reports it."""
@@ -90,7 +89,6 @@ async def _settled(system: System) -> bool:
     return settled(await shown(system))
 
 
-@pytest.mark.sweep
 @pytest.mark.parametrize("field", ATTACHED)
 async def test_case_64_a_detached_resource_is_only_reported(field: str) -> None:
     """With `drift-policy: report` the message has the field and both values, and nothing is sent. Edits still apply."""
@@ -143,7 +141,6 @@ EXTRA = {
 """What is attached in the console, and an edit that must not detach it."""
 
 
-@pytest.mark.sweep
 @pytest.mark.parametrize("field", ATTACHED)
 async def test_case_64_an_additional_resource_is_reported_and_stays(field: str) -> None:
     """The server stays Ready. The message and one Event name the resource. Edits of the spec do not detach it."""
@@ -197,6 +194,7 @@ async def _applied(system: System, field: str, server: str, value: Any) -> bool:
     return set(await uris(system, field, value)) <= set(cloud_has(system, SERVER, server, field))
 
 
+@pytest.mark.quick
 async def test_case_64_an_additional_volume_survives_the_deletion_of_the_server() -> None:
     """A volume that was attached in the console still exists and is free afterwards."""
     async with running_system(environ=SOON) as system:

@@ -9,9 +9,9 @@ import pytest
 
 from tests.support import kinds
 from tests.support.adoption import annotations_patch
-from tests.support.manifests import fixture_set
 from tests.support.manual_calls import kill_operator, restart_operator
-from tests.support.system import PLURALS, System, running_system
+from tests.support.stacks import stack_of
+from tests.support.system import PLURALS, STACK, System, running_system
 
 pytestmark = pytest.mark.every_kind
 
@@ -31,16 +31,17 @@ async def left(system: System) -> list[str]:
     return [crd["metadata"]["name"] for crd in found if crd["metadata"]["name"].endswith("arubacloud.com")]
 
 
+@pytest.mark.quick
 async def test_case_61_the_operator_is_removed_before_its_objects() -> None:
     """Deleted objects wait. They are removed when the operator is installed again."""
     async with running_system() as system:
-        await system.apply(*fixture_set("Test4"))
+        await system.apply(*stack_of("rules"))
         await system.until(system.all_active)
         kill_operator(system)
         for item in await system.objects():
             await system.delete(item["kind"], item["metadata"]["name"])
         await asyncio.sleep(900)
-        assert len(await system.objects()) == len(fixture_set("Test4"))
+        assert len(await system.objects()) == len(stack_of("rules"))
         assert await kinds.deletes(system) == []
         restart_operator(system)
         await system.until(system.all_gone, within=400)
@@ -50,11 +51,11 @@ async def test_case_61_the_operator_is_removed_before_its_objects() -> None:
 async def test_case_107_all_crds_are_deleted() -> None:
     """All objects are removed without a DELETE. An Event says that the resource stays."""
     async with running_system() as system:
-        await system.apply(*fixture_set("Test10"))
+        await system.apply(*stack_of("full"))
         await system.until(system.all_active)
         ids = {item["status"]["resourceID"] for item in await system.objects()}
         since = int((await system.calls())[-1]["n"])
-        await uninstalled(system, *kinds.ALL)
+        await uninstalled(system, *system.plurals)
         await system.until(lambda: _none(system), within=60)
         assert await system.writes(since) == []
         assert {row["id"] for row in await system.resources()} == ids
@@ -66,12 +67,12 @@ async def _none(system: System) -> bool:
     return await left(system) == []
 
 
-@pytest.mark.sweep
+@pytest.mark.kinds(*STACK)
 @pytest.mark.parametrize("kind", kinds.ALL)
 async def test_case_107_one_crd_is_deleted(kind: str) -> None:
     """Only objects of this kind are removed. Their resources stay."""
     async with running_system() as system:
-        await system.apply(*fixture_set("Test10"))
+        await system.apply(*stack_of("full"))
         await system.until(system.all_active)
         before = {item["metadata"]["uid"] for item in await system.objects() if item["kind"] != kind}
         since = int((await system.calls())[-1]["n"])

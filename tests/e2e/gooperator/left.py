@@ -11,7 +11,7 @@ from tests.behaviour.go_operator.test_takeover import ACTIVE, MADE, Left, status
 from tests.e2e.site import Site
 from tests.support import kinds
 from tests.support.adoption import Key, key
-from tests.support.manifests import fixture_set
+from tests.support.stacks import stack_of
 from tests.support.system import API, PLURALS
 
 Object = dict[str, Any]
@@ -33,7 +33,7 @@ def tree() -> list[One]:
     pending = (("Pending", "Synchronized"),)
     creating = (*pending, ("Creating", "Synchronizing"))
     return [
-        *(One(item, ACTIVE) for item in fixture_set("Test10")),
+        *(One(item, ACTIVE) for item in stack_of("full")),
         One(named("VPC", "half-way"), Left(creating)),
         One(named("ElasticIP", "half-way"), Left(creating, known=False)),
         One(named("BlockStorage", "late"), Left((*pending, ("Creating", "Failed"), ("Failed", "Failed")), known=False)),

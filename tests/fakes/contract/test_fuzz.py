@@ -40,6 +40,7 @@ def operations() -> list[Any]:
     return [one for one in found if IN_PROJECTS.match(one.path) and not OTHERS.search(one.path)]
 
 
+@pytest.mark.sweep
 @pytest.mark.parametrize("share", range(SHARES))
 def test_only_declared_answers(share: int, operations: list[Any]) -> None:
     for operation in operations[share::SHARES]:

@@ -11,7 +11,7 @@ from tests.fakes.kubernetes.manifests import SELECTED, manifest
 from tests.fakes.kubernetes.real_kubectl import kubectl
 from tests.fakes.kubernetes.widgets import GROUP, crd, widget
 
-pytestmark = pytest.mark.real_time
+pytestmark = [pytest.mark.real_time, pytest.mark.sweep]
 HOLD = {"finalizers": ["toys.example.com/hold"]}
 
 

@@ -62,7 +62,6 @@ def test_the_page_works(newcomer: Newcomer) -> None:
     newcomer.interrupt()
 
 
-@pytest.mark.sweep
 def test_the_sections_on_dependencies_and_drift_work(newcomer: Newcomer) -> None:
     start, export, *_ = steps(PAGE)
     newcomer.start(start.text)

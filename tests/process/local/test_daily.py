@@ -11,7 +11,7 @@ from tests.process.local.command import KUBECTL, Local
 from tests.process.local.conftest import Newcomer
 from tests.support.pages import TOP, steps
 
-pytestmark = [pytest.mark.real_time, pytest.mark.sweep]
+pytestmark = pytest.mark.real_time
 
 PAGE = "docs/how-to/daily.md"
 

@@ -7,7 +7,7 @@ import pytest
 from tests.process.local.conftest import Newcomer
 from tests.support.pages import steps
 
-pytestmark = [pytest.mark.real_time, pytest.mark.sweep]
+pytestmark = pytest.mark.real_time
 
 
 def test_the_page_works(newcomer: Newcomer) -> None:

@@ -12,6 +12,7 @@ pytestmark = pytest.mark.real_time
 PAGE = "docs/tutorial/first-steps.md"
 
 
+@pytest.mark.quick
 def test_the_tutorial_works(newcomer: Newcomer) -> None:
     found = steps(PAGE)
     assert [step.text for step in found[:1]] == ["make local"]

@@ -13,7 +13,7 @@ from tests.process.local.conftest import Newcomer
 from tests.support.foreign_project import ForeignProject, make_foreign_project
 from tests.support.pages import steps
 
-pytestmark = [pytest.mark.real_time, pytest.mark.sweep]
+pytestmark = pytest.mark.real_time
 
 START, CREATE, DELETE = (step.text for step in steps("README.md") if step.section == "A server in four commands")
 STATE = ".local-state/aruba"

@@ -43,7 +43,6 @@ def test_they_lead_to_a_running_server(laptop, checkout):
     assert "INFO" in {line["level"] for line in log}
 
 
-@pytest.mark.sweep
 @pytest.mark.parametrize("operator", ["component", "both"])
 def test_they_work_with_components(laptop, operator):
     laptop.run("\n".join(printed(laptop, f"make local OPERATOR={operator}")))
@@ -51,7 +50,6 @@ def test_they_work_with_components(laptop, operator):
     assert "Traceback" not in laptop.said
 
 
-@pytest.mark.sweep
 def test_an_error_at_the_start_is_on_the_terminal(laptop):
     assert re.search("^local: .*fastest", laptop.run("! make local TIMINGS=fastest 2>&1"), re.MULTILINE)
 

@@ -20,7 +20,6 @@ FINALIZER = "metacontroller.io/compositecontroller-{}s.arubacloud.com"
 
 pytestmark = [
     pytest.mark.real_time,
-    pytest.mark.slow,
     pytest.mark.skipif(
         not (BINARY and DEFINITIONS),
         reason="needs a real Metacontroller: METACONTROLLER=its binary METACONTROLLER_CRDS=the manifest of its CRDs",

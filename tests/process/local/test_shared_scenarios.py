@@ -13,8 +13,6 @@ from tests.support.shared_scenarios import SCENARIOS
 
 pytestmark = pytest.mark.real_time
 
-ALWAYS = {"08-ComputeWithDataVolumes", "namespace alone", "changes"}
-
 
 @pytest.fixture(scope="module")
 def local(tmp_path_factory: pytest.TempPathFactory) -> Iterator[Local]:
@@ -23,9 +21,7 @@ def local(tmp_path_factory: pytest.TempPathFactory) -> Iterator[Local]:
     assert running.stop() == 0
 
 
-@pytest.mark.parametrize(
-    "name", [pytest.param(name, marks=[] if name in ALWAYS else pytest.mark.sweep) for name in SCENARIOS]
-)
+@pytest.mark.parametrize("name", SCENARIOS)
 async def test_scenario(name: str, local: Local) -> None:
     """One process runs all scenarios, so each must leave it empty."""
     async with local_system(local) as system:

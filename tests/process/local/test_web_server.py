@@ -10,7 +10,7 @@ import pytest
 from tests.process.local.conftest import Newcomer
 from tests.support.pages import TOP, steps
 
-pytestmark = [pytest.mark.real_time, pytest.mark.sweep]
+pytestmark = pytest.mark.real_time
 
 NO_SERVER = """
 curl() { echo curl "$@"; }

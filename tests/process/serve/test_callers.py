@@ -14,6 +14,7 @@ SYNC = "/v2/vpcs/sync"
 ONE, TWO = "first-token-of-the-test", "second-token-of-the-test"
 
 
+@pytest.mark.quick
 def test_case_19_the_bearer_token_rotates_without_a_restart(tmp_path, started):
     """Calls without a valid token get a 401. During a rotation, two tokens are valid."""
     serve = Serve(tmp_path, secret={"hook-token": ONE, "client-id": "i", "client-secret": "s"})

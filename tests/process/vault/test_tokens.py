@@ -43,7 +43,6 @@ async def test_case_72_a_token_is_replaced_at_the_end_of_its_life(place: Place, 
     assert len(proxy.paths("renew-self")) <= 5
 
 
-@pytest.mark.sweep
 async def test_case_72_a_token_is_renewed(place: Place, proxy: Proxy) -> None:
     place.role(token_ttl="2s", token_max_ttl="1h")
     assert await looks(vaulted(place, proxy), 3.2) == {Outcome.OK}
@@ -52,7 +51,6 @@ async def test_case_72_a_token_is_renewed(place: Place, proxy: Proxy) -> None:
     assert proxy.statuses(403) == 0
 
 
-@pytest.mark.sweep
 async def test_case_72_a_token_that_cannot_be_renewed_is_replaced(place: Place, proxy: Proxy) -> None:
     """Vault counts the life of a batch token in whole seconds, so it can be one second shorter. Four are enough."""
     place.role(token_type="batch", token_ttl="4s")

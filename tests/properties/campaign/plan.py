@@ -11,19 +11,19 @@ from typing import NamedTuple
 from hooks.clock import seeded
 
 SETS = {
-    "Test1": 380,  # a Project
-    "Test_kp_00": 160,  # ... with a KeyPair
-    "Test_eip_00": 160,  # ... with an ElasticIP
-    "Test1_01": 160,  # ... with a BlockStorage
-    "Test2": 80,  # ... with a VPC
-    "Test12_00": 25,  # ... and a Subnet
-    "Test4": 12,  # ... or a SecurityGroup and a SecurityRule
-    "Test5": 4,  # ... or all three
-    "Test8": 3,  # every kind but the server
-    "Test9": 8,  # every kind
-    "Test10": 8,  # ... and a data volume
+    "project": 380,  # a Project
+    "key": 160,  # ... with a KeyPair
+    "address": 160,  # ... with an ElasticIP
+    "volume": 160,  # ... with a BlockStorage
+    "vpc": 80,  # ... with a VPC
+    "subnet": 25,  # ... and a Subnet
+    "rules": 12,  # ... or a SecurityGroup and a SecurityRule
+    "network": 4,  # ... or all three
+    "no-server": 3,  # every kind but the server
+    "server": 8,  # every kind
+    "full": 8,  # ... and a data volume
 }
-"""The fixture sets, each with its share of 1,000 seeds."""
+"""The stacks, each with its share of 1,000 seeds."""
 FAULTS = {
     "slow_post": 4,
     "lost_call": 4,

@@ -16,7 +16,6 @@ from hooks.aruba.engine.observe.dependents import Dependents, DependentState
 from hooks.aruba.engine.observe.resource_owner import Whose
 from hooks.aruba.model.annotations import CreateMark
 from tests.properties.campaign.plan import SETS, plan_of
-from tests.properties.campaign.run import IN_CI
 from tests.support.time import EPOCH
 
 
@@ -31,6 +30,8 @@ class Planted(NamedTuple):
     """Words of the plans that are tried first. They only save time."""
 
 
+SEARCHED = range(1, 1001)
+"""More seeds than the CI's campaign has. The test runs the one that notices a fault also without that fault."""
 HARM = "twins|left over|not all gone"
 """A resource exists twice, or has lost its object. In a project, it then also keeps the project from going."""
 PLANTED = {
@@ -64,20 +65,20 @@ PLANTED = {
         "engine.observe.freshness:fresh_since_by_tag",
         lambda since, *_: since and EPOCH,
         f"{HARM}|not all Active",
-        "lost_call lag Test1",
+        "lost_call lag project",
     ),
     "a new resource that is not shown yet counts as gone": Planted(
         "engine.decide.step:_absence_counts", lambda *_: True, HARM, "lag delete"
     ),
     "every 404 is believed": Planted("engine.observe.not_found:confirm_not_found", lambda *_: None, HARM, "wrong_key"),
     "the account of a resource is forgotten": Planted(
-        "engine.observe.not_found:_recorded_account", lambda *_: "", HARM, "wrong_key Test1"
+        "engine.observe.not_found:_recorded_account", lambda *_: "", HARM, "wrong_key project"
     ),
     "the owner tag alone proves ownership": Planted(
         "engine.observe.resource_owner:whose",
         lambda whose, ctx, live: Whose.OURS if ctx.owner_tag in live.tags else whose,
         "a copy|not all Active",
-        "copied_in_console Test_eip_00",
+        "copied_in_console address",
     ),
     "a resource without tags is given up": Planted(
         "engine.observe.resource_owner:_recorded",
@@ -92,32 +93,32 @@ PLANTED = {
         "engine.decide.step:_delete",
         lambda step, s: Step.DONE if s.resource.name == "NOT_FOUND" else step,
         HARM,
-        "delete lag Test1",
+        "delete lag project",
     ),
     "a write trusts the hook call": Planted(
-        "engine.act.stale:before_write", lambda *_: None, "deleted although protected", "regret Test1"
+        "engine.act.stale:before_write", lambda *_: None, "deleted although protected", "regret project"
     ),
     "children are not deleted": Planted(
-        "engine.observe.deletion_guard:find_dependents", lambda *_: Dependents(), "not all gone", "Test_kp_00"
+        "engine.observe.deletion_guard:find_dependents", lambda *_: Dependents(), "not all gone", "key"
     ),
     "users do not hold a deletion": Planted(
         "engine.decide.step:classify",
         lambda s, *_: s._replace(dependents=DependentState.NONE) if s.dependents is DependentState.IN_USE else s,
         "taken from its server",
-        "deleted_in_use Test9",
+        "deleted_in_use server",
     ),
 }
 
 
 def seeds_for(fault: Planted) -> list[int]:
-    """Returns all seeds of the CI: first those with the likely words, few other faults and few objects."""
+    """Returns the seeds to try: first those with the likely words, few other faults and few objects."""
 
     def rank(seed: int) -> tuple[int, bool, int]:
         plan = plan_of(seed)
         missing = set(fault.likely.split()) - {plan.objects, *plan.faults, *plan.extras}
         return len(missing), SETS[plan.objects] < 50, len(set(plan.faults))
 
-    return sorted(IN_CI, key=rank)
+    return sorted(SEARCHED, key=rank)
 
 
 @contextmanager

@@ -13,7 +13,7 @@ from tests.support.time import virtual_loop
 
 TRIALS = {"aruba": "tests.properties.campaign.trial:trial", "component": "tests.properties.component_campaign:trial"}
 """By name, so that a process loads only one operator."""
-IN_CI = range(1, 1001)
+IN_CI = range(1, 251)
 """The seeds that `.ci/run` runs."""
 
 

@@ -20,8 +20,8 @@ from tests.properties.campaign.result import Result
 from tests.properties.campaign.traffic import Traffic
 from tests.properties.campaign.user import USED, User
 from tests.support.checks import owner_tags, twins
-from tests.support.manifests import fixture_set
 from tests.support.second_cluster import restore_database, second_cluster
+from tests.support.stacks import stack_of
 from tests.support.system import CLOUD, System, running_system
 
 Object = dict[str, Any]
@@ -58,7 +58,7 @@ async def _live(
         result.story.append(f"{system.clock.monotonic():8.2f} {text}")
 
     chance = seeded(result.seed)
-    wanted = [_renewable(item) for item in fixture_set(plan.objects)]
+    wanted = [_renewable(item) for item in stack_of(plan.objects)]
     leaves = _leaves(wanted)
     chaos = Chaos(system, replicas, delivery, chance, plan=plan, traffic=traffic, prey=leaves, note=note)
     user = User(system, wanted, leaves, chaos.copies, chance, note)

@@ -10,28 +10,12 @@ from hooks.aruba.kinds import discover
 from hooks.aruba.model.kind import Action, Collection, Kind, Names, Put
 from hooks.aruba.model.marks import At, AtMeta, Ignored, Seen, To
 from hooks.aruba.model.schema import CommonSpec, CommonStatus, Ref, Schema
+from tests.kinds.data import data
 
 KINDS = {kind.names.kind: kind for kind in discover()}
-ON_THE_PATH = {
-    "Backup": {"projectReference"},
-    "BlockStorage": {"projectReference"},
-    "CloudServer": {"projectReference"},
-    "ElasticIP": {"projectReference"},
-    "KeyPair": {"projectReference"},
-    "Project": set(),
-    "SecurityGroup": {"projectReference", "vpcReference"},
-    "SecurityRule": {"projectReference", "vpcReference", "securityGroupReference"},
-    "Snapshot": {"projectReference"},
-    "Subnet": {"projectReference", "vpcReference"},
-    "VPC": {"projectReference"},
-}
 IGNORED = {"tenant"}
 ONLY_SENT = {"userData", "userDataFrom.secretKeyRef", "target.securityGroupReference"}
 """The API does not return user data. The group of a target is compared as `target.value`."""
-
-
-def test_the_tables_cover_all_kinds() -> None:
-    assert set(KINDS) == set(ON_THE_PATH)
 
 
 @pytest.mark.parametrize("name", sorted(KINDS))
@@ -40,18 +24,12 @@ def test_every_field_is_compared_or_in_the_path_or_ignored_with_a_reason(name: s
     placed = {kind.parent_field(word).name for word in kind.collection.placeholders}
     ignored = {f.name: f.ignored.why for f in kind.fields if f.ignored is not None}
     compared = {f.name for f in kind.fields if f.compared}
-    assert placed == ON_THE_PATH[name]
+    assert placed == set(data(name).in_path)
     assert set(ignored) == IGNORED
     assert all(len(why.split()) > 3 for why in ignored.values())
     assert compared == {f.name for f in kind.fields} - placed - IGNORED - ONLY_SENT
     assert {"tags"} <= compared
-
-
-@pytest.mark.parametrize("name", sorted(KINDS))
-def test_changes_contain_only_compared_fields(name: str) -> None:
-    kind = KINDS[name]
-    assert kind.mutable <= {f.name for f in kind.fields if f.compared}
-    assert not kind.mutable & ON_THE_PATH[name]
+    assert kind.mutable <= compared
 
 
 class Inner(Schema):

@@ -117,7 +117,7 @@ def test_the_gateway_answers_only_with_its_secret():
 INTRUDER = """
 import socket
 from pathlib import Path
-from hooks.component.render import gateway
+from hooks.component.render.helm import gateway
 
 def intrude(self):
     for name, attempt in {

@@ -6,15 +6,14 @@ from typing import Any
 
 import pytest
 
+from tests.kinds.data import data
 from tests.support import kinds
 from tests.support.edits import attempt, edit, present, up_to_date
-from tests.support.fixed_fields import FIXED, GOOD, WRONG, extras, spec_with
+from tests.support.fixed_fields import FIXED, extras, fixed_of, spec_with
 from tests.support.go_operator import post_of, standing, until_standing
 from tests.support.kinds import shown
 from tests.support.running_system import running_system
 from tests.support.system import System
-
-pytestmark = pytest.mark.every_kind
 
 Object = dict[str, Any]
 
@@ -35,13 +34,13 @@ async def world_for(system: System, kind: str, field: str) -> None:
 
 def values_of(kind: str, field: str) -> list[Any]:
     """Returns the other values that a test uses."""
-    wrong, good = WRONG.get((kind, field)), GOOD.get((kind, field))
+    wrong, good = data(kind).fixed[field]
     return [value for value in (wrong and wrong.value, good) if value is not None]
 
 
-def test_every_immutable_field_has_values() -> None:
-    """A new immutable field needs values in tests/support/fixed_fields.py."""
-    assert [one for one in FIXED if one not in WRONG and one not in GOOD] == []
+@pytest.mark.quick
+def test_the_test_data_has_a_value_for_every_immutable_field() -> None:
+    assert [(kind, field) for kind, field in FIXED if not values_of(kind, field)] == []
     assert {kind for kind, _ in FIXED} == set(kinds.CHILDREN)
 
 
@@ -81,13 +80,19 @@ class Subject:
         assert [call["status"] for call in await kinds.posts(self.system, self.kind)] == [400] * self.refused + [201]
 
 
-@pytest.mark.parametrize(("kind", "field"), FIXED)
-async def test_a_rejected_value_can_be_corrected(kind: str, field: str) -> None:
+@pytest.mark.parametrize("kind", kinds.CHILDREN)
+async def test_a_rejected_value_can_be_corrected(kind: str, subtests: pytest.Subtests) -> None:
+    for field in fixed_of(kind):
+        with subtests.test(field):
+            await corrected(kind, field)
+
+
+async def corrected(kind: str, field: str) -> None:
     """A rule or the cloud rejects the value several times. The API server accepts every correction.
 
     In the end the same object has exactly one resource.
     """
-    own, good, wrong = present(kind, field), GOOD.get((kind, field)), WRONG.get((kind, field))
+    own, (wrong, good) = present(kind, field), data(kind).fixed[field]
     async with running_system() as system:
         await world_for(system, kind, field)
         subject = Subject(system, kind, field)

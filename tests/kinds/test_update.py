@@ -1,4 +1,4 @@
-"""Every mutable field of every kind: an edit sends exactly one request with exactly the right body."""
+"""Every field of every kind: an edit sends exactly one request with the right body, or the API server rejects it."""
 
 from __future__ import annotations
 
@@ -7,80 +7,42 @@ from typing import Any
 
 import pytest
 
+from tests.kinds.data import data
 from tests.support import kinds
 from tests.support.checks import OWNER_TAG, condition
 from tests.support.console import last_call
 from tests.support.edits import (
     ACTIONS,
     EDITS,
-    MUTABLE,
+    attempt,
     cloud_has,
     edit,
     in_cloud_words,
+    laid,
     present,
     up,
     up_to_date,
     uris,
     values,
 )
+from tests.support.fixed_fields import fixed_of, other
 from tests.support.history import recording, walk
+from tests.support.kinds import shown
 from tests.support.running_system import running_system
 from tests.support.system import System
-
-pytestmark = pytest.mark.every_kind
 
 Object = dict[str, Any]
 SOON = {"ARUBA_LISTING_AGE": "10s"}
 BERGAMO = {"value": "ITBG-Bergamo"}
 RENAMED = "named-at-console"
-DHCP = {
-    "range": {"start": "192.168.1.100", "count": 20, "last": "192.168.1.119"},
-    "routes": [{"address": "192.168.1.0/28", "gateway": "192.168.1.1"}],
-    "dns": ["192.168.1.53"],
-}
-CONSOLE: dict[str, Object] = {
-    "Project": {"default": True, "folderId": "5f0000000000000000000007"},
-    "VPC": {"default": True},
-    "Subnet": {"default": True, "dhcp": {"enabled": True, **DHCP}},
-    "SecurityGroup": {"default": True},
-}
-"""Values that somebody set in the console and that the spec does not have."""
 
 
 def put_body(kind: str, spec: Object) -> Object:
-    """Returns the complete PUT according to the API's documentation (api §8.1 to §8.8), without the owner tag."""
+    """Returns the complete PUT according to the API's documentation (api §8), without the owner tag."""
     metadata = {"name": RENAMED, "tags": sorted(spec.get("tags", []))}
-    placed = {**metadata, "location": BERGAMO}
-    network = {"address": "192.168.1.0/24", "gateway": "192.168.1.1"}
-    bodies: dict[str, Object] = {
-        "Project": {"metadata": metadata, "properties": {"description": spec.get("description"), **CONSOLE["Project"]}},
-        "VPC": {"metadata": placed, "properties": {"default": True, "preset": False}},
-        "Subnet": {
-            "metadata": metadata,
-            "properties": {
-                "type": "Advanced",
-                "default": True,
-                "network": network,
-                "dhcp": {**DHCP, "enabled": spec.get("dhcp", {}).get("enabled")},
-            },
-        },
-        "SecurityGroup": {"metadata": metadata, "properties": {"default": True}},
-        "SecurityRule": {"metadata": metadata},
-        **{copy: {"metadata": placed, "properties": {"billingPeriod": "Hour"}} for copy in kinds.COPIES},
-        "ElasticIP": {
-            "metadata": placed,
-            "properties": {"billingPlan": {"billingPeriod": spec.get("billingPeriod")}},
-        },
-        "BlockStorage": {
-            "metadata": placed,
-            "properties": {
-                "sizeGb": spec.get("sizeGB"),
-                "billingPeriod": spec.get("billingPeriod"),
-                "dataCenter": "ITBG-1",
-            },
-        },
-    }
-    return bodies[kind]
+    properties = data(kind).put(spec)
+    body = {"metadata": metadata | ({"location": BERGAMO} if data(kind).put_has_region else {})}
+    return body | ({"properties": properties} if properties else {})
 
 
 def without_owner_tag(body: Object) -> Object:
@@ -93,10 +55,10 @@ def without_owner_tag(body: Object) -> Object:
 
 async def changed_at_console(system: System, kind: str, made: str) -> None:
     """Changes the resource long after the operator last read it."""
-    if kind == "CloudServer":
+    if data(kind).put is None:
         return
     await asyncio.sleep(400)
-    change = {"metadata": {"name": RENAMED}, "properties": CONSOLE.get(kind, {})}
+    change = {"metadata": {"name": RENAMED}, "properties": data(kind).console}
     await system.admin("POST", f"resources/{made}", change)
 
 
@@ -115,15 +77,22 @@ async def right_call(system: System, kind: str, field: str, before: Any, call: O
     assert body == {action.add: sorted(now - was), action.remove: sorted(was - now)}
 
 
-def test_every_mutable_field_has_values() -> None:
-    """A new mutable field needs values in tests/support/edits.py. KeyPairs have no mutable field."""
-    assert {kind for kind, _ in MUTABLE} == set(kinds.ALL) - {"KeyPair"}
-    assert {field for kind, field in MUTABLE if kind == "CloudServer"} == set(ACTIONS)
+@pytest.mark.quick
+def test_the_test_data_has_every_mutable_field() -> None:
+    for kind in kinds.ALL:
+        assert set(data(kind).edits) == kinds.KINDS[kind].mutable, kind
     assert all(len(values(kind, field)) >= 2 for kind, field in EDITS)
 
 
-@pytest.mark.parametrize(("kind", "field"), EDITS)
-async def test_an_edit_sends_one_request_with_the_right_body(kind: str, field: str) -> None:
+@pytest.mark.quick
+@pytest.mark.parametrize("kind", sorted({kind for kind, _ in EDITS}))
+async def test_an_edit_sends_one_request_with_the_right_body(kind: str, subtests: pytest.Subtests) -> None:
+    for field in (field for of, field in EDITS if of == kind):
+        with subtests.test(field):
+            await edited(kind, field)
+
+
+async def edited(kind: str, field: str) -> None:
     """A PUT keeps the values that somebody set in the console. An action has only the difference."""
     async with running_system() as system:
         made = await up(system, kind, field)
@@ -147,6 +116,7 @@ async def test_an_edit_sends_one_request_with_the_right_body(kind: str, field: s
 ORDERED = [(kind, field) for kind, field in EDITS if isinstance(values(kind, field)[0], list)]
 
 
+@pytest.mark.every_kind
 @pytest.mark.parametrize(("kind", "field"), ORDERED)
 async def test_another_order_of_a_list_sends_nothing(kind: str, field: str) -> None:
     """The status gets the new generation at once."""
@@ -194,7 +164,7 @@ async def _hourly(system: System, made: str) -> bool:
     return cloud_has(system, "BlockStorage", made, "billingPeriod") == "Hour"
 
 
-@pytest.mark.parametrize("kind", ["KeyPair", "CloudServer"])
+@pytest.mark.parametrize("kind", [kind for kind in kinds.ALL if data(kind).put is None])
 async def test_kinds_without_put_never_send_one(kind: str) -> None:
     """This holds for every edit and every change in the cloud (cases 21)."""
     fields = sorted(kinds.KINDS[kind].mutable)
@@ -208,3 +178,25 @@ async def test_kinds_without_put_never_send_one(kind: str) -> None:
         for field in fields:
             wanted = await in_cloud_words(system, field, values(kind, field)[0])
             assert cloud_has(system, kind, made, field) == wanted
+
+
+@pytest.mark.quick
+@pytest.mark.parametrize("kind", kinds.ALL)
+async def test_case_69_the_api_server_rejects_an_edit_of_an_immutable_field(kind: str) -> None:
+    """It answers 422 with the field's name, also if the value is removed. Nothing is sent."""
+    async with running_system() as system:
+        await system.apply(*kinds.needs(kind), kinds.subject(kind))
+        await system.until(system.all_active)
+        before, since = await shown(system, kind), await last_call(system)
+        edits = [(field, other(kind, field)) for field in fixed_of(kind)]
+        edits += [(f, None) for f, _ in edits if kinds.KINDS[kind].by_name[f].optional and present(kind, f) is not None]
+        edits += {"Project": [("tenant", "ARU-000002")], "BlockStorage": [("sizeGB", 39)]}.get(kind, [])
+        for field, value in edits:
+            if value is None and present(kind, field) == kinds.KINDS[kind].by_name[field].default:
+                continue  # the schema's default is the subject's value
+            answer = await attempt(system, kind, laid(field, value))
+            assert answer.status_code == 422, (field, value)
+            assert f"spec.{field}" in answer.json()["message"]
+        await asyncio.sleep(60)
+        assert await shown(system, kind) == before
+        assert await system.writes(since) == []

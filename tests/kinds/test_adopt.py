@@ -1,4 +1,4 @@
-"""A field that the spec leaves unset is no opinion: the value in the cloud stays (docs/design.md#unset-fields)."""
+"""Every kind: import and adoption. A field that the spec leaves unset keeps its value (docs/design.md#unset-fields)."""
 
 from __future__ import annotations
 
@@ -8,17 +8,17 @@ from typing import Any
 
 import pytest
 
+from tests.kinds.data import data
 from tests.support import kinds
 from tests.support.adoption import key, orphaned_resources, with_resource_id
 from tests.support.checks import settled
 from tests.support.console import last_call
 from tests.support.edits import cloud_has, edit, spares, up, up_to_date, values
+from tests.support.importing import check_adoption, imported
 from tests.support.kinds import shown
 from tests.support.manifests import TARGETS, ref
 from tests.support.running_system import running_system
 from tests.support.system import System
-
-pytestmark = pytest.mark.every_kind
 
 Object = dict[str, Any]
 SOON = {"ARUBA_LISTING_AGE": "10s"}
@@ -33,19 +33,8 @@ ELSEWHERE = {"metadata": {"location": {"value": "ITMI-Milan"}}}
 IN_CLOUD: dict[Any, Object] = {
     "tags": {"metadata": {"tags": ["from-console", "not-in-git"]}},
     "region": ELSEWHERE,
-    "description": {"properties": {"description": "written in the console"}},
-    "port": {"properties": {"port": "8000-8100"}},
-    "zone": {"properties": {"dataCenter": "ITBG-3"}},
-    "sizeGB": {"properties": {"sizeGb": 7}},
-    "type": {"properties": {"type": "Performance"}},
-    "bootable": {"properties": {"bootable": True}},
-    "image": {"properties": {"image": "alma9"}},
-    ("BlockStorage", "billingPeriod"): {"properties": {"billingPeriod": "Month"}},
-    ("Backup", "type"): {"properties": {"type": "Incremental"}},
-    "retentionDays": {"properties": {"retentionDays": 90}},
-    ("ElasticIP", "billingPeriod"): {"properties": {"billingPlan": {"billingPeriod": "Month"}}},
 }
-"""A value for each field that differs from the schema's default. Servers have their references from the start."""
+"""Other values of the fields that most kinds have. Servers have their references from the start."""
 
 
 def resource(system: System, resource_id: str) -> Object:
@@ -65,7 +54,7 @@ async def adopted(system: System, kind: str, field: str) -> str:
     ids = await orphaned_resources(system, *items)
     made = ids[kind, kinds.name(kind)]
     if field not in TARGETS:
-        await system.admin("POST", f"resources/{made}", IN_CLOUD.get(field) or IN_CLOUD[kind, field])
+        await system.admin("POST", f"resources/{made}", IN_CLOUD.get(field) or data(kind).unset[field])
     subject["spec"].pop(field, None)
     before, since = resource(system, made), await last_call(system)
     await system.apply(*(with_resource_id(item, ids[key(item)]) for item in items))
@@ -76,8 +65,24 @@ async def adopted(system: System, kind: str, field: str) -> str:
     return made
 
 
-@pytest.mark.parametrize(("kind", "field"), OPTIONAL)
-async def test_adoption_changes_no_field_that_the_manifest_omits(kind: str, field: str) -> None:
+@pytest.mark.parametrize("kind", kinds.ALL)
+async def test_an_imported_resource_is_adopted_without_a_write(kind: str) -> None:
+    async with running_system() as system:
+        ids = await orphaned_resources(system, *kinds.needs(kind), kinds.subject(kind))
+        made, items = await imported(system, ids["Project", "shop"])
+        assert made.left == ()
+        await check_adoption(system, items)
+
+
+@pytest.mark.quick
+@pytest.mark.parametrize("kind", kinds.ALL)
+async def test_adoption_changes_no_field_that_the_manifest_omits(kind: str, subtests: pytest.Subtests) -> None:
+    for field in (field for of, field in OPTIONAL if of == kind):
+        with subtests.test(field):
+            await omitted(kind, field)
+
+
+async def omitted(kind: str, field: str) -> None:
     """A later change of another field does not change it either, although a PUT has the whole resource."""
     async with running_system(environ=SOON) as system:
         made = await adopted(system, kind, field)
@@ -100,6 +105,7 @@ def member_of(kind: str, field: str) -> str:
 CREATED = [(kind, "tags") for kind in kinds.TAGGED] + [("Project", "description")]
 
 
+@pytest.mark.every_kind
 @pytest.mark.parametrize(("kind", "field"), CREATED)
 async def test_removing_a_field_from_the_manifest_changes_nothing_in_the_cloud(kind: str, field: str) -> None:
     """From then on people may change it in the cloud. An empty value removes what is there."""
@@ -110,7 +116,7 @@ async def test_removing_a_field_from_the_manifest_changes_nothing_in_the_cloud(k
         await edit(system, kind, field, None)
         await system.until(lambda: up_to_date(system, kind), within=20)
         assert cloud_has(system, kind, made, field) == before
-        console = IN_CLOUD[field] if field != "tags" else {"metadata": {"tags": ["from-console"]}}
+        console = data(kind).unset[field] if field != "tags" else {"metadata": {"tags": ["from-console"]}}
         await system.admin("POST", f"resources/{made}", console)
         await asyncio.sleep(30)
         assert await system.writes(since) == []

@@ -1,4 +1,4 @@
-"""The Go operator's fixture sets (go §4.1), created and deleted in random order.
+"""Whole stacks, ours and the Go operator's (go §4.1), created and deleted in random order.
 
 Each test checks the simulated cloud: no duplicates, no leftovers, no rejected writes.
 """
@@ -12,12 +12,13 @@ import pytest
 
 from tests.support.apply_and_delete import apply_all, delete_all, ended, order
 from tests.support.checks import no_refusals, phases, settled
-from tests.support.manifests import fixture_set, spread
+from tests.support.go_samples import sample_sets, samples
+from tests.support.manifests import spread
 from tests.support.shared_scenarios import whole
+from tests.support.stacks import stack_of
 from tests.support.system import System, running_system
 
 Object = dict[str, Any]
-SETS = "Test1 Test1_01 Test_kp_00 Test_eip_00 Test2 Test12_00 Test3 Test4 Test5 Test6 Test7 Test8 Test9 Test10".split()
 
 
 async def create_and_delete(items: list[Object], seed: int) -> None:
@@ -26,35 +27,42 @@ async def create_and_delete(items: list[Object], seed: int) -> None:
         await whole(system, items, seed)
 
 
-@pytest.mark.parametrize("name", ["Test10", *(pytest.param(name, marks=pytest.mark.sweep) for name in SETS[:-1])])
-async def test_a_fixture_set_is_created_and_deleted(name: str) -> None:
-    await create_and_delete(fixture_set(name), crc32(name.encode()))
+@pytest.mark.quick
+async def test_the_full_stack_is_created_and_deleted() -> None:
+    await create_and_delete(stack_of("full"), 10)
 
 
-@pytest.mark.sweep
+async def test_the_go_operators_sets_are_created_and_deleted(subtests: pytest.Subtests) -> None:
+    sets = sample_sets("fixtureSets")
+    del sets["Test11"]  # its server has no boot volume
+    assert len(sets) == 14
+    for name, members in sets.items():
+        with subtests.test(name):
+            await create_and_delete(samples(members), crc32(name.encode()))
+
+
 async def test_a_server_without_elastic_ip() -> None:
-    items = [item for item in fixture_set("Test10") if item["kind"] != "ElasticIP"]
+    items = [item for item in stack_of("full") if item["kind"] != "ElasticIP"]
     del items[-1]["spec"]["elasticIPReference"]
     assert items[-1]["kind"] == "CloudServer"
     await create_and_delete(items, 3)
 
 
-@pytest.mark.sweep
 async def test_references_across_three_namespaces() -> None:
-    await create_and_delete(spread(fixture_set("Test10"), ["net", "apps", "keys"]), 4)
+    await create_and_delete(spread(stack_of("full"), ["net", "apps", "keys"]), 4)
 
 
 async def test_conditions_of_former_phases_are_synchronized() -> None:
     """No condition of a former phase says that it is still in progress (go §2.1)."""
     async with running_system() as system:
-        await apply_all(system, fixture_set("Test10"), order(5))
+        await apply_all(system, stack_of("full"), order(5))
         found = {(i["kind"], name): c["reason"] for i in await system.objects() for name, c in phases(i).items()}
         assert {key: reason for key, reason in found.items() if reason != "Synchronized"} == {}
 
 
 async def missing_boot_volume(system: System) -> None:
-    """Applies the set Test11 and waits until only the server is Pending, since its boot volume is missing."""
-    await system.apply(*fixture_set("Test11"))
+    """Applies a stack and waits until only the server is Pending, since its boot volume is missing."""
+    await system.apply(*stack_of("no-boot-volume"))
 
     async def others_active() -> bool:
         return all(settled(i) for i in await system.objects() if i["kind"] != "CloudServer")
@@ -94,16 +102,15 @@ async def test_a_pending_server_can_be_deleted() -> None:
 async def test_a_pending_server_is_created_when_its_boot_volume_exists() -> None:
     async with running_system() as system:
         await missing_boot_volume(system)
-        await apply_all(system, [i for i in fixture_set("Test9") if i["kind"] == "BlockStorage"], order(0))
+        await apply_all(system, [i for i in stack_of("server") if i["kind"] == "BlockStorage"], order(0))
         assert len(await system.resources("CloudServer")) == 1
 
 
-@pytest.mark.sweep
 @pytest.mark.parametrize("namespaces", [["default"], ["net", "apps"]], ids=["one namespace", "two namespaces"])
 async def test_deleting_the_project_deletes_everything_in_order(namespaces: list[str]) -> None:
     """S21: the operator deletes the children first and sends the parent's DELETE when all of them are gone."""
     async with running_system() as system:
-        items = spread(fixture_set("Test10"), namespaces)
+        items = spread(stack_of("full"), namespaces)
         await apply_all(system, items, order(21))
         await system.delete("Project", "shop", items[0]["metadata"]["namespace"])
         await ended(system)

@@ -7,40 +7,31 @@ from typing import Any
 
 import pytest
 
-from tests.kinds.samples import BOOT, KINDS, NAMES, with_needs
+from tests.kinds.data import data
+from tests.support import kinds
 from tests.support.apply_and_delete import all_settled, ended
 from tests.support.checks import condition, no_duplicates, no_refusals, settled
 from tests.support.manifests import name_of
 from tests.support.system import System, running_system
 
-pytestmark = pytest.mark.every_kind
-
 Object = dict[str, Any]
-RECREATED = ("VPC", "Subnet", "SecurityGroup", "SecurityRule", "KeyPair")
-REPORTED = tuple(kind for kind in KINDS if kind not in RECREATED)
 SOON = {"ARUBA_LISTING_AGE": "30s"}
 """Each object is read again within this time plus a tenth."""
 POLICY = "arubacloud.com/on-external-delete"
-SERVER = f"CloudServer default/{NAMES['CloudServer']}"
-IN_USE = {
-    ("VPC", NAMES["VPC"]): SERVER,
-    ("Subnet", NAMES["Subnet"]): SERVER,
-    ("SecurityGroup", NAMES["SecurityGroup"]): SERVER,
-    ("KeyPair", NAMES["KeyPair"]): SERVER,
-    ("BlockStorage", BOOT): SERVER,
-}
+SERVER = "CloudServer default/shop"
+IN_USE = {(kind, "shop"): SERVER for kind in ("VPC", "Subnet", "SecurityGroup", "KeyPair", "BlockStorage", "ElasticIP")}
 """The objects that a server needs, and the object that their message must name."""
 
 
 async def remove(system: System, kind: str) -> str:
-    """Deletes the resource of the sample object in the cloud. Returns its ID."""
-    gone = (await system.status(kind, NAMES[kind]))["resourceID"]
+    """Deletes the resource of the subject in the cloud. Returns its ID."""
+    gone = (await system.status(kind, kinds.name(kind)))["resourceID"]
     await system.admin("DELETE", f"resources/{gone}")
     return str(gone)
 
 
 async def up(system: System, kind: str, policy: str = "") -> None:
-    items = with_needs(kind)
+    items = [*kinds.needs(kind), kinds.subject(kind)]
     if policy:
         items[-1]["metadata"]["annotations"] = {POLICY: policy}
     await system.apply(*items)
@@ -48,59 +39,61 @@ async def up(system: System, kind: str, policy: str = "") -> None:
 
 
 async def another(system: System, kind: str, than: str) -> bool:
-    live = await system.get(kind, NAMES[kind])
+    live = await system.get(kind, kinds.name(kind))
     return live is not None and settled(live) and live["status"]["resourceID"] != than
 
 
 async def loss_is_reported(system: System, kind: str) -> bool:
-    live = await system.get(kind, NAMES[kind])
+    live = await system.get(kind, kinds.name(kind))
     return live is not None and condition(live, "Ready").get("reason") == "ExternallyDeleted"
 
 
-@pytest.mark.parametrize("kind", KINDS)
+@pytest.mark.parametrize("kind", kinds.ALL)
 async def test_a_lost_resource_is_recreated(kind: str) -> None:
     """This is the default if no data is lost with the resource. For other kinds the annotation asks for it."""
     async with running_system(environ=SOON) as system:
-        await up(system, kind, policy="" if kind in RECREATED else "recreate")
+        await up(system, kind, policy="" if data(kind).recreated else "recreate")
         gone = await remove(system, kind)
         await system.until(lambda: another(system, kind, gone), within=120)
-        assert len(await system.resources(kind)) == len([i for i in with_needs(kind) if i["kind"] == kind])
+        assert len(await system.resources(kind)) == 1
         await no_duplicates(system)
 
 
-@pytest.mark.parametrize("kind", KINDS)
+@pytest.mark.quick
+@pytest.mark.parametrize("kind", kinds.ALL)
 async def test_a_lost_resource_is_reported(kind: str) -> None:
     """The message has the lost ID and nothing is created. With the annotation, the operator creates a new resource."""
     async with running_system(environ=SOON) as system:
-        await up(system, kind, policy="" if kind in REPORTED else "report")
+        await up(system, kind, policy="report" if data(kind).recreated else "")
         writes = len(await system.writes())
         gone = await remove(system, kind)
         await system.until(lambda: loss_is_reported(system, kind))
         await asyncio.sleep(90)
-        live = await system.get(kind, NAMES[kind])
+        live = await system.get(kind, kinds.name(kind))
         assert live is not None
         assert (live["status"]["phase"], live["status"]["resourceID"]) == ("Failed", gone)
         assert condition(live, "Stalled")["status"] == "True"
         assert gone in live["status"]["message"]
         assert len(await system.writes()) == writes
-        await system.patch(kind, NAMES[kind], {"metadata": {"annotations": {POLICY: "recreate"}}})
+        await system.patch(kind, kinds.name(kind), {"metadata": {"annotations": {POLICY: "recreate"}}})
         await system.until(lambda: another(system, kind, gone), within=120)
 
 
-@pytest.mark.parametrize("kind", KINDS)
+@pytest.mark.parametrize("kind", kinds.ALL)
 async def test_an_object_whose_resource_is_lost_can_be_deleted(kind: str) -> None:
     """The missing resource does not block the deletion."""
     async with running_system() as system:
         await up(system, kind, policy="report")
         await remove(system, kind)
-        await system.delete("Project", NAMES["Project"])
+        await system.delete("Project", "shop")
         await ended(system)
 
 
+@pytest.mark.quick
 async def test_deletions_wait_for_the_server_that_needs_the_resources() -> None:
     """Each object names the server. Nothing is sent to the cloud until the server is deleted."""
     async with running_system() as system:
-        items = with_needs("CloudServer")
+        items = [*kinds.needs("CloudServer"), kinds.subject("CloudServer")]
         await system.apply(*items)
         await system.until(lambda: all_settled(system))
         writes, resources = len(await system.writes()), len(await system.resources())
@@ -112,11 +105,11 @@ async def test_deletions_wait_for_the_server_that_needs_the_resources() -> None:
             assert status["phase"] == "Deleting", (kind, status)
             assert blocker in status["message"], (kind, status["message"])
         assert (len(await system.writes()), len(await system.resources())) == (writes, resources)
-        await system.delete("CloudServer", NAMES["CloudServer"])
+        await system.delete("CloudServer", "shop")
         await system.until(lambda: only_project(system), within=60)
         assert [row["kind"] for row in await system.resources()] == ["Project"]
         await no_refusals(system)
 
 
 async def only_project(system: System) -> bool:
-    return [(item["kind"], name_of(item)) for item in await system.objects()] == [("Project", NAMES["Project"])]
+    return [(item["kind"], name_of(item)) for item in await system.objects()] == [("Project", "shop")]

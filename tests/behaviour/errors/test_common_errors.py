@@ -1,4 +1,4 @@
-"""Every kind: rate limit, revoked token, rejected request, wrong credentials, and an unreachable cloud."""
+"""Rate limit, revoked token, rejected request, wrong credentials, and an unreachable cloud."""
 
 from __future__ import annotations
 
@@ -11,10 +11,11 @@ import pytest
 from hooks.aruba.kinds import discover
 from hooks.http import AsyncClient
 from hooks.simulator import token_path
-from tests.kinds.samples import KINDS, NAMES, with_needs
+from tests.support import kinds
 from tests.support.apply_and_delete import all_settled, apply_all, delete_all, order
 from tests.support.checks import condition, no_duplicates
-from tests.support.manifests import fixture_set, name_of, project
+from tests.support.manifests import name_of, project
+from tests.support.stacks import stack_of
 from tests.support.system import CLOUD, HOOKS, System, running_system
 
 pytestmark = pytest.mark.every_kind
@@ -30,31 +31,24 @@ async def ready_reason(system: System, kind: str, name: str) -> str:
     return str(condition(live, "Ready").get("reason"))
 
 
-async def needs_up(system: System, kind: str) -> Object:
-    """Creates everything that the kind's sample needs. Returns the sample, not yet applied."""
-    *needs, item = with_needs(kind)
-    await system.apply(*needs)
-    await system.until(lambda: all_settled(system))
-    return item
-
-
 def at(call: Object) -> float:
     return datetime.fromisoformat(call["time"]).timestamp()
 
 
-@pytest.mark.parametrize("kind", KINDS)
+@pytest.mark.quick
+@pytest.mark.parametrize("kind", kinds.ALL)
 async def test_a_429_pauses_the_requests(kind: str) -> None:
     """The operator sends nothing until the time in `Retry-After` is over, and then continues."""
     async with running_system() as system:
-        item = await needs_up(system, kind)
+        item = await kinds.prepared(system, kind)
         answer = {"status": 429, "headers": {"Retry-After": str(RETRY_AFTER)}}
         place = f"/{COLLECTIONS[kind]}$"
         await system.faults({"match": {"method": "POST", "path": place}, "times": 1, "then": answer})
         await system.apply(item)
         await system.until(lambda: throttled(system), within=20)
         refused = next(c for c in await system.calls() if c["status"] == 429)
-        status = await system.status(kind, NAMES[kind])
-        assert (status["phase"], await ready_reason(system, kind, NAMES[kind])) == ("Creating", "Throttled")
+        status = await system.status(kind, kinds.name(kind))
+        assert (status["phase"], await ready_reason(system, kind, kinds.name(kind))) == ("Creating", "Throttled")
         assert condition({"status": status}, "Stalled")["status"] == "False"
         await system.until(lambda: all_settled(system), within=40)
         later = [at(call) for call in await system.calls(since=refused["n"])]
@@ -67,13 +61,13 @@ async def throttled(system: System) -> bool:
     return any(call["status"] == 429 for call in await system.calls())
 
 
-@pytest.mark.sweep
+@pytest.mark.quick
 async def test_tokens_are_revoked_during_creates_and_deletes() -> None:
     """A revoked token costs one 401 and one new token. No object shows an error."""
     async with running_system() as system:
-        await apply_all(system, fixture_set("Test1"), order(0))
+        await apply_all(system, stack_of("project"), order(0))
         revoked = asyncio.create_task(keep_revoking(system))
-        await apply_all(system, [i for i in fixture_set("Test9") if i["kind"] != "Project"], order(1))
+        await apply_all(system, [i for i in stack_of("server") if i["kind"] != "Project"], order(1))
         await delete_all(system, order(2))
         revoked.cancel()
         calls = await system.admin("GET", "calls")
@@ -95,7 +89,8 @@ async def keep_revoking(system: System) -> None:
         await system.admin("POST", "tokens", {"revoke": "all"})
 
 
-@pytest.mark.parametrize("kind", KINDS)
+@pytest.mark.quick
+@pytest.mark.parametrize("kind", kinds.ALL)
 async def test_a_rejected_request_is_corrected(kind: str) -> None:
     """The object shows the cloud's message. The same request is not repeated, a new spec is sent at once (S3, S4)."""
     body = {
@@ -104,12 +99,12 @@ async def test_a_rejected_request_is_corrected(kind: str) -> None:
         "errors": [{"fieldName": "Tag", "errorMessage": "length must be at least 4"}],
     }
     async with running_system() as system:
-        item = await needs_up(system, kind)
+        item = await kinds.prepared(system, kind)
         match = {"method": "POST", "path": f"/{COLLECTIONS[kind]}$"}
         await system.faults({"match": match, "times": 1, "then": {"status": 400, "body": body}})
         await system.apply(item)
         await system.until(lambda: failed(system, kind), within=20)
-        status = await system.status(kind, NAMES[kind])
+        status = await system.status(kind, kinds.name(kind))
         [told] = [c for c in status["conditions"] if c["type"] == "Failed"]
         assert (told["status"], told["reason"]) == ("True", "ValidationFailed")
         assert "Tag: length must be at least 4" in told["message"]
@@ -118,27 +113,28 @@ async def test_a_rejected_request_is_corrected(kind: str) -> None:
         posts = len(await system.calls(method="POST"))
         await asyncio.sleep(600)
         assert len(await system.calls(method="POST")) == posts
-        await system.patch(kind, NAMES[kind], {"spec": {"tags": ["shop-front"]}})
+        await system.patch(kind, kinds.name(kind), {"spec": {"tags": ["shop-front"]}})
         await system.until(lambda: all_settled(system), within=20)
         [row] = [r for r in await system.resources(kind) if r["name"] == name_of(item)]
         assert "shop-front" in row["tags"]
 
 
 async def failed(system: System, kind: str) -> bool:
-    return (await system.status(kind, NAMES[kind])).get("phase") == "Failed"
+    return (await system.status(kind, kinds.name(kind))).get("phase") == "Failed"
 
 
-@pytest.mark.parametrize("kind", KINDS)
+@pytest.mark.quick
+@pytest.mark.parametrize("kind", kinds.ALL)
 async def test_wrong_credentials_are_corrected(kind: str) -> None:
     """The object shows `CredentialsUnavailable` and becomes Active when the credentials are correct."""
     async with running_system() as system:
-        item = await needs_up(system, kind)
+        item = await kinds.prepared(system, kind)
         await system.admin("POST", "tokens", {"clients": {CLIENT: "another"}, "revoke": "all"})
         await system.apply(item)
         await system.until(lambda: reason_is(system, kind, "CredentialsUnavailable"), within=30)
         await asyncio.sleep(60)
         assert await reason_is(system, kind, "CredentialsUnavailable")
-        status = await system.status(kind, NAMES[kind])
+        status = await system.status(kind, kinds.name(kind))
         assert SECRET not in str(status)
         await system.admin("POST", "tokens", {"clients": {CLIENT: SECRET}})
         await system.until(lambda: all_settled(system), within=180)
@@ -146,19 +142,19 @@ async def test_wrong_credentials_are_corrected(kind: str) -> None:
 
 
 async def reason_is(system: System, kind: str, wanted: str) -> bool:
-    return await ready_reason(system, kind, NAMES[kind]) == wanted
+    return await ready_reason(system, kind, kinds.name(kind)) == wanted
 
 
-@pytest.mark.parametrize("kind", KINDS)
+@pytest.mark.parametrize("kind", kinds.ALL)
 async def test_the_cloud_is_unreachable_during_a_create(kind: str) -> None:
     """The object shows `ApiUnreachable` and becomes Active about a minute after the cloud is back."""
     async with running_system() as system:
-        item = await needs_up(system, kind)
+        item = await kinds.prepared(system, kind)
         system.net.cut(CLOUD)
         await system.apply(item)
         await system.until(lambda: reason_is(system, kind, "ApiUnreachable"), within=60)
         await asyncio.sleep(60)
-        status = await system.status(kind, NAMES[kind])
+        status = await system.status(kind, kinds.name(kind))
         assert (status["phase"], status.get("resourceID")) == ("Creating", None)
         system.net.hosts[CLOUD] = system.simulator.app
         await system.until(lambda: all_settled(system), within=75)
@@ -169,7 +165,7 @@ async def test_the_cloud_is_unreachable_during_a_create(kind: str) -> None:
 async def test_the_cloud_is_unreachable_while_all_objects_are_active() -> None:
     """The phase stays Active. Ready is Unknown until the cloud is back."""
     async with running_system(environ={"ARUBA_LISTING_AGE": "30s"}) as system:
-        await apply_all(system, fixture_set("Test9"), order(3))
+        await apply_all(system, stack_of("server"), order(3))
         system.net.cut(CLOUD)
         await asyncio.sleep(60)
         for item in await system.objects():

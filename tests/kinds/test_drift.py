@@ -7,51 +7,17 @@ from typing import Any
 
 import pytest
 
-from tests.kinds.samples import NAMES, with_needs
+from tests.kinds.data import data
+from tests.kinds.samples import with_needs
 from tests.support import kinds
 from tests.support.checks import OWNER_TAG, condition, settled
 from tests.support.manual_calls import Caller, manual_calls
 from tests.support.running_system import running_system
 
-pytestmark = pytest.mark.every_kind
-
 Object = dict[str, Any]
 SOON = {"ARUBA_LISTING_AGE": "10s"}
-WITH_PUT = [kind for kind in kinds.ALL if kind not in ("KeyPair", "CloudServer")]
+WITH_PUT = [kind for kind in kinds.ALL if data(kind).put is not None]
 SYNCS = 100
-SPELLED: dict[str, Object] = {
-    "Project": {"properties": {"description": "  Test project for local development "}},
-    "VPC": {"metadata": {"location": {"value": "itbg-bergamo"}}},
-    "Subnet": {"properties": {"type": "advanced"}},
-    "SecurityGroup": {"metadata": {"location": {"value": "itbg-bergamo"}}},
-    "SecurityRule": {
-        "properties": {
-            "protocol": "tcp",
-            "direction": "EGRESS",
-            "port": {"value": "80-90"},
-            "target": {"kind": "IP", "value": "0.0.0.0/0"},
-        }
-    },
-    "KeyPair": {"metadata": {"location": {"value": "ITBG-BERGAMO"}}},
-    "ElasticIP": {"properties": {"billingPlan": {"billingPeriod": "hourly"}}},
-    "BlockStorage": {
-        "properties": {"billingPeriod": "hourly", "type": "STANDARD", "dataCenter": "itbg-1", "image": "lu20-001"}
-    },
-    "CloudServer": {"properties": {"dataCenter": "itbg-1"}, "metadata": {"location": {"value": "itbg-bergamo"}}},
-}
-"""The same values in other spellings: upper or lower case, old names, objects instead of text, spaces at the ends."""
-REALLY: dict[str, tuple[Object, str]] = {
-    "Project": ({"properties": {"description": "another"}}, "PUT"),
-    "VPC": ({"metadata": {"tags": ["console"]}}, "PUT"),
-    "Subnet": ({"properties": {"type": "Basic"}}, "spec.type"),
-    "SecurityGroup": ({"metadata": {"tags": ["console"]}}, "PUT"),
-    "SecurityRule": ({"properties": {"protocol": "UDP"}}, "spec.protocol"),
-    "KeyPair": ({"properties": {"value": "ssh-ed25519 AAAAother"}}, "spec.value"),
-    "ElasticIP": ({"properties": {"billingPlan": {"billingPeriod": "Month"}}}, "PUT"),
-    "BlockStorage": ({"properties": {"type": "Performance"}}, "spec.type"),
-    "CloudServer": ({"properties": {"dataCenter": "ITBG-2"}}, "spec.zone"),
-}
-"""A real difference, and how the operator reacts: with a PUT, or with the field's name in the message."""
 
 
 async def resource(hand: Caller) -> str:
@@ -84,7 +50,7 @@ async def test_case_15_another_spelling_is_no_drift(kind: str) -> None:
     async with manual_calls(kind, settled=True, environ={"ARUBA_LISTING_AGE": "1s"}) as hand:
         system, made, spec = hand.system, await resource(hand), (await hand.parent())["spec"]
         await system.quirks(uriCasing=True)
-        spelled = {"properties": {}, "metadata": {}, **SPELLED[kind]}
+        spelled = {"properties": {}, "metadata": {}, **data(kind).spelled}
         spelled["metadata"] = {**spelled["metadata"], **await turned_round(hand)}
         await system.admin("POST", f"resources/{made}", spelled)
         since = (await system.calls())[-1]["n"]
@@ -94,7 +60,7 @@ async def test_case_15_another_spelling_is_no_drift(kind: str) -> None:
         assert settled({"status": status})
         assert (await hand.parent())["spec"] == spec
 
-        change, seen_by = REALLY[kind]
+        change, seen_by = data(kind).drift
         await system.admin("POST", f"resources/{made}", change)
         status = await synced(hand, 3)
         writes = [call["method"] for call in await system.writes(since)]
@@ -106,20 +72,6 @@ async def test_case_15_another_spelling_is_no_drift(kind: str) -> None:
             assert seen_by in status["message"]
 
 
-REQUIRED: dict[str, tuple[str, ...]] = {
-    "Backup": ("billingPeriod",),
-    "Snapshot": ("billingPeriod",),
-    "Project": ("description", "default", "folderId"),
-    "VPC": ("default", "preset"),
-    "Subnet": ("type", "default", "network", "dhcp"),
-    "SecurityGroup": ("default",),
-    "SecurityRule": (),
-    "ElasticIP": ("billingPlan",),
-    "BlockStorage": ("sizeGb", "billingPeriod", "dataCenter"),
-}
-"""Properties that a PUT must contain (api §8)."""
-PLACED = ("VPC", "ElasticIP", "BlockStorage", *kinds.COPIES)
-"""Kinds whose PUT contains the region."""
 NONE = ("description", "folderId")
 """Null means that there is no description, or that the project is in no folder."""
 
@@ -127,13 +79,9 @@ NONE = ("description", "folderId")
 def unsaid(kind: str) -> list[Object]:
     """Returns one change for each member of the kind's requests that hides its value."""
     asked = {field.at.path.split(".")[0] for field in kinds.KINDS[kind].fields if field.at is not None}
-    members = sorted({*asked, *REQUIRED[kind]} - set(NONE))
-    metadata = ["name", "location"] if kind in PLACED else ["name"]
+    members = sorted({*asked, *data(kind).put({})} - set(NONE))
+    metadata = ["name", "location"] if data(kind).put_has_region else ["name"]
     return [{"properties": {name: None}} for name in members] + [{"metadata": {name: None}} for name in metadata]
-
-
-def _id(value: Any) -> str:
-    return value if isinstance(value, str) else ".".join(name for part in value.values() for name in part)
 
 
 def holes(body: Any) -> list[Any]:
@@ -143,8 +91,14 @@ def holes(body: Any) -> list[Any]:
     return [body] if body is None else []
 
 
-@pytest.mark.parametrize(("kind", "change"), [(kind, one) for kind in WITH_PUT for one in unsaid(kind)], ids=_id)
-async def test_case_16_a_field_that_the_cloud_does_not_show(kind: str, change: Object) -> None:
+@pytest.mark.parametrize("kind", WITH_PUT)
+async def test_case_16_a_field_that_the_cloud_does_not_show(kind: str, subtests: pytest.Subtests) -> None:
+    for change in unsaid(kind):
+        with subtests.test(str(change)):
+            await hidden(kind, change)
+
+
+async def hidden(kind: str, change: Object) -> None:
     """A missing field is no drift. A later PUT takes its value from the spec and contains no null.
 
     Tags and descriptions are not tested, since null means that there are none.
@@ -162,26 +116,23 @@ async def test_case_16_a_field_that_the_cloud_does_not_show(kind: str, change: O
         [put] = await system.writes(since)
         body = put["requestBody"]
         assert holes(body) == []
-        assert set(body.get("properties", {})) == set(REQUIRED[kind])
-        assert (body["metadata"]["name"], "location" in body["metadata"]) == (kinds.name(kind), kind in PLACED)
+        assert set(body.get("properties", {})) == set(data(kind).put({}))
+        assert (body["metadata"]["name"], "location" in body["metadata"]) == (
+            kinds.name(kind),
+            data(kind).put_has_region,
+        )
         assert [tag for tag in body["metadata"]["tags"] if not OWNER_TAG.fullmatch(tag)] == ["new-tag"]
         assert body.get("properties", {}).get("default") in (None, False)
 
 
-SHOWN = {
-    "KeyPair": ("value",),
-    "CloudServer": ("dataCenter", "flavor", "vpc", "keyPair", "bootVolume", "networkInterfaces", "linkedResources"),
-}
-
-
-@pytest.mark.parametrize("kind", sorted(SHOWN))
+@pytest.mark.parametrize("kind", sorted(set(kinds.ALL) - set(WITH_PUT)))
 async def test_case_16_a_field_that_the_cloud_does_not_show_for_kinds_without_put(kind: str) -> None:
     """The operator sends nothing, and the status keeps all IDs."""
     async with running_system(environ=SOON) as system:
         made = await kinds.active(system, kind)
         before = await system.status(kind, kinds.name(kind))
         since = (await system.calls())[-1]["n"]
-        for name in SHOWN[kind]:
+        for name in data(kind).shown:
             await system.admin("POST", f"resources/{made}", {"properties": {name: None}})
             await asyncio.sleep(12)
             assert await system.writes(since) == []
@@ -199,6 +150,7 @@ CHOSEN: dict[str, Object] = {
 """Values that the platform chooses if the spec does not set them."""
 
 
+@pytest.mark.every_kind("Project", "Subnet", "BlockStorage")
 @pytest.mark.parametrize("kind", kinds.ALL)
 async def test_case_63_values_that_the_platform_chose(kind: str) -> None:
     """The operator neither copies these values into the spec nor changes them in the cloud."""
@@ -206,13 +158,13 @@ async def test_case_63_values_that_the_platform_chose(kind: str) -> None:
         items = with_needs(kind)
         await system.apply(*items)
         await system.until(system.all_active)
-        item = await system.get(kind, NAMES[kind]) or {}
+        item = await system.get(kind, "sample") or {}
         since = (await system.calls())[-1]["n"]
         chosen = CHOSEN.get(kind, {})
         await system.admin("POST", f"resources/{item['status']['resourceID']}", {"properties": chosen})
         await asyncio.sleep(25)
         assert await system.writes(since) == []
-        again = await system.get(kind, NAMES[kind]) or {}
+        again = await system.get(kind, "sample") or {}
         assert settled(again)
         assert (again["spec"], again["metadata"]["generation"]) == (item["spec"], 1)
         assert not set(item["spec"]) & set(chosen) - {"dhcp"}

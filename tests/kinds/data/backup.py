@@ -1,0 +1,27 @@
+from tests.kinds.data import ELSEWHERE, IN_PROJECT, OTHER_TENANT, SECOND, SHOP, TAGS, Fixed, KindData, by_cloud, by_rule
+
+DATA = KindData(
+    plural="backups",
+    spec={
+        **IN_PROJECT,
+        "tags": ["nightly", "of-the-shop"],
+        "volumeReference": SHOP,
+        "type": "Full",
+        "retentionDays": 7,
+    },
+    fixed={
+        "region": Fixed(by_rule("ITBG-Other", "RegionMustMatchVolume")),
+        "projectReference": Fixed(OTHER_TENANT),
+        "volumeReference": Fixed(by_rule(ELSEWHERE, "ProjectMustMatchVolume"), SECOND),
+        "type": Fixed(good="Incremental"),
+        "retentionDays": Fixed(by_cloud(9999, "days are expected"), 14),
+    },
+    edits={"tags": TAGS},
+    spelled={"properties": {"type": "full"}},
+    drift=({"properties": {"type": "Incremental"}}, "spec.type"),
+    recreated=False,
+    put=lambda _: {"billingPeriod": "Hour"},
+    put_has_region=True,
+    unset={"type": {"properties": {"type": "Incremental"}}, "retentionDays": {"properties": {"retentionDays": 90}}},
+    columns=(("Type", ".spec.type", 1), ("Volume", ".status.volumeName", 0), ("Expires", ".status.expiryTime", 0)),
+)

@@ -1,0 +1,42 @@
+from tests.kinds.data import IN_PROJECT, OTHER_TENANT, SECOND, TAGS, UNKNOWN_REGION, Fixed, KindData, by_cloud, by_rule
+
+DATA = KindData(
+    plural="blockstorages",
+    spec={
+        **IN_PROJECT,
+        "tags": ["disk"],
+        "sizeGB": 40,
+        "billingPeriod": "Hour",
+        "zone": "ITBG-1",
+        "bootable": True,
+        "image": "LU20-001",
+        "type": "Standard",
+    },
+    fixed={
+        "region": UNKNOWN_REGION,
+        "projectReference": Fixed(OTHER_TENANT, SECOND),
+        "zone": Fixed(by_cloud("ITBG-9", "'ITBG-9' is not one of"), "ITBG-2"),
+        "type": Fixed(good="Performance"),
+        "bootable": Fixed(by_rule(False, "ImageWhenBootable")),
+        "image": Fixed(by_cloud("XX99-001", "image 'XX99-001' not found"), "LU24-001"),
+    },
+    edits={"billingPeriod": (), "sizeGB": (50, 60), "tags": TAGS},
+    spelled={
+        "properties": {"billingPeriod": "hourly", "type": "STANDARD", "dataCenter": "itbg-1", "image": "lu20-001"}
+    },
+    drift=({"properties": {"type": "Performance"}}, "spec.type"),
+    recreated=False,
+    put=lambda spec: {"sizeGb": spec.get("sizeGB"), "billingPeriod": spec.get("billingPeriod"), "dataCenter": "ITBG-1"},
+    put_has_region=True,
+    unset={
+        "zone": {"properties": {"dataCenter": "ITBG-3"}},
+        "sizeGB": {"properties": {"sizeGb": 7}},
+        "type": {"properties": {"type": "Performance"}},
+        "bootable": {"properties": {"bootable": True}},
+        "image": {"properties": {"image": "alma9"}},
+        "billingPeriod": {"properties": {"billingPeriod": "Month"}},
+    },
+    flags=("bootable",),
+    rest="NotUsed",
+    columns=(("Size", ".spec.sizeGB", 0), ("Used By", ".status.usedBy", 1)),
+)

@@ -1,0 +1,58 @@
+from tests.kinds.data import (
+    ELSEWHERE,
+    IN_PROJECT,
+    LOWER_CASE_REGION,
+    OTHER_TENANT,
+    SECOND,
+    SHOP,
+    Fixed,
+    KindData,
+    by_cloud,
+    by_rule,
+)
+from tests.support.manifests import ref
+
+NEXT, THIRD = ref("next"), ref("third")
+DATA = KindData(
+    plural="cloudservers",
+    spec={
+        **IN_PROJECT,
+        "tags": ["web-server"],
+        "zone": "ITBG-1",
+        "flavorName": "CSO4A8",
+        "vpcReference": SHOP,
+        "subnetReferences": [SHOP],
+        "securityGroupReferences": [SHOP],
+        "elasticIPReference": SHOP,
+        "keyPairReference": SHOP,
+        "bootVolumeReference": SHOP,
+    },
+    fixed={
+        "tags": Fixed(by_rule(["abc"], "TagsFit"), ["other-tag"]),
+        "region": Fixed(by_rule("ITBG-Other", "RegionMustMatchVPC")),
+        "projectReference": Fixed(OTHER_TENANT),
+        "zone": Fixed(by_rule("ITBG-2", "ZoneMustMatchBootVolume")),
+        "flavorName": Fixed(by_cloud("CSO9A9", "Product not found in catalog"), "CSO2A4"),
+        "vpcReference": Fixed(by_rule(ELSEWHERE, "VPCMustMatchAllSubnets")),
+        "keyPairReference": Fixed(by_rule(ELSEWHERE, "ProjectMustMatchKeyPair"), SECOND),
+        "bootVolumeReference": Fixed(by_rule(ref("plain"), "BootVolumeMustBeBootable"), SECOND),
+        "userData": Fixed(),
+        "userDataFrom.secretKeyRef": Fixed(),
+    },
+    edits={
+        "subnetReferences": ([SHOP, NEXT], [NEXT]),
+        "securityGroupReferences": ([SHOP, NEXT], [NEXT]),
+        "elasticIPReference": (NEXT, None, SHOP),
+        "dataVolumeReferences": ([NEXT, THIRD], [THIRD]),
+    },
+    spelled={"properties": {"dataCenter": "itbg-1"}, **LOWER_CASE_REGION},
+    drift=({"properties": {"dataCenter": "ITBG-2"}}, "spec.zone"),
+    recreated=False,
+    unset={"zone": {"properties": {"dataCenter": "ITBG-3"}}},
+    shown=("dataCenter", "flavor", "vpc", "keyPair", "bootVolume", "networkInterfaces", "linkedResources"),
+    columns=(
+        ("Flavor", ".spec.flavorName", 0),
+        ("Addresses", ".status.addresses", 1),
+        ("Public IP", ".status.publicIP", 0),
+    ),
+)

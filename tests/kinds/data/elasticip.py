@@ -1,0 +1,17 @@
+from tests.kinds.data import IN_PROJECT, OTHER_TENANT, SECOND, TAGS, UNKNOWN_REGION, Fixed, KindData
+
+MONTHLY = {"properties": {"billingPlan": {"billingPeriod": "Month"}}}
+DATA = KindData(
+    plural="elasticips",
+    spec={**IN_PROJECT, "tags": ["public", "front-end"], "billingPeriod": "Hour"},
+    fixed={"region": UNKNOWN_REGION, "projectReference": Fixed(OTHER_TENANT, SECOND)},
+    edits={"billingPeriod": ("Month", "Hour"), "tags": TAGS},
+    spelled={"properties": {"billingPlan": {"billingPeriod": "hourly"}}},
+    drift=(MONTHLY, "PUT"),
+    recreated=False,
+    put=lambda spec: {"billingPlan": {"billingPeriod": spec.get("billingPeriod")}},
+    put_has_region=True,
+    unset={"billingPeriod": MONTHLY},
+    rest="NotUsed",
+    columns=(("Address", ".status.address", 0), ("Used By", ".status.usedBy", 1)),
+)

@@ -1,0 +1,17 @@
+from tests.kinds.data import TAGS, KindData
+
+CONSOLE = {"default": True, "folderId": "5f0000000000000000000007"}
+DATA = KindData(
+    plural="projects",
+    spec={"tenant": "ARU-000001", "description": "Everything of the web shop", "tags": ["web-shop", "staging"]},
+    fixed={},
+    edits={"description": ("other words", "quite other words"), "tags": TAGS},
+    spelled={"properties": {"description": "  Everything of the web shop "}},
+    drift=({"properties": {"description": "another"}}, "PUT"),
+    recreated=False,
+    put=lambda spec: {"description": spec.get("description"), **CONSOLE},
+    console=CONSOLE,
+    unset={"description": {"properties": {"description": "written in the console"}}},
+    rest=None,
+    in_path=(),
+)

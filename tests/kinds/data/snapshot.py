@@ -1,0 +1,30 @@
+from tests.kinds.data import (
+    CONSOLE_TAGS,
+    ELSEWHERE,
+    IN_PROJECT,
+    LOWER_CASE_REGION,
+    OTHER_TENANT,
+    SECOND,
+    SHOP,
+    TAGS,
+    Fixed,
+    KindData,
+    by_rule,
+)
+
+DATA = KindData(
+    plural="snapshots",
+    spec={**IN_PROJECT, "tags": ["nightly", "of-the-shop"], "volumeReference": SHOP},
+    fixed={
+        "region": Fixed(by_rule("ITBG-Other", "RegionMustMatchVolume")),
+        "projectReference": Fixed(OTHER_TENANT),
+        "volumeReference": Fixed(by_rule(ELSEWHERE, "ProjectMustMatchVolume"), SECOND),
+    },
+    edits={"tags": TAGS},
+    spelled=LOWER_CASE_REGION,
+    drift=(CONSOLE_TAGS, "PUT"),
+    recreated=False,
+    put=lambda _: {"billingPeriod": "Hour"},
+    put_has_region=True,
+    columns=(("Volume", ".status.volumeName", 0), ("Size", ".status.sizeGB", 0)),
+)

@@ -1,0 +1,38 @@
+from tests.kinds.data import ELSEWHERE, IN_PROJECT, OTHER_TENANT, SECOND, SHOP, TAGS, Fixed, KindData, by_rule
+
+DHCP = {
+    "range": {"start": "192.168.1.100", "count": 20, "last": "192.168.1.119"},
+    "routes": [{"address": "192.168.1.0/28", "gateway": "192.168.1.1"}],
+    "dns": ["192.168.1.53"],
+}
+DATA = KindData(
+    plural="subnets",
+    spec={
+        **IN_PROJECT,
+        "tags": ["front-end", "private"],
+        "type": "Advanced",
+        "cidr": "192.168.1.0/24",
+        "dhcp": {"enabled": True},
+        "vpcReference": SHOP,
+    },
+    fixed={
+        "region": Fixed(by_rule("ITBG-Other", "RegionMustMatchVPC")),
+        "projectReference": Fixed(OTHER_TENANT),
+        "vpcReference": Fixed(by_rule(ELSEWHERE, "ProjectMustMatchVPC"), SECOND),
+        "type": Fixed(good="Basic"),
+        "cidr": Fixed(by_rule("8.8.8.0/24", "CidrMustBeValid"), "192.168.7.0/24"),
+    },
+    edits={"dhcp.enabled": (False, True), "tags": TAGS},
+    spelled={"properties": {"type": "advanced"}},
+    drift=({"properties": {"type": "Basic"}}, "spec.type"),
+    recreated=True,
+    put=lambda spec: {
+        "type": "Advanced",
+        "default": True,
+        "network": {"address": "192.168.1.0/24", "gateway": "192.168.1.1"},
+        "dhcp": {**DHCP, "enabled": spec.get("dhcp", {}).get("enabled")},
+    },
+    console={"default": True, "dhcp": {"enabled": True, **DHCP}},
+    in_path=("projectReference", "vpcReference"),
+    columns=(("CIDR", ".spec.cidr", 0), ("Gateway", ".status.gateway", 1)),
+)

@@ -1,0 +1,24 @@
+from tests.kinds.data import (
+    CONSOLE_TAGS,
+    IN_PROJECT,
+    LOWER_CASE_REGION,
+    OTHER_TENANT,
+    SECOND,
+    TAGS,
+    UNKNOWN_REGION,
+    Fixed,
+    KindData,
+)
+
+DATA = KindData(
+    plural="vpcs",
+    spec={**IN_PROJECT, "tags": ["network", "backbone"]},
+    fixed={"region": UNKNOWN_REGION, "projectReference": Fixed(OTHER_TENANT, SECOND)},
+    edits={"tags": TAGS},
+    spelled=LOWER_CASE_REGION,
+    drift=(CONSOLE_TAGS, "PUT"),
+    recreated=True,
+    put=lambda _: {"default": True, "preset": False},
+    put_has_region=True,
+    console={"default": True},
+)

@@ -1,0 +1,57 @@
+"""Runs `import` against the simulated cloud, and applies its result."""
+
+from __future__ import annotations
+
+import asyncio
+from typing import Any
+
+import yaml
+
+from hooks.aruba.importing import Found, Import, Place, select, survey
+from hooks.aruba.importing.survey import Survey
+from hooks.aruba.settings import Settings
+from hooks.cli.import_.text import stream
+from hooks.cli.shared.cloud import RetryingCloud
+from hooks.http import AsyncClient
+from tests.support.apply_and_delete import all_settled
+from tests.support.system import System
+
+Object = dict[str, Any]
+
+
+async def imported(system: System, project: str, take_over: bool = False) -> tuple[Import, list[Object]]:
+    """Returns the manifests that the `import` command writes."""
+    settings = Settings.load({}, {}, system.environ).settings
+    assert settings is not None
+    catalog = system.catalog
+    kind = catalog["Project"]
+    async with (
+        AsyncClient(transport=system.net) as http,
+        RetryingCloud(settings, http, system.clock, "", print) as cloud,
+    ):
+        reading = await cloud.item(kind.collection.path, project)
+        seen = await survey(catalog, Found(kind, kind.collection.path, reading.live), cloud.listing, cloud.item)
+    assert isinstance(seen, Survey)
+    made = select(catalog, seen.found, Place("adopted", take_over=take_over))
+    return made, [item for item in yaml.safe_load_all(stream(made, seen, project)) if item]
+
+
+def by_id(rows: list[Object]) -> dict[str, Object]:
+    return {row["id"]: row for row in rows}
+
+
+async def check_adoption(system: System, items: list[Object]) -> None:
+    """Applies the objects in reverse order, waits, and deletes them. The cloud must not change."""
+    before = by_id(await system.resources())
+    writes = len(await system.writes())
+    await system.apply(*reversed(items))
+    await system.until(lambda: all_settled(system))
+    ids = {item["status"]["resourceID"] for item in await system.objects()}
+    assert ids == set(before)
+    await asyncio.sleep(400)  # longer than the interval between two reads
+    assert await all_settled(system), await system.told()
+    for item in await system.objects():
+        await system.delete(item["kind"], item["metadata"]["name"], item["metadata"]["namespace"])
+    await system.until(system.all_gone)
+    assert by_id(await system.resources()) == before
+    assert (await system.writes())[writes:] == []

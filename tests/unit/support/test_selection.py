@@ -1,0 +1,59 @@
+"""The stages of the tests: a new kind costs few cases."""
+
+from __future__ import annotations
+
+import re
+import subprocess
+import sys
+from functools import cache
+
+import pytest
+
+from tests.selection import CORE, few
+from tests.support import shared
+from tests.support.kinds import ALL
+from tests.support.pages import TOP
+from tests.support.system import STACK, System
+
+
+def test_the_engine_is_tested_on_the_core_kinds_and_one_more():
+    chosen = [few(f"test_{number}", ALL) for number in range(100)]
+    assert {tuple(kinds[:2]) for kinds in chosen} == {CORE}
+    assert {kind for _, _, kind in chosen} == set(STACK) - set(CORE)
+
+
+def test_a_new_kind_changes_no_choice():
+    assert all(few(f"test_{n}", [*ALL, "Registry"]) == few(f"test_{n}", ALL) for n in range(100))
+
+
+def test_preferred_kinds_come_first_and_only_offered_ones_are_taken():
+    assert few("test", ALL, ["Snapshot"]) == ["Snapshot", *CORE]
+    assert few("test", ["VPC", "Snapshot"], ["Subnet"]) == ["VPC", "Snapshot"]
+
+
+@pytest.mark.parametrize("kind", ["Subnet"])
+async def test_a_system_starts_only_what_the_test_needs(kind):
+    assert set(System().plurals) == {"Project", "VPC", "Subnet"}
+
+
+@cache
+def collected(*options):
+    words = [sys.executable, "-m", "pytest", "--collect-only", "--verbosity=-1", *options]
+    return {line for line in subprocess.check_output(words, cwd=TOP, text=True).split("\n") if "::" in line}
+
+
+@pytest.mark.sweep
+def test_a_further_kind_has_fewer_than_30_cases_and_all_kinds_has_the_rest():
+    for kind in set(ALL) - set(STACK):
+        own = [case for case in collected() if re.search(rf"\[{kind}\b|kinds/{kind.lower()}\.md", case)]
+        assert 10 < len(own) < 30, "\n".join(own)
+    product = collected("--kind=all", "tests/behaviour/delete/test_deletion.py")
+    assert sum("the_object_stays_until_its_resource_is_gone" in case for case in product - collected()) > 3
+
+
+@pytest.mark.parametrize(("required", "outcome"), [("", pytest.skip.Exception), ("1", pytest.fail.Exception)])
+def test_a_missing_shared_file_skips_a_test_or_fails_it_in_the_ci(monkeypatch, required, outcome):
+    monkeypatch.setenv(shared.REQUIRED, required)
+    with pytest.raises((pytest.skip.Exception, pytest.fail.Exception), match="no-such-file is missing") as raised:
+        shared.shared("no-such-file")
+    assert raised.type is outcome
