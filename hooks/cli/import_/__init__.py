@@ -21,7 +21,7 @@ from hooks.aruba.model.catalog import Catalog
 from hooks.aruba.model.failure import Failure
 from hooks.aruba.model.wire import Listing, Reading
 from hooks.aruba.settings import Settings
-from hooks.cli.import_.existing import existing
+from hooks.cli.import_.existing import read_existing
 from hooks.cli.import_.text import CannotWrite, stream, write
 from hooks.cli.shared.cloud import RetryingCloud
 from hooks.cli.shared.cluster import add_kubeconfig, at, path_name
@@ -82,7 +82,7 @@ def run(args: Namespace) -> int:
 
 
 async def _run(catalog: Catalog, settings: Settings, args: Namespace) -> int:
-    objects, namespace = await existing(catalog, args)
+    objects, namespace = await read_existing(catalog, args)
     project = by_resource(objects).get(("Project", (args.project or "").lower()))
     namespace = args.namespace or at(project, "metadata", "namespace") or namespace
     place = Place(namespace, args.tenant or at(project, "spec", "tenant") or "", args.take_over)

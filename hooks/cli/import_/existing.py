@@ -15,7 +15,7 @@ from hooks.meta.objects import Raw
 from hooks.meta.outcomes import KubeFailure
 
 
-async def existing(catalog: Catalog, args: Namespace) -> tuple[list[Raw], str]:
+async def read_existing(catalog: Catalog, args: Namespace) -> tuple[list[Raw], str]:
     """Returns the objects, none without a kubeconfig, and the default namespace. Raises `Unusable`."""
     if args.no_cluster or not (args.context or find_files(args.kubeconfig, os.environ)):
         return [], "default"
