@@ -1,4 +1,4 @@
-"""`new-kind NAME`: creates the source file of a new resource kind."""
+"""`new-kind NAME`: creates the source file of a new resource kind, and its test data."""
 
 from __future__ import annotations
 
@@ -12,6 +12,7 @@ from hooks.aruba.kinds import discover
 from hooks.aruba.model.kind import Names
 
 FOLDER = Path("hooks") / "aruba" / "kinds"
+TEST_DATA = Path("tests") / "kinds" / "data"
 
 START = Template('''"""$kind: what it is, and the most important peculiarity of its API."""
 
@@ -66,6 +67,31 @@ $constant = Kind(
     },
 )
 ''')
+DATA = Template('''from tests.kinds.data import (
+    CONSOLE_TAGS,
+    IN_PROJECT,
+    LOWER_CASE_REGION,
+    OTHER_TENANT,
+    SECOND,
+    TAGS,
+    UNKNOWN_REGION,
+    Fixed,
+    KindData,
+)
+
+DATA = KindData(
+    plural="$plural",
+    spec={**IN_PROJECT, "tags": ["web-shop"], "size": 2},
+    fixed={"region": UNKNOWN_REGION, "projectReference": Fixed(OTHER_TENANT, SECOND)},
+    edits={"size": (3, 4), "tags": TAGS},
+    spelled=LOWER_CASE_REGION,
+    drift=(CONSOLE_TAGS, "PUT"),
+    recreated=True,
+    put=lambda spec: {"size": spec.get("size")},
+    unset={"size": {"properties": {"size": 7}}},
+    columns=(("Address", ".status.address", 0),),
+)
+''')
 
 EXAMPLES = """
 %(prog)s VPNTunnel --short aruvpn
@@ -93,6 +119,10 @@ def run(args: Namespace) -> int:
         return 1
     path.write_text(starting_file(names), encoding="utf-8")
     print(f"Wrote {path}. Replace the example with the fields of the API, then run: make generate test")
+    data = args.root / TEST_DATA / path.name
+    if data.parent.is_dir() and not data.exists():
+        data.write_text(DATA.substitute(plural=names.plural), encoding="utf-8")
+        print(f"Wrote {data}. Give it the values that the API documents")
     return 0
 
 

@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+import runpy
 import subprocess
 import sys
 from pathlib import Path
@@ -39,6 +40,19 @@ def test_the_new_file_can_be_imported_and_generates_manifests(root, monkeypatch,
     assert faults(made, {**sample, "spec": dict(kind.full_sample)}) == []
     assert run(generate, "--root", str(root)) == 0
     assert (root / "crds" / "loadbalancers.yaml").exists()
+
+
+def test_the_test_data_fits_the_new_kind_and_overwrites_none(root, monkeypatch):
+    folder = root / "tests" / "kinds" / "data"
+    folder.mkdir(parents=True)
+    (folder / "bus.py").write_text("mine")
+    assert [run(new_kind, name, "--root", str(root)) for name in ("Bus", "Registry")] == [0, 0]
+    assert (folder / "bus.py").read_text() == "mine"
+    add_kind(monkeypatch, root / "hooks" / "aruba" / "kinds", "registry")
+    kind, data = discover()["Registry"], runpy.run_path(str(folder / "registry.py"))["DATA"]
+    assert (data.plural, set(data.edits)) == ("registries", kind.mutable)
+    assert {*data.edits, *data.fixed, "tenant"} == {field.name for field in kind.fields}
+    kind.spec.model_validate(data.spec)
 
 
 def test_the_new_file_passes_ruff(root):
