@@ -5,8 +5,8 @@ from __future__ import annotations
 import asyncio
 import gc
 import inspect
-from collections import defaultdict
-from collections.abc import Iterator
+from collections.abc import Generator, Iterator
+from typing import Any
 
 import pytest
 from hypothesis import settings
@@ -44,30 +44,29 @@ def _kind(item: pytest.Item) -> str | None:
     return kind if isinstance(kind, str) and kind in PLURALS else None
 
 
-def _function(item: pytest.Item) -> str:
-    return item.nodeid.partition("[")[0]
+@pytest.hookimpl(wrapper=True)
+def pytest_pycollect_makeitem(collector: pytest.Collector) -> Generator[None, Any, Any]:
+    """Makes only the needed cases of a test function."""
+    made = yield
+    if not isinstance(made, list) or not all(isinstance(item, pytest.Function) for item in made):
+        return made
+    if asked := collector.config.getoption("kind"):
+        return [item for item in made if _kind(item) and asked in ("all", _kind(item))]
+    return list(_staged(made))
 
 
-@pytest.hookimpl(tryfirst=True)
-def pytest_collection_modifyitems(config: pytest.Config, items: list[pytest.Item]) -> None:
+def _staged(cases: list[pytest.Function]) -> Iterator[pytest.Function]:
     """Drops the kinds that a test of the engine does not need, and marks what belongs to the sweep."""
-    if asked := config.getoption("kind"):
-        items[:] = [item for item in items if _kind(item) and asked in ("all", _kind(item))]
-        return
-    offered = defaultdict(set)
-    for item in items:
-        offered[_function(item)].add(_kind(item))
-    kept = []
-    for item in items:
+    offered = {kind for item in cases if (kind := _kind(item))}
+    for item in cases:
         kind, engine = _kind(item), item.get_closest_marker("every_kind")
-        chosen = few(item.originalname, offered[_function(item)] - {None}, engine.args if engine else ())
+        chosen = few(item.originalname, offered, engine.args if engine else ())
         if kind and engine and kind not in chosen:
             continue
         quick = item.get_closest_marker("quick") and (kind is None or kind == chosen[0])
-        if item.nodeid.split("/")[1] in WHOLE_SYSTEM and not quick:
+        if item.nodeid.startswith(WHOLE_SYSTEM) and not quick:
             item.add_marker(pytest.mark.sweep)
-        kept.append(item)
-    items[:] = kept
+        yield item
 
 
 @pytest.fixture(autouse=True)

@@ -11,7 +11,7 @@ CORE = ("BlockStorage", "Project")
 """One kind that keeps data, and one without a parent."""
 FEW = 3
 """Kinds on which a test of the engine runs, outside of `make all-kinds`."""
-WHOLE_SYSTEM = ("behaviour", "component", "kinds", "process", "promise", "properties")
+WHOLE_SYSTEM = tuple(f"tests/{name}/" for name in "behaviour component kinds process promise properties".split())
 """The folders of which `make test` runs only the tests with the marker `quick`."""
 
 

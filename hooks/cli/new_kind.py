@@ -67,7 +67,7 @@ $constant = Kind(
     },
 )
 ''')
-DATA = Template('''from tests.kinds.data import (
+DATA = Template("""from tests.kinds.data import (
     CONSOLE_TAGS,
     IN_PROJECT,
     LOWER_CASE_REGION,
@@ -91,7 +91,7 @@ DATA = KindData(
     unset={"size": {"properties": {"size": 7}}},
     columns=(("Address", ".status.address", 0),),
 )
-''')
+""")
 
 EXAMPLES = """
 %(prog)s VPNTunnel --short aruvpn

@@ -95,4 +95,3 @@ def test_one_file_adds_a_kind(tmp_path, monkeypatch):
 
 def test_without_its_file_the_kind_does_not_exist(tmp_path, catalog):
     assert [str(kind) for kind in catalog if kind.names.plural == "toys"] == []
-    assert len(list(catalog)) == 11

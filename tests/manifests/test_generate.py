@@ -9,6 +9,7 @@ import pytest
 from hooks.cli import generate
 from hooks.manifests.text import is_generated
 from tests.manifests.commands import checkout, run
+from tests.support import kinds
 
 TOP = Path(__file__).parents[2]
 
@@ -27,7 +28,8 @@ def test_the_committed_files_are_current():
 def test_generate_creates_all_files(fresh, capsys):
     assert run(generate, "--check", "--root", str(fresh)) == 0
     assert capsys.readouterr().out == ""
-    counts = [(12, 4, 13, 12, 4, 14), (4, 4, 4, 4, 2, 14)]
+    many = len(kinds.ALL)
+    counts = [(many + 1, 4, many + 2, many + 1, 4, 14), (4, 4, 4, 4, 2, 14)]
     for operator, expected in zip(generate.MANIFESTS, counts, strict=True):
         folders = [(fresh / folder).iterdir() for folder in operator.FOLDERS]
         assert tuple(sum(path.is_file() for path in folder) for folder in folders) == expected

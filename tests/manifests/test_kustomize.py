@@ -9,6 +9,8 @@ from pathlib import Path
 
 import yaml
 
+from tests.support import kinds
+
 TOP = Path(__file__).parents[2]
 KUBECTL = Path(sys.executable).parent / "kubectl"
 
@@ -20,7 +22,7 @@ def build(folder: Path) -> Counter[str]:
 
 
 def test_the_crds():
-    assert build(TOP / "crds") == {"CustomResourceDefinition": 11}
+    assert build(TOP / "crds") == {"CustomResourceDefinition": len(kinds.ALL)}
 
 
 def test_the_component_operator():
@@ -36,8 +38,8 @@ def test_the_component_operator():
 
 def test_the_whole_installation():
     assert build(TOP / "metacontroller") == {
-        "CustomResourceDefinition": 11,
-        "CompositeController": 11,
+        "CustomResourceDefinition": len(kinds.ALL),
+        "CompositeController": len(kinds.ALL),
         "ServiceAccount": 1,
         "ClusterRole": 2,
         "ClusterRoleBinding": 1,

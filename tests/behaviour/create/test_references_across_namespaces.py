@@ -20,7 +20,8 @@ pytestmark = pytest.mark.every_kind
 
 Object = dict[str, Any]
 ELSEWHERE = "team-green"
-SLOW = Timings({**FAST.paces, **{kind: {**FAST.paces[kind], "create": AfterSeconds(7)} for kind in kinds.STATEFUL}})
+SLOWED = {kind: {**paces, "create": AfterSeconds(7)} for kind, paces in FAST.paces.items() if kind in kinds.STATEFUL}
+SLOW = Timings({**FAST.paces, **SLOWED})
 RENAME = "arubacloud.com/resource-name"
 
 

@@ -10,6 +10,7 @@ import pytest
 import yaml
 
 from tests.manifests.chart.charted import BASE, MODES, OFF, PEM, at, objects, of, only
+from tests.support import kinds
 from tools.charts import CHART, NAMESPACE, loaded, mixed, rendered
 
 VERSIONS = ("1.30", "1.33", "1.37")
@@ -54,7 +55,7 @@ def test_the_validation_finds_a_misspelt_field():
 @pytest.mark.parametrize("version", VERSIONS)
 def test_kubernetes_accepts_the_crds(version):
     found = of("CustomResourceDefinition", objects(BASE))
-    assert len(found) == 11
+    assert len(found) == len(kinds.ALL)
     for item in found:
         kubernetes_validate.validate(item, version, strict=True)
 

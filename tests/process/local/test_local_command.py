@@ -10,6 +10,7 @@ from textwrap import indent
 import pytest
 
 from tests.process.local.command import Local
+from tests.support import kinds
 
 PROJECT = """
 apiVersion: arubacloud.com/v1alpha1
@@ -157,7 +158,7 @@ def test_compositecontrollers_are_applied_when_their_crd_exists(tmp_path: Path) 
     local.kubectl("apply", "-f", "-", text=CONTROLLERS)
     local.kubectl("wait", "--for=create", "compositecontroller/vpcs.arubacloud.com", "--timeout=90s")
     found = json.loads(local.kubectl("get", "compositecontrollers", "-o", "json"))["items"]
-    assert len(found) == 11
+    assert len(found) == len(kinds.ALL)
     for item in found:
         assert "arubacloud.com/local-session" in item["metadata"]["annotations"]
         for hook in item["spec"]["hooks"].values():

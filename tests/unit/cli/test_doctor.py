@@ -15,6 +15,7 @@ from hooks.cli.doctor.rights import Right, needed, rights
 from hooks.cli.shared.cluster import Cluster
 from hooks.http import AsyncClient
 from hooks.manifests import hooks_rbac
+from tests.support import kinds
 from tests.support.time import LoopClock
 from tests.unit.cli import installed
 from tests.unit.cli.installed import Installed, status
@@ -22,6 +23,8 @@ from tests.unit.cli.installed import Installed, status
 Object = dict[str, Any]
 VPCS = f"{installed.DEFINITIONS}/vpcs.arubacloud.com"
 ENGINE_CRD = f"{installed.DEFINITIONS}/compositecontrollers.metacontroller.k8s.io"
+
+MANY = len(kinds.ALL)
 
 
 def problems(findings: list[Finding]) -> list[Finding]:
@@ -40,7 +43,8 @@ async def test_a_complete_installation_has_no_problems() -> None:
     told = "\n".join(map(str, findings))
     count = len(needed(hooks_rbac(operator_names(discover()))))
     for words in (
-        "v1.36.3", "all 11 are established", "11 of 11 match this", "metacontroller:v4.17.2", "1 ready endpoint",
+        "v1.36.3", f"all {MANY} are established", f"{MANY} of {MANY} match this",
+        "metacontroller:v4.17.2", "1 ready endpoint",
         "aruba-hooks:0.1.0", "are ready", "to token endpoint: last response 1.0 s ago", f"has the {count} rights",
         "no Go operator runs", "keycloak-url is reachable", f"{installed.GATEWAY} answered 404", "objects: 0",
     ):  # fmt: skip
@@ -319,7 +323,7 @@ async def test_rights_to_a_subresource_are_checked_separately() -> None:
     world.may = lambda spec: spec["resourceAttributes"]["subresource"] != "status"
     found = await only_problem(world)
     assert "metacontroller/mc of Metacontroller lacks rights: update" in found.what
-    assert "6 more" in found.what
+    assert f"{MANY - 5} more" in found.what
 
 
 def test_rights_to_named_objects_are_checked_one_by_one() -> None:

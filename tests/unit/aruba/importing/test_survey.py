@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 from hooks.aruba.importing import survey
+from hooks.aruba.model.catalog import Catalog
 from hooks.aruba.model.failure import Cause, Failure
 from hooks.aruba.model.live import Live
 from hooks.aruba.model.wire import Listing, Reading
@@ -34,7 +35,7 @@ class Cloud:
         return Reading(self.whole.get(resource_id), EPOCH)
 
     async def survey(self):
-        return await survey(CATALOG, shop()["p1"], self.listing, self.item)
+        return await survey(Catalog(CATALOG[kind] for kind in PATHS), shop()["p1"], self.listing, self.item)
 
 
 async def test_every_collection_is_read_once_and_all_resources_are_found():
