@@ -20,7 +20,7 @@ COMMANDS := $(BIN)/aruba-hooks $(BIN)/kubectl-aruba $(BIN)/kubectl_complete-arub
 INSTALL := $(RUN) -m pip install --quiet --disable-pip-version-check --require-hashes
 
 .DEFAULT_GOAL := help
-.PHONY: help demo demo-component demo-environment local install test check sweep all-kinds generate e2e compare-charts bench campaign fmt requirements wheel image release sbom audit clean
+.PHONY: help demo demo-component demo-environment local install test check sweep all-kinds generate e2e-setup e2e compare-charts bench campaign fmt requirements wheel image release sbom audit clean
 
 help: ## this list
 	@sed -n 's/^\([a-z0-9-]*\):.*## /\1\t/p' $(MAKEFILE_LIST) | expand -t 18
@@ -60,11 +60,14 @@ generate: $(VENV)/.test ## rewrite crds/, metacontroller/, component-operator/, 
 	$(RUN) -m tools.overlays --write
 	$(RUN) -m tools.docs.derived
 
-e2e: $(VENV)/.test ## the same scenarios against a real control plane and a real Helm (needs micromamba and Go)
+e2e-setup: $(VENV)/.test ## only download and build what e2e needs (needs micromamba and Go)
 	@$(RUN) -m tests.e2e.programs
 	@.ci/packages
 	@$(RUN) -m tests.e2e.debian
-	$(RUN) -m pytest tests/e2e -n $(WORKERS) --dist worksteal -o faulthandler_timeout=600
+
+# Each worker takes one test at a time, in the order of tests/e2e/conftest.py.
+e2e: e2e-setup ## the same scenarios against a real control plane and a real Helm
+	$(RUN) -m pytest tests/e2e -n $(WORKERS) --dist load --maxschedchunk 1 -o faulthandler_timeout=600
 
 compare-charts: $(VENV)/.test ## render charts here and with helm template: make compare-charts CHARTS=DIR [HELM=PROGRAM]
 	@$(if $(HELM),,$(RUN) -m tests.e2e.programs helm)

@@ -17,6 +17,14 @@ def pytest_sessionstart() -> None:
         pytest.exit("METACONTROLLER (its binary) and METACONTROLLER_CRDS (its manifest) go together", returncode=2)
 
 
+def pytest_collection_modifyitems(items: list[pytest.Item]) -> None:
+    """Starts the long tests first, so that no worker is still busy with one when the others have finished.
+
+    Tests with a cluster or an image of their own take longest. While they run, the shared cluster is not needed yet.
+    """
+    items.sort(key=lambda item: (item.get_closest_marker("real_time") is None, "cluster" in item.fixturenames))
+
+
 @pytest.fixture(scope="session")
 def cluster(tmp_path_factory: pytest.TempPathFactory) -> Iterator[Cluster]:
     made = Cluster(tmp_path_factory.mktemp("cluster"))

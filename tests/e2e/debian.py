@@ -12,6 +12,7 @@ import sys
 import tempfile
 import zipfile
 from collections.abc import Callable
+from concurrent.futures import ThreadPoolExecutor
 from functools import partial
 from pathlib import Path
 
@@ -60,16 +61,19 @@ def _download(pins: Path, folder: Path) -> None:
     subprocess.run([*words, f"--python-version={PYTHON}", "--requirement", pins, "--dest", folder], check=True)
 
 
-def fetch() -> tuple[Path, list[str]]:
-    """Returns the files of the base, and the volumes with the wheels."""
+def _base() -> Path:
+    return _cached(Path(__file__), _python, "base")
+
+
+def _volumes() -> list[str]:
+    """Returns the volumes with the wheels."""
     lists = [TOP / "requirements" / f"{name}.txt" for name in ("build", "component")]
-    volumes = [f"{_cached(pins, partial(_download, pins), 'wheels')}:/mnt/{pins.stem}:ro" for pins in lists]
-    return _cached(Path(__file__), _python, "base"), volumes
+    return [f"{_cached(pins, partial(_download, pins), 'wheels')}:/mnt/{pins.stem}:ro" for pins in lists]
 
 
 def engine(folder: Path) -> dict[str, str]:
     """Returns the environment of a buildah that has the base, and keeps all its images in this folder."""
-    root, volumes = fetch()
+    root, volumes = _base(), _volumes()
     storage, containers = folder / "storage.conf", folder / "containers.conf"
     storage.write_text(f'[storage]\ndriver = "vfs"\ngraphroot = "{folder}/images"\nrunroot = "{folder}/run"\n')
     containers.write_text(f"[containers]\nvolumes = {volumes}\n")
@@ -82,5 +86,6 @@ def engine(folder: Path) -> dict[str, str]:
 
 
 if __name__ == "__main__":
-    fetch()
-    promtool()
+    with ThreadPoolExecutor() as pool:  # each mostly waits for the network
+        for job in [pool.submit(_base), pool.submit(_volumes), pool.submit(promtool)]:
+            job.result()
