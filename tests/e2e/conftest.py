@@ -10,6 +10,9 @@ import pytest
 from tests.e2e.controlplane.cluster import Cluster
 from tests.e2e.programs import Unavailable
 
+LONG = ("test_component_sources", "test_gitops", "test_stored")
+"""These use the shared cluster, but wait most of the time. That leaves the cores to other long tests."""
+
 
 def pytest_sessionstart() -> None:
     """A real Metacontroller needs the CRDs of the same release."""
@@ -18,11 +21,15 @@ def pytest_sessionstart() -> None:
 
 
 def pytest_collection_modifyitems(items: list[pytest.Item]) -> None:
-    """Starts the long tests first, so that no worker is still busy with one when the others have finished.
+    """Starts the long tests first, so that no worker is still busy with one when the others have finished."""
+    items.sort(key=_rank)
 
-    Tests with a cluster or an image of their own take longest. While they run, the shared cluster is not needed yet.
-    """
-    items.sort(key=lambda item: (item.get_closest_marker("real_time") is None, "cluster" in item.fixturenames))
+
+def _rank(item: pytest.Item) -> int:
+    """Tests with a cluster or an image of their own take longest. Those without a server are the shortest."""
+    if item.get_closest_marker("real_time") is None:
+        return 2
+    return 0 if item.path.stem in LONG or {"cluster", "other"}.isdisjoint(item.fixturenames) else 1
 
 
 @pytest.fixture(scope="session")
