@@ -1,6 +1,6 @@
 # `make docs` builds this site. It needs no network, and its pages load nothing from other hosts.
 site_name: Aruba Cloud operator
-site_description: Aruba Cloud projects, networks, volumes and servers as Kubernetes objects
+site_description: Kubernetes operators for Aruba Cloud and for your applications
 site_dir: dist/site
 use_directory_urls: false
 strict: true
