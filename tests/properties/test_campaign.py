@@ -11,7 +11,7 @@ from pathlib import Path
 import pytest
 
 from tests.properties.campaign.plan import EXTRAS, FAULTS, SETS, plan_of
-from tests.properties.campaign.planted import PLANTED, planted, seeds_for
+from tests.properties.campaign.planted import PLANTED, SEARCHED, planted, seeds_for
 from tests.properties.campaign.run import IN_CI, run
 
 ROOT = Path(__file__).parents[2]
@@ -50,7 +50,7 @@ def test_a_seed_has_the_same_trace_in_any_process_and_after_any_other_seed() -> 
     """Cut connections and the many references of a server are where the order of a set would show."""
     seeds = [
         next(seed for seed in IN_CI if plan_of(seed).objects == "full"),
-        next(seed for seed in IN_CI if set(plan_of(seed).faults) == {"kube_outage", "restart"}),
+        next(seed for seed in SEARCHED if set(plan_of(seed).faults) == {"kube_outage", "restart"}),
     ]
     first = _digests(seeds, hash_seed="1")
     assert first == _digests(seeds[::-1], hash_seed="2")

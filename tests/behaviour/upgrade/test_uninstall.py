@@ -80,7 +80,7 @@ async def test_case_107_one_crd_is_deleted(kind: str) -> None:
         await asyncio.sleep(60)
         assert f"{PLURALS[kind]}.arubacloud.com" not in await left(system)
         assert await system.writes(since) == []
-        found = [item for other in kinds.ALL if other != kind for item in await system.list(other)]
+        found = [item for other in system.plurals if other != kind for item in await system.list(other)]
         assert {item["metadata"]["uid"] for item in found} == before
         assert [item for item in found if item["metadata"].get("deletionTimestamp")] == []
 
