@@ -45,7 +45,7 @@ async def test_nothing_is_written_and_generated_values_stay() -> None:
         await user.until_ready()
         assert await version_of(user) != before
         assert (await plan(user, blueprint("app", RANDOM, config_map("a")))).verbs == {"a": "create"}
-        assert (await plan(user, *objects, namespace="elsewhere")).says("generated values seem to change")
+        assert (await plan(user, *objects, namespace="elsewhere")).says("with the random key is missing")
 
 
 async def test_hooks_run_again_only_in_a_new_revision() -> None:

@@ -11,7 +11,7 @@ from collections.abc import Awaitable, Callable
 from cachetools import TTLCache
 
 from hooks.component.clusters.target import Target
-from hooks.component.controllers.desired import Desired, Inputs, fetch, render, validate
+from hooks.component.controllers.desired import Desired, Inputs, Wanted, fetch, wanted
 from hooks.component.controllers.ports import Ports
 from hooks.component.engine.act.forecast import forecast
 from hooks.component.engine.observe.ownership import owner_id
@@ -118,11 +118,10 @@ async def _would_in(target: Target, component: Component, ports: Ports, deadline
         inputs = await fetch(component, target, ports, deadline)
         if not isinstance(inputs, Inputs):
             return _would_stop(inputs)
-        objects = await render(component, inputs, target, ports, deadline)
-        found = await validate(component, objects, inputs, target, deadline) if isinstance(objects, list) else objects
-        if not isinstance(found, dict):
+        found = await wanted(component, inputs, target, ports, deadline)
+        if not isinstance(found, Wanted):
             return _would_stop(found)
-        desired = found
+        desired = found.dependents
         if inputs.digest != component.status.processingDigest:
             parts.append(f"start revision {(component.status.revision or 0) + 1}")
     cluster = await ports.kube.cluster_id(deadline)

@@ -11,7 +11,7 @@ from hooks.component.clusters.target import Target
 from hooks.component.controllers.customize import polls
 from hooks.component.controllers.deletion import delete_component
 from hooks.component.controllers.dependencies import Found, waiting_for
-from hooks.component.controllers.desired import Inputs, fetch, render, validate
+from hooks.component.controllers.desired import Inputs, Wanted, fetch, wanted
 from hooks.component.controllers.ports import Ports
 from hooks.component.engine.act.rollout import advance
 from hooks.component.engine.read.component import Component, Unreadable, read_component
@@ -110,20 +110,17 @@ async def apply_component(component: Component, ports: Ports, deadline: Deadline
 
 async def _roll_out(component: Component, inputs: Inputs, target: Target, ports: Ports, deadline: Deadline) -> Result:
     """Renders and validates the manifests. Then applies them wave by wave, and prunes what they no longer have."""
-    objects = await render(component, inputs, target, ports, deadline)
-    if not isinstance(objects, list):
-        return stopped(objects)
-
-    desired = await validate(component, objects, inputs, target, deadline)
-    if not isinstance(desired, dict):
-        return stopped(desired)
+    found = await wanted(component, inputs, target, ports, deadline)
+    if not isinstance(found, Wanted):
+        return stopped(found)
+    desired, fingerprint = found
 
     listener = ports.recorder.listener(component, target)
     plan = await advance(component, desired, target.objects, ports.kube, deadline, listener, ports.readiness)
     if isinstance(plan, KubeFailure):
         return plan
     corrected = frozenset(key for key, one in desired.items() if one.corrects_drift)
-    return after_apply(plan)._replace(location=target.location, corrected=corrected)
+    return after_apply(plan)._replace(location=target.location, corrected=corrected, fingerprint=fingerprint)
 
 
 def _not_yet(component: Component, inputs: Inputs, dependencies: Found, ports: Ports) -> Outcome | None:

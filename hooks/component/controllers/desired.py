@@ -8,8 +8,10 @@ from datetime import datetime
 from typing import NamedTuple
 
 from hooks.component.clusters.target import Target
-from hooks.component.controllers.lookups import Lookups
+from hooks.component.controllers.doubts import incomplete, of_unknown_seed, overwritten
+from hooks.component.controllers.lookups import Lookups, ReadSeed
 from hooks.component.controllers.ports import Ports
+from hooks.component.controllers.seed import Seed
 from hooks.component.engine.read.component import Component
 from hooks.component.engine.read.dependent import Dependent
 from hooks.component.engine.read.sap_status import continued_digest, continued_source, inherit
@@ -22,6 +24,7 @@ from hooks.component.model.status import Key
 from hooks.component.render.fault import BadInput
 from hooks.component.render.files import entry_folder, selected
 from hooks.component.render.job import Job
+from hooks.component.render.process import Rendered
 from hooks.component.sources.secrets import Secrets, read_secrets
 from hooks.component.sources.source import Source
 from hooks.meta.deadline import Deadline
@@ -41,6 +44,12 @@ class Inputs(NamedTuple):
     """Of the Component and of all that."""
 
 
+class Wanted(NamedTuple):
+    dependents: Desired
+    fingerprint: str | None
+    """Of the seed, if the templates use random functions."""
+
+
 async def fetch(component: Component, target: Target, ports: Ports, deadline: Deadline) -> Inputs | Fault | KubeFailure:
     """Reads the source and the Secrets, with the operator's own rights."""
     assert component.spec is not None, "the caller has checked the spec"
@@ -57,9 +66,42 @@ async def fetch(component: Component, target: Target, ports: Ports, deadline: De
     return Inputs(source, secrets, continued_digest(component.raw, component.status, references))
 
 
-async def render(
+async def wanted(
     component: Component, inputs: Inputs, target: Target, ports: Ports, deadline: Deadline
-) -> list[Raw] | Fault | KubeFailure:
+) -> Wanted | Fault | KubeFailure:
+    """Renders and validates the manifests. Refuses a result that may be incomplete, or has other passwords."""
+    seed = Seed(component, ports, deadline)
+    rendered = await render(component, inputs, target, ports, deadline, seed.read)
+    if not isinstance(rendered, Rendered):
+        return rendered
+    desired = await validate(component, rendered.objects, inputs, target, deadline)
+    if not isinstance(desired, dict):
+        return desired
+    if fault := incomplete(component, rendered, desired):
+        return fault
+    if ("seed",) not in rendered.questions:
+        return Wanted(desired, None)
+    if seed.expected is None and ports.knows_key() and (unproven := of_unknown_seed(component, desired)):
+        # The fields that differ with another seed are the generated ones.
+        probe = await render(component, inputs, target, ports, deadline, _other_seed)
+        other = (
+            await validate(component, probe.objects, inputs, target, deadline) if isinstance(probe, Rendered) else probe
+        )
+        if isinstance(other, KubeFailure):
+            return other
+        others = other if isinstance(other, dict) else {}
+        if refusal := await overwritten(component, unproven, others, target.objects, deadline):
+            return refusal
+    return Wanted(desired, seed.fingerprint)
+
+
+async def _other_seed() -> bytes:
+    return b"another seed"
+
+
+async def render(
+    component: Component, inputs: Inputs, target: Target, ports: Ports, deadline: Deadline, seed: ReadSeed
+) -> Rendered | Fault | KubeFailure:
     """Returns the objects of the source, as its templates make them."""
     source, secrets, digest = inputs
     now = ports.clock.now()
@@ -70,7 +112,7 @@ async def render(
         job = build_job(raw, source.files, secrets, now)
         async with asyncio.timeout(deadline.remaining(ports.clock.monotonic())):
             result = await ports.renderer.render(
-                component.uid, job, Lookups(raw, source.files, target, ports, deadline).ask
+                component.uid, job, Lookups(raw, source.files, target, ports, deadline, seed).ask
             )
     except BadInput as fault:
         return invalid(str(fault))
@@ -78,7 +120,7 @@ async def render(
         return KubeFailure("the render workers are busy with other Components")
     if isinstance(result, KubeFailure):
         return result
-    return invalid(f"cannot render the manifests: {result.fault}") if result.fault else result.objects
+    return invalid(f"cannot render the manifests: {result.fault}") if result.fault else result
 
 
 async def validate(

@@ -2,32 +2,27 @@
 
 from __future__ import annotations
 
-import hmac
-from base64 import b64decode, b64encode
-from collections.abc import Iterable, Mapping
+from collections.abc import Awaitable, Callable, Iterable, Mapping
 from contextlib import nullcontext
-from secrets import token_bytes
 from typing import Any, NamedTuple
 
 from hooks.component.clusters.remotes import distrusted, no_turn
 from hooks.component.clusters.target import Target
 from hooks.component.controllers.ports import Ports
 from hooks.component.engine.read.location import LOCAL
-from hooks.component.model.resources import NAMESPACES
-from hooks.component.names import KEY_SECRET
 from hooks.component.render.fault import BadInput
 from hooks.component.render.files import selected
 from hooks.component.render.job import HOME, Answer, Question
-from hooks.component.sources.secrets import SECRET
 from hooks.kube.config import Unusable
 from hooks.kube.objects import Objects
 from hooks.meta.deadline import Deadline
 from hooks.meta.objects import Raw
-from hooks.meta.outcomes import KubeFailure, Stale
+from hooks.meta.outcomes import KubeFailure
 from hooks.meta.resources import Resource
 
 LISTED = 2000
 """Largest number of objects in a list for a template."""
+ReadSeed = Callable[[], Awaitable[bytes | KubeFailure]]
 
 
 class Lookups(NamedTuple):
@@ -36,6 +31,7 @@ class Lookups(NamedTuple):
     target: Target
     ports: Ports
     deadline: Deadline
+    seed: ReadSeed
 
     async def ask(self, question: Question) -> Answer | KubeFailure:
         """Returns the answer. A refusal is one too, so that the error names the template that asked."""
@@ -55,7 +51,7 @@ class Lookups(NamedTuple):
             case ("component",):
                 return self.component
             case ("seed",):
-                return await self._seed()
+                return await self.seed()
             case ("version",):
                 return await objects.version(self.deadline)
             case ("resources",):
@@ -102,23 +98,6 @@ class Lookups(NamedTuple):
                 return found
         raise BadInput(f"the cluster does not serve the kind {kind} in {api_version}")
 
-    async def _seed(self) -> bytes | KubeFailure:
-        """Returns the Component's secret for random functions. The first replica that needs the key creates it."""
-        objects, namespace = self.ports.objects, self.ports.namespace
-        found: Raw | Stale | KubeFailure | None = await objects.get(SECRET, namespace, KEY_SECRET, self.deadline)
-        if found is None:
-            # Hooks outside the cluster have no Namespace yet. If this fails, the next request says why.
-            await objects.create(NAMESPACES, _manifest(NAMESPACES, name=namespace), self.deadline)
-            content = {"immutable": True, "data": {"key": b64encode(token_bytes(32)).decode()}}
-            secret = _manifest(SECRET, name=KEY_SECRET, namespace=namespace) | content
-            found = await objects.create(SECRET, secret, self.deadline)
-        if not isinstance(found, dict):
-            return KubeFailure(found.text) if isinstance(found, Stale) else found
-        key = b64decode((found.get("data") or {}).get("key", ""))
-        if len(key) < 32:
-            raise BadInput(f"the Secret {namespace}/{KEY_SECRET} needs 32 random bytes in its key `key`: restore it")
-        return hmac.digest(key, self.component["metadata"]["uid"].encode(), "sha256")
-
 
 def api_resources(served: Iterable[Resource]) -> list[Raw]:
     """Returns the kinds by API version, with the field names of Go's APIResourceList."""
@@ -127,7 +106,3 @@ def api_resources(served: Iterable[Resource]) -> list[Raw]:
         entry = {"Name": one.plural, "Kind": one.kind, "Namespaced": one.namespaced, "Verbs": sorted(one.verbs)}
         groups.setdefault(one.api_version, []).append(entry)
     return [{"GroupVersion": version, "APIResources": kinds} for version, kinds in groups.items()]
-
-
-def _manifest(resource: Resource, **metadata: str) -> Raw:
-    return {"apiVersion": resource.api_version, "kind": resource.kind, "metadata": metadata}

@@ -31,6 +31,8 @@ class Ports(NamedTuple):
     recorder: Recorder
     readiness: Assess = assess
     """The command `plan` takes all objects for ready."""
+    knows_key: Callable[[], bool] = lambda: True
+    """The command `plan` makes up the random key if its user may not read it."""
 
     @property
     def clock(self) -> Kube:

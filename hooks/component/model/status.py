@@ -202,6 +202,8 @@ class ComponentStatus(Part):
     """Time when this revision began, unless it is the first. The function now of templates returns it."""
     releaseService: str | None = None
     """What charts see as .Release.Service; Helm by default. A Component from SAP's operator keeps its name."""
+    keyFingerprint: str | None = None
+    """Identifies the random key and the UID that made the generated passwords. It is no secret. A restore needs it."""
     conditions: tuple[ConditionSchema, ...] = ()
     """The condition Ready."""
     state: State | None = None

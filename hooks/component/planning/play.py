@@ -102,6 +102,7 @@ class Planner:
             dependencies=Dependencies(self._kube, lambda: managing),
             options=lambda: managing,
             recorder=Silent(),
+            knows_key=lambda: not self._own.made_up_key,
         )
 
     async def aclose(self) -> None:
@@ -209,7 +210,7 @@ class Planner:
             yield "the Component is new, so its generated passwords, keys and names will be others"
         elif self._own.made_up_key:
             secret = f"Secret {self._ports.namespace}/{KEY_SECRET}"
-            yield f"{secret} is missing, or you may not read it: generated values seem to change, but may not"
+            yield f"you may not read {secret}: generated values seem to change, but may not"
 
     def _soon(self) -> Deadline:
         return Deadline(self._kube.monotonic() + PASS_TIME)

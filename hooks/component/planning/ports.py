@@ -2,12 +2,14 @@
 
 from __future__ import annotations
 
+from base64 import b64encode
 from collections import defaultdict
 from dataclasses import dataclass, field
 from datetime import datetime, timedelta
 
 from hooks.clock import Clock
 from hooks.component.clusters.target import Clusters, Target
+from hooks.component.controllers.seed import KEY_BYTES
 from hooks.component.engine.observe.kstatus import Assessment
 from hooks.component.engine.observe.readiness import assess
 from hooks.component.engine.read.component import Component
@@ -83,7 +85,10 @@ class OwnObjects(Shadow):
         found = await super().get(resource, namespace, name, deadline)
         if not isinstance(found, KubeFailure):
             return found
-        if found.permanent and (name == KEY_SECRET or resource == BLUEPRINT_VERSION):
+        if found.permanent and name == KEY_SECRET:
+            self.made_up_key = True
+            return {"data": {"key": b64encode(bytes(KEY_BYTES)).decode()}}
+        if found.permanent and resource == BLUEPRINT_VERSION:
             return None
         raise Impossible(f"cannot read {Key('', resource.kind, namespace, name)}: {found.text}")
 
@@ -93,7 +98,6 @@ class OwnObjects(Shadow):
 
     async def create(self, resource: Resource, obj: Raw, deadline: Deadline) -> Written:
         """Keeps the key of the random functions, and forgets its Namespace."""
-        self.made_up_key = True
         return await self.apply(resource, obj, deadline) if is_secret(obj) else obj
 
 

@@ -14,6 +14,7 @@ if TYPE_CHECKING:
     from hooks.meta.objects import Raw  # pydantic would double the worker's start time
 
 _MARKER = re.compile(r"^(?:---|\.\.\.)(?=[\s#]|\Z)", re.MULTILINE)
+_TEMPLATE_COMMENT = re.compile(r"\{\{-?\s*/\*.*?(?:\*/\s*-?\}\}|\Z)", re.DOTALL)
 NAMED = 5
 """How many faults a message contains."""
 
@@ -61,6 +62,11 @@ def read(files: Mapping[str, str]) -> tuple[list[Raw], list[str]]:
                     else:
                         objects.append(item)
     return objects, faults
+
+
+def is_blank(template: str) -> bool:
+    """Says whether a file has only comments and separators."""
+    return not any(_documents(_TEMPLATE_COMMENT.sub("", template)))
 
 
 def _no_text(text: str) -> str | None:

@@ -50,12 +50,14 @@ class Unanswered(BadInput):
 
 
 class Reads:
-    """Records what the result of a job depends on, so that the hooks know how long they can keep it."""
+    """Records what the result of a job depends on, so that the hooks know how far and how long to trust it."""
 
     def __init__(self, answers: dict[Question, Answer]) -> None:
         self._answers = answers
         self.questions: dict[Question, None] = {}
         self.expires: float | None = None
+        self.blank = False
+        self.unavailable: list[str] = []
 
     def ask(self, *question: str) -> Any:
         """Returns the answer of the hooks."""

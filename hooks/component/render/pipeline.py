@@ -31,7 +31,7 @@ def answer(request: bytes, engine: Engine) -> bytes:
         return json.dumps({**result, "questions": list(reads.questions), "expires": reads.expires}).encode()
 
     try:
-        whole = reply(objects=_objects(job, reads, engine))
+        whole = reply(objects=_objects(job, reads, engine), blank=reads.blank, unavailable=reads.unavailable)
     except BadInput as fault:
         return reply(fault=str(fault)[:LONGEST])
     if len(whole) > REPLY_BYTES:
@@ -48,8 +48,9 @@ def _objects(job: Job, reads: Reads, engine: Engine) -> list[dict[str, Any]]:
     if posixpath.join(job.folder, CHART) in job.files:
         objects = render_chart(job, values, reads, engine)
     else:
-        templates = Templates(job, reads, engine, lambda path: decrypted(reads.ask("files", path)))
+        templates = Templates(job, reads, engine, lambda path: decrypted(reads.ask("files", path)), {})
         objects = kustomize.build(templates.render(job.folder, job.files, values), job.folder)
+        reads.blank = not objects and not templates.switched_off()
     for item in objects:
         match item:
             case {"kind": "Secret" | "ConfigMap" as kind, "metadata": {"name": name}, "sops": _}:

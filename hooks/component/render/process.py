@@ -48,6 +48,10 @@ class Rendered(NamedTuple):
     questions: tuple[Question, ...] = ()
     expires: float | None = None
     size: int = 0
+    blank: bool = False
+    """The source has no manifest. One whose templates are all switched off is not blank."""
+    unavailable: tuple[str, ...] = ()
+    """API groups that are down, and that the objects may depend on."""
 
 
 class Stopped(NamedTuple):
@@ -167,5 +171,6 @@ def read_reply(reply: bytes) -> Rendered:
     match message:
         case {"questions": list(questions), "expires": expires}:
             asked = tuple(map(tuple, questions))
-            return Rendered(message.get("objects", []), message.get("fault", ""), asked, expires, len(reply))
+            gaps = bool(message.get("blank")), tuple(message.get("unavailable", ()))
+            return Rendered(message.get("objects", []), message.get("fault", ""), asked, expires, len(reply), *gaps)
     raise ValueError("no reply of a worker")

@@ -4,17 +4,19 @@ from __future__ import annotations
 
 import json
 import posixpath
+import re
 from collections.abc import Callable, Mapping
 from typing import Any, NamedTuple
 
-from hooks.component.render.documents import read_map
+from hooks.component.render.documents import is_blank, read, read_map
 from hooks.component.render.fault import BadInput
-from hooks.component.render.files import as_bytes, as_text, below, contains, not_ignored, resolved
+from hooks.component.render.files import as_bytes, as_text, below, contains, is_manifest, not_ignored, resolved
 from hooks.component.render.helm.dialect import Dialect
 from hooks.component.render.helm.engine import Engine
 from hooks.component.render.helm.rewrite import DELIMITERS
 from hooks.component.render.job import Job, Reads
 from hooks.component.render.kustomize import with_kustomization
+from hooks.component.render.kustomize_paths import NAMES
 from hooks.component.render.values import merged
 
 CONFIG = ".component-config.yaml"
@@ -40,6 +42,14 @@ class Templates(NamedTuple):
     reads: Reads
     engine: Engine
     load: Callable[[str], Mapping[str, bytes]]
+    outputs: dict[str, str]
+    """Collects what the templates of manifests rendered."""
+
+    def switched_off(self) -> bool:
+        """Says whether a template chose to render no object, or to list none in a kustomization."""
+        return any(
+            posixpath.basename(path) in NAMES or not read({path: text})[0] for path, text in self.outputs.items()
+        )
 
     def render(
         self, folder: str, files: Mapping[str, bytes], values: dict[str, Any], parents: tuple[str, ...] = ()
@@ -105,8 +115,17 @@ class Templates(NamedTuple):
                     chart[f"templates/{number}"] = f'{{{{template "folder/{partial}" .Values.AsMap}}}}'
             packed = {path: as_bytes(text) for path, text in chart.items()}
             texts = self.engine.render(packed, values, {}, dialect, origins.get)
+            for number, name in active.items():
+                if _decides(name.removesuffix(suffix), as_text(files[name]), left):
+                    self.outputs[posixpath.join(folder, name.removesuffix(suffix))] = texts[f"templates/{number}"]
             files = files | {name: as_bytes(texts[f"templates/{number}"]) for number, name in active.items()}
         return {name.removesuffix(suffix): content for name, content in files.items()}
+
+
+def _decides(name: str, template: str, left: str) -> bool:
+    """Says whether a template can decide that there is an object. A helper only defines templates for others."""
+    helper = re.search(rf"{re.escape(left)}-?\s*define\b", template) and not re.search(r"\bkind\b", template)
+    return (is_manifest(name) or name in NAMES) and not helper and not is_blank(template)
 
 
 def _read_config(where: str, content: bytes) -> dict[str, Any]:

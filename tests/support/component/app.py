@@ -148,3 +148,9 @@ def gate(name: str, **annotations: Any) -> str:
 
 def widget(name: str, size: int = 1, **annotations: Any) -> str:
     return manifest("Widget", name, f"{GROUP}/v1", {"size": size}, **annotations)
+
+
+async def confirm(user: User, message: str, name: str = "app") -> None:
+    """Sets the annotation that a message ends with."""
+    annotation, _, value = message.rsplit(maxsplit=1)[-1].partition("=")
+    await user.patch("Component", name, {"metadata": {"annotations": {annotation: value}}})

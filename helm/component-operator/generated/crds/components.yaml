@@ -412,6 +412,10 @@ spec:
                   description: What charts see as .Release.Service; Helm by default. A Component from SAP's operator keeps
                     its name.
                   type: string
+                keyFingerprint:
+                  description: Identifies the random key and the UID that made the generated passwords. It is no secret.
+                    A restore needs it.
+                  type: string
                 conditions:
                   description: The condition Ready.
                   type: array

@@ -46,6 +46,8 @@ class Outcome(NamedTuple):
     """The Components that must all go before this one, as `namespace/name`."""
     corrected: frozenset[Key] = frozenset()
     """The dependents with `drift: correct`."""
+    fingerprint: str | None = None
+    """Of the seed that the render used; None if the stored one stays."""
 
 
 Result = Outcome | KubeFailure

@@ -36,6 +36,8 @@ def report(component: Component | Unreadable, outcome: Outcome, now: datetime) -
         "state": str(outcome.state),
         "conditions": [_condition(before, outcome, now)],
     }
+    if outcome.fingerprint is not None:
+        changes["keyFingerprint"] = outcome.fingerprint
     if outcome.location is not None:
         changes |= {"cluster": outcome.location.server, "clusterID": outcome.location.cluster_id or None}
     if outcome.state is State.READY:

@@ -10,7 +10,7 @@ from string import whitespace
 from typing import Any
 
 from hooks.component.archive import unpack
-from hooks.component.render.documents import read_map, read_objects
+from hooks.component.render.documents import is_blank, read_map, read_objects
 from hooks.component.render.fault import BadInput
 from hooks.component.render.files import as_bytes, as_text, below, not_ignored
 from hooks.component.render.helm.chart_hooks import translated
@@ -32,6 +32,8 @@ _CHECK_VERSION = b"""
 {{- end }}"""
 _FIRST = "templates/" + "~/" * 3 * DEPTH + "operator"
 """The engine renders the deepest file first, and all subcharts share one `.Release`."""
+_MANIFEST = re.compile(r"(charts/\d+/)*templates/(?!tests/)(.*/)?(?!_|NOTES\.txt)[^/]+")
+"""The templates that can render an object."""
 _DRAFT = re.compile(r"https?://json-schema\.org/(draft-0[467]/|draft/20(19-09|20-12)/)?schema#?")
 
 
@@ -54,6 +56,7 @@ def render_chart(job: Job, values: dict[str, Any], reads: Reads, engine: Engine)
     dialect = Dialect(job, reads)
     own = below(job.files, job.folder)
     files = _prepared(not_ignored(own, ".helmignore", trim=True), job.folder, (), dialect)
+    reads.blank = all(is_blank(as_text(content)) for path, content in files.items() if _MANIFEST.fullmatch(path))
     if job.service:
         files[_FIRST] = b'{{ $_ := set .Release "Service" %b }}' % json.dumps(job.service).encode()
     texts = engine.render({**files, _VERSION_CHECK: _CHECK_VERSION}, values, options, dialect, origin)

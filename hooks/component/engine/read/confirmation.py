@@ -1,0 +1,32 @@
+"""The annotation with which a user confirms a step that loses something."""
+
+from __future__ import annotations
+
+from typing import NamedTuple
+
+from hooks.component.engine.read.component import Component
+from hooks.component.engine.read.digest import digest
+from hooks.component.model.names import CONFIRM
+
+
+def confirmed(component: Component) -> list[str]:
+    """Returns the values of the annotation, which commas or blanks separate."""
+    return component.annotations.get(CONFIRM, "").replace(",", " ").split()
+
+
+class Confirmation(NamedTuple):
+    """`facts` are JSON values that the step itself changes, so that a forgotten annotation allows no second one."""
+
+    subject: str
+    facts: object
+
+    @property
+    def value(self) -> str:
+        return f"{self.subject}:{digest(self.facts)[:12]}"
+
+    @property
+    def advice(self) -> str:
+        return f"annotate the Component with {CONFIRM}={self.value}"
+
+    def given(self, component: Component) -> bool:
+        return self.value in confirmed(component)

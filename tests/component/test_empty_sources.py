@@ -1,0 +1,84 @@
+"""A source without manifests removes nothing until the user confirms it."""
+
+from __future__ import annotations
+
+import re
+
+import pytest
+
+from hooks.component.model.names import CONFIRM
+from tests.support.component.app import confirm
+from tests.support.component.plans import plan
+from tests.support.component.running import running_user
+from tests.support.component.user import blueprint, component, config_map, definition
+from tests.support.rendering import chart, inside, job_of, run
+
+OPTIONAL = "{{ if .Values.on }}\n" + config_map("data") + "{{ end }}\n"
+BLANK = {
+    "no files": {},
+    "a README": {"README.md": "Use {{ .this }}"},
+    "zero bytes": {"a.yaml": ""},
+    "comments": {"a.yaml": "# kind: ConfigMap\n---\n\n"},
+    "comments of templates": {"a.yaml": "{{/* kind:\nConfigMap */}}\n# {{ .a }}"},
+    "a helper": {"a.yaml": '{{ define "a" }}a{{ end }}'},
+    "an empty list": {"a.yaml": "{apiVersion: v1, kind: List, items: []}"},
+    "all ignored": {"a.yaml": config_map("a"), ".component-ignore": "*"},
+    "a kustomization": {"kustomization.yaml": "resources: []\nnamespace: a", "a.yaml": config_map("a{{ .a }}")},
+    "a kustomization of empty files": {"kustomization.yaml": "resources: [a.yaml]", "a.yaml": ""},
+    "a chart": chart(),
+    "a chart of helpers": chart(_a='{{ define "a" }}a{{ end }}', b="# b") | {"templates/NOTES.txt": "Hello"},
+    "a chart with an empty subchart": chart() | inside("charts/a", chart("a")),
+}
+SWITCHED_OFF = {
+    "a chart": chart(a=OPTIONAL),
+    "a subchart": chart() | inside("charts/a", chart("a", a=OPTIONAL)),
+    "a template": {"a.yaml": OPTIONAL.replace(".Values", "")},
+    "a kustomization": {"kustomization.yaml": "namespace: a\nresources: [{{ if .on }}a.yaml{{ end }}]"},
+}
+
+
+@pytest.mark.parametrize("name", BLANK)
+def test_a_source_without_manifests_is_blank(name: str) -> None:
+    result = run(job_of(BLANK[name]))
+    assert (result.fault, result.objects, result.blank) == ("", [], True)
+
+
+@pytest.mark.parametrize("name", SWITCHED_OFF)
+def test_templates_that_are_switched_off_are_not_blank(name: str) -> None:
+    result = run(job_of(SWITCHED_OFF[name]))
+    assert (result.fault, result.objects, result.blank) == ("", [], False)
+
+
+@pytest.mark.quick
+async def test_an_emptied_source_needs_a_confirmation_each_time() -> None:
+    async with running_user() as user:
+        for _ in range(2):
+            await user.deploy(config_map("data"))
+            await user.until_shown("Ready", "(1)")
+            shown = await plan(user, blueprint("app", ""))
+            await user.provide("")
+            message = await user.until_shown("Error", "The source has no manifest, so ConfigMap default/data would")
+            assert (shown.code, shown.changes, shown.says(message)) == (1, [], True)
+            await user.clock.sleep(60)
+            assert await user.get("ConfigMap", "data")
+            assert re.search(rf"{CONFIRM}=empty:\w{{12}}$", message)
+            await confirm(user, message)
+            await user.until_shown("Ready", "no objects")
+            assert await user.get("ConfigMap", "data") is None
+
+
+async def test_a_chart_that_has_only_its_definitions_left() -> None:
+    definitions = {"crds/a.yaml": definition("a.example")}
+    async with running_user() as user:
+        await user.deploy_files(chart(a=config_map("data")) | definitions)
+        await user.until_ready()
+        await user.deploy_files(chart() | definitions)
+        await user.until_shown("Error", "has no manifest, so ConfigMap default/data would")
+
+
+async def test_values_may_switch_a_whole_chart_off() -> None:
+    async with running_user() as user:
+        await user.deploy_files(chart(a=OPTIONAL), values={"on": True})
+        await user.until_ready()
+        await user.apply(component("app", values={"on": False}))
+        await user.until_shown("Ready", "no objects")
