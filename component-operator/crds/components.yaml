@@ -536,6 +536,9 @@ spec:
                         description: Time when the object was last written.
                         type: string
                         format: date-time
+                      adopted:
+                        description: Set for a Namespace that existed before the Component took it over.
+                        type: boolean
                       since:
                         description: Time since when nothing needs the object any more.
                         type: string

@@ -10,6 +10,7 @@ from hooks.clock import Clock, Random
 from hooks.component.clusters.remotes import Connect, Remotes
 from hooks.component.clusters.target import Clusters
 from hooks.component.controllers import controllers
+from hooks.component.controllers.cascade import Cascade
 from hooks.component.controllers.dependencies import Dependencies
 from hooks.component.controllers.ports import Ports
 from hooks.component.engine.decide.dependencies import summary
@@ -96,7 +97,18 @@ def assemble(  # noqa: PLR0913 - tests replace each part
 
     clusters, dependencies = Clusters(objects, port, remotes, current), Dependencies(port, current)
     table = controllers(
-        Ports(objects, port, renderer, sources, current().namespace, clusters, dependencies, current, recorder)
+        Ports(
+            objects,
+            port,
+            renderer,
+            sources,
+            current().namespace,
+            clusters,
+            dependencies,
+            current,
+            recorder,
+            Cascade(objects),
+        )
     )
     return stack.assemble(
         [table],

@@ -29,6 +29,9 @@ METADATA_LIST = "application/json;g=meta.k8s.io;v=v1;as=PartialObjectMetadataLis
 ABSENT = "1"
 """The resourceVersion that no existing object has: an apply with it creates the object, or is refused with 409."""
 
+TAKEN = ("already allocated", "exceeded quota")
+"""In the refusal of a dry run that the object's predecessor can cause, as long as it exists."""
+
 Written = Raw | Stale | KubeFailure
 
 
@@ -122,16 +125,24 @@ class Objects:
         return await self._write("PATCH", resource, obj, deadline, query=query, content=obj, media=APPLY_PATCH)
 
     async def create(self, resource: Resource, obj: Raw, deadline: Deadline) -> Written:
-        """Creates the object. `Stale` means that it already exists."""
+        """Creates the object. `Stale` means that it already exists. An unknown field is refused, as by `apply`."""
+        return await self._post(resource, obj, deadline)
+
+    async def try_create(self, resource: Resource, obj: Raw, deadline: Deadline) -> Written:
+        """Changes nothing. The API server says that the object exists only after all its other checks."""
+        return await self._post(resource, obj, deadline, dryRun="All")
+
+    async def _post(self, resource: Resource, obj: Raw, deadline: Deadline, **more: str) -> Written:
         namespace = obj["metadata"].get("namespace", "")
-        query = {"fieldManager": self._manager}
+        query = {"fieldManager": self._manager, "fieldValidation": "Strict", **more}
         return _written(
             resource, await self._ask("POST", resource, namespace, None, deadline, query=query, content=obj)
         )
 
     async def replace(self, resource: Resource, obj: Raw, deadline: Deadline) -> Written:
         """Replaces the live object, if it still has the given `metadata.resourceVersion`."""
-        return await self._write("PUT", resource, obj, deadline, query={"fieldManager": self._manager}, content=obj)
+        query = {"fieldManager": self._manager, "fieldValidation": "Strict"}
+        return await self._write("PUT", resource, obj, deadline, query=query, content=obj)
 
     async def patch(self, resource: Resource, obj: Raw, change: Raw | Sequence[Raw], deadline: Deadline) -> Written:
         """Changes the live object that `obj` names: by a merge patch, or by a list of JSON patch operations.

@@ -55,9 +55,9 @@ async def switch_on(cluster: RunningCluster) -> None:
 
 
 def written(cluster: RunningCluster) -> set[str]:
-    """Returns the end of each path that the hooks have written to. The key of random functions is created by POST."""
+    """Returns the end of each path that the hooks have written to. The key and the Lease are no dependents."""
     paths = {path for method, path in cluster.requests if method != "GET" and "/events" not in path}
-    return {path.rpartition("/")[2] for path in paths} - {"secrets", "namespaces"}
+    return {path.rpartition("/")[2] for path in paths} - {"secrets", "namespaces", "leases"}
 
 
 def record(component: Object, name: str) -> Object:

@@ -5,6 +5,7 @@ from __future__ import annotations
 import pytest
 
 from hooks.component.model.names import OWNER_ID
+from tests.support.component.app import manifest
 from tests.support.component.running import running_user
 from tests.support.component.scenarios_ownership import cs_71_foreign_instance, cs_74_finalizer_of_a_definition
 from tests.support.component.user import Object, User, blueprint, component, config_map, definition, instance
@@ -184,7 +185,7 @@ def _own_namespace(*manifests: str) -> list[Object]:
 @pytest.mark.quick
 async def test_the_namespace_of_the_component_itself() -> None:
     async with running_user() as user:
-        namespace = "{apiVersion: v1, kind: Namespace, metadata: {name: shop}}"
+        namespace = manifest("Namespace", "shop", delete_policy="delete")  # it is older than the Component
         await user.apply(*_own_namespace(namespace, config_map("inside")))
         await user.until(lambda: user.get("ConfigMap", "inside", "shop"))
         await user.clock.sleep(5)

@@ -15,6 +15,7 @@ from tests.e2e.components import install_components, real_components
 from tests.e2e.controlplane.cluster import Cluster
 from tests.support.component import scenarios as component_scenarios
 from tests.support.component import scenarios_ownership as component_scenarios_ownership
+from tests.support.component import scenarios_protection
 from tests.support.component import scenarios_rendering as component_scenarios_rendering
 from tests.support.component import scenarios_server as component_scenarios_server
 from tests.support.component import scenarios_watching as component_scenarios_watching
@@ -48,6 +49,12 @@ async def test_scenarios_side_by_side(cluster: Cluster, tmp_path: Path) -> None:
     async with real_components(cluster, tmp_path) as user, asyncio.TaskGroup() as group:
         for number, scenario in component_scenarios_ownership.SCENARIOS.items():
             group.create_task(scenario(user), name=number)
+
+
+async def test_nothing_is_lost(cluster: Cluster, tmp_path: Path) -> None:
+    async with real_components(cluster, tmp_path) as user, asyncio.TaskGroup() as group:
+        for name, scenario in scenarios_protection.SCENARIOS.items():
+            group.create_task(scenario(user, name), name=name)
 
 
 async def test_the_definitions_accept_all_valid_objects(cluster: Cluster) -> None:

@@ -10,7 +10,7 @@ from hypothesis import strategies as st
 
 from hooks.component.engine.decide.steps import Action, Plan, Step, View
 from hooks.component.engine.decide.waves import SETTLED, plan
-from hooks.component.engine.observe.ownership import is_ours, owner_id
+from hooks.component.engine.observe.ownership import has_owner, is_ours, owner_id
 from hooks.component.engine.read.dependent import Dependent
 from hooks.component.model.names import NAME
 from hooks.component.model.policies import AdoptionPolicy
@@ -91,13 +91,13 @@ def _pass(inventory: tuple[Item, ...], view: View) -> Plan:
     """Plans and makes the steps in turn, as `advance` does, and changes `view.live`."""
     recorded = {item.key for item in inventory if item.since is None}
     while (planned := plan(inventory, view)).steps:
-        _check(planned.steps, recorded, view)
+        _check(planned.steps, recorded, {item.key for item in inventory if item.lastAppliedAt}, view)
         written_items = {step.item.key: _made(step, view.live) for step in planned.steps}
         inventory = tuple(written_items.get(item.key, item) for item in planned.inventory)
     return planned
 
 
-def _check(steps: Sequence[Step], recorded: set[Key], view: View) -> None:
+def _check(steps: Sequence[Step], recorded: set[Key], applied: set[Key], view: View) -> None:
     for step in steps:
         live = view.live.get(step.item.key)
         if step.action is Action.RELEASE:
@@ -108,7 +108,8 @@ def _check(steps: Sequence[Step], recorded: set[Key], view: View) -> None:
             assert is_ours(live, view.owner)
         else:
             assert step.item.key in recorded
-            assert live is None or is_ours(live, view.owner) or step.item.adoptionPolicy is not AdoptionPolicy.NEVER
+            ours = live is None or is_ours(live, view.owner) or (step.item.key in applied and not has_owner(live))
+            assert ours or step.item.adoptionPolicy is not AdoptionPolicy.NEVER
 
 
 def _made(step: Step, live: dict[Key, Raw]) -> Item:

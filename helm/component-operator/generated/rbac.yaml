@@ -202,3 +202,11 @@ narrow:
         - secrets
       verbs:
         - get
+    - apiGroups:
+        - coordination.k8s.io
+      resources:
+        - leases
+      verbs:
+        - get
+        - create
+        - delete

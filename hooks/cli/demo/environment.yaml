@@ -1,7 +1,11 @@
 # A whole environment as one Component: a server in Aruba Cloud with all that it needs, and an application that uses it.
 apiVersion: core.cs.sap.com/v1alpha1
 kind: Component
-metadata: {name: shop, namespace: default}
+metadata:
+  name: shop
+  namespace: default
+  annotations:
+    component-operator.cs.sap.com/prune: confirm-data   # a disk that leaves the chart is deleted only after consent
 spec:
   sourceRef:
     blueprint: {name: environment}

@@ -45,6 +45,8 @@ async def reconcile(call: SyncCall, ports: Ports, deadline: Deadline) -> Reply:
         return component
     if call.finalizing and not call.parent.metadata.deleting:  # the controller no longer selects this Component
         return FinalizeReply(status=call.parent.status or {}, finalized=True)
+    if isinstance(component, Component) and not call.finalizing:
+        await ports.cascade.prepare(component, deadline)
     work = delete_component if call.finalizing else apply_component
     outcome = failed(component.text) if isinstance(component, Unreadable) else await work(component, ports, deadline)
     ports.recorder.counters.ended(outcome)

@@ -6,6 +6,7 @@ from collections.abc import Callable
 from typing import NamedTuple
 
 from hooks.component.clusters.target import Clusters
+from hooks.component.controllers.cascade import Cascade
 from hooks.component.controllers.dependencies import Dependencies
 from hooks.component.engine.observe.readiness import Assess, assess
 from hooks.component.model.options import Options
@@ -29,6 +30,7 @@ class Ports(NamedTuple):
     dependencies: Dependencies
     options: Callable[[], Options]
     recorder: Recorder
+    cascade: Cascade
     readiness: Assess = assess
     """The command `plan` takes all objects for ready."""
     knows_key: Callable[[], bool] = lambda: True

@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from collections.abc import Sequence
 
-from hooks.component.model.resources import BLUEPRINT_VERSION
+from hooks.component.model.resources import BLUEPRINT_VERSION, LEASES
 from hooks.component.names import KEY_SECRET
 from hooks.component.sources import flux
 from hooks.manifests import OperatorNames, metacontroller_rbac
@@ -44,7 +44,11 @@ def narrow_rules(names: OperatorNames) -> dict[str, list[Raw]]:
             rule("", ["events"], ["create", "patch"]),
         ],
         "key": [rule("", ["secrets"], ["get"]) | {"resourceNames": [KEY_SECRET]}, rule("", ["secrets"], ["create"])],
-        "components": [rule("", ["serviceaccounts"], ["impersonate"]), rule("", ["secrets"], ["get"])],
+        "components": [
+            rule("", ["serviceaccounts"], ["impersonate"]),
+            rule("", ["secrets"], ["get"]),
+            rule(LEASES.group, [LEASES.plural], ["get", "create", "delete"]),
+        ],
     }
 
 

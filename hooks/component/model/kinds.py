@@ -4,12 +4,27 @@ from __future__ import annotations
 
 from collections.abc import Iterable
 
+from hooks.component.model.names import GROUP
 from hooks.component.model.spec import TypeSelector
 from hooks.component.model.status import ManagedType
 
 NAMESPACE = ("", "Namespace")
 CRD = ("apiextensions.k8s.io", "CustomResourceDefinition")
 API_SERVICE = ("apiregistration.k8s.io", "APIService")
+STATEFUL_SET = ("apps", "StatefulSet")
+RUNS = frozenset({("batch", "Job"), ("", "Pod")})
+"""Kinds whose objects do their work once."""
+CONTAINERS = frozenset({NAMESPACE, CRD, ("arubacloud.com", "Project")})
+"""Kinds whose deletion deletes other objects too."""
+WITH_DATA = CONTAINERS | {
+    STATEFUL_SET,
+    (GROUP, "Component"),
+    ("", "PersistentVolumeClaim"),
+    ("", "PersistentVolume"),
+    ("snapshot.storage.k8s.io", "VolumeSnapshot"),
+    *(("arubacloud.com", kind) for kind in ("BlockStorage", "Snapshot", "Backup")),
+}
+"""Kinds whose deletion can lose something that no manifest brings back."""
 
 
 def selected_types(selectors: Iterable[TypeSelector]) -> tuple[ManagedType, ...]:

@@ -58,6 +58,13 @@ class DeletePolicy(StrEnum):
         return self in (DeletePolicy.ORPHAN, case)
 
 
+class PrunePolicy(StrEnum):
+    """Whether objects that hold data are pruned like all others, or only after a confirmation."""
+
+    AUTOMATIC = "Automatic"
+    CONFIRM_DATA = "ConfirmData"
+
+
 class ComponentDeletePolicy(StrEnum):
     """The delete policies that a Component's spec accepts. The finer ones exist only as annotations."""
 

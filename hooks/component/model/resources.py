@@ -10,6 +10,7 @@ BLUEPRINT = Resource(GROUP, VERSION, "Blueprint", "blueprints", namespaced=True)
 BLUEPRINT_VERSION = Resource(GROUP, VERSION, "BlueprintVersion", "blueprintversions", namespaced=True)
 
 NAMESPACES = Resource("", "v1", "Namespace", "namespaces", namespaced=False)
+LEASES = Resource("coordination.k8s.io", "v1", "Lease", "leases", namespaced=True)
 WORKLOADS = (
     Resource("apps", "v1", "Deployment", "deployments", namespaced=True),
     Resource("apps", "v1", "StatefulSet", "statefulsets", namespaced=True),

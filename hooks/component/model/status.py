@@ -132,6 +132,8 @@ class Item(Part):
     """State of the live object: InProgress, Current, Failed, Terminating, Unknown or NotFound."""
     lastAppliedAt: datetime | None = None
     """Time when the object was last written."""
+    adopted: bool = False
+    """Set for a Namespace that existed before the Component took it over."""
     since: datetime | None = None
     """Time since when nothing needs the object any more."""
 

@@ -98,17 +98,25 @@ class PassListener(NamedTuple):
         self.counters.operation("read", count)
 
     def wrote(self, step: Step, result: Raw | KubeFailure | None) -> None:
-        if step.action is Action.RELEASE:
+        if step.action in (Action.RELEASE, Action.DISOWN):
             return
         component, verb = self.component, step.action.value
         self.counters.operation(verb)
-        live = result if isinstance(result, dict) else step.live
-        if live is None or (component.raw["metadata"].get("annotations") or {}).get(DISABLE_EVENTS) == "true":
-            return
         who = f"Component {component.namespace}/{component.name}"
         if isinstance(result, KubeFailure):
             news = News(True, f"{verb.title()}Error", f"{who} cannot {verb} this object: {result.text}")
         else:
             news = News(False, f"{verb.title()}d", f"{who} {verb}d this object")
+        self._record(step, result if isinstance(result, dict) else step.live, news)
+
+    def kept(self, step: Step, why: str) -> None:
+        self._record(
+            step, step.live, News(True, "Kept", f"Component {self.component.namespace}/{self.component.name}: {why}")
+        )
+
+    def _record(self, step: Step, live: Raw | None, news: News) -> None:
+        component = self.component
+        if live is None or component.annotations.get(DISABLE_EVENTS) == "true":
+            return
         about = {"apiVersion": step.item.api_version, "kind": step.item.kind, "metadata": live["metadata"]}
         self.events.record(component.uid, self.target, about, news)

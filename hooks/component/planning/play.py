@@ -8,6 +8,7 @@ from datetime import timedelta
 
 from hooks.clock import Clock
 from hooks.component.clusters.remotes import Connect, Remotes
+from hooks.component.controllers.cascade import Cascade
 from hooks.component.controllers.component import apply_component
 from hooks.component.controllers.dependencies import Dependencies, Found
 from hooks.component.controllers.ports import Ports
@@ -103,6 +104,7 @@ class Planner:
             options=lambda: managing,
             recorder=Silent(),
             knows_key=lambda: not self._own.made_up_key,
+            cascade=Cascade(self._own),
         )
 
     async def aclose(self) -> None:
@@ -148,7 +150,10 @@ class Planner:
         memory = seen.target.memory
         planned.changes += changes(memory.writes[earlier.get(seen.server, 0) :], items, memory.unchecked)
         if outcome.state is State.READY:
-            planned.changes += [one async for one in self._orphans(planned.name, items.values(), seen.target)]
+            waiting = {item.key for item in outcome.inventory or ()}
+            left = [item for item in items.values() if item.key not in waiting]
+            planned.changes += [one async for one in self._orphans(planned.name, left, seen.target)]
+        planned.notes += [outcome.unconfirmed] if outcome.unconfirmed else []
         changed = {one.key for one in planned.changes if one.verb is not Verb.ADOPT or one.differs}
         unready = (f"{key}, which does not change: {why}" for key, why in seen.unready.items() if key not in changed)
         planned.obstacles += [f"Would wait for {text}" for text in unready]

@@ -14,7 +14,7 @@ from hooks.component.model.status import Key
 from hooks.component.planning.hiding import Hider
 from hooks.component.planning.offline_cluster import VERBS, selects
 from hooks.component.planning.reclaiming import without_reclaimed
-from hooks.kube.objects import ABSENT, Objects, Written
+from hooks.kube.objects import ABSENT, TAKEN, Objects, Written
 from hooks.meta.deadline import Deadline
 from hooks.meta.objects import Raw
 from hooks.meta.outcomes import KubeFailure, Stale
@@ -22,8 +22,6 @@ from hooks.meta.resources import Resource, Resources
 
 Send = Callable[[Resource, Raw, Deadline], Awaitable[Written]]
 _ABSENT = re.compile(r'"([^"]+)" not found|with name (\S+) was found')
-_TAKEN = ("already allocated", "exceeded quota")
-"""In a refusal that an object can cause which would be deleted by then."""
 
 
 class Write(NamedTuple):
@@ -107,6 +105,12 @@ class Shadow(Objects):
 
     async def create(self, resource: Resource, obj: Raw, deadline: Deadline) -> Written:
         return await self._put(self.real.create, resource, _with(obj, resourceVersion=ABSENT), deadline)
+
+    async def try_create(self, resource: Resource, obj: Raw, deadline: Deadline) -> Written:
+        result = await self.real.try_create(resource, obj, deadline)
+        return (
+            obj if isinstance(result, KubeFailure) and await self._excuse(resource, result.text, deadline) else result
+        )
 
     async def replace(self, resource: Resource, obj: Raw, deadline: Deadline) -> Written:
         return await self._put(self.real.replace, resource, obj, deadline)
@@ -208,7 +212,7 @@ class Shadow(Objects):
         for key, obj in self.memory.objects.items():
             if obj and key.name in names and key.kind.lower().removeprefix("cluster") in refusal.lower():
                 return f"{key} does not exist yet"
-        if any(words in refusal for words in _TAKEN):
+        if any(words in refusal for words in TAKEN):
             same = any(key.kind == resource.kind for key in self.memory.deleted)
             return f"the old {resource.kind} still exists" if same else ""
         if "answered 403" in refusal:

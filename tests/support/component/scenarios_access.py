@@ -16,12 +16,20 @@ REMOTE = {"secretRef": {"name": "remote"}}
 BOOKKEEPING = {
     ("patch", "blueprintversions", "default"),
     ("delete", "blueprintversions", "default"),
+    ("create", "leases", "default"),
     ("create", "events of app", "default"),
     ("create", f"namespaces {NAMESPACE}", ""),
     ("create", f"secrets {KEY_SECRET}", NAMESPACE),
 }
 """All that the webhooks may write in their own name for the Component `app`."""
-OWN_READS = {"components", "blueprints", "blueprintversions", "namespaces kube-system", f"secrets {KEY_SECRET}"}
+OWN_READS = {
+    "components",
+    "blueprints",
+    "blueprintversions",
+    "leases",
+    "namespaces kube-system",
+    f"secrets {KEY_SECRET}",
+}
 
 
 class Audited(NamedTuple):

@@ -7,17 +7,18 @@ from dataclasses import dataclass, field
 from itertools import groupby
 from typing import NamedTuple, Protocol
 
+from hooks.component.engine.act.containers import Blocked, Kept, check_definition, check_namespace
 from hooks.component.engine.decide.managed_fields import reclaimed
 from hooks.component.engine.decide.steps import Action, Step
-from hooks.component.engine.observe.live import find_instance
 from hooks.component.engine.observe.ownership import OwnerId
 from hooks.component.engine.observe.requests import side_by_side
 from hooks.component.engine.read.dependent import Dependent
+from hooks.component.model.kinds import NAMESPACE
 from hooks.component.model.names import DIGEST, NAME, OWNER_ID, UPDATE_POLICY
-from hooks.component.model.policies import UpdatePolicy
+from hooks.component.model.policies import DeletePolicy, UpdatePolicy
 from hooks.component.model.resources import NAMESPACES
 from hooks.component.model.status import Item, Key
-from hooks.kube.objects import ABSENT, Objects, Written
+from hooks.kube.objects import ABSENT, TAKEN, Objects, Written
 from hooks.meta.deadline import Deadline
 from hooks.meta.objects import Raw
 from hooks.meta.outcomes import KubeFailure, Stale
@@ -39,22 +40,20 @@ class Applied:
     """What the API server refused."""
 
 
-class Blocked(NamedTuple):
-    """The step was not made; `text` says what must happen first."""
-
-    text: str
-
-
 class Changed(NamedTuple):
     """The step was not made, because the object is not the one that the plan has seen. The next plan judges it."""
 
     live: Raw | None
 
 
-Result = Raw | None | Blocked | Changed | KubeFailure
+Result = Raw | None | Blocked | Kept | Changed | KubeFailure
 OUT_OF_TIME = Blocked("the pass had no time left for all objects; the next one continues at once")
 FIXED = ("immutable", "updates to", "may not change", "may not be changed", "cannot change")
 """In the API server's refusal to change a field of an existing object."""
+RECREATE = (
+    f". To delete and create the object instead, set its annotation {UPDATE_POLICY} to recreate. "
+    "All data in it is lost then. An object whose delete policy keeps it is never re-created"
+)
 RESERVE = 3.0
 """Seconds of a pass in which nothing is written any more, so that the status is stored in time."""
 
@@ -65,6 +64,8 @@ class ApplyListener(Protocol):
     def read(self, count: int) -> None: ...
 
     def wrote(self, step: Step, result: Raw | KubeFailure | None) -> None: ...
+
+    def kept(self, step: Step, why: str) -> None: ...
 
 
 class Writer:
@@ -94,7 +95,9 @@ class Writer:
             results = await side_by_side(map(self._make, some))
             for step, result in zip(some, results, strict=True):
                 _note(applied, step, result)
-                if listener and not isinstance(result, Blocked | Changed):
+                if listener and isinstance(result, Kept):
+                    listener.kept(step, result.text)
+                elif listener and not isinstance(result, Blocked | Kept | Changed):
                     listener.wrote(step, result)
             if applied.faults or applied.waits:
                 break
@@ -170,23 +173,34 @@ class Writer:
         return await self._objects.apply(resource, _versioned(body, version), self._deadline)
 
     async def _remove(self, step: Step, live: Raw, resource: Resource) -> Result | Stale:
-        """Deletes the object or removes the operator's finalizer. With a definition, all objects of its kinds go.
-
-        So it stays while there are any.
-        """
-        key, kept = step.item.key, not live["metadata"].get("deletionTimestamp") and step.action is Action.RELEASE
-        if step.item.managedTypes and not kept:
-            left = await find_instance(step.item.managedTypes, self._resources, self._objects, self._deadline)
-            if isinstance(left, KubeFailure):
-                return left
-            if left is not None:
-                return Blocked(f"{key} is kept while {left} exists, which would be deleted with it: delete that object")
+        """Deletes the object, or removes the operator's finalizer or label."""
+        meta = live["metadata"]
+        goes = step.action is Action.DELETE or (step.action is Action.RELEASE and meta.get("deletionTimestamp"))
+        if goes and (obstacle := await self._obstacle(step, live, resource)):
+            return obstacle
         if step.action is Action.DELETE:
             return await self._objects.delete(resource, live, self._deadline)
-        meta = live["metadata"]
-        others = [name for name in meta["finalizers"] if name != NAME]
-        change = {"metadata": {"finalizers": others or None, "resourceVersion": meta["resourceVersion"]}}
-        return await self._objects.patch(resource, live, change, self._deadline)
+        change: Raw = {"labels": {OWNER_ID: None}}
+        if step.action is Action.RELEASE:
+            change = {"finalizers": [name for name in meta["finalizers"] if name != NAME] or None}
+        change["resourceVersion"] = meta["resourceVersion"]
+        return await self._objects.patch(resource, live, {"metadata": change}, self._deadline)
+
+    async def _obstacle(self, step: Step, live: Raw, resource: Resource) -> Blocked | Kept | KubeFailure | None:
+        """Checks that the object's successor can be created, and that nothing in the object must stay."""
+        item = step.item
+        if step.dependent is not None:
+            tried = await self._objects.try_create(resource, self._marked(step.dependent), self._deadline)
+            if isinstance(tried, KubeFailure) and not any(words in tried.text for words in TAKEN):
+                return tried._replace(text=f"it stays, because its new manifest does not pass a dry run: {tried.text}")
+        if item.managedTypes:
+            return await check_definition(item, live, self._resources, self._objects, self._deadline)
+        if item.key[:2] != NAMESPACE:
+            return None
+        found = await check_namespace(item.key, self._owner, self._objects, self._deadline)
+        if isinstance(found, Kept) and step.dependent is not None:
+            return KubeFailure(f"{found.text}. Remove its annotation {UPDATE_POLICY}", permanent=True)
+        return found
 
     def _marked(self, dependent: Dependent) -> Raw:
         """Returns the manifest with the marks of its owner. A definition gets a finalizer too."""
@@ -212,8 +226,9 @@ def _note(applied: Applied, step: Step, result: Result) -> None:
         applied.waits.append(result.text)
     elif isinstance(result, KubeFailure):
         fixed = step.action is Action.UPDATE and any(words in result.text for words in FIXED)
-        advice = f". To delete and create the object instead, set its annotation {UPDATE_POLICY} to recreate"
-        applied.faults.append(f"cannot {step.action.value} {key}: {result.text.rstrip('.')}{advice if fixed else ''}")
+        applied.faults.append(f"cannot {step.action.value} {key}: {result.text.rstrip('.')}{RECREATE if fixed else ''}")
+    elif isinstance(result, Kept):
+        applied.items[key] = step.item.model_copy(update={"deletePolicy": DeletePolicy.ORPHAN})
     elif isinstance(result, Changed):
         applied.live[key] = result.live
     else:

@@ -4,6 +4,8 @@ from __future__ import annotations
 
 from collections.abc import Mapping
 
+from hooks.component.engine.decide.protection import Purpose, Verdict, Wishes, may_delete, wishes_of
+from hooks.component.engine.decide.waves import must_recreate
 from hooks.component.engine.observe.live import observe
 from hooks.component.engine.observe.ownership import OwnerId, is_ours, judge
 from hooks.component.engine.observe.requests import side_by_side
@@ -11,7 +13,6 @@ from hooks.component.engine.read.component import Component
 from hooks.component.engine.read.dependent import Dependent
 from hooks.component.engine.read.digest import ONCE
 from hooks.component.model.names import DIGEST
-from hooks.component.model.policies import UpdatePolicy
 from hooks.component.model.status import Item, Key, Phase
 from hooks.kube.objects import Objects
 from hooks.meta.deadline import Deadline
@@ -26,6 +27,8 @@ async def forecast(
     component: Component, wanted: Mapping[Key, Dependent], owner: OwnerId, objects: Objects, deadline: Deadline
 ) -> dict[Key, str] | KubeFailure:
     """Returns a verb for each object that would be written. `wanted` is empty in a deletion."""
+    moved, wishes = {key for key, one in wanted.items() if one.moved}, wishes_of(component)
+    wanted = {key: one for key, one in wanted.items() if not one.moved}
     resources = await objects.resources(deadline)
     if isinstance(resources, KubeFailure):
         return resources
@@ -33,26 +36,29 @@ async def forecast(
     if isinstance(live, KubeFailure):
         return live
     items = {item.key: item for item in component.status.inventory}
-    verbs = {key: _verb(one, items.get(key), live.get(key), owner) for key, one in wanted.items()}
+    verbs = {key: _verb(one, items.get(key), live.get(key), owner, wishes) for key, one in wanted.items()}
     resting = [key for key, verb in verbs.items() if verb == _IN_SYNC]
     tried = await side_by_side(_reapplied(wanted[key], resources, objects, deadline) for key in resting)
     verbs.update(zip(resting, tried, strict=True))
-    for key in (items.keys() - wanted.keys()) & live.keys():
-        if is_ours(live[key], owner) and not items[key].deletePolicy.keeps(component.deleting):
+    purpose = Purpose.DELETE if component.deleting else Purpose.PRUNE
+    for key in (items.keys() - wanted.keys() - moved) & live.keys():
+        if is_ours(live[key], owner) and may_delete(purpose, items[key], live[key], wishes) is Verdict.YES:
             verbs[key] = "delete"
     return {key: verb for key, verb in sorted(verbs.items()) if verb}
 
 
-def _verb(dependent: Dependent, item: Item | None, live: Raw | None, owner: OwnerId) -> str:
+def _verb(dependent: Dependent, item: Item | None, live: Raw | None, owner: OwnerId, wishes: Wishes) -> str:
     purged = (Phase.SCHEDULED_FOR_COMPLETION, Phase.COMPLETING, Phase.COMPLETED)
     if item and item.digest == dependent.digest and item.phase in purged:
-        return "delete" if live and is_ours(live, owner) else ""
+        if live is None or not is_ours(live, owner):
+            return ""
+        return "delete" if may_delete(Purpose.PURGE, item, live, wishes, dependent.body) is Verdict.YES else ""
     if live is None:
         return "create"
     if not is_ours(live, owner):
         return "refuse to adopt" if judge(live, owner, dependent.adoption) else "adopt"
     if (live["metadata"].get("annotations") or {}).get(DIGEST) != dependent.digest:
-        return "re-create" if dependent.update is UpdatePolicy.RECREATE else "update"
+        return "re-create" if item and must_recreate(dependent, item, live, owner, wishes) else "update"
     return "" if dependent.digest == ONCE else _IN_SYNC
 
 

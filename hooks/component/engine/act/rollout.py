@@ -3,18 +3,20 @@
 from __future__ import annotations
 
 from collections import Counter
-from collections.abc import Mapping, Sequence
+from collections.abc import Iterator, Mapping, Sequence
 
 from hooks.component.engine.act.apply import Applied, ApplyListener, Writer
+from hooks.component.engine.decide.protection import Purpose, Verdict, may_delete, wishes_of
 from hooks.component.engine.decide.steps import Plan, View
 from hooks.component.engine.decide.waves import plan
 from hooks.component.engine.observe.live import find_instance, observe
-from hooks.component.engine.observe.ownership import OwnerId, is_ours, owner_id
+from hooks.component.engine.observe.ownership import OwnerId, is_foreign, is_ours, owner_id, owner_of
 from hooks.component.engine.observe.readiness import Assess, assess
 from hooks.component.engine.read.component import Component
 from hooks.component.engine.read.dependent import Dependent
-from hooks.component.model.names import GROUP, OWNER_ID
+from hooks.component.model.names import GROUP, OBJECT_NAME, OWNER_ID
 from hooks.component.model.policies import MissingNamespacesPolicy
+from hooks.component.model.resources import COMPONENT
 from hooks.component.model.status import Item, Key
 from hooks.kube import Kube
 from hooks.kube.objects import Objects
@@ -45,6 +47,8 @@ async def advance(
     if isinstance(cluster, KubeFailure):
         return cluster
     owner, resources = cluster
+    moved = frozenset(key for key, one in dependents.items() if one.moved)
+    dependents = {key: one for key, one in dependents.items() if not one.moved}
     now = kube.now()  # before the objects are read: one that is missing may exist when they have been read
     found = await observe(component.status.inventory, dependents, owner, resources, objects, deadline)
     if isinstance(found, KubeFailure):
@@ -58,9 +62,14 @@ async def advance(
     )
     writer = Writer(objects, resources, owner, create_namespaces, kube, deadline)
     written: Counter[Key] = Counter()
+    types, wishes = component.additional_types, wishes_of(component)
     while True:
-        view = View(dependents, live, owner, component.deleting, component.additional_types, now, readiness)
-        planned = plan(inventory, view)
+        planned = plan(
+            inventory, View(dependents, live, owner, component.deleting, types, now, readiness, wishes, moved)
+        )
+        if planned.faults:
+            foreign = (live[key] for key in dependents if key in live and is_foreign(live[key], owner))
+            return planned._replace(faults=(*await _gone_owner(foreign, owner, kube, deadline), *planned.faults))
         if not planned.steps:
             return planned
         applied = await writer.apply(planned.steps, listener)
@@ -72,6 +81,17 @@ async def advance(
             return Plan(tuple(inventory), waits=(*planned.waits, *applied.waits), faults=faults)
 
 
+async def _gone_owner(foreign: Iterator[Raw], owner: OwnerId, kube: Kube, deadline: Deadline) -> tuple[str, ...]:
+    """Says so if the first object in conflict has an owner that can no longer give it up."""
+    live = next(foreign, None)
+    parts = owner_of(live).split("/") if live else []
+    if len(parts) != 3 or parts[0] != owner.text.split("/")[0] or not all(map(OBJECT_NAME.fullmatch, parts[1:])):
+        return ()
+    if await kube.get_shared(COMPONENT.plural, parts[1], parts[2], deadline) is not None:
+        return ()
+    return (f"Component {parts[1]}/{parts[2]} no longer exists, but has left objects behind",)
+
+
 async def find_foreign(
     component: Component, objects: Objects, kube: Kube, deadline: Deadline
 ) -> str | KubeFailure | None:
@@ -81,11 +101,15 @@ async def find_foreign(
         return cluster
     owner, resources = cluster
     inventory = component.status.inventory
-    definitions = [item for item in inventory if item.managedTypes and not item.deletePolicy.keeps(deleting=True)]
+    definitions = [item for item in inventory if item.managedTypes]
     live = await observe(definitions, {}, owner, resources, objects, deadline)
     if isinstance(live, KubeFailure):
         return live
-    deleted = [item for item in definitions if item.key in live and is_ours(live[item.key], owner)]
+    ours, wishes = (
+        (item for item in definitions if item.key in live and is_ours(live[item.key], owner)),
+        wishes_of(component),
+    )
+    deleted = [item for item in ours if may_delete(Purpose.DELETE, item, live[item.key], wishes) is Verdict.YES]
     for item in deleted:
         unknown = any(one.group in resources.unavailable for one in item.managedTypes)
         if unknown and not live[item.key]["metadata"].get("deletionTimestamp"):
@@ -93,8 +117,12 @@ async def find_foreign(
     types = [one for item in deleted for one in item.managedTypes]
     others = Resources(one for one in resources if one.group != GROUP)  # a wildcard does not mean the Component itself
     for some, served, text in (
-        (types, resources, "its kind would go with this Component: delete that object"),
-        (component.additional_types, others, "spec.additionalManagedTypes selects it: delete it or change the spec"),
+        (types, resources, "its kind would go with this Component: delete that object, if you do not need its data"),
+        (
+            component.additional_types,
+            others,
+            "spec.additionalManagedTypes selects it: delete it with its data, or change the spec",
+        ),
     ):
         found = await find_instance(some, served, objects, deadline, f"{OWNER_ID}!={owner.label}")
         if found is not None:

@@ -7,11 +7,14 @@ from datetime import datetime
 from enum import Enum
 from typing import NamedTuple
 
+from hooks.component.engine.decide.protection import Wishes
 from hooks.component.engine.observe.ownership import OwnerId
 from hooks.component.engine.observe.readiness import Assess, assess
 from hooks.component.engine.read.dependent import Dependent
 from hooks.component.model.status import Item, Key, ManagedType
 from hooks.meta.objects import Raw
+
+NO_WISHES = Wishes()
 
 
 class Action(Enum):
@@ -19,6 +22,7 @@ class Action(Enum):
     UPDATE = "update"
     DELETE = "delete"
     RELEASE = "remove the finalizer of"
+    DISOWN = "remove the owner label of"
 
 
 class Step(NamedTuple):
@@ -44,6 +48,9 @@ class View(NamedTuple):
     additional_types: tuple[ManagedType, ...]
     now: datetime
     readiness: Assess = assess
+    wishes: Wishes = NO_WISHES
+    moved: frozenset[Key] = frozenset()
+    """The objects that another Component has now, as the manifests say."""
 
 
 class Plan(NamedTuple):
@@ -60,6 +67,8 @@ class Plan(NamedTuple):
     """The inventory must be stored before the next step."""
     settled_at: datetime | None = None
     """When the record of an object that is gone can be removed."""
+    unconfirmed: tuple[str, ...] = ()
+    """The words with which a person can confirm the pruning of objects. Nothing else waits for that."""
 
     @property
     def done(self) -> bool:

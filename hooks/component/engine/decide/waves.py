@@ -13,11 +13,12 @@ from itertools import groupby
 
 from hooks.component.engine.decide.drift import due_correction
 from hooks.component.engine.decide.order import Stage, apply_key, delete_key
+from hooks.component.engine.decide.protection import Purpose, Verdict, Wishes, consent_for, may_delete
 from hooks.component.engine.decide.steps import Action, Plan, Step, View
-from hooks.component.engine.observe.ownership import has_owner, is_foreign, is_ours, judge
+from hooks.component.engine.observe.ownership import OwnerId, has_owner, is_foreign, is_ours, judge
 from hooks.component.engine.read.dependent import Dependent
 from hooks.component.engine.read.hints import HintFault
-from hooks.component.model.kinds import NAMESPACE, manages
+from hooks.component.model.kinds import CONTAINERS, NAMESPACE, manages
 from hooks.component.model.names import DIGEST, NAME
 from hooks.component.model.policies import DeletePolicy, ReconcilePolicy, UpdatePolicy
 from hooks.component.model.status import Item, Key, Phase, Readiness
@@ -48,12 +49,15 @@ def _records(inventory: Sequence[Item], view: View) -> dict[Key, Item]:
         if key not in view.dependents:
             dropped = {"digest": "", "phase": Phase.SCHEDULED_FOR_DELETION, "since": view.now}
             records[key] = item if item.since else item.model_copy(update=dropped)
+            if key in view.moved:  # recorded, so that it still holds when the manifest with that word is gone
+                records[key] = records[key].model_copy(update={"deletePolicy": DeletePolicy.ORPHAN})
     for key, dependent in view.dependents.items():
-        records[key] = _record(dependent, before.get(key))
+        found = key[:2] == NAMESPACE and key in view.live and not is_ours(view.live[key], view.owner)
+        records[key] = _record(dependent, before.get(key), found)
     return records
 
 
-def _record(dependent: Dependent, before: Item | None) -> Item:
+def _record(dependent: Dependent, before: Item | None, adopts: bool) -> Item:
     unchanged = before is not None and before.since is None and before.digest == dependent.digest
     group, kind, namespace, name = dependent.key
     item = Item(
@@ -74,6 +78,7 @@ def _record(dependent: Dependent, before: Item | None) -> Item:
         phase=before.phase if before and unchanged else Phase.SCHEDULED_FOR_APPLICATION,
         status=before.status if before else None,
         lastAppliedAt=before.lastAppliedAt if before else None,
+        adopted=adopts or bool(before and before.adopted),
     )
     return before if before == item else item
 
@@ -88,6 +93,7 @@ class _Work:
         self._waits: list[str] = []
         self._faults: list[str] = []
         self._settled_at: datetime | None = None
+        self._unconfirmed: dict[Key, str] = {}
         self._bases = [
             item for item in records.values() if item.since and (item.managedTypes or item.key[:2] == NAMESPACE)
         ]
@@ -96,7 +102,8 @@ class _Work:
     def plan(self, store: bool = False) -> Plan:
         inventory = sorted(self._records.values(), key=lambda item: delete_key(item, self._types))
         steps = () if self._faults else tuple(self._steps)
-        return Plan(tuple(inventory), steps, tuple(self._waits), tuple(self._faults), store, self._settled_at)
+        waits, faults, unconfirmed = tuple(self._waits), tuple(self._faults), tuple(self._unconfirmed.values())
+        return Plan(tuple(inventory), steps, waits, faults, store, self._settled_at, unconfirmed)
 
     @property
     def _busy(self) -> bool:
@@ -145,7 +152,7 @@ class _Work:
         key, view = dependent.key, self._view
         item, live = self._records[key], view.live.get(key)
         if item.phase in (Phase.SCHEDULED_FOR_COMPLETION, Phase.COMPLETING, Phase.COMPLETED):
-            self._purge(item, live)
+            self._purge(dependent, item, live)
         elif live is None:
             self._write(Action.CREATE, Phase.CREATING, dependent)
         elif _deleting(live) and _holds(live) and is_ours(live, view.owner):
@@ -157,15 +164,10 @@ class _Work:
             self._keep(dependent, live)
         elif conflict := judge(live, view.owner, dependent.adoption) if self._foreign(item, live) else None:
             self._faults.append(conflict)
-        elif self._must_recreate(dependent, live):
+        elif must_recreate(dependent, item, live, view.owner, view.wishes):
             self._write(Action.DELETE, Phase.UPDATING, dependent, live)
         else:
             self._write(Action.UPDATE, Phase.UPDATING, dependent, live)
-
-    def _must_recreate(self, dependent: Dependent, live: Raw) -> bool:
-        """Says whether to delete the object first. One that is taken over, or only applied again, is updated."""
-        changed = _digest(live) != dependent.digest
-        return dependent.update is UpdatePolicy.RECREATE and changed and is_ours(live, self._view.owner)
 
     def _write(self, action: Action, phase: Phase, dependent: Dependent, live: Raw | None = None) -> None:
         written = {"phase": phase, "status": Readiness.IN_PROGRESS, "lastAppliedAt": self._view.now}
@@ -202,20 +204,26 @@ class _Work:
         if not found.ready:
             self._waits.append(f"{key} is not ready: {found.text}")
 
-    def _purge(self, item: Item, live: Raw | None) -> None:
+    def _purge(self, dependent: Dependent, item: Item, live: Raw | None) -> None:
         """Deletes an object that has done its work, also if an abandoned pass has created it again."""
         if live is None or not is_ours(live, self._view.owner):
             self._note(item.key, phase=Phase.COMPLETED, status=None)
         elif _deleting(live):
             self._waits.append(f"{item.key} is being deleted")
-        else:
+        elif may_delete(Purpose.PURGE, item, live, self._view.wishes, dependent.body) is Verdict.YES:
             self._delete(item, Phase.COMPLETING, live)
+        else:
+            self._note(item.key, phase=Phase.COMPLETED, status=None)
 
     # removing
 
     def remove(self) -> Plan:
         """Plans the first wave of unneeded objects that still exist, and drops the records of those that are gone."""
         unneeded = [item for item in self._records.values() if item.since]
+        for item in unneeded:
+            live = self._view.live.get(item.key)
+            if live and not _deleting(live) and self._verdict(item, live) is Verdict.AFTER_CONSENT:
+                self._unconfirmed[item.key] = consent_for(live)
         waves = sorted(unneeded, key=lambda item: delete_key(item, self._types))
         for _, part in groupby(waves, key=lambda item: delete_key(item, self._types)[:2]):
             for item in part:
@@ -229,15 +237,19 @@ class _Work:
         if live is None or is_foreign(live, owner):
             self._drop(item)
             return
-        if item.deletePolicy.keeps(self._view.deleting):
+        if is_ours(live, owner) and self._verdict(item, live) is Verdict.NO:
             self._keep_bases(item)
         if _holds(live) and (self._stays(item, live) or _deleting(live)):
             self._release(item, live)
+        elif item.key in self._view.moved and is_ours(live, owner):
+            self._steps.append(Step(Action.DISOWN, item, delete_key(item, ()).priority, live=live))
         elif self._stays(item, live):
             self._drop(item)
         elif _deleting(live):
             self._note(item.key, status=Readiness.TERMINATING)
             self._waits.append(f"{item.key} is being deleted{_finalizers(live)}")
+        elif item.key in self._unconfirmed or (self._unconfirmed and item.key[:2] in CONTAINERS):
+            pass  # a container may hold an object that waits for consent
         elif item.key[:2] == NAMESPACE and (inner := next(self._inside(item.name), None)):
             self._waits.append(f"{item.key} is deleted after {inner}")
         else:
@@ -250,7 +262,12 @@ class _Work:
         """
         if self._view.deleting and _deleting(live) and item.key == (*NAMESPACE, "", self._view.owner.namespace):
             return True
-        return not is_ours(live, self._view.owner) or item.deletePolicy.keeps(self._view.deleting)
+        return self._verdict(item, live) is Verdict.NO
+
+    def _verdict(self, item: Item, live: Raw) -> Verdict:
+        view = self._view
+        purpose = Purpose.DELETE if view.deleting else Purpose.PRUNE
+        return may_delete(purpose, item, live, view.wishes) if is_ours(live, view.owner) else Verdict.NO
 
     def _keep_bases(self, item: Item) -> None:
         """Keeps the Namespace of an object that stays, and the definition of its kind, with which it would go."""
@@ -286,6 +303,12 @@ class _Work:
         item = self._records[key]
         if any(getattr(item, name) != value for name, value in changes.items()):
             self._records[key] = item.model_copy(update=changes)
+
+
+def must_recreate(dependent: Dependent, item: Item, live: Raw, owner: OwnerId, wishes: Wishes) -> bool:
+    """Says whether to delete the object first. One that is taken over, kept, or only applied again, is updated."""
+    wanted = dependent.update is UpdatePolicy.RECREATE and _digest(live) != dependent.digest and is_ours(live, owner)
+    return wanted and may_delete(Purpose.RECREATE, item, live, wishes, dependent.body) is Verdict.YES
 
 
 def _digest(live: Raw) -> object:

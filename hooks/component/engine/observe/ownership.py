@@ -6,7 +6,7 @@ from base64 import b32encode
 from hashlib import sha256
 from typing import Any, NamedTuple
 
-from hooks.component.model.names import ADOPTION_POLICY, OWNER_ID
+from hooks.component.model.names import ADOPTION_POLICY, MOVED, OWNER_ID
 from hooks.component.model.policies import AdoptionPolicy
 from hooks.component.model.status import Key
 from hooks.meta.objects import Raw
@@ -48,6 +48,11 @@ def is_foreign(live: Raw, owner: OwnerId) -> bool:
     return has_owner(live) and not is_ours(live, owner)
 
 
+def owner_of(live: Raw) -> str:
+    """Returns the readable ID of the object's owner, or else the hashed one."""
+    return one_line(str(_mark(live, "annotations") or _mark(live, "labels")))
+
+
 def judge(live: Raw, owner: OwnerId, policy: AdoptionPolicy) -> str | None:
     """Says why the Component may not take over an existing object that is new to its inventory. None: it may."""
     label = _mark(live, "labels")
@@ -55,15 +60,14 @@ def judge(live: Raw, owner: OwnerId, policy: AdoptionPolicy) -> str | None:
         return None
     what = Key.of(live)
     if label:
-        other = one_line(str(_mark(live, "annotations") or label))
         return (
-            f"{what} already exists and is owned by {other}: remove it from one of the two Components, "
-            f"or set its annotation {ADOPTION_POLICY} to always"
+            f"{what} already exists and is owned by {owner_of(live)}: to move it, give its manifest there the "
+            f"annotation {MOVED}, or set its annotation {ADOPTION_POLICY} to always, which overwrites it"
         )
     if policy is AdoptionPolicy.NEVER:
         return (
-            f"{what} already exists without owner, and its adoption policy is never: delete it, "
-            f"or set its annotation {ADOPTION_POLICY} to if-unowned"
+            f"{what} already exists without owner, and its adoption policy is never: delete it with its data, "
+            f"or set its annotation {ADOPTION_POLICY} to if-unowned, which overwrites it"
         )
     return None
 

@@ -9,7 +9,9 @@ from functools import partial
 from typing import TypeVar
 
 from hooks.component.model.faults import shown
-from hooks.component.model.policies import P, read_policy
+from hooks.component.model.names import DELETE_POLICY, RESOURCE_POLICY
+from hooks.component.model.policies import DeletePolicy, P, read_policy
+from hooks.meta.objects import Raw
 from hooks.meta.times import parse_duration
 
 FIRST, LAST = -32768, 32767
@@ -29,6 +31,9 @@ class Annotations:
     def policy(self, name: str, default: P) -> P:
         return self._read(name, partial(read_policy, type(default)), default)
 
+    def flag(self, name: str) -> bool:
+        return self._read(name, _flag, False)
+
     def order(self, name: str) -> int | None:
         return self._read(name, _order, None)
 
@@ -45,6 +50,23 @@ class Annotations:
             self.faults.append(f"the annotation {name} is {shown(text)}: {error}")
             return default
         return default if value is None else value
+
+
+def _flag(text: str) -> bool:
+    if text.lower() in ("true", "false"):
+        return text.lower() == "true"
+    raise ValueError('expected "true" or "false"')
+
+
+def own_delete_policy(obj: Raw) -> DeletePolicy | None:
+    """Returns what a manifest or a live object says about its own deletion. A word that cannot be read keeps it."""
+    values = obj["metadata"].get("annotations") or {}
+    if "keep" in str(values.get(RESOURCE_POLICY, "")).lower():
+        return DeletePolicy.ORPHAN
+    try:
+        return read_policy(DeletePolicy, str(values.get(DELETE_POLICY, "")))
+    except ValueError:
+        return DeletePolicy.ORPHAN
 
 
 def _order(text: str) -> int:

@@ -32,3 +32,5 @@ class Dependent(NamedTuple):
     corrects_drift: bool = False
     stands_for: str | None = None
     """Our own digest of the manifest, if `digest` is still that of SAP's operator."""
+    moved: bool = False
+    """The manifest only says that another Component has the object now. It is never applied."""

@@ -16,7 +16,14 @@ from hooks.component.engine.read.manifest import Manifest, read_manifest
 from hooks.component.model import names
 from hooks.component.model.faults import Fault, invalid, shown
 from hooks.component.model.kinds import API_SERVICE, CRD, NAMESPACE, manages, selected_types
-from hooks.component.model.policies import AdoptionPolicy, DeletePolicy, DriftPolicy, ReconcilePolicy, UpdatePolicy
+from hooks.component.model.policies import (
+    AdoptionPolicy,
+    DeletePolicy,
+    DriftPolicy,
+    PrunePolicy,
+    ReconcilePolicy,
+    UpdatePolicy,
+)
 from hooks.component.model.spec import ComponentSpec
 from hooks.component.model.status import Item, Key, ManagedType
 from hooks.meta.objects import Raw
@@ -55,6 +62,7 @@ def read_defaults(
         return invalid(f"spec.reapplyInterval is {shown(text)}: {error}")
     read = Annotations(annotations or {})
     drift = read.policy(names.DRIFT, DriftPolicy.REAPPLY)
+    read.policy(names.PRUNE, PrunePolicy.AUTOMATIC)
     if read.faults:
         return invalid(*read.faults)
     return Defaults(
@@ -181,6 +189,7 @@ def _dependent(
         reapply_interval=read.interval(names.REAPPLY_INTERVAL, defaults.reapply_interval),
         managed_types=(definition.managed,) if definition else (),
         corrects_drift=corrects and reconcile is not ReconcilePolicy.ONCE and purge_order is None,
+        moved=read.flag(names.MOVED),
     )
     return dependent, read.faults
 

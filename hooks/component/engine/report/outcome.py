@@ -9,12 +9,15 @@ from hooks.component.engine.decide.steps import Plan
 from hooks.component.engine.read.component import Component
 from hooks.component.engine.read.location import Location, has_moved, refuse_move
 from hooks.component.model.faults import Cause, Fault
+from hooks.component.model.names import CONFIRM_PRUNE
 from hooks.component.model.status import Item, Key, Reason, SourceStatus, State
 from hooks.meta.outcomes import KubeFailure
 from hooks.meta.text import NAMED, sentence
 
 AT_ONCE = 0.01
 """Seconds until a pass that only needs the stored status. Metacontroller ignores 0."""
+CONFIRMED = 10
+"""Objects that one message names for a confirmation. So many fit, also with the longest names."""
 RETRY = 10.0
 """Seconds until the next attempt after a fault that can end without a change of the Component."""
 
@@ -48,6 +51,8 @@ class Outcome(NamedTuple):
     """The dependents with `drift: correct`."""
     fingerprint: str | None = None
     """Of the seed that the render used; None if the stored one stays."""
+    unconfirmed: str = ""
+    """Says which objects wait for consent before they are pruned."""
 
 
 Result = Outcome | KubeFailure
@@ -97,12 +102,23 @@ def deletion_pending(text: str, after: float) -> Outcome:
 def after_apply(plan: Plan) -> Outcome:
     """Returns the outcome of a pass that applied manifests."""
     if plan.done:
-        count = len(plan.inventory)
+        count = sum(item.since is None for item in plan.inventory)
         text = "The manifests have no objects" if not count else f"All objects are ready ({count})"
         outcome = Outcome(State.READY, Reason.READY, text)
     else:
         outcome = _unfinished(State.PROCESSING, Reason.PROCESSING, plan)
+    if plan.unconfirmed:
+        text = _ask_consent(plan.unconfirmed)
+        outcome = outcome._replace(message=f"{outcome.message}. {text}", unconfirmed=text)
     return outcome._replace(inventory=plan.inventory)
+
+
+def _ask_consent(words: tuple[str, ...]) -> str:
+    more = f" ({len(words) - CONFIRMED} more follow)" if len(words) > CONFIRMED else ""
+    return (
+        f"Objects with data wait for consent before they are pruned{more}. To delete them with their data, "
+        f"set the Component's annotation {CONFIRM_PRUNE} to {','.join(words[:CONFIRMED])}"
+    )
 
 
 def after_removal(plan: Plan) -> Outcome:

@@ -11,7 +11,6 @@ from hooks.component.render.fault import BadInput
 HOOK = "helm.sh/hook"
 WEIGHT = "helm.sh/hook-weight"
 DELETION = "helm.sh/hook-delete-policy"
-RESOURCE_POLICY = "helm.sh/resource-policy"
 
 HEAVIEST = 100
 """Hooks take the waves from -201 to -1 and from 1 to 201, around wave 0 of the other objects."""
@@ -39,9 +38,9 @@ def translated(objects: list[dict[str, Any]], revision: int) -> list[dict[str, A
 
 def _annotations(given: dict[str, Any], revision: int) -> dict[str, str] | None:
     for name in given:
-        if name.startswith(names.PREFIX) and name != names.DISABLE_SUBSTITUTION:
+        if name.startswith(names.PREFIX) and name not in (names.DISABLE_SUBSTITUTION, names.MOVED):
             raise BadInput(f"a chart must not set the annotation {name}: add it with spec.postBuild.patches")
-    added = {names.DELETE_POLICY: "orphan"} if _words(given, RESOURCE_POLICY, {"keep"}) else {}
+    added = {names.DELETE_POLICY: "orphan"} if _words(given, names.RESOURCE_POLICY, {"keep"}) else {}
     types = _words(given, HOOK, {*_INSTALL, *_UPGRADE, *_NEVER_RUN})
     if not types:
         return added

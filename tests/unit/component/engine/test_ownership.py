@@ -7,7 +7,7 @@ import re
 import pytest
 
 from hooks.component.engine.observe.ownership import is_ours, judge, owner_id
-from hooks.component.model.names import ADOPTION_POLICY, OWNER_ID
+from hooks.component.model.names import ADOPTION_POLICY, MOVED, OWNER_ID
 from hooks.component.model.policies import AdoptionPolicy
 
 OURS = owner_id("c1", "team", "shop")
@@ -44,8 +44,8 @@ def test_cs_66_an_object_without_owner():
     assert judge(live(), OURS, AdoptionPolicy.IF_UNOWNED) is None
     assert judge(live(), OURS, AdoptionPolicy.ALWAYS) is None
     assert judge(live(), OURS, AdoptionPolicy.NEVER) == (
-        "ConfigMap home/a already exists without owner, and its adoption policy is never: delete it, "
-        f"or set its annotation {ADOPTION_POLICY} to if-unowned"
+        "ConfigMap home/a already exists without owner, and its adoption policy is never: delete it with its data, "
+        f"or set its annotation {ADOPTION_POLICY} to if-unowned, which overwrites it"
     )
 
 
@@ -53,8 +53,8 @@ def test_cs_66_an_object_without_owner():
 def test_cs_67_an_object_of_another_component(policy):
     assert judge(live(OTHER), OURS, AdoptionPolicy.ALWAYS) is None
     assert judge(live(OTHER), OURS, policy) == (
-        "ConfigMap home/a already exists and is owned by c1/team/bank: remove it from one of the two Components, "
-        f"or set its annotation {ADOPTION_POLICY} to always"
+        "ConfigMap home/a already exists and is owned by c1/team/bank: to move it, give its manifest there the "
+        f"annotation {MOVED}, or set its annotation {ADOPTION_POLICY} to always, which overwrites it"
     )
 
 

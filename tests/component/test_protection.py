@@ -1,0 +1,126 @@
+"""Nothing is deleted by accident: policies, containers, re-creation, moves and consent."""
+
+from __future__ import annotations
+
+import pytest
+
+from tests.support.component.app import job, manifest
+from tests.support.component.running import BEHIND, running_components, running_user
+from tests.support.component.scenarios_protection import SCENARIOS, change, deploy, namespace, remove, uid
+from tests.support.component.user import component, config_map
+
+
+def claim(name: str, size: str = "1Gi", **annotations) -> str:
+    spec = {"accessModes": ["ReadWriteOnce"], "resources": {"requests": {"storage": size}}}
+    return manifest("PersistentVolumeClaim", name, spec=spec, **annotations)
+
+
+@pytest.mark.quick
+@pytest.mark.parametrize("name", SCENARIOS)
+async def test_scenario(name: str) -> None:
+    async with running_user() as user:
+        await SCENARIOS[name](user, name)
+
+
+@pytest.mark.quick
+async def test_only_its_own_annotation_recreates_a_claim() -> None:
+    async with running_user() as user:
+        await deploy(user, "app", claim("data"), updatePolicy="Recreate")
+        before = await uid(user, "PersistentVolumeClaim", "data")
+        await change(user, "app", claim("data", "2Gi"))
+        assert await uid(user, "PersistentVolumeClaim", "data") == before
+        await change(user, "app", claim("data", "3Gi", update_policy="recreate"))
+        assert await uid(user, "PersistentVolumeClaim", "data") != before
+
+
+async def test_a_job_runs_again_and_is_purged_although_the_spec_says_orphan() -> None:
+    async with running_user() as user:
+        others = [job("once", purge_order=0), config_map("data", purge_order=0)]
+        await deploy(user, "app", job("hook", update_policy="recreate"), *others, deletePolicy="Orphan")
+        before = await uid(user, "Job", "hook")
+        await change(user, "app", job("hook", "example.org/job:2", update_policy="recreate"), *others)
+        assert await uid(user, "Job", "hook") not in (None, before)
+        assert not await uid(user, "Job", "once")
+        assert await uid(user, "ConfigMap", "data")
+
+
+@pytest.mark.quick
+async def test_a_namespace_that_cannot_be_checked_blocks_the_deletion() -> None:
+    async with running_components() as cluster:
+        user, app = cluster.user(), cluster.api.app
+        await deploy(user, "app", namespace("shop"))
+
+        async def refusing(scope, receive, send) -> None:
+            if scope["path"] == "/api/v1/namespaces/shop/secrets":
+                scope = scope | {"headers": [*scope["headers"], (b"impersonate-user", b"nobody")]}
+            await app(scope, receive, send)
+
+        cluster.net.hosts[BEHIND] = refusing
+        await user.delete("Component", "app")
+        assert "delete-policy=orphan" in await user.until_shown("Deleting", "cannot check what is in it")
+        assert await uid(user, "Namespace", "shop")
+        cluster.net.hosts[BEHIND] = app
+        await user.until_gone("Namespace", "shop")
+
+
+@pytest.mark.quick
+async def test_a_namespace_that_is_older_than_the_component_stays_without_the_flag() -> None:
+    """A stored record may lack `adopted`."""
+    async with running_components() as cluster:
+        user = cluster.user()
+        await user.apply(namespace("shop"))
+        await cluster.clock.sleep(2)
+        await deploy(user, "app", namespace("shop"))
+        (item,) = (await user.status())["inventory"]
+        del item["adopted"]
+        path = "/apis/core.cs.sap.com/v1alpha1/namespaces/default/components/app/status"
+        headers = {"Content-Type": "application/merge-patch+json"}
+        assert (await user.client.patch(path, json={"status": {"inventory": [item]}}, headers=headers)).is_success
+        await remove(user, "app")
+        assert await uid(user, "Namespace", "shop")
+
+
+async def test_a_namespace_with_another_component_stays() -> None:
+    async with running_user() as user:
+        await deploy(user, "app", namespace("shop"))
+        guest = component("guest", suspend=True)
+        guest["metadata"]["namespace"] = "shop"
+        await user.apply(guest)
+        await remove(user, "app")
+        assert await uid(user, "Component", "guest", "shop")
+
+
+async def test_copies_of_the_labels_do_not_keep_a_namespace() -> None:
+    """Controllers copy the marks of a dependent to what they make of it."""
+    async with running_user() as user:
+        await deploy(user, "app", namespace("shop"), config_map("data", "shop"))
+        meta = (await user.live("ConfigMap", "data", "shop"))["metadata"]
+        owner = {"apiVersion": "v1", "kind": "Pod", "name": "other", "uid": "1", "controller": True}
+        copied = {name: meta[name] for name in ("namespace", "labels", "annotations")}
+        await user.apply(
+            {"apiVersion": "v1", "kind": "Secret", "metadata": copied | {"name": "a", "ownerReferences": [owner]}}
+        )
+        await remove(user, "app")
+        assert await user.get("Namespace", "shop") is None
+
+
+async def test_a_moved_object_stays_if_its_manifest_goes_before_it_is_given_up() -> None:
+    async with running_user() as user:
+        await deploy(user, "app", config_map("data"))
+        waiting = job("slow", ready_after="never")
+        await change(user, "app", waiting, manifest("ConfigMap", "data", moved="true"), state="Processing", text="slow")
+        await change(user, "app", config_map("other"))
+        assert await uid(user, "ConfigMap", "data")
+
+
+async def test_consent_is_for_pruning_only_and_a_wrong_word_is_an_error() -> None:
+    async with running_user() as user:
+        await deploy(user, "app", claim("data"), claim("logs"), annotations={"prune": "confirm-data"})
+        await change(user, "app", claim("data"), text="PersistentVolumeClaim/default/logs@")
+        await user.patch(
+            "Component", "app", {"metadata": {"annotations": {"component-operator.cs.sap.com/prune": "ask"}}}
+        )
+        await user.until_shown("Error", "expected one of automatic, confirm-data")
+        assert await uid(user, "PersistentVolumeClaim", "logs")
+        await remove(user, "app")
+        assert [await uid(user, "PersistentVolumeClaim", name) for name in ("data", "logs")] == [None, None]

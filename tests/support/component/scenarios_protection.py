@@ -1,0 +1,318 @@
+"""Scenarios in which nothing may be lost, on any API server. Each gets a name for all its objects."""
+
+from __future__ import annotations
+
+import re
+from collections.abc import Awaitable, Callable
+
+import yaml
+
+from hooks.component.model.names import API_VERSION, CONFIRM_PRUNE, DELETE_POLICY, OWNER_ID
+from tests.support.component.app import manifest
+from tests.support.component.user import Object, User, blueprint, component, config_map, definition, instance, marks
+
+KEEP = {"helm.sh/resource-policy": "keep"}
+SCENARIOS: dict[str, Callable[[User, str], Awaitable[None]]] = {}
+
+
+def scenario(play):
+    SCENARIOS[play.__name__.replace("_", "-")] = play
+    return play
+
+
+async def deploy(user: User, name: str, *manifests: str, annotations: Object | None = None, **spec) -> None:
+    made = component(name, **spec)
+    made["metadata"]["annotations"] = marks(annotations or {})
+    await user.apply(blueprint(name, *manifests), made)
+    await user.until_state("Ready", name)
+
+
+async def change(user: User, name: str, *manifests: str, state: str = "Ready", text: str = "") -> str:
+    """Replaces the manifests, and waits until the Component shows this state for them."""
+    before = (await user.live("Component", name))["status"]["revision"]
+    await user.apply(blueprint(name, *manifests))
+    return await revised(user, name, before, state, text)
+
+
+async def revised(user: User, name: str, before: int, state: str = "Ready", text: str = "") -> str:
+    async def newer() -> bool:
+        return (await user.live("Component", name))["status"]["revision"] > before
+
+    await user.until(newer)
+    return await user.until_state(state, name, text)
+
+
+async def remove(user: User, name: str) -> None:
+    for kind in ("Component", "Blueprint"):
+        await user.delete(kind, name)
+        await user.until_gone(kind, name)
+
+
+async def uid(user: User, kind: str, name: str, namespace: str = "default") -> str | None:
+    """Returns None for an object that is gone or on its way."""
+    meta = (await user.get(kind, name, namespace) or {}).get("metadata", {})
+    return None if meta.get("deletionTimestamp") else meta.get("uid")
+
+
+async def annotate(user: User, kind: str, name: str, annotations: Object) -> None:
+    await user.apply(
+        {
+            "apiVersion": (await user.live(kind, name))["apiVersion"],
+            "kind": kind,
+            "metadata": {"name": name, "annotations": annotations},
+        }
+    )
+
+
+async def patch_component(user: User, name: str, change: Object) -> None:
+    path, headers = (
+        f"/apis/{API_VERSION}/namespaces/default/components/{name}",
+        {"Content-Type": "application/merge-patch+json"},
+    )
+    assert (await user.client.patch(path, json=change, headers=headers)).is_success
+
+
+def namespace(name: str, label: str = "a", **annotations) -> str:
+    body = yaml.safe_load(manifest("Namespace", name, **annotations))
+    body["metadata"]["labels"] = {"version": label}
+    return yaml.safe_dump(body)
+
+
+@scenario
+async def orphan_while_suspended(user: User, name: str) -> None:
+    """The spec counts although no pass has rendered it. An object's own `delete` still holds."""
+    await deploy(user, name, config_map(name), config_map(f"{name}-own", delete_policy="delete"))
+    await patch_component(user, name, {"spec": {"deletePolicy": "Orphan", "suspend": True}})
+    await remove(user, name)
+    assert await uid(user, "ConfigMap", name)
+    assert not await uid(user, "ConfigMap", f"{name}-own")
+
+
+@scenario
+async def orphan_with_another_path(user: User, name: str) -> None:
+    files = {"a/x.yaml": config_map(f"{name}-a"), "b/x.yaml": config_map(f"{name}-b")}
+    await user.apply(blueprint(name) | {"spec": {"files": files}}, component(name, path="a"))
+    await user.until_state("Ready", name)
+    await user.apply(component(name, path="b", deletePolicy="Orphan"))
+    await user.until_state("Ready", name)
+    await remove(user, name)
+    assert await uid(user, "ConfigMap", f"{name}-a")
+
+
+@scenario
+async def live_annotations(user: User, name: str) -> None:
+    """Also a misspelt policy keeps an object."""
+    said = {"helm": KEEP, "ours": {DELETE_POLICY: "orphan"}, "typo": {DELETE_POLICY: "orphn"}, "none": {}}
+    await deploy(user, name, config_map(name), *(config_map(f"{name}-{word}") for word in said))
+    for word, given in said.items():
+        await annotate(user, "ConfigMap", f"{name}-{word}", given)
+    await change(user, name, config_map(name))
+    assert [word for word in said if not await uid(user, "ConfigMap", f"{name}-{word}")] == ["none"]
+    await annotate(user, "ConfigMap", name, KEEP)
+    await remove(user, name)
+    assert await uid(user, "ConfigMap", name)
+
+
+@scenario
+async def kept_is_not_purged(user: User, name: str) -> None:
+    await deploy(
+        user, name, config_map(name, purge_order=0, delete_policy="orphan"), config_map(f"{name}-b", purge_order=0)
+    )
+    assert await uid(user, "ConfigMap", name)
+    assert not await uid(user, "ConfigMap", f"{name}-b")
+    await remove(user, name)
+
+
+@scenario
+async def cascade_orphan(user: User, name: str) -> None:
+    await deploy(user, name, config_map(name, delete_policy="delete"))
+    lease = f"component-{await uid(user, 'Component', name)}"
+    path = f"/apis/{API_VERSION}/namespaces/default/components/{name}"
+    assert (await user.client.request("DELETE", path, json={"propagationPolicy": "Orphan"})).is_success
+    await user.until_gone("Component", name, within=120)
+    assert await uid(user, "ConfigMap", name)
+    assert await user.get("Lease", lease) is None
+    await user.delete("Blueprint", name)
+
+
+@scenario
+async def namespace_with_others(user: User, name: str) -> None:
+    await deploy(user, name, namespace(name))
+    await deploy(user, f"{name}-guest", config_map("data", name))
+    await remove(user, name)
+    assert await uid(user, "Namespace", name)
+    assert await uid(user, "ConfigMap", "data", name)
+
+    async def explained() -> bool:
+        events = (await user.client.get("/api/v1/events")).json()["items"]
+        why = f"Namespace {name} stays, because ConfigMap {name}/data is in it, which belongs to "
+        return any(event["reason"] == "Kept" and why in event["message"] for event in events)
+
+    await user.until(explained)
+    await remove(user, f"{name}-guest")
+
+
+@scenario
+async def namespace_with_kept(user: User, name: str) -> None:
+    """The objects left the inventory long before their Namespaces. One was kept only by the spec of that time."""
+    spaces = namespace(name), namespace(f"{name}-b")
+    await deploy(user, name, *spaces, config_map("data", f"{name}-b"), deletePolicy="Orphan")
+    await change(user, name, *spaces)
+    await user.apply(component(name))
+    await user.until_state("Ready", name)
+    await user.apply(
+        {"apiVersion": "v1", "kind": "Secret", "metadata": {"name": "data", "namespace": name, "annotations": KEEP}}
+    )
+    await remove(user, name)
+    assert await uid(user, "Namespace", name)
+    assert await uid(user, "Namespace", f"{name}-b")
+
+
+@scenario
+async def namespace_from_before(user: User, name: str) -> None:
+    """It is younger than the Component here, but older than its manifest."""
+    await deploy(user, name, config_map(name))
+    await user.apply(namespace(name), namespace(f"{name}-given"))
+    await change(
+        user, name, namespace(name), namespace(f"{name}-given", delete_policy="delete"), namespace(f"{name}-new")
+    )
+    await remove(user, name)
+    assert [end for end in ("", "-given", "-new") if await uid(user, "Namespace", name + end)] == [""]
+
+
+@scenario
+async def unserved_definition(user: User, name: str) -> None:
+    group, kind = f"{name}.example", "Relic"
+    await deploy(user, name, definition(group, kind))
+    await user.until_served(kind)
+    await user.apply(instance(group, "theirs", kind))
+    await change(user, name, definition(group, kind).replace("served: true", "served: false"))
+
+    async def hidden() -> bool:
+        return (await user.client.get(f"/apis/{group}/v1")).status_code == 404
+
+    await user.until(hidden)
+    await user.delete("Component", name)
+    await user.until_state("Deleting", name, "does not serve its kind")
+    assert await uid(user, "CustomResourceDefinition", f"relics.{group}")
+    await annotate(user, "CustomResourceDefinition", f"relics.{group}", {DELETE_POLICY: "orphan"})
+    await user.until_gone("Component", name)
+    assert await uid(user, "CustomResourceDefinition", f"relics.{group}")
+    await user.delete("Blueprint", name)
+
+
+@scenario
+async def recreate_spares(user: User, name: str) -> None:
+    """The Component-wide policy updates a Namespace and kept objects in place, also one that only becomes kept."""
+
+    def manifests(version: str, **later) -> list[str]:
+        return [
+            namespace(name, version),
+            config_map("kept", name, version, delete_policy="orphan-on-delete"),
+            config_map("later", name, version, **later),
+            config_map("hook", name, version, update_policy="recreate", delete_policy="orphan"),
+            config_map("plain", name, version),
+        ]
+
+    async def uids() -> Object:
+        found = {one: await uid(user, "ConfigMap", one, name) for one in ("kept", "later", "hook", "plain")}
+        return found | {"namespace": await uid(user, "Namespace", name)}
+
+    await deploy(user, name, *manifests("a"), updatePolicy="Recreate")
+    before = await uids()
+    await change(user, name, *manifests("b", delete_policy="orphan"))
+    assert [one for one, now in (await uids()).items() if now != before[one]] == ["plain"]
+    assert (await user.live("ConfigMap", "kept", name))["data"] == {"text": "b"}
+    await remove(user, name)
+
+
+@scenario
+async def recreate_a_namespace(user: User, name: str) -> None:
+    await deploy(user, name, namespace(name, update_policy="recreate"), config_map("data", name))
+    before = await uid(user, "ConfigMap", "data", name)
+    changed = namespace(name, "b", update_policy="recreate")
+    await change(user, name, changed, config_map("data", name), state="Error", text=f"Namespace {name} stays")
+    assert await uid(user, "ConfigMap", "data", name) == before
+    await remove(user, name)
+
+
+@scenario
+async def misspelt_field(user: User, name: str) -> None:
+    """Neither a replacement nor a re-creation empties the object."""
+    for policy in ("replace", "recreate"):
+        await deploy(user, name, config_map(name, update_policy=policy))
+        before = await user.live("ConfigMap", name)
+        await change(
+            user, name, config_map(name, update_policy=policy).replace("\ndata:", "\ndta:"), state="Error", text="dta"
+        )
+        assert await user.live("ConfigMap", name) == before
+        await remove(user, name)
+
+
+async def _move(user: User, name: str, first: int) -> None:
+    sides = f"{name}-from", f"{name}-to"
+    await deploy(user, sides[0], config_map(name), config_map(sides[0]))
+    await deploy(user, sides[1], config_map(sides[1]))
+    before = await uid(user, "ConfigMap", name)
+    stub = manifest("ConfigMap", name, moved="true")
+    if first == 0:
+        await change(user, sides[0], stub, config_map(sides[0]))
+        assert (await user.live("ConfigMap", name))["data"] == {"text": "hello"}
+        await change(user, sides[1], config_map(name), config_map(sides[1]))
+    else:
+        await change(user, sides[1], config_map(name), config_map(sides[1]), state="Error", text="/moved")
+        await change(user, sides[0], stub, config_map(sides[0]))
+        await user.until_state("Ready", sides[1])
+    await change(user, sides[0], config_map(sides[0]))
+    await remove(user, sides[0])
+    meta = (await user.live("ConfigMap", name))["metadata"]
+    assert (meta["uid"], meta["annotations"][OWNER_ID].rpartition("/")[2]) == (before, sides[1])
+    await remove(user, sides[1])
+    assert await user.get("ConfigMap", name) is None
+
+
+@scenario
+async def move_old_first(user: User, name: str) -> None:
+    await _move(user, name, 0)
+
+
+@scenario
+async def move_new_first(user: User, name: str) -> None:
+    await _move(user, name, 1)
+
+
+@scenario
+async def owner_is_gone(user: User, name: str) -> None:
+    await deploy(user, f"{name}-old", config_map(name), deletePolicy="Orphan")
+    await remove(user, f"{name}-old")
+    await user.apply(blueprint(name, config_map(name)), component(name))
+    await user.until_state("Error", name, f"Component default/{name}-old no longer exists")
+    await remove(user, name)
+
+
+@scenario
+async def consent(user: User, name: str) -> None:
+    """The rest goes on meanwhile. A confirmed Namespace waits for the other objects, which may be in it."""
+    group = f"{name}.example"
+    held = [namespace(name), definition(group, "Treasure")]
+    await deploy(user, name, config_map(name), config_map("plain", name), *held, annotations={"prune": "confirm-data"})
+    message = await change(user, name, config_map(name, text="new"), text="wait for consent")
+    assert await user.get("ConfigMap", "plain", name) is None
+    assert (await user.live("ConfigMap", name))["data"] == {"text": "new"}
+    words = sorted(re.findall(r"\w+/[\w.-]+@\w+", message))
+    assert [word.partition("@")[0] for word in words] == [
+        f"CustomResourceDefinition/treasures.{group}",
+        f"Namespace/{name}",
+    ]
+
+    async def confirm(*given: str) -> str:
+        before = (await user.live("Component", name))["status"]["revision"]
+        await patch_component(user, name, {"metadata": {"annotations": {CONFIRM_PRUNE: ",".join(given)}}})
+        return await revised(user, name, before)
+
+    assert words[0] in await confirm(words[1], words[0].partition("@")[0] + "@12345678")
+    assert await uid(user, "Namespace", name)
+    assert await confirm(*words) == "All objects are ready (1)"
+    assert not await uid(user, "Namespace", name)
+    assert not await uid(user, "CustomResourceDefinition", f"treasures.{group}")
+    await remove(user, name)
