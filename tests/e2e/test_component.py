@@ -19,7 +19,9 @@ from tests.support.component import scenarios_protection
 from tests.support.component import scenarios_rendering as component_scenarios_rendering
 from tests.support.component import scenarios_server as component_scenarios_server
 from tests.support.component import scenarios_watching as component_scenarios_watching
-from tests.support.component.user import component
+from tests.support.component.app import manifest
+from tests.support.component.scenarios_protection import change, remove, uid
+from tests.support.component.user import blueprint, component
 
 pytestmark = pytest.mark.real_time
 
@@ -77,3 +79,26 @@ async def test_a_component_with_all_fields(cluster: Cluster, tmp_path: Path) -> 
         for kind in ("Component", "Blueprint"):
             await user.delete(kind, f"{kind.lower()}-sample")
             await user.until_gone(kind, f"{kind.lower()}-sample")
+
+
+async def test_a_refused_change_of_a_claim_loses_nothing(cluster: Cluster, tmp_path: Path) -> None:
+    """Only a real API server knows the immutable fields and the valid values."""
+
+    def claim(mode: str, **annotations: str) -> str:
+        spec = {"accessModes": [mode], "resources": {"requests": {"storage": "1Gi"}}}
+        return manifest("PersistentVolumeClaim", "data", spec=spec, **annotations)
+
+    async with real_components(cluster, tmp_path) as user:
+        await user.apply(blueprint("claims", claim("ReadWriteOnce")), component("claims", updatePolicy="Recreate"))
+        await user.until_state("Processing", "claims", "not ready")
+        before = await uid(user, "PersistentVolumeClaim", "data")
+        for changed, text in (
+            (claim("ReadWriteMany"), "All data in it is lost"),
+            (claim("ReadWriteMany", update_policy="recreate", delete_policy="orphan"), "never re-created"),
+            (claim("Sometimes", update_policy="recreate"), "does not pass a dry run"),
+        ):
+            await change(user, "claims", changed, state="Error", text=text)
+            assert await uid(user, "PersistentVolumeClaim", "data") == before
+        await user.patch("Component", "claims", {"spec": {"deletePolicy": "Orphan"}})
+        await remove(user, "claims")
+        assert await uid(user, "PersistentVolumeClaim", "data") == before
