@@ -85,3 +85,23 @@ async def test_nothing_is_deleted_while_the_server_is_down() -> None:
         assert await user.get("ConfigMap", "server")
         down = False
         await user.until_gone("Component", "app")
+
+
+async def test_the_namespace_of_another_component_stays_while_the_server_is_down() -> None:
+    """Objects of that API may be in it."""
+    async with running_components() as cluster:
+        down = True
+
+        async def runs() -> bool:
+            return not down
+
+        user = await _prepare(cluster, runs)
+        await user.apply(
+            blueprint("other", "{apiVersion: v1, kind: Namespace, metadata: {name: shop}}"), component("other")
+        )
+        await user.until_state("Ready", "other")
+        await user.delete("Component", "other")
+        await user.until_state("Deleting", "other", f"cannot say now what it serves in {GROUP}")
+        assert "deletionTimestamp" not in (await user.live("Namespace", "shop"))["metadata"]
+        down = False
+        await user.until_gone("Namespace", "shop")

@@ -5,9 +5,10 @@ from __future__ import annotations
 import pytest
 
 from tests.support.component.app import job, manifest
+from tests.support.component.plans import plan
 from tests.support.component.running import BEHIND, running_components, running_user
 from tests.support.component.scenarios_protection import SCENARIOS, change, deploy, namespace, remove, uid
-from tests.support.component.user import component, config_map
+from tests.support.component.user import blueprint, component, config_map
 
 
 def claim(name: str, size: str = "1Gi", **annotations) -> str:
@@ -100,6 +101,7 @@ async def test_copies_of_the_labels_do_not_keep_a_namespace() -> None:
         await user.apply(
             {"apiVersion": "v1", "kind": "Secret", "metadata": copied | {"name": "a", "ownerReferences": [owner]}}
         )
+        await user.apply({"apiVersion": "v1", "kind": "Endpoints", "metadata": copied | {"name": "a"}})
         await remove(user, "app")
         assert await user.get("Namespace", "shop") is None
 
@@ -124,3 +126,22 @@ async def test_consent_is_for_pruning_only_and_a_wrong_word_is_an_error() -> Non
         assert await uid(user, "PersistentVolumeClaim", "logs")
         await remove(user, "app")
         assert [await uid(user, "PersistentVolumeClaim", name) for name in ("data", "logs")] == [None, None]
+
+
+async def test_the_policy_of_a_new_manifest_counts_before_the_object_has_it() -> None:
+    async with running_user() as user:
+        await deploy(user, "app", config_map("data"), updatePolicy="Recreate")
+        before = await uid(user, "ConfigMap", "data")
+        await change(user, "app", config_map("data", delete_policy="orphan-on-delete"))
+        assert await uid(user, "ConfigMap", "data") == before
+
+
+async def test_a_plan_shows_what_waits_for_consent_and_what_stays() -> None:
+    async with running_user() as user:
+        objects = claim("data"), config_map("plain"), config_map("goes")
+        await deploy(user, "app", *objects, annotations={"prune": "confirm-data"})
+        shown = await plan(user, blueprint("app", manifest("ConfigMap", "goes", moved="true")))
+        assert shown.verbs == {"plain": "delete", "goes": "orphan"}
+        assert shown.says(
+            f"PersistentVolumeClaim/default/data@{(await uid(user, 'PersistentVolumeClaim', 'data'))[-8:]}"
+        )
