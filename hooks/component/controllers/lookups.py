@@ -12,7 +12,7 @@ from hooks.component.controllers.ports import Ports
 from hooks.component.engine.read.location import LOCAL
 from hooks.component.render.fault import BadInput
 from hooks.component.render.files import selected
-from hooks.component.render.job import HOME, Answer, Question
+from hooks.component.render.job import HOME, UNAVAILABLE, Answer, Question, group_is_down
 from hooks.kube.config import Unusable
 from hooks.kube.objects import Objects
 from hooks.meta.deadline import Deadline
@@ -56,7 +56,11 @@ class Lookups(NamedTuple):
                 return await objects.version(self.deadline)
             case ("resources",):
                 served = await objects.resources(self.deadline, fresh=True)  # so that all replicas render the same
-                return served if isinstance(served, KubeFailure) else api_resources(served.all_versions())
+                return (
+                    served
+                    if isinstance(served, KubeFailure)
+                    else api_resources(served.all_versions(), served.unavailable)
+                )
         return await self._in_cluster(*question)
 
     async def _in_cluster(self, *question: str) -> Any:
@@ -94,15 +98,20 @@ class Lookups(NamedTuple):
         group, _, version = api_version.rpartition("/")
         for fresh in (False, True):
             served = await objects.resources(self.deadline, fresh)
-            if found := served if isinstance(served, KubeFailure) else served.find(group, kind, version):
+            if isinstance(served, KubeFailure):
+                return served
+            if group not in served.unavailable and (found := served.find(group, kind, version)):
                 return found
+            if group in served.unavailable and fresh:
+                raise group_is_down(group)
         raise BadInput(f"the cluster does not serve the kind {kind} in {api_version}")
 
 
-def api_resources(served: Iterable[Resource]) -> list[Raw]:
-    """Returns the kinds by API version, with the field names of Go's APIResourceList."""
+def api_resources(served: Iterable[Resource], unavailable: Iterable[str] = ()) -> list[Raw]:
+    """Returns the kinds by API version, with the field names of Go's APIResourceList, and the groups that are down."""
     groups: dict[str, list[Raw]] = {}
     for one in sorted(served, key=lambda one: (one.api_version, one.plural)):
         entry = {"Name": one.plural, "Kind": one.kind, "Namespaced": one.namespaced, "Verbs": sorted(one.verbs)}
         groups.setdefault(one.api_version, []).append(entry)
-    return [{"GroupVersion": version, "APIResources": kinds} for version, kinds in groups.items()]
+    listed = [{"GroupVersion": version, "APIResources": kinds} for version, kinds in groups.items()]
+    return [*listed, *({UNAVAILABLE: group} for group in sorted(unavailable))]

@@ -49,10 +49,6 @@ def entry_folder(files: Mapping[str, object], path: str) -> str:
     return folder
 
 
-def is_manifest(path: str) -> bool:
-    return path.endswith((".yaml", ".yml")) and not posixpath.basename(path).startswith(".")
-
-
 def as_text(content: bytes) -> str:
     """Decodes a file without loss: `as_bytes` restores bytes that are no UTF-8."""
     return content.decode(errors="surrogateescape")

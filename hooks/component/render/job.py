@@ -12,6 +12,8 @@ Answer = tuple[Any, str]
 """The value, or None and why there is none."""
 HOME = "home"
 """In place of the kubeconfig of a lookup: the cluster of the Component. Empty text means that of its dependents."""
+UNAVAILABLE = "Unavailable"
+"""In the answer about `resources`: the only key of an entry that names an API group that is down."""
 TRACE_FILE = "place"
 
 
@@ -47,6 +49,10 @@ class Job(NamedTuple):
 
 class Unanswered(BadInput):
     """The job does not contain the answer. The hooks add it, and send the job again."""
+
+
+def group_is_down(group: str) -> BadInput:
+    return BadInput(f"the API group {group} is down, so the answer is unknown: repair or delete its APIService")
 
 
 class Reads:

@@ -14,29 +14,30 @@ from typing import Any
 
 from hooks.component.render.documents import read_objects
 from hooks.component.render.fault import BadInput
-from hooks.component.render.files import as_text, below, is_manifest
+from hooks.component.render.files import as_text, below
 from hooks.component.render.kustomize_paths import NAMES, check_paths, kustomization_in
 from hooks.component.render.sandbox import kubectl
+from hooks.component.render.selection import manifests
 
 _OFFLINE = {"PATH": "", "HTTP_PROXY": "127.0.0.1:1", "HTTPS_PROXY": "127.0.0.1:1", "KUBERC": "off", "GOMAXPROCS": "2"}
 """Without git, and with a proxy that does not exist: another barrier if the kernel has no Landlock."""
 
 
 def build(tree: Mapping[str, bytes], folder: str) -> list[dict[str, Any]]:
-    """Returns the objects of the kustomization in a folder. Without one, all its YAML files are read directly."""
+    """Returns the objects of the kustomization in a folder. Without one, all its manifests are read directly."""
     file = kustomization_in(tree, folder)
     if file is None:
-        paths = [posixpath.join(folder, name) for name in sorted(below(tree, folder)) if is_manifest(name)]
+        paths = [posixpath.join(folder, name) for name in manifests(below(tree, folder))]
         return read_objects({path: as_text(tree[path]) for path in paths})
     check_paths(tree, file)
     return _run(tree, folder, file)
 
 
 def with_kustomization(tree: dict[str, bytes], folder: str) -> dict[str, bytes]:
-    """Adds a kustomization of all YAML files to a folder that has none, so that it can be a base."""
+    """Adds a kustomization of all manifests to a folder that has none, so that it can be a base."""
     if kustomization_in(tree, folder):
         return tree
-    resources = sorted(filter(is_manifest, below(tree, folder)))
+    resources = manifests(below(tree, folder))
     return tree | {posixpath.join(folder, NAMES[0]): _yaml({"resources": resources})}
 
 

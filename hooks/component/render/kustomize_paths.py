@@ -10,7 +10,7 @@ import re
 from collections.abc import Iterator, Mapping
 from typing import Any
 
-from hooks.component.render.documents import read_map, read_objects
+from hooks.component.render.documents import check_separated, read_map, read_objects
 from hooks.component.render.fault import BadInput
 from hooks.component.render.files import as_text, resolved
 
@@ -41,7 +41,10 @@ def check_paths(tree: Mapping[str, bytes], first: str) -> None:
         for field, entry in _entries(content, _PLUGINS):
             _check_plugins(tree, file, field, entry)
         for field, entry in _entries(content, _BASES):
-            base = kustomization_in(tree, _target(tree, file, field, entry))
+            path = _target(tree, file, field, entry)
+            if path in tree:
+                check_separated(path, as_text(tree[path]))
+            base = kustomization_in(tree, path)
             if base and base not in files:
                 files.append(base)
         if any(key.casefold().startswith("helmchart") and value for key, value in content.items()):

@@ -14,6 +14,7 @@ from hooks.component.render.frames import REPLY_BYTES
 from hooks.component.render.helm.charts import CHART, render_chart
 from hooks.component.render.helm.engine import Engine
 from hooks.component.render.job import Job, Reads
+from hooks.component.render.sops.leftovers import check_objects, check_values
 from hooks.component.render.substitution import substitute
 from hooks.component.render.templates import Templates
 from hooks.component.render.values import given_values
@@ -51,8 +52,7 @@ def _objects(job: Job, reads: Reads, engine: Engine) -> list[dict[str, Any]]:
         templates = Templates(job, reads, engine, lambda path: decrypted(reads.ask("files", path)), {})
         objects = kustomize.build(templates.render(job.folder, job.files, values), job.folder)
         reads.blank = not objects and not templates.switched_off()
-    for item in objects:
-        match item:
-            case {"kind": "Secret" | "ConfigMap" as kind, "metadata": {"name": name}, "sops": _}:
-                raise BadInput(f"{kind} {name} is still encrypted with SOPS: set spec.decryption")
-    return kustomize.patched(substitute(objects, job.variables), job.changes)
+    objects = kustomize.patched(substitute(objects, job.variables), job.changes)
+    check_objects(objects, decrypts=job.keys is not None)
+    check_values(values, objects)
+    return objects

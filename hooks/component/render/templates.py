@@ -10,13 +10,14 @@ from typing import Any, NamedTuple
 
 from hooks.component.render.documents import is_blank, read, read_map
 from hooks.component.render.fault import BadInput
-from hooks.component.render.files import as_bytes, as_text, below, contains, is_manifest, not_ignored, resolved
+from hooks.component.render.files import as_bytes, as_text, below, contains, not_ignored, resolved
 from hooks.component.render.helm.dialect import Dialect
 from hooks.component.render.helm.engine import Engine
 from hooks.component.render.helm.rewrite import DELIMITERS
 from hooks.component.render.job import Job, Reads
 from hooks.component.render.kustomize import with_kustomization
 from hooks.component.render.kustomize_paths import NAMES
+from hooks.component.render.selection import may_be_manifest
 from hooks.component.render.values import merged
 
 CONFIG = ".component-config.yaml"
@@ -125,7 +126,8 @@ class Templates(NamedTuple):
 def _decides(name: str, template: str, left: str) -> bool:
     """Says whether a template can decide that there is an object. A helper only defines templates for others."""
     helper = re.search(rf"{re.escape(left)}-?\s*define\b", template) and not re.search(r"\bkind\b", template)
-    return (is_manifest(name) or name in NAMES) and not helper and not is_blank(template)
+    text = re.sub(r"\{\{.*?\}\}", "", template)
+    return (may_be_manifest(name, text) or name in NAMES) and not helper and not is_blank(template)
 
 
 def _read_config(where: str, content: bytes) -> dict[str, Any]:

@@ -2,9 +2,10 @@
 
 from __future__ import annotations
 
+from functools import reduce
 from typing import Any
 
-from hooks.component.render.documents import read_map
+from hooks.component.render.documents import read_maps
 from hooks.component.render.fault import BadInput
 from hooks.component.render.job import Job
 
@@ -15,7 +16,8 @@ def given_values(job: Job) -> dict[str, Any]:
         raise BadInput("spec.values must be an object with names and values")
     values: dict[str, Any] = {}
     for origin, content in job.values_from:
-        values = merged(values, read_map(origin, content, secret=True))
+        # As Helm does, this merges the documents of one file first.
+        values = merged(values, reduce(merged, read_maps(origin, content, secret=True), {}))
     return merged(values, job.values or {})
 
 

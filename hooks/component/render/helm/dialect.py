@@ -22,6 +22,9 @@ from hooks.component.render.job import TRACE_FILE, Job, Reads
 SERVED = "served:"
 """Marks the API versions of the cluster. The library adds its own list to them, with versions that are long gone."""
 
+_WHOLE_LIST = re.compile(r'[."]APIVersions\b(?!\.Has\b)|\.Capabilities\s*\|\s*to|to[A-Z]\w+\s+\S*\.Capabilities(?!\.)')
+"""Uses of a chart's API versions in which the operator does not see the question."""
+
 _CASTS = {"readFile": " | b64dec", "randInt": " | int"}
 """For results that JSON cannot carry."""
 _TYPES = {"str": (str, "a text"), "int": (int, "a whole number")}
@@ -61,10 +64,14 @@ class Dialect:
     ) -> None:
         self._delimiters = delimiters
         self._trace = job.trace
+        self._reads = reads
+        self._chart = files is None
         self._dice = repeatable.Dice(job, reads)
         own = functions.of_charts(reads) if files is None else functions.of_templates(reads, files)
         self._functions = {**own, "rewrite": self._rewrite_text, "trace": _trace}
-        self._forms = {name: Form(f'list "{name}"', CALL + _CASTS.get(name, "")) for name in own}
+        self._forms = {
+            name: Form(f'list "{name}"', CALL + _CASTS.get(name, "")) for name in own if name != functions.KNOWN
+        }
         revised = datetime.fromtimestamp(int(job.revised), UTC).isoformat()
         self._forms |= {
             "tpl": Form("list", ' | include "operator:tpl"'),
@@ -82,7 +89,7 @@ class Dialect:
                 "fromJson": Form("mustFromJson"),
             }
         names = "|".join((*self._forms, *repeatable.FUNCTIONS))
-        self._words = rf"[^\w.$](?:{names})\b|\.Has\b" if delimiters == DELIMITERS else ""
+        self._words = rf"[^\w.$](?:{names})\b|\.Has\b|APIVersions" if delimiters == DELIMITERS else ""
 
     @property
     def helpers(self) -> str:
@@ -94,6 +101,8 @@ class Dialect:
     def rewrite(self, path: str, text: str, origin: str = "") -> str:
         """Returns a template as Helm's engine needs it. `path` is for random functions, and `origin` for the trace."""
         seen: Counter[str] = Counter()
+        if self._chart and _WHOLE_LIST.search(text):
+            functions.all_apis(self._reads)
 
         def form(word: str) -> Form | None:
             if word in repeatable.FUNCTIONS:
@@ -101,6 +110,8 @@ class Dialect:
                 place = _quoted(f"{path} {seen[word]}")
                 return Form(f'list "{word}" {place} (include "operator:caller" $)', CALL + _CASTS.get(word, ""))
             if word.endswith(".APIVersions.Has"):
+                if self._chart and functions.unavailable(self._reads):  # otherwise the call is not worth its time
+                    return Form(f'list "{functions.KNOWN}"', f'{CALL} | print "{SERVED}" | {word}')
                 return Form(f'print "{SERVED}"', f" | {word}")
             return self._forms.get(word)
 

@@ -14,22 +14,23 @@ from textwrap import indent
 from typing import Any
 
 from hooks.component.render.fault import BadInput
-from hooks.component.render.job import HOME, Reads, Unanswered
+from hooks.component.render.job import HOME, UNAVAILABLE, Reads, Unanswered, group_is_down
 from hooks.component.render.parser import ParseFault, parse
 
 Table = dict[str, Callable[..., Any]]
+KNOWN = "operatorKnownAPI"
 _GLOB = {"**": ".*", "*": "[^/]*", "?": "[^/]", "{": "(?:", "}": ")", ",": "|"}
 
 
 def of_charts(reads: Reads) -> Table:
-    return _common(reads) | {"lookup": partial(_helm_lookup, reads)}
+    return _common(reads) | {"lookup": partial(_helm_lookup, reads), KNOWN: partial(_known, reads)}
 
 
 def of_templates(reads: Reads, files: Mapping[str, bytes]) -> Table:
     return _common(reads) | {
         "component": lambda: _component(reads.ask("component")),
         "kubernetesVersion": lambda: _version(reads.ask("version")),
-        "apiResources": lambda: reads.ask("resources"),
+        "apiResources": partial(all_apis, reads),
         "listFiles": partial(_list_files, files),
         "existsFile": lambda path: posixpath.normpath(path) in files,
         "readFile": partial(_read_file, files),
@@ -103,7 +104,7 @@ def _lookup_list(reads: Reads, *arguments: str) -> Any:
 def _helm_lookup(reads: Reads, api_version: str, kind: str, namespace: str, name: str) -> Any:
     """Returns a list for an empty name, and nothing for an unknown kind of a known API, as Helm does."""
     served = api_versions(reads)
-    if api_version in served and f"{api_version}/{kind}" not in served:
+    if api_version in served and _known(reads, f"{api_version}/{kind}") not in served:
         return {}
     if name:
         return _lookup(reads, api_version, kind, namespace, name, "")
@@ -113,9 +114,31 @@ def _helm_lookup(reads: Reads, api_version: str, kind: str, namespace: str, name
 
 def api_versions(reads: Reads) -> list[str]:
     """Returns what the cluster serves, in the forms `apps/v1` and `apps/v1/Deployment`."""
-    groups = reads.ask("resources")
+    groups = _served(reads)
     kinds = [f"{group['GroupVersion']}/{one['Kind']}" for group in groups for one in group["APIResources"]]
     return [*(group["GroupVersion"] for group in groups), *kinds]
+
+
+def _served(reads: Reads) -> list[Any]:
+    return [group for group in reads.ask("resources") if UNAVAILABLE not in group]
+
+
+def unavailable(reads: Reads) -> list[str]:
+    return [group[UNAVAILABLE] for group in reads.ask("resources") if UNAVAILABLE in group]
+
+
+def all_apis(reads: Reads) -> list[Any]:
+    """Returns the whole list. Nobody can tell which of its entries a template looks for, so the hooks are warned."""
+    reads.unavailable = unavailable(reads)
+    return _served(reads)
+
+
+def _known(reads: Reads, api: str) -> str:
+    """Returns its argument if the cluster can say whether it serves this API version or kind."""
+    group = api.partition("/")[0]
+    if group in unavailable(reads) and api not in api_versions(reads):
+        raise group_is_down(group)
+    return api
 
 
 def _version(info: dict[str, Any]) -> Any:

@@ -1,0 +1,56 @@
+"""Chooses the files with manifests in a folder that has no kustomization."""
+
+from __future__ import annotations
+
+import posixpath
+import re
+from collections.abc import Mapping
+
+from hooks.component.render.files import as_text
+
+ALWAYS = (".yaml", ".yml")
+ENDINGS = (*ALWAYS, ".json")
+
+_TOKEN = re.compile(r'"((?:[^"\\\n]|\\.)*+)"(\s*:\s*(?:"([^"\\\n]*)")?)?|\{\{|[\[\]{}]')
+_YAML_KEY = re.compile(r"""(?m)(?:^|[{,]\s*)["']?(apiVersion|kind|metadata|items)["']?[ \t]*:[ \t]*["']?([\w./-]*)""")
+_API_VERSION = re.compile(r"([a-z0-9.-]+/)?v\d+((alpha|beta)\d+)?")
+_KIND = re.compile(r"[A-Z][A-Za-z0-9]*")
+_OTHER_TOOLS = re.compile(r"(.*\.grafana\.app|kustomize\.config\.k8s\.io)/.*")
+"""Their files have the form of objects, but no cluster takes them."""
+
+
+def manifests(files: Mapping[str, bytes]) -> list[str]:
+    """Returns the sorted names of the files to apply."""
+    return sorted(name for name, content in files.items() if may_be_manifest(name, as_text(content)))
+
+
+def may_be_manifest(path: str, text: str) -> bool:
+    """Says whether to read a file. Other tools use JSON too, so its content decides; a damaged manifest counts."""
+    if posixpath.basename(path).startswith(".") or not path.lower().endswith(ENDINGS):
+        return False
+    if path.endswith(ALWAYS):
+        return True
+    text = re.sub("[\0\ufeff\udcff\udcfe]", "", text)  # the reader says that UTF-16 is the wrong encoding
+    if path.lower().endswith(".json") and text.lstrip().startswith(("{", "[")):
+        fields, complete = _json_fields(text)
+    else:
+        fields, complete = dict(reversed(_YAML_KEY.findall(text))), True
+    version, kind = fields.get("apiVersion", ""), fields.get("kind", "")
+    if _OTHER_TOOLS.fullmatch(version) or (kind == "Dashboard" and not version):
+        return False
+    typed = _API_VERSION.fullmatch(version) or _KIND.fullmatch(kind) or (version and kind)
+    return bool(typed) and (not complete or "metadata" in fields or "items" in fields)
+
+
+def _json_fields(text: str) -> tuple[dict[str, str], bool]:
+    """Returns the top-level keys with their texts, and whether all brackets are closed. A template has no keys."""
+    fields: dict[str, str] = {}
+    depth = 0
+    for token in _TOKEN.finditer(text):
+        if token[0] == "{{":
+            return {}, True
+        if token[1] is None:
+            depth += 1 if token[0] in "[{" else -1
+        elif token[2] and depth == 1:
+            fields.setdefault(token[1], token[3] or "")
+    return fields, depth == 0

@@ -1,0 +1,74 @@
+"""Refuses values that are still SOPS ciphertext. They would replace the passwords that they stand for."""
+
+from __future__ import annotations
+
+import json
+import re
+from base64 import b64decode
+from collections.abc import Iterator, Sequence
+from contextlib import suppress
+from typing import Any
+
+from hooks.component.model.names import GROUP
+from hooks.component.render.fault import BadInput
+
+_CIPHERTEXT = re.compile(r"ENC\[AES256_GCM,data:[\w+/=]*+(?:,iv:[\w+/=]{40}|[,iv:]*[\w+/=]*\s*\Z)|\AENC\[A[\w,]*\Z")
+"""A value, also one that is cut off. An example with dots in place of the data does not match."""
+_MAC = re.compile(r"(?:\b|sops_)mac\W{1,8}ENC\[AES256_GCM,")
+_BASE64 = ("data", "binaryData")
+_CARRIERS = ("Blueprint", "BlueprintVersion", "Component")
+"""They pass files and values on to a render, which checks them."""
+
+
+def check_objects(objects: Sequence[dict[str, Any]], decrypts: bool) -> None:
+    """Raises BadInput. An object such as a SopsSecret, and a whole encrypted file in a value, are for other tools."""
+    for item in objects:
+        group = str(item.get("apiVersion")).rpartition("/")[0]
+        if group == GROUP and item.get("kind") in _CARRIERS:
+            continue
+        meta = item.get("metadata")
+        what = f"{item.get('kind')} {meta.get('name') if isinstance(meta, dict) else ''}"
+        if "sops" in item and ("." not in group or group.endswith(".k8s.io")):
+            raise BadInput(f"{what} is still encrypted with SOPS: set spec.decryption")
+        for field, _ in _ciphertexts(item, ""):
+            advice = "restore the end of its file, with the metadata of SOPS" if decrypts else "set spec.decryption"
+            raise BadInput(
+                f"{what}: {field} is still encrypted with SOPS: {advice}. "
+                "If the value comes from a Secret or from the spec, store it there as plain text"
+            )
+
+
+def check_values(values: dict[str, Any], objects: Sequence[dict[str, Any]]) -> None:
+    """Raises BadInput for an encrypted value that no object passes on. A template may have made a hash of it."""
+    found = [one for name, value in values.items() if name != "sops" for one in _ciphertexts(value, name)]
+    passed_on = json.dumps(objects) if found else ""
+    for field, ciphertext in found:
+        if ciphertext not in passed_on:
+            raise BadInput(
+                f"the value {field} is still encrypted with SOPS: store it as plain text in the Secret of "
+                "spec.valuesFrom or in spec.values. The operator decrypts only the files of the source"
+            )
+
+
+def _ciphertexts(value: Any, field: str, encoded: bool = False) -> Iterator[tuple[str, str]]:
+    """Yields each field with its ciphertext, except in documents that still have the metadata to decrypt them."""
+    if isinstance(value, str):
+        text = _decoded(value) if encoded else value
+        if (
+            "ENC[" in text
+            and (found := _CIPHERTEXT.search(text))
+            and not ("lastmodified" in text and _MAC.search(text))
+        ):
+            yield field, found[0]
+    elif isinstance(value, list):
+        for index, item in enumerate(value):
+            yield from _ciphertexts(item, f"{field}[{index}]")
+    elif isinstance(value, dict) and not (isinstance(value.get("sops"), dict) and "mac" in value["sops"]):
+        for name, item in value.items():
+            yield from _ciphertexts(item, f"{field}.{name}" if field else name, field in _BASE64)
+
+
+def _decoded(text: str) -> str:
+    with suppress(ValueError):
+        return b64decode("".join(text.split()), validate=True).decode(errors="replace")
+    return text

@@ -1,0 +1,218 @@
+"""A render fails rather than lose an object or a password."""
+
+from __future__ import annotations
+
+import json
+from base64 import b64encode
+
+import pytest
+
+from hooks.component.controllers.lookups import api_resources
+from hooks.component.render.templates import CONFIG
+from hooks.component.sources.secrets import SECRET
+from tests.support.component.user import blueprint
+from tests.support.rendering import chart, fault_of, inside, job_of, objects_of, run, showing
+
+A, B = (f"apiVersion: v1\nkind: ConfigMap\nmetadata:\n  name: {name}\n" for name in "ab")
+LIST = "apiVersion: v1\nkind: List\nitems:\n"
+
+
+def as_json(name: str, **more: object) -> str:
+    return json.dumps({"apiVersion": "v1", "kind": "ConfigMap", "metadata": {"name": name}, **more}, indent="\t")
+
+
+def item(text: str, first: str = "- ") -> str:
+    return first + text.replace("\n", "\n  ").removesuffix("  ")
+
+
+def names(files: dict[str, str]) -> list[str]:
+    return [one["metadata"]["name"] for one in objects_of(files)]
+
+
+TOGETHER = {
+    "lost marker": (A + B, 5),
+    "Windows": ((A + B).replace("\n", "\r\n"), 5),
+    "after a block": (f"{A}data:\n  a: |\n    kind: x\n{B}", 8),
+    "indented": (item(A + B, "  "), 5),
+    "quoted": (A + B.replace("metadata", '"metadata" ').replace("apiVersion: v1\nkind: ConfigMap\n", ""), 5),
+    "items": (LIST + item(A) + item(B, "  "), 8),
+    "lists": (LIST + item(A) + LIST + item(B), 8),
+    "braces": ("{apiVersion: v1, kind: ConfigMap, metadata: {name: a},\n metadata: {name: b} }", 2),
+}
+SOURCES = {
+    "plain": lambda text: {"a.yaml": text},
+    "template": lambda text: {"a.yaml": text + "{{ .nothing }}"},
+    "kustomization": lambda text: {"a.yaml": text, "kustomization.yaml": "resources: [a.yaml]"},
+    "chart": lambda text: chart(a=text),
+    "definitions": lambda text: chart() | {"crds/a.yaml": text},
+}
+
+
+@pytest.mark.parametrize("source", SOURCES)
+@pytest.mark.parametrize("case", TOGETHER)
+def test_objects_that_run_together(case: str, source: str) -> None:
+    text, line = TOGETHER[case]
+    fault = fault_of(SOURCES[source](text))
+    if (case, source) == ("indented", "chart"):  # Helm removes the blanks before the first line
+        assert fault
+        return
+    assert "a.yaml" in fault
+    assert f"near line {line}: the key" in fault
+    assert "two objects run together" in fault
+
+
+@pytest.mark.parametrize(
+    "more",
+    [
+        "  labels: {a: b}\n  labels: {a: c, a: d}\n",
+        "data: {}\ndata: {}\napiVersion: v1\n",
+        'data:\n  a: "x\nkind: y"\n  kind: a\n  kind: b\n',
+    ],
+)
+def test_other_repeated_keys_render_as_with_helm(more: str) -> None:
+    assert names(chart(a=A + more)) == ["a"]
+
+
+@pytest.mark.parametrize("text", [f"{A}---\n{B}".replace("\n", "\r"), f"{A}\ufeff---\n{B}", f"{A}---\n\ufeff{B}"])
+def test_no_marker_is_overlooked(text: str) -> None:
+    assert names({"a.yaml": text}) == ["a", "b"]
+
+
+def test_a_list_that_is_cut_off() -> None:
+    assert "has no field items" in fault_of({"a.yaml": LIST.removesuffix("items:\n")})
+
+
+def test_json_and_endings_in_any_case() -> None:
+    files = {"a.YAML": A, "b.Yml": B, "c.json": as_json("c") + as_json("d"), "e.JSON": "\ufeff" + as_json("e")}
+    assert names(files) == list("abcde")
+    base = {"app/kustomization.yaml": "resources: [../base]", f"app/{CONFIG}": "includedKustomizations: [../base]"}
+    assert (
+        len(objects_of(base | inside("base", {"a.YAML": A, "c.json": as_json("c"), "x.json": "{}"}), path="app")) == 2
+    )
+
+
+def test_the_escapes_of_json() -> None:
+    text = as_json("a", data={"a": "😀 / \\"}).replace("/", "\\/")
+    assert objects_of({"a.json": text})[0]["data"] == {"a": "😀 / \\"}
+
+
+@pytest.mark.parametrize(
+    "text",
+    [as_json("a")[:-2], as_json("a")[:25], as_json("a").replace(",", "", 1), as_json("a").replace("kind", "knd")],
+)
+def test_a_damaged_json_manifest_is_not_skipped(text: str) -> None:
+    assert fault_of({"a.json": text}).startswith("a.json")
+
+
+@pytest.mark.parametrize(
+    ("name", "text"),
+    [
+        ("package.json", '{"name": "a", "config": {"kind": "App", "metadata": {} } }'),
+        ("tsconfig.json", '// options\n{"compilerOptions": {"strict": true,}, /* a */}'),
+        ("array.json", f"[{as_json('b')}]"),
+        ("empty.json", ""),
+        ("dashboard.json", '{"panels": [{"legendFormat": "{{pod}}"}], "kind": "dashboard", "metadata": {}}'),
+        ("dashboard.json", '{"apiVersion": "dashboard.grafana.app/v2beta1", "kind": "Dashboard", "metadata": {}}'),
+        ("template.json", '{"apiVersion": "v1", "kind": "Secret", "metadata": {{ toJson .meta }} }'),
+        ("policy.json", '{"apiVersion": "audit.k8s.io/v1", "kind": "Policy", "rules": []}'),
+        ("VALUES.YAML", "replicas: 1"),
+        (".hidden.json", as_json("b")),
+    ],
+)
+def test_files_of_other_tools_are_skipped(name: str, text: str) -> None:
+    assert names({"a.yaml": A, CONFIG: "templateSuffix: .tpl", name: text}) == ["a"]
+
+
+def test_the_documents_of_values_are_merged() -> None:
+    text = "---\na: {b: 1, c: 1}\n---\n# nothing\n---\na: {c: 2}\n"
+    files = chart(a=showing("toJson .Values.a"))
+    job = job_of(files)._replace(values_from=(("Secret", text.encode()),))
+    assert run(job).objects[0]["data"]["text"] == '{"b":1,"c":2}'
+    assert objects_of(files | {"values.yaml": text})[0]["data"]["text"] == '{"b":1,"c":2}'
+    broken = run(job._replace(values_from=(("Secret", f"{text}---\na: b: c".encode()),)))
+    assert broken.fault == "Secret, near line 8: this is no valid YAML object"
+
+
+ENC = f"ENC[AES256_GCM,data:aGk=,iv:{'a' * 43}=,tag:{'b' * 22}==,type:str]"
+METADATA = f"sops:\n  lastmodified: '2026-01-01T00:00:00Z'\n  mac: {ENC}\n"
+HEAD = "apiVersion: v1\nkind: Secret\nmetadata: {name: a}\n"
+
+
+@pytest.mark.parametrize("keys", [None, {}])
+@pytest.mark.parametrize(
+    "rest",
+    [
+        f"stringData:\n  word: {ENC}",
+        f"stringData:\n  word: {ENC[:22]}",
+        f"stringData:\n  word: {ENC[:40]}",
+        f"stringData:\n  word: db://me:{ENC}@host",
+        f"stringData:\n  word: |\n    a: {ENC}\n    b: c",
+        f"data:\n  word: {ENC}",
+        f"data:\n  word: {b64encode(ENC.encode()).decode()}",
+        "stringData:\n  word: ${WORD}",
+    ],
+)
+def test_ciphertext_is_refused(rest: str, keys: dict[str, bytes] | None) -> None:
+    fault = run(job_of({"a.yaml": HEAD + rest})._replace(keys=keys, variables={"WORD": ENC})).fault
+    assert fault.startswith("Secret a: ")
+    assert ".word is still encrypted with SOPS" in fault
+    assert "ENC[" not in fault
+
+
+@pytest.mark.parametrize("end", ["", METADATA])
+def test_ciphertext_in_values_is_refused_also_behind_a_hash(end: str) -> None:
+    job = job_of(chart(a=showing("sha256sum .Values.db.word")))
+    fault = run(job._replace(values_from=(("Secret", f"db:\n  word: {ENC}\n{end}".encode()),))).fault
+    assert fault.startswith("the value db.word is still encrypted with SOPS")
+
+
+@pytest.mark.parametrize(
+    "text",
+    [
+        "apiVersion: isindir.github.com/v1alpha3\nkind: SopsSecret\nspec:\n  a: {{ .word }}\n" + METADATA,
+        json.dumps(blueprint("a", "a: {{ .word }}"), indent=1),
+        A + "data:\n  file: " + json.dumps("a: {{ .word }}\n" + METADATA),
+        A
+        + "data:\n  help: It looks like ENC[AES256_GCM,data:...].\n  file: "
+        + json.dumps("a={{ .word }}\nsops_lastmodified=1\nsops_mac=" + ENC),
+    ],
+)
+def test_objects_may_carry_encrypted_files(text: str) -> None:
+    assert len(objects_of({"a.yaml": text}, values={"word": ENC})) == 1
+
+
+def while_down(files: dict[str, str]):
+    job = job_of(files)
+    job.answers["resources",] = (api_resources([SECRET], ["down.example"]), "")
+    return run(job)
+
+
+@pytest.mark.parametrize(
+    "asked",
+    [
+        '.Capabilities.APIVersions.Has "down.example/v1"',
+        '"down.example/v1/Thing" | $.Capabilities.APIVersions.Has',
+        'tpl "{{ .Capabilities.APIVersions.Has `down.example/v1` }}" .',
+    ],
+)
+def test_a_question_about_a_group_that_is_down(asked: str) -> None:
+    assert "the API group down.example is down" in while_down(chart(a=showing(asked))).fault
+
+
+def test_other_groups_are_answered_while_one_is_down() -> None:
+    asked = 'cat (.Capabilities.APIVersions.Has "v1/Secret") (.Capabilities.APIVersions.Has "a.example/v1")'
+    result = while_down(chart(a=showing(asked)))
+    assert (result.objects[0]["data"]["text"], result.unavailable) == ("true false", ())
+
+
+@pytest.mark.parametrize(
+    "files",
+    [
+        {"a.yaml": showing("len apiResources")},
+        chart(a=showing("len .Capabilities.APIVersions")),
+        chart(a=showing('tpl (print "{{ len .Capabilities.API" "Versions }}") .')),
+        chart(a=showing("toJson .Capabilities")),
+    ],
+)
+def test_the_whole_list_is_marked_as_incomplete(files: dict[str, str]) -> None:
+    assert while_down(files).unavailable == ("down.example",)
