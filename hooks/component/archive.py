@@ -108,7 +108,7 @@ def _files(stream: _Stream) -> Generator[None, None, Files]:
         paths.append(f"{path}/")
         if not entry.isdir():
             files[path] = yield from stream.content(entry.size)
-    if not paths:  # as a source without manifests, it would delete all objects
+    if not paths:
         raise _Fault("the archive has no entries: pack the files again with tar czf")
     yield from stream.finish()
     for path, following in pairwise(sorted(paths)):

@@ -2,13 +2,13 @@
 
 from __future__ import annotations
 
-import json
 from collections.abc import Awaitable, Callable
 from typing import Any
 
 import pytest
 
 from tests.support.component.running import BEHIND, RunningCluster, running_components
+from tests.support.component.scenarios_outages import with_stale_group
 from tests.support.component.user import User, blueprint, component, definition, instance
 
 GROUP = "metrics.example.com"
@@ -32,29 +32,9 @@ async def _prepare(cluster: RunningCluster, runs: Callable[[], Awaitable[Any]]) 
     """
     user = User(cluster.client, cluster.clock)
     await user.apply(definition(GROUP))
-    app = cluster.api.app
-
-    async def discovery(scope: Any, receive: Any, send: Any) -> None:
-        if scope["path"] != "/apis" or await runs():
-            await app(scope, receive, send)
-            return
-        sent: list[Any] = []
-
-        async def keep(message: Any) -> None:
-            sent.append(message)
-
-        headers = [(name, value) for name, value in scope["headers"] if name != b"if-none-match"]
-        await app({**scope, "headers": headers}, receive, keep)
-        document = json.loads(b"".join(message.get("body", b"") for message in sent))
-        for group in document["items"]:
-            if group["metadata"]["name"] == GROUP:
-                group["versions"] = [{"version": "v1", "freshness": "Stale"}]
-        await send({"type": "http.response.start", "status": 200, "headers": []})
-        await send({"type": "http.response.body", "body": json.dumps(document).encode()})
-
     await user.apply(blueprint("app", SERVICE, SERVER, instance(GROUP, "one")), component("app"))
     await user.until_state("Ready", "app")
-    cluster.net.hosts[BEHIND] = discovery
+    cluster.net.hosts[BEHIND] = with_stale_group(cluster.api.app, GROUP, runs)
     return user
 
 

@@ -75,6 +75,15 @@ async def test_a_killed_process_is_replaced_and_its_job_is_finished():
         assert (result.objects, pool.restarts, pool.running) == ([THING], 1, 1)
 
 
+async def test_what_an_earlier_job_wrote_about_errors_is_cleared():
+    async with aclosing(WorkerProcess()) as worker:
+        await ask(worker)
+        errors = Path(worker._scratch, "errors")
+        await asyncio.to_thread(errors.write_text, "panic: the password of another Component\n")
+        await ask(worker)  # the next job has begun before the process stops
+        assert "password" not in await worker._kill()
+
+
 async def test_an_abandoned_request_leaves_no_reply_behind():
     async with aclosing(WorkerProcess()) as worker:
         await ask(worker)

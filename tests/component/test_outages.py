@@ -1,0 +1,30 @@
+"""An API group that is down is unknown, not absent."""
+
+from __future__ import annotations
+
+from collections.abc import AsyncIterator
+from contextlib import asynccontextmanager
+
+import pytest
+
+from tests.support.component.running import BEHIND, running_components
+from tests.support.component.scenarios_outages import GROUP, SCENARIOS, with_stale_group
+
+
+async def _never() -> bool:
+    return False
+
+
+@pytest.mark.quick
+@pytest.mark.parametrize("name", SCENARIOS)
+async def test_an_outage_removes_nothing(name: str) -> None:
+    async with running_components() as cluster:
+
+        @asynccontextmanager
+        async def outage() -> AsyncIterator[None]:
+            cluster.net.hosts[BEHIND] = with_stale_group(cluster.api.app, GROUP, _never)
+            await cluster.clock.sleep(60)  # the hooks keep the list of kinds for a while
+            yield
+            cluster.net.hosts[BEHIND] = cluster.api.app
+
+        await SCENARIOS[name](cluster.user(), outage)

@@ -1,0 +1,47 @@
+"""What a real API server says about a group whose APIService has no server, and what the operator makes of it."""
+
+from __future__ import annotations
+
+from collections.abc import AsyncIterator
+from contextlib import asynccontextmanager
+from pathlib import Path
+
+import pytest
+
+from hooks.kube.discovery import ACCEPT
+from tests.e2e.components import real_components
+from tests.e2e.controlplane.cluster import Cluster
+from tests.support.component.scenarios_outages import GROUP, SCENARIOS
+
+pytestmark = pytest.mark.real_time
+
+SERVICE = f"v1.{GROUP}"
+WITHOUT_SERVER = {
+    "metadata": {"labels": None},  # with its label, Kubernetes would undo the change
+    "spec": {"service": {"namespace": "default", "name": "missing"}, "insecureSkipTLSVerify": True},
+}
+
+
+@pytest.mark.parametrize("name", SCENARIOS)
+async def test_an_outage_removes_nothing(name: str, cluster: Cluster, tmp_path: Path) -> None:
+    async with real_components(cluster, tmp_path) as user:
+
+        async def until_discovery_says(freshness: str) -> None:
+            async def says() -> bool:
+                groups = (await user.client.get("/apis", headers={"Accept": ACCEPT})).json()["items"]
+                found = (one["versions"][0] for one in groups if one["metadata"]["name"] == GROUP)
+                return any(one.get("freshness") == freshness for one in found)
+
+            await user.until(says)
+
+        @asynccontextmanager
+        async def outage() -> AsyncIterator[None]:
+            await user.patch("APIService", SERVICE, WITHOUT_SERVER)
+            try:
+                await until_discovery_says("Stale")
+                yield
+            finally:
+                await user.delete("APIService", SERVICE)  # Kubernetes creates it again for the definition
+            await until_discovery_says("Current")
+
+        await SCENARIOS[name](user, outage)

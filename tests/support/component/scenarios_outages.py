@@ -1,0 +1,112 @@
+"""Scenarios with an API group that is down. They run on the small Kubernetes API and on a real API server."""
+
+from __future__ import annotations
+
+import json
+from collections.abc import AsyncIterator, Awaitable, Callable
+from contextlib import AbstractAsyncContextManager, asynccontextmanager
+from typing import Any
+
+from tests.support.component.app import AppUser
+from tests.support.component.user import config_map, definition, instance
+from tests.support.rendering import chart, showing
+
+GROUP = "outage.example"
+Outage = Callable[[], AbstractAsyncContextManager[None]]
+"""`GROUP` is down inside this context."""
+
+
+def with_stale_group(app: Any, name: str, runs: Callable[[], Awaitable[Any]]) -> Any:
+    """Returns the small Kubernetes API, which cannot list the kinds of a group unless `runs`."""
+
+    async def discovery(scope: Any, receive: Any, send: Any) -> None:
+        if scope["path"] != "/apis" or await runs():
+            await app(scope, receive, send)
+            return
+        sent: list[Any] = []
+
+        async def keep(message: Any) -> None:
+            sent.append(message)
+
+        headers = [(key, value) for key, value in scope["headers"] if key != b"if-none-match"]
+        await app({**scope, "headers": headers}, receive, keep)
+        document = json.loads(b"".join(message.get("body", b"") for message in sent))
+        for group in document["items"]:
+            if group["metadata"]["name"] == name:
+                group["versions"] = [{"version": "v1", "freshness": "Stale"}]
+        await send({"type": "http.response.start", "status": 200, "headers": []})
+        await send({"type": "http.response.body", "body": json.dumps(document).encode()})
+
+    return discovery
+
+
+@asynccontextmanager
+async def _installed(user: AppUser) -> AsyncIterator[None]:
+    await user.install(definition(GROUP, "Meter"))
+    await user.until_served("Meter")
+    yield
+    await user.remove()
+    await user.delete("CustomResourceDefinition", f"meters.{GROUP}")
+    await user.until_gone("CustomResourceDefinition", f"meters.{GROUP}")
+
+
+async def _stays(user: AppUser, outage: Outage, files: dict[str, str], text: str) -> None:
+    """Deploys the ConfigMap `optional`, and checks that it outlasts an outage, which the status names."""
+    await user.deploy_files(files, requeueInterval="1s")
+    await user.until_ready()
+    before = await user.live("ConfigMap", "optional")
+    async with outage():
+        assert GROUP in await user.until_shown("Error", text)
+        await user.clock.sleep(2)
+    await user.until_shown("Ready")
+    assert await user.live("ConfigMap", "optional") == before
+
+
+def _only_if(condition: str) -> str:
+    return f"{{{{ if {condition} }}}}\n{config_map('optional')}{{{{ end }}}}"
+
+
+async def capabilities(user: AppUser, outage: Outage) -> None:
+    async with _installed(user):
+        files = chart(a=_only_if(f'.Capabilities.APIVersions.Has "{GROUP}/v1/Meter"'))
+        await _stays(user, outage, files, "is down, so the answer is unknown")
+
+
+async def whole_list(user: AppUser, outage: Outage) -> None:
+    async with _installed(user):
+        files = {"a.yaml": _only_if(f'contains "{GROUP}" (toJson apiResources)')}
+        await _stays(user, outage, files, "would remove or change ConfigMap default/optional")
+
+
+async def lookup(user: AppUser, outage: Outage) -> None:
+    async with _installed(user):
+        await user.apply(instance(GROUP, "one", "Meter"))
+        files = chart(a=_only_if(f'lookup "{GROUP}/v1" "Meter" "default" "one"'))
+        await _stays(user, outage, files, "is down, so the answer is unknown")
+
+
+async def unrelated(user: AppUser, outage: Outage) -> None:
+    """A chart that asks about other groups is installed, changed and pruned."""
+    shown = showing('.Capabilities.APIVersions.Has "apps/v1"')
+    async with _installed(user), outage():
+        await user.deploy_files(chart(a=shown, b=config_map("old")))
+        await user.until_ready()
+        await user.deploy_files(chart(a=shown))
+        await user.until_ready(2)
+        assert await user.get("ConfigMap", "old") is None
+
+
+async def own_object(user: AppUser, outage: Outage) -> None:
+    """An object that cannot be read is not taken for gone: its record stays, and it is pruned after the outage."""
+    async with _installed(user):
+        await user.deploy(config_map("other"), instance(GROUP, "one", "Meter"), requeueInterval="1s")
+        await user.until_ready()
+        async with outage():
+            await user.provide(config_map("other"))
+            await user.clock.sleep(8)
+            assert len((await user.status())["inventory"]) == 2
+        await user.until_ready(2)
+        assert await user.get("Meter", "one") is None
+
+
+SCENARIOS = {one.__name__: one for one in (capabilities, whole_list, lookup, unrelated, own_object)}
