@@ -33,7 +33,9 @@ SLOW = 2.5
 """Seconds that a write takes at most."""
 THIEF = "somebody-else"
 """Value of the owner label on objects that a person has given to another owner."""
-_NO_DEPENDENT = re.compile(r"^/(apis?|version)$|/core\.cs\.sap\.com/|/events|/kube-system$|/secrets/far$")
+_NO_DEPENDENT = re.compile(
+    r"^/(apis?|version)$|/core\.cs\.sap\.com/|/events|/kube-system$|/secrets/far$|/namespaces/default/leases"
+)
 
 
 class Chaos:
@@ -182,7 +184,7 @@ class Chaos:
     def _creates(self, observer: Observer, scope: Any) -> bool:
         """Says whether a request creates an object of a Component."""
         *_, last = scope["path"].split("/")
-        own = "/events" in scope["path"] or "/blueprintversions/" in scope["path"]
+        own = _NO_DEPENDENT.search(scope["path"])
         return scope["method"] in ("POST", "PATCH") and not own and all(key.name != last for key in observer.objects)
 
     async def _kill_hooks_in_a_call(self) -> None:

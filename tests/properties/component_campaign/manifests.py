@@ -22,7 +22,8 @@ def draw(owner: str, chance: Random) -> list[Object]:
     found.append(_object("v1", "Secret", owner, chance, stringData=_data(chance)))
     found.append(_object("apps/v1", "Deployment", owner, chance, spec=_workload(owner)))
     found.append(_object("v1", "ConfigMap", SHARED, chance, data={"of": owner}))
-    found = [item for item in found if chance.random() < 0.6]
+    always = chance.choice(found[:3])  # an empty source is refused
+    found = [item for item in found if item is always or chance.random() < 0.55]
     for item in found:
         if item["metadata"]["name"] != SHARED and chance.random() < 0.1:
             item["metadata"]["annotations"][PREFIX + "delete-policy"] = "orphan"

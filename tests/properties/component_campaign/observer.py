@@ -6,7 +6,7 @@ from collections import defaultdict
 from typing import Any
 
 from hooks.component.engine.observe.ownership import owner_id
-from hooks.component.model.names import OWNER_ID
+from hooks.component.model.names import DELETE_POLICY, OWNER_ID, RESOURCE_POLICY
 from hooks.component.model.policies import DeletePolicy
 from hooks.component.model.resources import COMPONENT
 from hooks.component.model.status import Item, Key
@@ -15,6 +15,8 @@ from hooks.telemetry.log import ABOUT
 
 Object = dict[str, Any]
 INTERNAL = {"Event", "Lease", "Component", "Blueprint", "BlueprintVersion"}
+KEEP = ((DELETE_POLICY, "orphan"), (RESOURCE_POLICY, "keep"))
+"""The annotations with which the users of the campaign keep an object."""
 
 
 class Observer:
@@ -28,6 +30,10 @@ class Observer:
         self._inventories: dict[str, dict[Key, DeletePolicy]] = {}
         self._released: set[Key] = set()
         """Objects that were left behind because their delete policy says so."""
+        self._shelters: set[str] = set()
+        """UIDs of Namespaces and definitions that may stay: they had no owner, or a kept or foreign object."""
+        self._orphaning: set[str] = set()
+        """Labels of the Components whose spec has asked to keep all objects."""
         (self._cluster,) = (
             space["metadata"]["uid"]
             for space in home.objects("namespaces")
@@ -56,15 +62,23 @@ class Observer:
             self.components[label] = change.new
         before, after = self._inventories.get(label, {}), _inventory({} if change.verb == "DELETED" else change.new)
         deleting = bool(meta.get("deletionTimestamp"))
-        self._released |= {key for key in before.keys() - after.keys() if before[key].keeps(deleting)}
+        if change.new["spec"].get("deletePolicy") == "Orphan":
+            self._orphaning.add(label)
+        dropped = before.keys() - after.keys()
+        self._released |= {key for key in dropped if before[key].keeps(deleting) or self._may_stay(key, label)}
         self._released -= after.keys()
         self._inventories[label] = after
         self._compare(label)
 
+    def _may_stay(self, key: Key, label: str) -> bool:
+        """Says whether an object can be left behind although its stored record does not say so."""
+        live = self.objects.get(key)
+        return bool(live and (is_kept(live) or live["metadata"]["uid"] in self._shelters or label in self._orphaning))
+
     def _object_changed(self, _table: str, change: Change) -> None:
         if change.new.get("kind") in INTERNAL:
             return
-        key, before, after = Key.of(change.new), _owner(change.old), _owner(change.new)
+        key, before, after = Key.of(change.new), owner_of(change.old), owner_of(change.new)
         going = change.verb == "DELETED" or change.new["metadata"].get("deletionTimestamp")
         if going and not (change.old or {"metadata": {}})["metadata"].get("deletionTimestamp"):
             self._judge_deletion(key, before)
@@ -74,6 +88,11 @@ class Observer:
             self._released.discard(key)
             return
         self.objects[key] = change.new
+        for base in filter(None, map(self.objects.get, containers_of(key))):
+            if is_kept(change.new) or after not in ("", owner_of(base)):
+                self._shelters.add(base["metadata"]["uid"])
+        if key.kind == "Namespace" and not after:
+            self._shelters.add(change.new["metadata"]["uid"])
         if after in self._inventories:
             self._labelled[after].add(key)
             self._compare(after)
@@ -95,7 +114,18 @@ class Observer:
             self.problems.append(f"{key} exists outside the stored inventory")
 
 
-def _owner(obj: Object | None) -> str:
+def is_kept(obj: Object | None) -> bool:
+    annotations = (obj or {}).get("metadata", {}).get("annotations") or {}
+    return any(mark in annotations.items() for mark in KEEP)
+
+
+def containers_of(key: Key) -> tuple[Key, Key]:
+    """Returns the Namespace and the definition with which an object would go."""
+    definition = Key("apiextensions.k8s.io", "CustomResourceDefinition", "", f"{key.kind.lower()}s.{key.group}")
+    return Key("", "Namespace", "", key.namespace), definition
+
+
+def owner_of(obj: Object | None) -> str:
     return ((obj or {}).get("metadata", {}).get("labels") or {}).get(OWNER_ID, "")
 
 
