@@ -37,12 +37,17 @@ async def set_key(user: AppUser, key: str | None) -> str | None:
     return old and old["data"]["key"]
 
 
+async def set_status(user: AppUser, status: Object) -> None:
+    path = f"/apis/{API_VERSION}/namespaces/default/components/app/status"
+    answer = await user.client.patch(
+        path, json={"status": status}, headers={"Content-Type": "application/merge-patch+json"}
+    )
+    assert answer.is_success, answer.text
+
+
 async def forget_fingerprint(user: AppUser) -> None:
     """Leaves the status as releases without that field stored it."""
-    path = f"/apis/{API_VERSION}/namespaces/default/components/app/status"
-    change: Object = {"status": {"keyFingerprint": None}}
-    answer = await user.client.patch(path, json=change, headers={"Content-Type": "application/merge-patch+json"})
-    assert answer.is_success, answer.text
+    await set_status(user, {"keyFingerprint": None})
 
 
 @pytest.mark.quick
@@ -152,3 +157,23 @@ async def test_a_plan_needs_no_right_to_read_the_key() -> None:
         cluster.net.hosts["kube.test"] = forbidding
         shown = await plan(user, component("app"))
         assert (shown.code, shown.says("generated values seem to change")) == (0, True)
+
+
+@pytest.mark.quick
+@pytest.mark.parametrize("fingerprint", [True, False])
+async def test_a_component_that_is_restored_with_its_status(fingerprint: bool) -> None:
+    """Its UID is new, and its generation begins at 1 again."""
+    async with running_user() as user:
+        await deployed(user)
+        await user.apply(component("app", deletePolicy="Orphan"))
+        await user.until_ready(2)
+        before, status = await password(user), await user.status()
+        await user.delete("Component", "app")
+        await user.until_gone("Component", "app")
+        await user.apply(component("app", suspend=True))
+        await user.until_shown("Pending/Suspended")
+        await set_status(user, status | ({} if fingerprint else {"keyFingerprint": None}))
+        for edit in range(2):
+            await user.apply(component("app", values={"a": edit}))
+            await user.until_shown(*(("Ready",) if fingerprint else ("Error", "would overwrite")))
+        assert await password(user) == before
