@@ -17,6 +17,7 @@ from tests.support.component import scenarios as component_scenarios
 from tests.support.component import scenarios_ownership as component_scenarios_ownership
 from tests.support.component import scenarios_protection
 from tests.support.component import scenarios_rendering as component_scenarios_rendering
+from tests.support.component import scenarios_secrets as component_scenarios_secrets
 from tests.support.component import scenarios_server as component_scenarios_server
 from tests.support.component import scenarios_watching as component_scenarios_watching
 from tests.support.component.app import manifest
@@ -29,6 +30,7 @@ SCENARIOS = {
     **component_scenarios.SCENARIOS,
     **component_scenarios_server.SCENARIOS,
     **component_scenarios_rendering.SCENARIOS,
+    **component_scenarios_secrets.SCENARIOS,
     **component_scenarios_watching.SCENARIOS,
 }
 ODD = (

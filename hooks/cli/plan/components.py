@@ -17,10 +17,10 @@ from hooks.cli.plan.output import Report
 from hooks.cli.render import Folder
 from hooks.cli.shared.cluster import Cluster, connection
 from hooks.clock import SystemClock
+from hooks.component.model.hiding import Hider
 from hooks.component.model.names import NAME
 from hooks.component.planning.changes import Change, Verb
 from hooks.component.planning.diff import diff
-from hooks.component.planning.hiding import Hider
 from hooks.component.planning.offline import read_manifests
 from hooks.component.planning.play import Planned, Planner
 from hooks.component.planning.ports import Impossible

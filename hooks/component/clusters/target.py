@@ -79,6 +79,7 @@ class Clusters(NamedTuple):
         text = await read_kubeconfig(component.namespace, ref, secrets or self.own, deadline)
         if not isinstance(text, str):
             return text
+        component.hider.learn_kubeconfig(text)
         return await self._remote_target(text, component.namespace, ref.name, local)
 
     async def remote(self, kubeconfig: str, namespace: str) -> Remote:

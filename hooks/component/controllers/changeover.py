@@ -19,6 +19,7 @@ from hooks.component.engine.read.component import Component, Unreadable, read_co
 from hooks.component.model.faults import Fault
 from hooks.component.model.names import GROUP, NAME
 from hooks.component.model.resources import COMPONENT
+from hooks.component.monitoring.messages import hiding_in_bugs, shown
 from hooks.contract.controller import our_finalizer
 from hooks.contract.replies import FinalizeReply, Reply, RetryLater
 from hooks.contract.requests import SyncCall
@@ -69,7 +70,7 @@ class Changeover:
                 return failure
         version = meta["uid"], meta.get("generation"), status.get("processingDigest"), status.get("state")
         if self._resource is COMPONENT and version not in self._reported:
-            text = await _would(read_component(live), self._ports, deadline)
+            text = await _forecast(read_component(live), self._ports, deadline)
             if isinstance(text, KubeFailure):
                 text = f"Cannot tell what would change: {text.text}"
             else:
@@ -94,10 +95,18 @@ class Changeover:
         return None if isinstance(result, dict) else RetryLater(2, f"cannot remove {finalizer}: {result.text}")
 
 
-async def _would(component: Component | Unreadable, ports: Ports, deadline: Deadline) -> str | KubeFailure:
-    """Says in a sentence what `manage` would do, as soon as the dependencies allow it."""
+async def _forecast(component: Component | Unreadable, ports: Ports, deadline: Deadline) -> str | KubeFailure:
+    """Says in a sentence without secrets what `manage` would do, as soon as the dependencies allow it."""
     if isinstance(component, Unreadable):
         return f"Would stop: {component.text}"
+    async with hiding_in_bugs(component):
+        said = await _would(component, ports, deadline)
+    if isinstance(said, KubeFailure):
+        return said._replace(text=await shown(component, said.text))
+    return said if said == NOTHING else await shown(component, said)
+
+
+async def _would(component: Component, ports: Ports, deadline: Deadline) -> str | KubeFailure:
     if not component.deleting and (component.spec is None or component.spec.suspend):
         return f"Would stop: {component.fault or 'spec.suspend is true'}"
     target = await ports.clusters.target(component, deadline)

@@ -11,7 +11,7 @@ from hooks.component.clusters.target import Target
 from hooks.component.controllers.customize import polls
 from hooks.component.controllers.deletion import delete_component
 from hooks.component.controllers.dependencies import Found, waiting_for
-from hooks.component.controllers.desired import Inputs, Wanted, fetch, wanted
+from hooks.component.controllers.desired import Inputs, Wanted, fetch, learn_secrets, wanted
 from hooks.component.controllers.ports import Ports
 from hooks.component.engine.act.rollout import advance
 from hooks.component.engine.read.component import Component, Unreadable, read_component
@@ -31,6 +31,7 @@ from hooks.component.engine.report.outcome import (
 from hooks.component.engine.report.status import report
 from hooks.component.model.faults import Fault
 from hooks.component.model.resources import COMPONENT
+from hooks.component.monitoring.messages import hiding_in_bugs, without_secrets
 from hooks.contract.replies import FinalizeReply, Reply, RetryLater, SyncReply
 from hooks.contract.requests import Parent, SyncCall
 from hooks.meta.deadline import Deadline
@@ -47,8 +48,9 @@ async def reconcile(call: SyncCall, ports: Ports, deadline: Deadline) -> Reply:
         return FinalizeReply(status=call.parent.status or {}, finalized=True)
     if isinstance(component, Component) and not call.finalizing:
         await ports.cascade.prepare(component, deadline)
-    work = delete_component if call.finalizing else apply_component
-    outcome = failed(component.text) if isinstance(component, Unreadable) else await work(component, ports, deadline)
+    outcome = (
+        failed(component.text) if isinstance(component, Unreadable) else await _work(call, component, ports, deadline)
+    )
     ports.recorder.counters.ended(outcome)
     if isinstance(outcome, KubeFailure):
         if not outcome.permanent:
@@ -61,6 +63,16 @@ async def reconcile(call: SyncCall, ports: Ports, deadline: Deadline) -> Reply:
     if call.finalizing:
         return FinalizeReply(status=reply.status, resyncAfterSeconds=after, finalized=outcome is GONE)
     return SyncReply(status=reply.status, resyncAfterSeconds=after)
+
+
+async def _work(call: SyncCall, component: Component, ports: Ports, deadline: Deadline) -> Result:
+    """Applies or deletes. No text leaves this function with a secret."""
+    work = delete_component if call.finalizing else apply_component
+    async with hiding_in_bugs(component):
+        if call.finalizing and component.status.inventory:  # a refusal can quote the live object
+            await learn_secrets(component, ports, deadline)
+        result = await work(component, ports, deadline)
+    return await without_secrets(component, result)
 
 
 async def _read(parent: Parent, ports: Ports, deadline: Deadline) -> Component | Unreadable | RetryLater:

@@ -57,13 +57,24 @@ async def fetch(component: Component, target: Target, ports: Ports, deadline: De
     source = await ports.sources.resolve(component.namespace, component.spec, deadline, kept)
     if not isinstance(source, Source):
         return source
-    secrets = await read_secrets(component.namespace, component.spec, ports.objects, deadline)
+    secrets = await learn_secrets(component, ports, deadline)
     if not isinstance(secrets, Secrets):
         return secrets
     if component.spec.sourceRef.httpRepository:
         source = source._replace(status=continued_source(component.status, source.status))
     references = {"source": source.status.digest or "", **secrets.digests, **target.digests}
     return Inputs(source, secrets, continued_digest(component.raw, component.status, references))
+
+
+async def learn_secrets(component: Component, ports: Ports, deadline: Deadline) -> Secrets | Fault | KubeFailure:
+    """Reads the Secrets that the spec names, and shows them to the filter of messages."""
+    if component.spec is None:
+        return invalid(component.fault)
+    secrets = await read_secrets(component.namespace, component.spec, ports.objects, deadline)
+    if isinstance(secrets, Secrets):
+        documents = (content for _, content in secrets.values)
+        component.hider.learn_texts((*documents, *secrets.variables.values(), *secrets.keys.values()))
+    return secrets
 
 
 async def wanted(
@@ -108,18 +119,19 @@ async def render(
     # Templates see the status with the version that they are rendered for, also in the first pass.
     status = component.raw["status"] | attempted(component.raw["status"], Attempt(digest, source.status), now)
     raw = {**component.raw, "status": status}
+    lookups = Lookups(raw, source.files, target, ports, deadline, seed, component.hider)
     try:
         job = build_job(raw, source.files, secrets, now)
         async with asyncio.timeout(deadline.remaining(ports.clock.monotonic())):
-            result = await ports.renderer.render(
-                component.uid, job, Lookups(raw, source.files, target, ports, deadline, seed).ask
-            )
+            result = await ports.renderer.render(component.uid, job, lookups.ask)
     except BadInput as fault:
         return invalid(str(fault))
     except TimeoutError:
         return KubeFailure("the render workers are busy with other Components")
     if isinstance(result, KubeFailure):
         return result
+    component.hider.learn(result.objects)
+    component.hider.learn_texts(result.secrets)
     return invalid(f"cannot render the manifests: {result.fault}") if result.fault else result
 
 

@@ -10,6 +10,7 @@ from hooks.component.clusters.remotes import distrusted, no_turn
 from hooks.component.clusters.target import Target
 from hooks.component.controllers.ports import Ports
 from hooks.component.engine.read.location import LOCAL
+from hooks.component.model.hiding import Hider
 from hooks.component.render.fault import BadInput
 from hooks.component.render.files import selected
 from hooks.component.render.job import HOME, UNAVAILABLE, Answer, Question, group_is_down
@@ -32,6 +33,7 @@ class Lookups(NamedTuple):
     ports: Ports
     deadline: Deadline
     seed: ReadSeed
+    hider: Hider
 
     async def ask(self, question: Question) -> Answer | KubeFailure:
         """Returns the answer. A refusal is one too, so that the error names the template that asked."""
@@ -41,6 +43,7 @@ class Lookups(NamedTuple):
             return None, str(fault)
         if isinstance(value, KubeFailure):
             return (None, value.text) if value.permanent else value
+        self.hider.learn(value)
         return value, ""
 
     async def _find(self, question: Question) -> Any:
@@ -67,6 +70,7 @@ class Lookups(NamedTuple):
         *what, kubeconfig = question
         if kubeconfig in ("", HOME):
             return await self._look_up(self.target.local if kubeconfig else self.target.objects, *what)
+        self.hider.learn_kubeconfig(kubeconfig)
         clusters, namespace = self.ports.clusters, self.component["metadata"]["namespace"]
         remote = await clusters.remote(kubeconfig, namespace)
         has_turn = self.target.location.server != LOCAL

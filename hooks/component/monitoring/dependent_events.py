@@ -14,6 +14,8 @@ from hooks.component.engine.read.component import Component
 from hooks.component.model.names import DISABLE_EVENTS, NAME
 from hooks.component.monitoring.counters import Counters
 from hooks.component.monitoring.events import REMEMBERED, REPEAT_AFTER
+from hooks.component.monitoring.messages import shown
+from hooks.kube.answers import one_line
 from hooks.kube.events import CREATED, EXISTS, News, compose, create
 from hooks.kube.outbox import Outbox
 from hooks.kube.wire import Wire
@@ -41,6 +43,8 @@ class _Queued(NamedTuple):
     event: Raw
     wire: Wire
     period: _Period
+    refusal: tuple[Component, str] | None
+    """The whole text of a Warning. It is filtered when it is sent, since a pass can have thousands that are not."""
 
 
 class DependentEvents:
@@ -52,8 +56,9 @@ class DependentEvents:
         self._counters = counters
         self.outboxes: dict[str, Outbox[_Queued]] = {}
 
-    def record(self, uid: str, target: Target, about: Raw, news: News) -> None:
-        """Queues an Event about a dependent of the Component with this UID."""
+    def record(self, component: Component, target: Target, about: Raw, news: News) -> None:
+        """Queues an Event about a dependent of the Component."""
+        uid, refusal = component.uid, (component, news.message) if news.warning else None
         period, now = self._periods.setdefault(uid, _Period()), self._clock.now()
         # Each write is news, but a refusal is the same in each attempt.
         occasion = now.timestamp() // REPEAT_AFTER if news.warning else about["metadata"].get("resourceVersion")
@@ -63,7 +68,7 @@ class DependentEvents:
         period.counts[event["type"]] += 1
         if period.counts[event["type"]] <= MOST[event["type"]]:
             period.names.add(event["metadata"]["name"])
-            if self._outbox(target.location.server).put(_Queued(event, target.objects.wire, period), uid):
+            if self._outbox(target.location.server).put(_Queued(event, target.objects.wire, period, refusal), uid):
                 return
         self._counters.event("dependent", "dropped")
 
@@ -78,6 +83,8 @@ class DependentEvents:
         if closed & {namespace, EVERYWHERE}:
             self._counters.event("dependent", "dropped")
             return
+        if queued.refusal:
+            queued.event["message"] = one_line(await shown(*queued.refusal))
         status = await create(queued.wire, queued.event)
         self._counters.event("dependent", "sent" if status in (CREATED, EXISTS) else "failed")
         if status == FORBIDDEN:
@@ -119,4 +126,4 @@ class PassListener(NamedTuple):
         if live is None or component.annotations.get(DISABLE_EVENTS) == "true":
             return
         about = {"apiVersion": step.item.api_version, "kind": step.item.kind, "metadata": live["metadata"]}
-        self.events.record(component.uid, self.target, about, news)
+        self.events.record(component, self.target, about, news)

@@ -8,8 +8,8 @@ from collections.abc import Iterator
 from difflib import SequenceMatcher
 from typing import Any
 
+from hooks.component.model.hiding import HIDDEN, Hider, is_secret
 from hooks.component.model.names import DIGEST, OWNER_ID
-from hooks.component.planning.hiding import HIDDEN, Hider, is_secret
 from hooks.meta.objects import Raw
 
 LAST_APPLIED = "kubectl.kubernetes.io/last-applied-configuration"

@@ -19,6 +19,7 @@ from hooks.component.engine.read.location import LOCAL
 from hooks.component.engine.read.manifest import Manifest
 from hooks.component.engine.report.outcome import AT_ONCE, MOVED, Outcome, failed
 from hooks.component.engine.report.status import report
+from hooks.component.model.hiding import Hider
 from hooks.component.model.names import NAME
 from hooks.component.model.resources import COMPONENT, NAMESPACES
 from hooks.component.model.status import Item, Key, Reason, State
@@ -26,17 +27,16 @@ from hooks.component.names import KEY_SECRET
 from hooks.component.planning import given
 from hooks.component.planning.changes import Change, Verb, Wave, changes
 from hooks.component.planning.dry import dry
-from hooks.component.planning.hiding import Hider
 from hooks.component.planning.offline import Files
 from hooks.component.planning.ports import (
     Impossible,
-    LearningRenderer,
     OwnObjects,
     PlannedClusters,
     PlannedKube,
     PlannedSources,
     Seen,
     Silent,
+    WatchedRenderer,
 )
 from hooks.component.planning.shadow import Shadow
 from hooks.component.render.pool import Pool
@@ -96,7 +96,7 @@ class Planner:
         self._ports = Ports(
             objects=self._own,
             kube=self._kube,
-            renderer=LearningRenderer(workers, self._own),
+            renderer=WatchedRenderer(workers, self._own),
             sources=self._sources,
             namespace=settings.namespace,
             clusters=PlannedClusters(self._own, self._kube, self._remotes, lambda: managing),
@@ -169,7 +169,7 @@ class Planner:
             component = read_component(raw)
             if not isinstance(component, Component):
                 return failed(component.text), items
-            outcome = await self._pass(component, ports)
+            outcome = await self._pass(component._replace(hider=self.hider), ports)
             if outcome.message == MOVED.message:
                 planned.changes += [_orphan(one, "stays in the previous cluster") for one in component.status.inventory]
             elif outcome.inventory is not None:

@@ -16,16 +16,16 @@ from hooks.component.engine.read.component import Component
 from hooks.component.engine.read.hints import HintFault
 from hooks.component.engine.read.location import LOCAL
 from hooks.component.model.faults import Cause, Fault
+from hooks.component.model.hiding import Hider, is_secret
 from hooks.component.model.names import GROUP, NAME, VERSION
 from hooks.component.model.resources import BLUEPRINT_VERSION, COMPONENT
 from hooks.component.model.spec import ComponentSpec
 from hooks.component.model.status import Artifact, Key, Readiness, SourceStatus
 from hooks.component.monitoring.recorder import Recorder
 from hooks.component.names import KEY_SECRET
-from hooks.component.planning.hiding import Hider, is_secret
 from hooks.component.planning.offline import Files
 from hooks.component.planning.shadow import Memory, Shadow
-from hooks.component.render.job import Answer, Job, Question
+from hooks.component.render.job import Job
 from hooks.component.render.pool import Pool
 from hooks.component.render.process import Rendered
 from hooks.component.render.renderer import Ask, Renderer
@@ -176,21 +176,15 @@ class PlannedSources(Sources):
                 return found
 
 
-class LearningRenderer(Renderer):
-    """Shows the hider all Secrets that templates read or produce, before any message can quote them."""
+class WatchedRenderer(Renderer):
+    """Notes whether the templates use random functions."""
 
     def __init__(self, pool: Pool, own: OwnObjects) -> None:
         super().__init__(pool)
         self._own = own
 
     async def render(self, uid: str, job: Job, ask: Ask) -> Rendered | KubeFailure:
-        async def learning(question: Question) -> Answer | KubeFailure:
-            answer = await ask(question)
-            self._own.hider.learn(answer[0])
-            return answer
-
-        result = await super().render(uid, job, learning)
+        result = await super().render(uid, job, ask)
         if isinstance(result, Rendered):
-            self._own.hider.learn(result.objects)
             self._own.seen.random |= ("seed",) in result.questions
         return result

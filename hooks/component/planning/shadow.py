@@ -9,9 +9,9 @@ from dataclasses import dataclass, field
 from typing import NamedTuple
 from uuid import UUID
 
+from hooks.component.model.hiding import Hider
 from hooks.component.model.kinds import CRD
 from hooks.component.model.status import Key
-from hooks.component.planning.hiding import Hider
 from hooks.component.planning.offline_cluster import VERBS, selects
 from hooks.component.planning.reclaiming import without_reclaimed
 from hooks.kube.objects import ABSENT, TAKEN, Objects, Written

@@ -64,6 +64,7 @@ class Reads:
         self.expires: float | None = None
         self.blank = False
         self.unavailable: list[str] = []
+        self.decrypted: list[str] = []
 
     def ask(self, *question: str) -> Any:
         """Returns the answer of the hooks."""

@@ -21,6 +21,8 @@ _LINE = re.compile(r"(?:yaml: )?(?:line (\d+): )?")
 _WORDS = {
     "cannot unmarshal array": "this is a list, but an object is needed",
     "cannot unmarshal": "this is a single value, but an object is needed",
+    # The parser would quote the start of a password, which is too short to be recognised.
+    "unknown anchor": "an alias has no anchor; a value that begins with * needs quotes",
     "invalid map key": "a key is no text; a value that begins with { needs quotes",
     "unsupported map key": "a key is no text",
     "unsupported value": "infinity and NaN need quotes, since JSON has no such numbers",

@@ -29,12 +29,13 @@ def answer(request: bytes, engine: Engine) -> bytes:
     reads = Reads(job.answers)
 
     def reply(**result: Any) -> bytes:
-        return json.dumps({**result, "questions": list(reads.questions), "expires": reads.expires}).encode()
+        read = {"questions": list(reads.questions), "expires": reads.expires, "secrets": reads.decrypted}
+        return json.dumps(result | read).encode()
 
     try:
         whole = reply(objects=_objects(job, reads, engine), blank=reads.blank, unavailable=reads.unavailable)
     except BadInput as fault:
-        return reply(fault=str(fault)[:LONGEST])
+        return reply(fault=text if len(text := str(fault)) <= LONGEST else f"{text[:LONGEST]}…")
     if len(whole) > REPLY_BYTES:
         size = f"the objects have {len(whole) / 2**20:.0f} MiB as JSON, and a Component can have {REPLY_BYTES >> 20}"
         return reply(fault=f"{size}; divide them among several Components")
@@ -43,7 +44,7 @@ def answer(request: bytes, engine: Engine) -> bytes:
 
 def _objects(job: Job, reads: Reads, engine: Engine) -> list[dict[str, Any]]:
     def decrypted(files: Mapping[str, bytes]) -> dict[str, bytes]:
-        return dict(files) if job.keys is None else sops.decrypt(files, job.keys)
+        return dict(files) if job.keys is None else sops.decrypt(files, job.keys, reads.decrypted)
 
     job, values = job._replace(files=decrypted(job.files)), given_values(job)
     if posixpath.join(job.folder, CHART) in job.files:

@@ -52,6 +52,8 @@ class Rendered(NamedTuple):
     """The source has no manifest. One whose templates are all switched off is not blank."""
     unavailable: tuple[str, ...] = ()
     """API groups that are down, and that the objects may depend on."""
+    secrets: tuple[str, ...] = ()
+    """The values that were decrypted, for the filter of messages."""
 
 
 class Stopped(NamedTuple):
@@ -172,5 +174,6 @@ def read_reply(reply: bytes) -> Rendered:
         case {"questions": list(questions), "expires": expires}:
             asked = tuple(map(tuple, questions))
             gaps = bool(message.get("blank")), tuple(message.get("unavailable", ()))
-            return Rendered(message.get("objects", []), message.get("fault", ""), asked, expires, len(reply), *gaps)
+            result = Rendered(message.get("objects", []), message.get("fault", ""), asked, expires, len(reply), *gaps)
+            return result._replace(secrets=tuple(map(str, message.get("secrets", ()))))
     raise ValueError("no reply of a worker")

@@ -8,6 +8,7 @@ from typing import NamedTuple
 from pydantic import ValidationError
 
 from hooks.component.engine.read.sap_status import taken_over
+from hooks.component.model.hiding import Hider
 from hooks.component.model.kinds import selected_types
 from hooks.component.model.names import NAME
 from hooks.component.model.resources import COMPONENT
@@ -29,6 +30,8 @@ class Component(NamedTuple):
     raw: Raw
     spec: ComponentSpec | None
     status: ComponentStatus
+    hider: Hider
+    """Each step of the pass shows it the secrets that it meets."""
     fault: str = ""
     """What is wrong with the spec. Nothing is applied then."""
 
@@ -100,8 +103,8 @@ def read_component(raw: Raw) -> Component | Unreadable:
     try:
         spec = ComponentSpec.model_validate(raw.get("spec") or {})
     except ValidationError as error:
-        return Component(raw, None, status, f"the spec is not valid: set or correct {_fields(error, 'spec')}")
-    return Component(raw, spec, status)
+        return Component(raw, None, status, Hider(), f"the spec is not valid: set or correct {_fields(error, 'spec')}")
+    return Component(raw, spec, status, Hider())
 
 
 def _fields(error: ValidationError, top: str) -> str:

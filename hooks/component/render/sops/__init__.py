@@ -3,18 +3,26 @@
 from __future__ import annotations
 
 from collections.abc import Mapping
+from typing import NamedTuple
 
 from hooks.component.render.fault import BadInput
 
 _MARKER = b"ENC[AES256_GCM,data:"
 
 
-def decrypt(files: Mapping[str, bytes], keys: Mapping[str, bytes]) -> dict[str, bytes]:
+class Keyring(NamedTuple):
+    keys: Mapping[str, bytes]
+    opened: list[str]
+    """Gets each value that the keys have decrypted."""
+
+
+def decrypt(files: Mapping[str, bytes], keys: Mapping[str, bytes], opened: list[str] | None = None) -> dict[str, bytes]:
     """Returns all files, SOPS documents as plain text. `keys` is the data of the Secret. Raises BadInput."""
-    return {name: _plain(name, content, keys) if _MARKER in content else content for name, content in files.items()}
+    ring = Keyring(keys, [] if opened is None else opened)
+    return {name: _plain(name, content, ring) if _MARKER in content else content for name, content in files.items()}
 
 
-def _plain(name: str, content: bytes, keys: Mapping[str, bytes]) -> bytes:
+def _plain(name: str, content: bytes, keys: Keyring) -> bytes:
     from hooks.component.render.sops import formats  # noqa: PLC0415 - most workers never need its large libraries
 
     try:

@@ -14,6 +14,7 @@ from cryptography.exceptions import InvalidTag
 from cryptography.hazmat.primitives.ciphers.aead import AESGCM
 
 from hooks.component.render.fault import BadInput
+from hooks.component.render.sops import Keyring
 from hooks.component.render.sops.keys import data_key
 
 Path = tuple[str, ...]
@@ -42,9 +43,10 @@ def raw(text: str) -> bytes:
 class Cipher:
     """A context in which `value` must see all values in the order of the file. Leaving it checks the MAC."""
 
-    def __init__(self, metadata: Mapping[str, Any], keys: Mapping[str, bytes]) -> None:
+    def __init__(self, metadata: Mapping[str, Any], keys: Keyring) -> None:
         self._metadata = dict(pair for name, value in metadata.items() for pair in _flat(name, value))
-        self._aes = AESGCM(data_key(self._metadata, keys))
+        self._aes = AESGCM(data_key(self._metadata, keys.keys))
+        self._values = keys.opened
         self._only_encrypted = self._metadata.get("mac_only_encrypted", "").lower() == "true"
         # SOPS starts differently in this mode, so that nobody can switch it on afterwards.
         self._digest = hashlib.sha512(hashlib.sha256(b"sops").digest() if self._only_encrypted else b"")
@@ -68,6 +70,7 @@ class Cipher:
             plain = self._opened(stored, _context(path))
             if plain is not None:
                 self._digest.update(_hashed(plain))
+                self._values.append(str(plain))
                 return plain
             if self._only_encrypted:  # otherwise the MAC decides whether this is a text that only looks encrypted
                 raise BadInput(_CHANGED)

@@ -7,11 +7,10 @@ from __future__ import annotations
 
 import json
 import re
-from collections.abc import Mapping
 from typing import Any
 
 from hooks.component.render.fault import BadInput
-from hooks.component.render.sops import yaml_files
+from hooks.component.render.sops import Keyring, yaml_files
 from hooks.component.render.sops.cipher import Cipher, Comment, Path, is_metadata, raw
 
 _INI_ENTRY = re.compile(
@@ -22,7 +21,7 @@ _INI_ENTRY = re.compile(
 )
 
 
-def decrypted(name: str, content: bytes, keys: Mapping[str, bytes]) -> bytes:
+def decrypted(name: str, content: bytes, keys: Keyring) -> bytes:
     """Returns the plain content, or the same content if it is no SOPS document."""
     text = content.decode("utf-8-sig", "surrogateescape").replace("\r\n", "\n")
     for read, suffixes, sign in (
@@ -40,7 +39,7 @@ def decrypted(name: str, content: bytes, keys: Mapping[str, bytes]) -> bytes:
     return content
 
 
-def _json(text: str, keys: Mapping[str, bytes]) -> str | None:
+def _json(text: str, keys: Keyring) -> str | None:
     tree = json.loads(text)
     if not is_metadata(tree.get("sops")):
         return None
@@ -62,7 +61,7 @@ def _tree(value: Any, path: Path, cipher: Cipher) -> Any:
     return cipher.value(value, path)
 
 
-def _dotenv(text: str, keys: Mapping[str, bytes]) -> str:
+def _dotenv(text: str, keys: Keyring) -> str:
     lines = [line for line in text.split("\n") if line]
     fields = dict(line.split("=", 1) for line in lines if not line.startswith("#"))
     metadata = {key.removeprefix("sops_"): value for key, value in fields.items() if key.startswith("sops_")}
@@ -78,7 +77,7 @@ def _dotenv(text: str, keys: Mapping[str, bytes]) -> str:
     return "".join(line.replace("\n", "\\n") + "\n" for line in plain)
 
 
-def _ini(text: str, keys: Mapping[str, bytes]) -> str | None:
+def _ini(text: str, keys: Keyring) -> str | None:
     entries = _ini_entries(text.rstrip() + "\n")
     metadata = {_bare(entry["key"]): _bare(entry["value"]) for at, entry in entries if at == "sops" and entry["key"]}
     if not is_metadata(metadata):

@@ -11,11 +11,12 @@ import math
 import re
 from base64 import b64decode, b64encode
 from bisect import bisect
-from collections.abc import Iterator, Mapping
+from collections.abc import Iterator
 
 import yaml
 from yaml import CollectionNode, MappingNode, Node, ScalarNode
 
+from hooks.component.render.sops import Keyring
 from hooks.component.render.sops.cipher import Cipher, Comment, Path, Value, is_metadata, raw
 
 Edit = tuple[int, int, str]
@@ -26,7 +27,7 @@ _NO_TEXT = re.compile(r"null|true|false|-?(0|[1-9][0-9]*)(\.[0-9]+)?(e[-+][0-9]{
 _NEEDS_NO_QUOTES = re.compile(r"(?i)(?!(y|n|yes|no|on|off|true|false|null)\Z)(?!.*(: | #))[a-z/$].*(?<![: ])")
 
 
-def decrypted(text: str, keys: Mapping[str, bytes]) -> str | None:
+def decrypted(text: str, keys: Keyring) -> str | None:
     """Returns None if the text has no SOPS metadata. Raises ValueError if it is malformed."""
     try:
         roots = list(yaml.compose_all(text, yaml.BaseLoader))

@@ -1,0 +1,71 @@
+"""The filter finds a secret in each form that a message can give it, and leaves the rest readable."""
+
+from __future__ import annotations
+
+import json
+from base64 import b64encode
+
+import pytest
+
+from hooks.component.model.faults import shown
+from hooks.component.model.hiding import Hider
+from hooks.http import Response
+from hooks.kube.answers import trouble
+from hooks.meta.text import one_line, sentence
+
+ODD = 'a"b\\c  <ü>'
+LONG = "correct-horse-battery-staple"
+
+
+def filtered(text: str, *secrets: str) -> str:
+    hider = Hider()
+    hider.learn_texts(secrets)
+    hider.allow(("shop-web", "Deployment"))
+    return hider.message(text)
+
+
+@pytest.mark.parametrize(
+    ("secret", "quoted"),
+    [
+        (ODD, json.dumps(ODD)[1:-1]),
+        (ODD, shown(ODD)[1:-1]),
+        (ODD, repr(ODD)[1:-1]),
+        (ODD, one_line(ODD)),
+        ("a<b>c", "a\\u003cb\\u003ec"),
+        ("p@ss/w", "p%40ss%2Fw"),
+        ("hunter", b64encode(b"hunter").decode()),
+        (b64encode(b"hunter").decode(), "hunter"),
+        ("hunter-2", sentence("hunter-2")),
+        ("swordfish", "SWORDFISH"),
+        ("pin: 84736251", "8.4736251e+07"),
+        ("pin: 0123456", "42798"),
+        ("x9!", "x9!"),
+        ("url: postgres://app:s3cret@db/app", "s3cret"),
+        ("file: |\n  inner: swordfish\n", "swordfish"),
+        ("A=b\nPASSWORD=swordfish\n", "swordfish"),
+        (LONG, LONG[5:20]),
+    ],
+)
+def test_forms(secret: str, quoted: str) -> None:
+    assert filtered(f'Invalid value: "{quoted}"', secret) == 'Invalid value: "(hidden)"'
+
+
+@pytest.mark.parametrize("place", range(2, len(LONG)))
+def test_no_cut_leaves_a_part(place: int) -> None:
+    assert filtered(one_line(f"is {LONG} ok", place + 4), LONG) == "is (hidden)…"
+    message = f"{'#' * (450 - place)}{LONG}{'#' * 500}{LONG}{'#' * (450 - place)}"
+    said = filtered(trouble(Response(422, json={"message": message})).text, LONG)
+    assert said.replace("#", "").endswith(": (hidden) ... (hidden)")
+
+
+def test_ordinary_values_leave_a_message_readable() -> None:
+    values = "a: true\nb: 1\nc: default\nd: shop\ne: 3\nf: read\ng: kubernetes\nh: app\nserviceAccountName: x\n"
+    text = (
+        'Deployment default/shop-web is not ready: 1 of 3, the Kubernetes API says "true" for the app. '
+        "Set spec.serviceAccountName"
+    )
+    assert filtered(text, values) == text
+
+
+def test_a_document_of_any_depth_is_read() -> None:
+    assert filtered("is swordfish", "a: " + "[" * 500_000 + "\nb: swordfish") == "is (hidden)"
