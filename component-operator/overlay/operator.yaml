@@ -302,6 +302,8 @@ spec:
               value: "true"
             - name: COMPONENT_DEFAULT_SERVICE_ACCOUNT
               value: "deployer"
+            - name: COMPONENT_HTTP_SOURCES
+              value: "any"
             - name: COMPONENT_IN_FLIGHT
               value: "200"
             - name: COMPONENT_LOG_LEVEL

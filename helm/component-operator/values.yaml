@@ -53,6 +53,8 @@ options:
   crossNamespaceDependencies: true
   # a Component may use a source in another Namespace
   crossNamespaceSources: true
+  # where an `httpRepository` and its redirects may lead: `[any]`, `[none]`, or URLs with all that is below them
+  httpSources: ["any"]
   # processes that render in each Pod; each needs up to 450 MiB
   renderWorkers: 2
   # Namespace of the Secret `component-operator-random`; default: that of the release

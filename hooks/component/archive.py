@@ -9,7 +9,7 @@ from __future__ import annotations
 import io
 import tarfile
 import zlib
-from collections.abc import Generator
+from collections.abc import Container, Generator, Iterable
 from itertools import pairwise
 
 MIB = 1 << 20
@@ -105,16 +105,23 @@ def _files(stream: _Stream) -> Generator[None, None, Files]:
         if len(paths) == ENTRIES:
             raise _Fault(f"the archive has more than {ENTRIES} entries: leave files out")
         path = _path(entry)
-        paths.append(f"{path}/")
+        paths.append(path)
         if not entry.isdir():
             files[path] = yield from stream.content(entry.size)
     if not paths:
         raise _Fault("the archive has no entries: pack the files again with tar czf")
     yield from stream.finish()
-    for path, following in pairwise(sorted(paths)):
-        if path[:-1] in files and following.startswith(path):
-            raise _Fault(f"{path[:-1]!r} is in the archive twice, or as a file and a folder: remove one of them")
+    if found := clash(paths, files):
+        raise _Fault(f"{found[0]!r} is in the archive twice, or as a file and a folder: remove one of them")
     return files
+
+
+def clash(paths: Iterable[str], files: Container[str]) -> tuple[str, str] | None:
+    """Finds a file and another path that is the same, or is below it."""
+    for path, following in pairwise(sorted(f"{path}/" for path in paths)):
+        if path[:-1] in files and following.startswith(path):
+            return path[:-1], following[:-1]
+    return None
 
 
 def _entry(stream: _Stream) -> Generator[None, None, tarfile.TarInfo | None]:

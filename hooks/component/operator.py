@@ -74,7 +74,12 @@ def assemble(  # noqa: PLR0913 - tests replace each part
     objects = Objects(kube, clock, NAME, observe)
     current = stack.reader(settings)
     sources = Sources(
-        objects, http, clock, lambda: current().cross_namespace_sources, lambda: current().mode == "manage"
+        objects,
+        http,
+        clock,
+        lambda: current().cross_namespace_sources,
+        lambda: current().mode == "manage",
+        lambda: current().http_sources,
     )
     remotes = Remotes(connect or partial(foreign_client, user_agent=NAME), clock, counters.request)
     renderer = Renderer(workers or worker_pool(current()))

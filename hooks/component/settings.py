@@ -7,6 +7,7 @@ from typing import ClassVar
 
 from hooks.component.model.names import OBJECT_NAME
 from hooks.component.names import NAMESPACE
+from hooks.component.sources.web import ANY, Allowed, is_url
 from hooks.settings import CommonSettings
 from hooks.settings.common import by
 from hooks.settings.parsing import count, flag, one_of, url
@@ -23,6 +24,15 @@ def _resources(raw: str) -> tuple[str, ...]:
     if not all(map(OBJECT_NAME.fullmatch, found)):
         raise ValueError("expected resources such as configmaps,ingresses.networking.k8s.io")
     return found
+
+
+def _http_sources(raw: str) -> Allowed:
+    words = tuple(raw.replace(",", " ").split())
+    if words in (ANY, ("none",)):
+        return ANY if words == ANY else ()
+    if not words or not all(map(is_url, words)):
+        raise ValueError("expected any, none, or URLs such as https://host.example/path")
+    return tuple(map(url, words))
 
 
 def _exact_url(raw: str) -> str:
@@ -50,6 +60,8 @@ class Settings(CommonSettings):
     """Whether a Component may depend on one in another Namespace, and so delay its deletion."""
     cross_namespace_sources: bool = field(default=True, metadata=by(flag))
     """Whether a Component may use a Blueprint or a source of Flux in another Namespace."""
+    http_sources: Allowed = field(default=ANY, metadata=by(_http_sources))
+    """Where an `httpRepository` and its redirects may lead: `any`, `none`, or URLs with all that is below them."""
     render_workers: int = field(default=2, metadata=by(count(64)))
     """How many processes may render at the same time. A change needs a restart."""
     namespace: str = field(default=NAMESPACE, metadata=by(str))

@@ -18,6 +18,7 @@ from hooks.contract.shapes import check_types
 from hooks.edge.gate import Gate
 from hooks.edge.memory import GROWTH, Memory, Share, weight
 from hooks.edge.pieces import PIECE, Pieces, TooLarge
+from hooks.meta.nesting import parsed
 from hooks.meta.slim import SlimObject, trim
 from hooks.meta.text import one_line
 
@@ -117,7 +118,7 @@ class Body:
         if self._hook != "customize" and await self._wait(self._gate.small_calls, weight(bytes(text))) is None:
             return NO_MEMORY
         try:
-            return _PARSER.decode(text)
+            return parsed(_PARSER.decode, text)
         except msgspec.DecodeError:  # the slower way says better what is wrong
             return from_json(text, allow_inf_nan=False)
 

@@ -16,6 +16,7 @@ from pydantic_core import from_json, to_json
 
 from hooks.contract.controller import Guests
 from hooks.edge.memory import weight
+from hooks.meta.nesting import DEPTH, cut, cut_text, too_deep
 from hooks.meta.objects import Raw
 from hooks.meta.slim import trim
 
@@ -27,6 +28,8 @@ ENTRY = 200
 """Bytes of memory for an entry in a mapping, beside the letters of its key."""
 GUESTS = 2**18
 """Characters of all guests without a proof that a call keeps: enough for 30 usual objects."""
+LEVELS = DEPTH - 10
+"""What a call keeps of an object with more levels than pydantic reads."""
 NAMESPACES = "Namespace.v1"
 _TOKEN = re.compile(r"[^ \t\r\n]")
 
@@ -80,6 +83,9 @@ class _Text:
             except json.JSONDecodeError as fault:
                 if self._ended:
                     raise ValueError(fault.msg) from None
+            except RecursionError:
+                if self._cut():
+                    continue
             else:
                 if self._ended or end + len("e+") < len(self._text):  # a number could continue
                     self._last_size = end - self._at if isinstance(value, dict) else self._last_size
@@ -89,6 +95,14 @@ class _Text:
             if size >= LARGEST_OBJECT:
                 raise ValueError(f"an object does not end within {LARGEST_OBJECT} characters")
             await self._read(2 * size + PIECE)
+
+    def _cut(self) -> bool:
+        """Removes the levels that are too deep to parse. Returns False if it needs more text for that."""
+        rest = self._text[self._at :]
+        self._text, self._at = cut_text(rest), 0
+        if self._ended and len(self._text) == len(rest):
+            raise ValueError("a deep list or object does not end")
+        return len(self._text) < len(rest)
 
     async def _expect(self, mark: str) -> None:
         if await self.peek() != mark:
@@ -168,6 +182,14 @@ class Pieces:
         return True
 
     def _keep(self, into: Raw, key: str, value: Any, dispensable: bool = False) -> None:
+        try:
+            self._store(into, key, value, dispensable)
+        except ValueError:  # pydantic's limit of levels. Such an object must still get its status, and be deleted
+            if not too_deep(value, LEVELS):
+                raise
+            self._store(into, key, cut(value, LEVELS), dispensable)
+
+    def _store(self, into: Raw, key: str, value: Any, dispensable: bool) -> None:
         text = to_json(value)
         size = ENTRY + len(key) + weight(text)
         self.weight += size

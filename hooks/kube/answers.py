@@ -2,12 +2,14 @@
 
 from __future__ import annotations
 
+import json
 from typing import Any
 
 from msgspec.json import Decoder
 
 from hooks.http import Response
 from hooks.meta import text as meta_text
+from hooks.meta.nesting import parsed
 from hooks.meta.objects import Raw
 from hooks.meta.outcomes import KubeFailure, Patched, Stale
 from hooks.meta.slim import SlimObject
@@ -26,8 +28,8 @@ def one_line(text: str, limit: int = LONGEST) -> str:
 def body(response: Response, parser: Decoder[Any] | None = None) -> Raw:
     """Returns the JSON object of a response, or an empty one. A `parser` selects its fields."""
     try:
-        read = parser.decode(response.content) if parser else response.json()
-    except ValueError:
+        read = parsed(parser.decode if parser else json.loads, response.content)
+    except (ValueError, RecursionError):
         return {}
     return read if isinstance(read, dict) else {}
 
@@ -83,7 +85,8 @@ def trouble(response: Response) -> KubeFailure:
     text = _message(response)
     # A Namespace that is being deleted can soon be created again.
     permanent = (refused and TERMINATING not in _causes(response, "reason")) or any(words in text for words in UNTYPED)
-    return KubeFailure(one_line(f"the Kubernetes API answered {status}: {text}"), _retry_after(response), permanent)
+    said = one_line(f"the Kubernetes API answered {status}: {text}")
+    return KubeFailure(said, _retry_after(response), permanent, throttled=status == 429)
 
 
 def _message(response: Response) -> str:

@@ -21,6 +21,7 @@ from hooks.kube.shared import SharedReads
 from hooks.kube.wire import Wire
 from hooks.meta.deadline import Deadline
 from hooks.meta.labels import selects
+from hooks.meta.nesting import parsed
 from hooks.meta.objects import Raw
 from hooks.meta.outcomes import KubeFailure
 from hooks.transport.pool import Allowance
@@ -134,7 +135,7 @@ class Lists:
     def _select(self, texts: list[msgspec.Raw], selectors: Sequence[str]) -> dict[str, list[Raw]]:
         selected: dict[str, list[Raw]] = {selector: [] for selector in selectors}
         for text in texts:
-            item = dict(SLIM.decode(text))
+            item = dict(parsed(SLIM.decode, text))
             if matching := [selector for selector in selectors if selects(selector, item)]:
                 item = self._summary(item)
                 for selector in matching:

@@ -185,7 +185,7 @@ class Objects:
     ) -> Response | KubeFailure:
         root = f"/apis/{resource.group}/{resource.version}" if resource.group else f"/api/{resource.version}"
         parts = [*(("namespaces", namespace) if namespace else ()), resource.plural, *(() if name is None else (name,))]
-        if any(part in ("", ".", "..") for part in parts):  # such a part would lead to another path
+        if any(part in ("", ".", "..") or "/" in part for part in parts):  # such a part would lead to another path
             return KubeFailure(f"{name!r} in {namespace!r} is no valid name of an object", permanent=True)
         path = "/".join([root, *(quote(part, safe=":") for part in parts)])
         return await self.wire.ask(method, path, deadline, what=resource.plural, **request)

@@ -33,7 +33,7 @@ async def many_components(count: int) -> list[Figure]:
             *resting,
             changed._replace(limit=2),
             Figure("hooks_memory", peak_memory(hooks.pid), "megabytes", 200),
-            Figure("workers_memory", sum(map(peak_memory, _children(hooks.pid))), "megabytes"),
+            Figure("workers_memory", sum(map(peak_memory, children(hooks.pid))), "megabytes"),
         ]
 
 
@@ -87,5 +87,5 @@ async def _change(user: User) -> None:
     await _until_ready(user, "app-0", "default", 2)
 
 
-def _children(pid: int) -> list[int]:
+def children(pid: int) -> list[int]:
     return [int(child) for child in Path(f"/proc/{pid}/task/{pid}/children").read_text().split()]

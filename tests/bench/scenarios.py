@@ -12,6 +12,7 @@ from tests.bench.fairness import FAILING, crowd, fairness
 from tests.bench.figures import Figure
 from tests.bench.hostile import hostile
 from tests.bench.life import whole_life
+from tests.bench.neighbours import neighbours
 from tests.bench.rendering import rendering
 from tests.bench.rest import at_rest
 from tests.bench.restart import restart
@@ -41,5 +42,6 @@ SCENARIOS = {
     "hostile": Scenario(hostile),
     "component": Scenario(large_component),
     "components": Scenario(many_components, (500,)),
+    "neighbours": Scenario(neighbours),
     "rendering": Scenario(rendering),
 }

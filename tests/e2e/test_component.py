@@ -13,7 +13,9 @@ from hooks.component.manifests.samples import BLUEPRINTS, COMPONENTS
 from hooks.component.model.names import API_VERSION
 from tests.e2e.components import install_components, real_components
 from tests.e2e.controlplane.cluster import Cluster
+from tests.e2e.installed import BINARY
 from tests.support.component import scenarios as component_scenarios
+from tests.support.component import scenarios_limits as component_scenarios_limits
 from tests.support.component import scenarios_ownership as component_scenarios_ownership
 from tests.support.component import scenarios_protection
 from tests.support.component import scenarios_rendering as component_scenarios_rendering
@@ -29,6 +31,7 @@ pytestmark = pytest.mark.real_time
 SCENARIOS = {
     **component_scenarios.SCENARIOS,
     **component_scenarios_server.SCENARIOS,
+    **component_scenarios_limits.SCENARIOS,
     **component_scenarios_rendering.SCENARIOS,
     **component_scenarios_secrets.SCENARIOS,
     **component_scenarios_watching.SCENARIOS,
@@ -46,6 +49,18 @@ ODD = (
 async def test_scenario(name: str, cluster: Cluster, tmp_path: Path) -> None:
     async with real_components(cluster, tmp_path) as user:
         await SCENARIOS[name](user)
+
+
+@pytest.mark.skipif(not BINARY, reason="the small Metacontroller cannot parse them either")
+async def test_values_that_python_cannot_parse(cluster: Cluster, tmp_path: Path) -> None:
+    async with real_components(cluster, tmp_path) as user:
+        await component_scenarios_limits.deep_values(user, 1200)
+        await component_scenarios_limits.deep_values(user, 3000, padding=200_000)
+
+
+async def test_the_largest_status_that_is_accepted_can_be_stored(cluster: Cluster, tmp_path: Path) -> None:
+    async with real_components(cluster, tmp_path) as user:
+        await component_scenarios_limits.largest_status(user)
 
 
 async def test_scenarios_side_by_side(cluster: Cluster, tmp_path: Path) -> None:

@@ -43,6 +43,9 @@ class InProcess:
     async def ask(self, request: bytes, seconds: float) -> Rendered:
         return read_reply(pipeline.answer(request, engine()))
 
+    async def start(self) -> None:
+        pass
+
     async def aclose(self) -> None:
         pass
 

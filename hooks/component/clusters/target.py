@@ -41,7 +41,7 @@ class Target(NamedTuple):
         if server == LOCAL:
             return await work
         result = await distrusted(work)
-        if isinstance(result, KubeFailure) and not result.permanent:
+        if isinstance(result, KubeFailure) and not result.permanent and not result.throttled:
             return Fault(Cause.CLUSTER_UNAVAILABLE, f"cannot continue in cluster {server}: {result.text}")
         return result
 
@@ -93,7 +93,9 @@ class Clusters(NamedTuple):
         server = target.location.server
         return nullcontext(True) if server == LOCAL else self.remotes.turn(server, component.namespace)
 
-    async def _remote_target(self, kubeconfig: str, namespace: str, name: str, local: Objects) -> Target | Fault:
+    async def _remote_target(
+        self, kubeconfig: str, namespace: str, name: str, local: Objects
+    ) -> Target | Fault | KubeFailure:
         secret = f"Secret {namespace}/{name}"
         try:
             remote = await self.remote(kubeconfig, namespace)
@@ -101,6 +103,8 @@ class Clusters(NamedTuple):
             return refused(f"cannot use {secret} of spec.kubeConfig: {str(fault).removeprefix('kubeconfig: ')}")
         cluster = await remote.cluster_id()
         if isinstance(cluster, KubeFailure):
+            if cluster.throttled:
+                return cluster
             text = f"cluster {remote.server} is not available: {cluster.text}. Check the cluster and {secret}"
             return Fault(Cause.CLUSTER_UNAVAILABLE, text)
         digests = {"spec.kubeConfig": checksum(kubeconfig.encode())}

@@ -12,6 +12,7 @@ from hooks.component.controllers.changeover import Changeover
 from hooks.component.controllers.component import reconcile
 from hooks.component.controllers.customize import customize
 from hooks.component.controllers.ports import Ports
+from hooks.component.controllers.setbacks import Setbacks
 from hooks.component.model.resources import BLUEPRINT, COMPONENT
 from hooks.contract.controller import Controller
 from hooks.contract.replies import Reply
@@ -25,9 +26,10 @@ def controllers(ports: Ports) -> Mapping[str, Controller]:
     A pass over a Component ends with its caller: the next caller may already have removed records from the inventory,
     and this pass would create their objects again.
     """
+    setbacks = Setbacks(ports.clock)
 
     async def work(call: SyncCall, deadline: Deadline) -> Reply:
-        return await reconcile(call, ports, deadline)
+        return await reconcile(call, ports, setbacks, deadline)
 
     component = Controller(
         COMPONENT.plural,

@@ -13,9 +13,6 @@ from datetime import timedelta
 from hooks.component.model.blueprint import BlueprintSpec
 from hooks.component.model.names import API_VERSION
 from hooks.component.model.resources import BLUEPRINT, BLUEPRINT_VERSION, COMPONENT
-from hooks.component.model.spec import SourceRef
-from hooks.component.model.status import SourceStatus
-from hooks.component.sources.resolve import blueprint_of
 from hooks.component.sources.versions import Version, belongs
 from hooks.contract.controller import Controller
 from hooks.contract.replies import CustomizeReply, FinalizeReply, Reply, RetryLater, SyncReply
@@ -151,7 +148,8 @@ def _users(components: Iterable[Raw], namespace: str, name: str) -> Iterator[str
     for component in _alive(components):
         own = component["metadata"]["namespace"]
         version = _version(component)
-        named = blueprint_of(own, SourceRef.model_validate(component["spec"]["sourceRef"]))
+        ref = (_text(component, "spec", "sourceRef", "blueprint", part) for part in ("namespace", "name"))
+        named = next(ref) or own, next(ref)
         if (namespace, name) in (named, version and version[:2]):
             yield f"{own}/{component['metadata']['name']}"
 
@@ -166,5 +164,11 @@ def _alive(components: Iterable[Raw]) -> Iterator[Raw]:
 
 def _version(component: Raw) -> Version | None:
     """Returns the version of a Blueprint that the Component's status names."""
-    source = SourceStatus.model_validate((component.get("status") or {}).get("sourceRef") or {})
-    return Version.parse(source.artifact.url) if source.artifact else None
+    return Version.parse(_text(component, "status", "sourceRef", "artifact", "url"))
+
+
+def _text(value: object, *path: str) -> str:
+    """Reads one field, so that a Component whose other fields are wrong still counts, and fails no list."""
+    for name in path:
+        value = value.get(name) if isinstance(value, dict) else None
+    return value if isinstance(value, str) else ""

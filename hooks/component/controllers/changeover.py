@@ -7,6 +7,7 @@ inventory that the other operator has just stored.
 from __future__ import annotations
 
 from collections.abc import Awaitable, Callable
+from math import ceil
 
 from cachetools import TTLCache
 
@@ -82,7 +83,7 @@ class Changeover:
         meta = call.parent.metadata
         live = await self._ports.objects.get(self._resource, meta.namespace or "", meta.name, deadline)
         if isinstance(live, KubeFailure):
-            return RetryLater(5, live.text)
+            return RetryLater(ceil(live.retry_after or 5), live.text)
         return live if live and live["metadata"]["uid"] == meta.uid else RetryLater(1, "the object is gone")
 
     async def _remove(self, finalizer: str, live: Raw, deadline: Deadline) -> RetryLater | None:
@@ -107,7 +108,7 @@ async def _forecast(component: Component | Unreadable, ports: Ports, deadline: D
 
 
 async def _would(component: Component, ports: Ports, deadline: Deadline) -> str | KubeFailure:
-    if not component.deleting and (component.spec is None or component.spec.suspend):
+    if not component.deleting and (component.spec is None or component.fault or component.spec.suspend):
         return f"Would stop: {component.fault or 'spec.suspend is true'}"
     target = await ports.clusters.target(component, deadline)
     if not isinstance(target, Target):

@@ -13,6 +13,7 @@ from hooks.component.controllers.deletion import delete_component
 from hooks.component.controllers.dependencies import Found, waiting_for
 from hooks.component.controllers.desired import Inputs, Wanted, fetch, learn_secrets, wanted
 from hooks.component.controllers.ports import Ports
+from hooks.component.controllers.setbacks import Setbacks
 from hooks.component.engine.act.rollout import advance
 from hooks.component.engine.read.component import Component, Unreadable, read_component
 from hooks.component.engine.report.outcome import (
@@ -36,26 +37,24 @@ from hooks.contract.replies import FinalizeReply, Reply, RetryLater, SyncReply
 from hooks.contract.requests import Parent, SyncCall
 from hooks.meta.deadline import Deadline
 from hooks.meta.outcomes import KubeFailure
-from hooks.runtime.requeue import retry_kubernetes
 
 
-async def reconcile(call: SyncCall, ports: Ports, deadline: Deadline) -> Reply:
+async def reconcile(call: SyncCall, ports: Ports, setbacks: Setbacks, deadline: Deadline) -> Reply:
     """Applies what the Component asks for, or deletes it together with the Component."""
-    component = await _read(call.parent, ports, deadline)
+    component = setbacks.held(call.parent) or await _read(call.parent, ports, setbacks, deadline)
     if isinstance(component, RetryLater):
         return component
     if call.finalizing and not call.parent.metadata.deleting:  # the controller no longer selects this Component
         return FinalizeReply(status=call.parent.status or {}, finalized=True)
     if isinstance(component, Component) and not call.finalizing:
         await ports.cascade.prepare(component, deadline)
-    outcome = (
+    result = (
         failed(component.text) if isinstance(component, Unreadable) else await _work(call, component, ports, deadline)
     )
-    ports.recorder.counters.ended(outcome)
-    if isinstance(outcome, KubeFailure):
-        if not outcome.permanent:
-            return retry_kubernetes(call.parent, outcome, ports.clock.now())
-        outcome = failed(outcome.text)
+    ports.recorder.counters.ended(result)
+    outcome = setbacks.outcome(call.parent, result)
+    if isinstance(outcome, RetryLater):
+        return outcome
     reply = report(component, outcome, ports.clock.now())
     ports.recorder.components.record(component.raw, reply.status)
     earlier = polls(component, outcome, call.related, ports.clock.now()) if isinstance(component, Component) else ()
@@ -75,13 +74,15 @@ async def _work(call: SyncCall, component: Component, ports: Ports, deadline: De
     return await without_secrets(component, result)
 
 
-async def _read(parent: Parent, ports: Ports, deadline: Deadline) -> Component | Unreadable | RetryLater:
+async def _read(
+    parent: Parent, ports: Ports, setbacks: Setbacks, deadline: Deadline
+) -> Component | Unreadable | RetryLater:
     """Reads the live Component. The call may show an old one, without the inventory that was stored last."""
     meta = parent.metadata
     raw = await ports.objects.get(COMPONENT, meta.namespace or "", meta.name, deadline)
     if isinstance(raw, KubeFailure):
         ports.recorder.counters.ended(raw)
-        return retry_kubernetes(parent, raw, ports.clock.now())
+        return setbacks.retry(parent, raw)
     if raw is None or raw["metadata"]["uid"] != meta.uid:
         return RetryLater(1, "the Component of this call does not exist any more")
     if bool(raw["metadata"].get("deletionTimestamp")) != meta.deleting:
@@ -93,7 +94,7 @@ async def apply_component(component: Component, ports: Ports, deadline: Deadline
     """Fetches the source and rolls it out, as soon as the dependencies are ready."""
     if component.status.observedGeneration <= 0:
         return FIRST_SEEN
-    if component.spec is None:
+    if component.spec is None or component.fault:
         return failed(component.fault)
     if component.spec.suspend:
         return SUSPENDED

@@ -28,7 +28,7 @@ DRIFT_POLL = 5.0
 
 async def customize(ports: Ports, call: CustomizeCall) -> CustomizeReply:
     """Selects dependents, source and dependencies; in a deletion, dependents and dependers."""
-    component = read_component(call.parent.model_dump(include={"metadata", "spec"}))
+    component = read_component({"metadata": call.parent.metadata.model_dump(), "spec": call.parent.spec})
     if not isinstance(component, Component) or component.spec is None:
         return CustomizeReply(relatedResources=[])
     spec, deadline = component.spec, Deadline(ports.clock.monotonic() + DISCOVERY_TIME)

@@ -5,6 +5,7 @@ from __future__ import annotations
 import asyncio
 from collections.abc import Mapping
 from datetime import datetime
+from functools import partial
 from typing import NamedTuple
 
 from hooks.component.clusters.target import Target
@@ -14,9 +15,10 @@ from hooks.component.controllers.ports import Ports
 from hooks.component.controllers.seed import Seed
 from hooks.component.engine.read.component import Component
 from hooks.component.engine.read.dependent import Dependent
+from hooks.component.engine.read.limits import size_fault
 from hooks.component.engine.read.sap_status import continued_digest, continued_source, inherit
 from hooks.component.engine.read.validation import check_against, read_defaults, read_dependents
-from hooks.component.engine.report.outcome import Attempt
+from hooks.component.engine.report.outcome import RETRY, Attempt
 from hooks.component.engine.report.status import attempted
 from hooks.component.model.faults import Fault, invalid
 from hooks.component.model.spec import ComponentSpec, PostBuild
@@ -27,12 +29,15 @@ from hooks.component.render.job import Job
 from hooks.component.render.process import Rendered
 from hooks.component.sources.secrets import Secrets, read_secrets
 from hooks.component.sources.source import Source
+from hooks.component.turns import Busy
 from hooks.meta.deadline import Deadline
 from hooks.meta.objects import Raw
 from hooks.meta.outcomes import KubeFailure
 from hooks.meta.times import parse_time
 
 Desired = dict[Key, Dependent]
+MANY = 500
+"""More objects are validated in a thread, so that other passes go on."""
 
 
 class Inputs(NamedTuple):
@@ -126,6 +131,8 @@ async def render(
             result = await ports.renderer.render(component.uid, job, lookups.ask)
     except BadInput as fault:
         return invalid(str(fault))
+    except Busy:
+        return KubeFailure("slow templates of other Components in this Namespace occupy its render workers", RETRY / 2)
     except TimeoutError:
         return KubeFailure("the render workers are busy with other Components")
     if isinstance(result, KubeFailure):
@@ -148,9 +155,11 @@ async def validate(
         resources = await target.objects.resources(deadline, fresh)
         if isinstance(resources, KubeFailure):
             return resources
-        dependents = read_dependents(objects, defaults, resources)
+        read = partial(read_dependents, objects, defaults, resources)
+        dependents = await asyncio.to_thread(read) if len(objects) > MANY else read()
         if not isinstance(dependents, Fault):
             faulty = check_against(component.status.inventory, dependents, component.namespace)
+            faulty = faulty or size_fault(component.raw, component.status.inventory, dependents)
             return faulty or inherit(dependents, component.status.inventory, inputs.digest)
         fault = dependents
     return fault
@@ -179,4 +188,5 @@ def build_job(component: Raw, files: Mapping[str, str | bytes], secrets: Secrets
         changes={name: entries for name, entries in changes.items() if entries},
         answers={},
         service=status.get("releaseService") or "",
+        home=meta["namespace"],
     )

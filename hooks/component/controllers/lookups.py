@@ -17,6 +17,7 @@ from hooks.component.render.job import HOME, UNAVAILABLE, Answer, Question, grou
 from hooks.kube.config import Unusable
 from hooks.kube.objects import Objects
 from hooks.meta.deadline import Deadline
+from hooks.meta.nesting import READ, cut, too_deep
 from hooks.meta.objects import Raw
 from hooks.meta.outcomes import KubeFailure
 from hooks.meta.resources import Resource
@@ -43,6 +44,7 @@ class Lookups(NamedTuple):
             return None, str(fault)
         if isinstance(value, KubeFailure):
             return (None, value.text) if value.permanent else value
+        value = cut(value) if too_deep(value, READ) else value  # the worker could not read the answer
         self.hider.learn(value)
         return value, ""
 
@@ -80,7 +82,7 @@ class Lookups(NamedTuple):
             away = await remote.cluster_id()
             found = away if isinstance(away, KubeFailure) else await distrusted(self._look_up(remote.objects(), *what))
         # The status must show that the other cluster is away: its user can do something about that.
-        return found._replace(permanent=True) if isinstance(found, KubeFailure) else found
+        return found._replace(permanent=not found.throttled) if isinstance(found, KubeFailure) else found
 
     async def _look_up(
         self, objects: Objects, subject: str, api_version: str, kind: str, namespace: str, which: str

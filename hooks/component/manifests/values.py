@@ -28,6 +28,13 @@ _RESOURCES = {"requests": {"cpu": "200m", "memory": "384Mi"}, "limits": {"memory
 _NAMES: Schema = {"type": "array", "uniqueItems": True, "items": {**NAME, "minLength": 1}}
 _ADDRESS: Schema = {"type": "string", "pattern": r"^(https?://[^\s/?#@]+(/[^\s?#]*)?)?$"}
 
+_SOURCES: Schema = {
+    "type": "array",
+    "minItems": 1,
+    "items": {"type": "string", "pattern": r"^(any|none|https?://[^\s,/?#@]+(/[^\s,?#]*)?)$"},
+}
+"""An empty list would look like `none`, and mean the default."""
+
 
 def _option(setting: str, schema: Schema, about: str) -> Value:
     return Value(f"options.{to_camel(setting)}", getattr(Settings(), setting), schema, about)
@@ -50,6 +57,12 @@ OPTIONS = (
     _option("events_address", _ADDRESS, "URL of the Flux notification controller; if empty, nothing is sent"),
     _option("cross_namespace_dependencies", FLAG, "a Component may depend on one in another Namespace"),
     _option("cross_namespace_sources", FLAG, "a Component may use a source in another Namespace"),
+    Value(
+        "options.httpSources",
+        list(Settings().http_sources),
+        _SOURCES,
+        "where an `httpRepository` and its redirects may lead: `[any]`, `[none]`, or URLs with all that is below them",
+    ),
     _option("render_workers", whole(1, 64), "processes that render in each Pod; each needs up to 450 MiB"),
     Value("options.namespace", "", NAME, f"Namespace of the Secret `{names.KEY_SECRET}`; default: that of the release"),
     _option("body_limit", whole(1, 2**40), "largest request of Metacontroller, in bytes"),

@@ -90,7 +90,9 @@ class Planner:
         managing, kube = replace(settings, mode="manage"), dry(kube)
         self._own = OwnObjects(Objects(kube, clock, NAME), self.hider)
         self._kube = PlannedKube(kube, clock, self._own)
-        self._sources = PlannedSources(self._own, http, clock, lambda: settings.cross_namespace_sources)
+        self._sources = PlannedSources(
+            self._own, http, clock, lambda: settings.cross_namespace_sources, http_sources=lambda: settings.http_sources
+        )
         self._remotes = Remotes(lambda access: dry(connect(access)), clock)
         self._cluster = ""
         self._ports = Ports(

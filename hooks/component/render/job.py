@@ -45,6 +45,8 @@ class Job(NamedTuple):
     """Templates write where they are to `TRACE_FILE` in the scratch folder. That is slow."""
     service: str = ""
     """Replaces `Helm` as `.Release.Service`."""
+    home: str = ""
+    """The Namespace of the Component, in whose turn the job runs. Its author chooses `namespace`."""
 
 
 class Unanswered(BadInput):

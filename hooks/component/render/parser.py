@@ -7,11 +7,10 @@ from typing import TYPE_CHECKING, Any, NamedTuple
 
 from helm_python import HelmError, values_from_yaml
 
+from hooks.meta.nesting import DEPTH, too_deep
+
 if TYPE_CHECKING:
     from hooks.meta.objects import Raw  # pydantic would double the worker's start time
-
-DEPTH = 200
-"""Levels that an object may have. Python's own JSON functions fail at about 1,000."""
 
 _FLOW = re.compile(r"\A((?:[ \t]*(?:#.*)?\r?\n)*[ \t]*)\{")
 _LONG = re.compile(r"([:,\[-][ \t]*)(-?[1-9]\d{15,18})(?=[ \t]*(?:[,\]}\r\n#]|\Z))")
@@ -57,24 +56,10 @@ def parse(text: str) -> Raw | ParseFault:
         value, *rest = value.values()
         if rest:
             return ParseFault("text follows after the closing brace; begin a new document with ---")
-    if _too_deep(value):
+    if too_deep(value):
         return _TOO_DEEP
     read: Raw = _with_integers(value) if kept != wrapped else value
     return read
-
-
-def _too_deep(value: Any) -> bool:
-    level = [value]
-    for _ in range(DEPTH):
-        level = [
-            child
-            for parent in level
-            for child in (parent.values() if isinstance(parent, dict) else parent)
-            if isinstance(child, dict | list)
-        ]
-        if not level:
-            return False
-    return True
 
 
 def _with_integers(value: Any) -> Any:

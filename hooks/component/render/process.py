@@ -73,6 +73,7 @@ class WorkerProcess:
         self._command = command
         self._process: Process | None = None
         self._scratch: str | None = None
+        self._starting = asyncio.Lock()
 
     @property
     def running(self) -> bool:
@@ -97,6 +98,11 @@ class WorkerProcess:
                 await self.aclose()
         return result
 
+    async def start(self) -> None:
+        """Starts the process before a request needs it."""
+        with suppress(OSError):  # the request will say why
+            await self._started()
+
     def memory(self) -> int:
         """Returns the resident bytes of the process; 0 if they are not known."""
         with suppress(OSError):
@@ -111,7 +117,7 @@ class WorkerProcess:
             shutil.rmtree(scratch, ignore_errors=True)
 
     async def _exchange(self, request: bytes) -> bytes:
-        process = self._process if self._process and self.running else await self._start()
+        process = await self._started()
         assert process.stdin is not None
         assert process.stdout is not None
         if process.stdin.is_closing():  # uvloop raises RuntimeError when one writes to it
@@ -122,6 +128,10 @@ class WorkerProcess:
         if length > REPLY_BYTES:
             raise ValueError("the reply is too large")
         return await process.stdout.readexactly(length)
+
+    async def _started(self) -> Process:
+        async with self._starting:
+            return self._process if self._process and self.running else await self._start()
 
     async def _start(self) -> Process:
         """Starts the process in a session of its own, so that it can be killed together with kustomize."""

@@ -7,8 +7,8 @@ from __future__ import annotations
 
 import re
 from collections.abc import Mapping
-from pathlib import PurePosixPath
 
+from hooks.component.archive import ENTRIES, LONGEST, clash
 from hooks.component.model.blueprint import BlueprintSpec, BlueprintVersionSpec
 from hooks.component.model.faults import Fault, missing, refused
 from hooks.component.model.resources import BLUEPRINT, BLUEPRINT_VERSION
@@ -94,11 +94,13 @@ async def _store(
 
 def _fault(files: Mapping[str, str]) -> str | None:
     """Finds a path that could not be the path of a file in a folder."""
+    if len(files) > ENTRIES:
+        return f"spec.files has more than {ENTRIES} files: use several Blueprints"
     for path in files:
-        pure = PurePosixPath(path)
-        if str(pure) != path or path == "." or pure.is_absolute() or ".." in pure.parts or "\0" in path:
+        if len(path) > LONGEST:
+            return f"the path {path[:60]!r}... in spec.files has more than {LONGEST} characters: shorten it"
+        if not {"", ".", ".."}.isdisjoint(path.split("/")) or "\0" in path:
             return f"{path!r} in spec.files is no valid path: write it relative, without '.', '..' or empty parts"
-        for folder in pure.parents:
-            if str(folder) in files:
-                return f"{str(folder)!r} in spec.files is a file and the folder of {path!r}: rename one of them"
+    if found := clash(files, files):
+        return f"{found[0]!r} in spec.files is a file and the folder of {found[1]!r}: rename one of them"
     return None

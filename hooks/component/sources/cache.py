@@ -26,7 +26,7 @@ class Cache:
     """Holds at most `size` bytes, by default enough for the largest archive, and drops the least recently used."""
 
     def __init__(
-        self, download: Callable[[Address], Awaitable[Downloaded]], clock: Clock, size: int = UNPACKED
+        self, download: Callable[[Address, str], Awaitable[Downloaded]], clock: Clock, size: int = UNPACKED
     ) -> None:
         self._download = download
         self._clock = clock
@@ -36,12 +36,12 @@ class Cache:
         self._faults: TTLCache[Address, Fault] = TTLCache(1000, REFUSED, clock.monotonic)
         self._running: dict[Address, asyncio.Task[Downloaded]] = {}
 
-    async def files(self, address: Address, deadline: Deadline) -> Downloaded:
+    async def files(self, address: Address, deadline: Deadline, namespace: str = "") -> Downloaded:
         """Returns the files of an archive. All callers share them, so nobody may change them."""
         if entry := self._files.get(address):
             self._files[address] = entry  # starts its time again
             return entry[0]
-        result = self._faults.get(address) or await self._wait(address, deadline)
+        result = self._faults.get(address) or await self._wait(address, deadline, namespace)
         if isinstance(result, Fault) and result.reason is not Cause.REFUSED:
             self._faults.pop(address, None)  # a pass has heard of it, and the next one tries again
         return result
@@ -51,16 +51,16 @@ class Cache:
             task.cancel()
         await asyncio.gather(*self._running.values(), return_exceptions=True)
 
-    async def _wait(self, address: Address, deadline: Deadline) -> Downloaded:
+    async def _wait(self, address: Address, deadline: Deadline, namespace: str) -> Downloaded:
         if address not in self._running:
-            self._running[address] = asyncio.create_task(self._load(address))
+            self._running[address] = asyncio.create_task(self._load(address, namespace))
         task = self._running[address]
         await asyncio.wait([task], timeout=min(WAIT, deadline.remaining(self._clock.monotonic())))
         return task.result() if task.done() else missing(RUNNING)
 
-    async def _load(self, address: Address) -> Downloaded:
+    async def _load(self, address: Address, namespace: str) -> Downloaded:
         try:
-            result = await self._download(address)
+            result = await self._download(address, namespace)
         finally:
             del self._running[address]
         if not isinstance(result, dict):

@@ -12,13 +12,16 @@ from typing import NamedTuple
 from hooks.component import archive
 from hooks.component.archive import MIB, Files
 from hooks.component.model.faults import Cause, Fault, refused
-from hooks.component.sources.web import FAILURES, requested, why
+from hooks.component.sources.web import ANY, FAILURES, Allowed, Forbidden, requested, why
+from hooks.component.turns import Turns
 from hooks.http import AsyncClient, Response
 
 DOWNLOAD_TIME = 120.0
 UNPACK_TIME = 20.0
 SMALL = 4 * MIB
 """Bytes that any download may hold. Larger ones take turns, and a slow one never delays a small one."""
+LARGE_AT_ONCE = 2
+"""Larger downloads at the same time. A Namespace has at most one."""
 STEPS = 100
 """Steps of unpacking, a few milliseconds in all, after which other tasks run."""
 ALGORITHMS = ("sha1", "sha256", "sha384", "sha512")
@@ -31,6 +34,8 @@ class Address(NamedTuple):
     digest: str
     header: str = ""
     """The header that has the digest. Without one, the digest is a checksum of the form `sha256:<hex>`."""
+    allowed: Allowed = ANY
+    """Where redirects may lead. Files that came from elsewhere must not be found in the cache."""
 
 
 Downloaded = Files | Fault
@@ -39,25 +44,29 @@ Downloaded = Files | Fault
 class Downloader:
     def __init__(self, client: AsyncClient) -> None:
         self._client = client
-        self._large = asyncio.Lock()
-        self._unpacking = asyncio.Lock()
+        self._large = Turns(LARGE_AT_ONCE)
+        self._unpacking = Turns(1)
         """Even a small archive can need all the memory that one archive may have."""
 
-    async def download(self, address: Address) -> Downloaded:
+    async def download(self, address: Address, namespace: str = "") -> Downloaded:
+        """Returns the files, in the turn of this Namespace."""
         if not address.header and address.digest.partition(":")[0] not in ALGORITHMS:
             return refused(f"the digest {address.digest} cannot be checked: let Flux use sha256, sha384 or sha512")
         async with AsyncExitStack() as held:
+            request = requested(self._client, "GET", address.url, allowed=address.allowed)
             try:
-                async with asyncio.timeout(DOWNLOAD_TIME), requested(self._client, "GET", address.url) as responses:
-                    data = _unusable(address, responses) or await self._read(address, responses[-1], held)
+                async with asyncio.timeout(DOWNLOAD_TIME), request as responses:
+                    data = _unusable(address, responses) or await self._read(address, responses[-1], held, namespace)
+            except Forbidden as failure:
+                return refused(str(failure))
             except FAILURES as failure:
                 return Fault(
                     Cause.SOURCE_UNREACHABLE,
                     f"the download failed ({why(failure)}): check the server and the network policies",
                 )
-            return await self._unpack(data) if isinstance(data, bytes) else data
+            return await self._unpack(data, namespace) if isinstance(data, bytes) else data
 
-    async def _read(self, address: Address, response: Response, held: AsyncExitStack) -> bytes | Fault:
+    async def _read(self, address: Address, response: Response, held: AsyncExitStack, namespace: str) -> bytes | Fault:
         data = io.BytesIO()
         checksum = hashlib.new("sha256" if address.header else address.digest.partition(":")[0])
         async for chunk in response.aiter_raw():  # the library would decode a Content-Encoding without a limit
@@ -65,7 +74,7 @@ class Downloader:
             if size > archive.PACKED:
                 return refused(f"the archive is larger than {archive.PACKED // MIB} MiB: leave files out")
             if data.tell() <= SMALL < size:
-                await held.enter_async_context(self._large)
+                await held.enter_async_context(self._large.take(namespace))
             data.write(chunk)
             checksum.update(chunk)
         found = f"{checksum.name}:{checksum.hexdigest()}"
@@ -73,10 +82,10 @@ class Downloader:
             return refused(f"the archive has the digest {found}, not {address.digest}: let Flux fetch the source again")
         return data.getvalue()
 
-    async def _unpack(self, data: bytes) -> Files | Fault:
+    async def _unpack(self, data: bytes, namespace: str) -> Files | Fault:
         steps = archive.unpacking(data)
         try:
-            async with self._unpacking, asyncio.timeout(UNPACK_TIME):
+            async with self._unpacking.take(namespace), asyncio.timeout(UNPACK_TIME):
                 while True:
                     for result in islice(steps, STEPS):
                         if result is not None:

@@ -74,7 +74,7 @@ async def current(
         return resource
     live = await objects.get(resource, source.namespace, source.name, deadline)
     if isinstance(live, KubeFailure):  # the kind, or this version of it, may have been removed a moment ago
-        return live if fresh else await current(source, objects, deadline, fresh=True)
+        return live if fresh or live.throttled else await current(source, objects, deadline, fresh=True)
     if live is None:
         return missing(f"{source} does not exist: create it, or change spec.sourceRef")
     return _version(source, live)

@@ -8,7 +8,7 @@ from hooks.component.model.faults import Cause, Fault, refused
 from hooks.component.model.spec import HttpRepository
 from hooks.component.model.status import Artifact, SourceStatus
 from hooks.component.sources.source import identified
-from hooks.component.sources.web import FAILURES, is_url, requested, why
+from hooks.component.sources.web import ANY, FAILURES, Allowed, Forbidden, is_url, requested, why
 from hooks.http import AsyncClient
 
 FIELD = "spec.sourceRef.httpRepository"
@@ -21,7 +21,7 @@ def digest_header(repository: HttpRepository) -> str:
     return repository.digestHeader or "ETag"
 
 
-async def current(repository: HttpRepository, client: AsyncClient) -> SourceStatus | Fault:
+async def current(repository: HttpRepository, client: AsyncClient, allowed: Allowed = ANY) -> SourceStatus | Fault:
     """Returns the version that the server has now.
 
     Its URL is that of the spec: the target of a redirect is often signed, and then another one at each request.
@@ -33,8 +33,10 @@ async def current(repository: HttpRepository, client: AsyncClient) -> SourceStat
     if not all(name.isascii() for name in headers.values()):
         return refused(f"{FIELD}.digestHeader or revisionHeader is no name of a header: use only ASCII characters")
     try:
-        async with asyncio.timeout(HEAD_TIME), requested(client, "HEAD", repository.url, until=header) as responses:
+        async with asyncio.timeout(HEAD_TIME), requested(client, "HEAD", repository.url, header, allowed) as responses:
             response = responses[-1]
+    except Forbidden as failure:
+        return refused(f"{FIELD}: {failure}")
     except FAILURES as failure:
         return Fault(
             Cause.SOURCE_UNREACHABLE, f"{FIELD}.url cannot be reached ({why(failure)}): check the URL and the server"

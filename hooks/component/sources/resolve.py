@@ -14,11 +14,13 @@ from hooks.component.sources.cache import Cache
 from hooks.component.sources.download import Address, Downloader
 from hooks.component.sources.source import Resolved, Source, unmet_pin
 from hooks.component.sources.versions import Version
+from hooks.component.sources.web import ANY, Allowed, is_allowed
 from hooks.contract.replies import RelatedRule
 from hooks.http import AsyncClient
 from hooks.kube.objects import Objects
 from hooks.meta.deadline import Deadline
 from hooks.meta.resources import Resource
+from hooks.meta.text import some_of
 
 POLL = 30.0
 """The most seconds between two passes of a Component whose source Metacontroller does not watch."""
@@ -29,7 +31,7 @@ DISCOVERY_TIME = 2.0
 class Sources:
     """`cross_namespace` returns whether a Component may use a source in another Namespace.
 
-    `stores` returns whether BlueprintVersions may be written.
+    `stores` returns whether BlueprintVersions may be written, and `http_sources` where an `httpRepository` may be.
     """
 
     def __init__(
@@ -39,12 +41,14 @@ class Sources:
         clock: Clock,
         cross_namespace: Callable[[], bool],
         stores: Callable[[], bool] = lambda: True,
+        http_sources: Callable[[], Allowed] = lambda: ANY,
     ) -> None:
         self._objects = objects
         self._client = client
         self._clock = clock
         self.cross_namespace = cross_namespace
         self._stores = stores
+        self._http_sources = http_sources
         self._cache = Cache(Downloader(client).download, clock)
 
     async def resolve(
@@ -68,6 +72,10 @@ class Sources:
                 f"spec.sourceRef names a source in Namespace {named[0]}, but the operator's setting "
                 f"cross-namespace-sources is false: use a source in {namespace}"
             )
+        repository, allowed = spec.sourceRef.httpRepository, self._http_sources()
+        if repository and not is_allowed(repository.url, allowed):
+            advice = f"use a URL below {some_of(allowed)}" if allowed else "use a Blueprint or a source of Flux"
+            return refused(f"{http.FIELD}.url is not allowed by the operator's setting http-sources: {advice}")
         return None
 
     async def watched(self, namespace: str, ref: SourceRef) -> list[RelatedRule]:
@@ -94,7 +102,7 @@ class Sources:
         if source := flux.source_of(namespace, ref):
             version = await flux.current(source, self._objects, deadline)
         elif ref.httpRepository:
-            version = await http.current(ref.httpRepository, self._client)
+            version = await http.current(ref.httpRepository, self._client, self._http_sources())
         return await self._load(namespace, spec, version, deadline) if isinstance(version, SourceStatus) else version
 
     async def _kept(
@@ -115,8 +123,10 @@ class Sources:
         assert artifact is not None, "a version has an artifact"
         if unmet := unmet_pin(spec, artifact):
             return unmet
-        header = http.digest_header(repository) if repository else ""
-        files = await self._cache.files(Address(artifact.url or "", artifact.digest or "", header), deadline)
+        address = Address(artifact.url or "", artifact.digest or "")
+        if repository:
+            address = address._replace(header=http.digest_header(repository), allowed=self._http_sources())
+        files = await self._cache.files(address, deadline, namespace)
         if isinstance(files, dict):
             return Source(version, files)
         return files._replace(text=f"{flux.source_of(namespace, spec.sourceRef) or http.FIELD}: {files.text}")

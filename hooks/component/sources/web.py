@@ -4,12 +4,38 @@ from __future__ import annotations
 
 from collections.abc import AsyncIterator
 from contextlib import aclosing, asynccontextmanager
+from urllib.parse import unquote
 
 from hooks.http import URL, AsyncClient, HTTPError, InvalidURL, Request, Response, Timeout
 
 REDIRECTS = 10
 FAILURES = (HTTPError, InvalidURL, UnicodeError, TimeoutError)
 """What `requested` and the caller's time limit raise."""
+
+Allowed = tuple[str, ...]
+"""The setting http-sources: `ANY`, or the URLs at and below which a source may be."""
+ANY: Allowed = ("any",)
+
+
+class Forbidden(Exception):
+    """The setting does not allow an address. The text leaves it out, because the target of a redirect can be signed."""
+
+
+def is_allowed(text: str, allowed: Allowed) -> bool:
+    if allowed == ANY:
+        return True
+    if not is_url(text):
+        return False
+    url = URL(text)
+    # Servers differ in what they decode, and in what they take for the parent folder.
+    path = unquote(url.path).replace("\\", "/")
+    if any(part.partition(";")[0] == ".." for part in path.split("/")):
+        return False
+    return any(
+        (url.scheme, url.host, url.port) == (one.scheme, one.host, one.port)
+        and f"{url.path}/".startswith(f"{one.path.rstrip('/')}/")
+        for one in map(URL, allowed)
+    )
 
 
 def is_url(text: str) -> bool:
@@ -22,15 +48,19 @@ def is_url(text: str) -> bool:
 
 
 @asynccontextmanager
-async def requested(client: AsyncClient, method: str, url: str, until: str = "") -> AsyncIterator[list[Response]]:
+async def requested(
+    client: AsyncClient, method: str, url: str, until: str = "", allowed: Allowed = ANY
+) -> AsyncIterator[list[Response]]:
     """Yields the responses on the way, up to one that is no redirect or has the header `until`. Its body is unread.
 
-    The client must not follow redirects itself, because it would read their bodies without a limit.
+    The client must not follow redirects itself, because it would read their bodies without a limit. Raises `Forbidden`.
     """
     responses: list[Response] = []
     for _ in range(REDIRECTS + 1):
         if not is_url(url):
             raise InvalidURL("the address, or that of a redirect, is no HTTP URL")
+        if not is_allowed(url, allowed):
+            raise Forbidden("the server redirects to a URL that the operator's setting http-sources does not allow")
         headers = {"Accept-Encoding": "identity", "User-Agent": client.headers["User-Agent"]}
         request = Request(method, url, headers=headers, extensions={"timeout": Timeout(None).as_dict()})
         async with aclosing(await client.send(request, stream=True, follow_redirects=False)) as response:

@@ -7,7 +7,8 @@ from contextlib import AbstractAsyncContextManager
 from dataclasses import dataclass
 from typing import Any, TypeAlias
 
-from pydantic_core import from_json, to_json
+import msgspec
+from pydantic_core import to_json
 
 from hooks.clock import Clock
 from hooks.http import AsyncClient, HTTPError, Response, Timeout
@@ -124,7 +125,7 @@ class Api:
                 method, path, content=None if body is None else to_json(body), headers=headers
             )
             if 200 <= answer.status_code < 300:
-                decoded: Object = from_json(answer.content)
+                decoded: Object = msgspec.json.decode(answer.content)  # pydantic reads only 200 levels
                 return decoded
         except (HTTPError, ValueError) as error:  # ValueError: the request or the response is not valid JSON
             raise ApiError(503, f"{method} {path}: {error!r}") from error

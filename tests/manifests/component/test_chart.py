@@ -37,6 +37,7 @@ CHANGED = {
     "events_address": "http://notification-controller.flux-system.svc/",
     "cross_namespace_dependencies": False,
     "cross_namespace_sources": False,
+    "http_sources": ("https://charts.example/team", "http://files.example:8080"),
     "render_workers": 5,
     "namespace": "keys",
     "body_limit": 2**30,

@@ -126,7 +126,7 @@ REFUSALS = [
     (lambda: status(401, "Unauthorized", "Unauthorized"), KubeFailure("the Kubernetes API answered 401: Unauthorized")),
     (
         lambda: Response("slow down", 429, headers={"Retry-After": "7"}),
-        KubeFailure("the Kubernetes API answered 429: Too Many Requests", 7.0),
+        KubeFailure("the Kubernetes API answered 429: Too Many Requests", 7.0, throttled=True),
     ),
     (
         lambda: Response("<html>", 503, headers={"Retry-After": "soon"}),

@@ -48,6 +48,7 @@ class Changed(NamedTuple):
 
 Result = Raw | None | Blocked | Kept | Changed | KubeFailure
 OUT_OF_TIME = Blocked("the pass had no time left for all objects; the next one continues at once")
+THROTTLED = Blocked("the Kubernetes API has too many requests (429): waiting as long as it asks")
 FIXED = ("immutable", "updates to", "may not change", "may not be changed", "cannot change")
 """In the API server's refusal to change a field of an existing object."""
 RECREATE = (
@@ -86,13 +87,15 @@ class Writer:
         self._owner = owner
         self._create_namespaces = create_namespaces
         self._deadline = deadline
+        self.throttled: KubeFailure | None = None
+        """The 429 after which the pass makes no further step."""
 
     async def apply(self, steps: Sequence[Step], listener: ApplyListener | None = None) -> Applied:
         """Makes the steps, those with the same priority at the same time. Stops if one cannot be made."""
         applied = Applied()
         for _, group in groupby(steps, key=lambda step: step.priority):
             some = list(group)
-            results = await side_by_side(map(self._make, some))
+            results = await side_by_side(map(self._unless_throttled, some))
             for step, result in zip(some, results, strict=True):
                 _note(applied, step, result)
                 if listener and isinstance(result, Kept):
@@ -102,6 +105,13 @@ class Writer:
             if applied.faults or applied.waits:
                 break
         return applied
+
+    async def _unless_throttled(self, step: Step) -> Result:
+        result = self.throttled or await self._make(step)
+        if not isinstance(result, KubeFailure) or not result.throttled:
+            return result
+        self.throttled = max(self.throttled or result, result, key=lambda one: one.retry_after or 0)
+        return THROTTLED
 
     async def _make(self, step: Step) -> Result:
         if self._deadline.remaining(self._clock.monotonic()) < RESERVE:
@@ -137,7 +147,7 @@ class Writer:
 
     async def _create(self, dependent: Dependent, resource: Resource) -> Written:
         result, namespace = await self._create_once(dependent, resource), dependent.key.namespace
-        if not isinstance(result, KubeFailure) or not namespace:
+        if not isinstance(result, KubeFailure) or result.throttled or not namespace:
             return result
         if await self._objects.get(NAMESPACES, "", namespace, self._deadline) is not None:
             return result

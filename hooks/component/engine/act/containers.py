@@ -37,7 +37,9 @@ class Kept(NamedTuple):
     text: str
 
 
-async def check_namespace(key: Key, owner: OwnerId, objects: Objects, deadline: Deadline) -> Kept | Blocked | None:
+async def check_namespace(
+    key: Key, owner: OwnerId, objects: Objects, deadline: Deadline
+) -> Kept | Blocked | KubeFailure | None:
     """Reads the metadata of all objects in the Namespace. None means that it can go."""
 
     def unknown(why: str) -> Blocked:
@@ -45,7 +47,7 @@ async def check_namespace(key: Key, owner: OwnerId, objects: Objects, deadline: 
 
     resources = await objects.resources(deadline, fresh=True)
     if isinstance(resources, KubeFailure):
-        return unknown(resources.text)
+        return resources if resources.throttled else unknown(resources.text)
     if resources.unavailable:
         return unknown(f"the API server cannot say now what it serves in {min(resources.unavailable)}")
 
@@ -56,7 +58,7 @@ async def check_namespace(key: Key, owner: OwnerId, objects: Objects, deadline: 
     kinds = (one for one in resources if one.namespaced and {"list", "delete"} <= one.verbs)
     lists = await all_of(inside(one) for one in kinds if one.kind not in _DERIVED)
     if isinstance(lists, KubeFailure):
-        return unknown(lists.text)
+        return lists if lists.throttled else unknown(lists.text)
     for live in (live for some in lists for live in some):
         if why := _must_stay(live, owner):
             return Kept(f"{key} stays, because {Key.of(live)} is in it, which {why}")

@@ -78,7 +78,8 @@ async def advance(
         written.update(step.item.key for step in planned.steps)
         faults = (*applied.faults, *(f"{key} {UNDONE}" for key, count in written.items() if count > WRITES))
         if faults or applied.waits:
-            return Plan(tuple(inventory), waits=(*planned.waits, *applied.waits), faults=faults)
+            waits = (*planned.waits, *applied.waits)
+            return Plan(tuple(inventory), waits=waits, faults=faults, throttled=writer.throttled)
 
 
 async def _gone_owner(foreign: Iterator[Raw], owner: OwnerId, kube: Kube, deadline: Deadline) -> tuple[str, ...]:

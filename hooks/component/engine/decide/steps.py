@@ -13,6 +13,7 @@ from hooks.component.engine.observe.readiness import Assess, assess
 from hooks.component.engine.read.dependent import Dependent
 from hooks.component.model.status import Item, Key, ManagedType
 from hooks.meta.objects import Raw
+from hooks.meta.outcomes import KubeFailure
 
 NO_WISHES = Wishes()
 
@@ -69,6 +70,8 @@ class Plan(NamedTuple):
     """When the record of an object that is gone can be removed."""
     unconfirmed: tuple[str, ...] = ()
     """The words with which a person can confirm the pruning of objects. Nothing else waits for that."""
+    throttled: KubeFailure | None = None
+    """The 429 that has ended the writes."""
 
     @property
     def done(self) -> bool:

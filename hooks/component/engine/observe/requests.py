@@ -24,10 +24,8 @@ async def side_by_side(calls: Iterable[Awaitable[T]]) -> list[T]:
 
 
 async def all_of(calls: Iterable[Awaitable[T | KubeFailure]]) -> list[T] | KubeFailure:
-    """Returns all results, or the first failure."""
-    results: list[T] = []
-    for result in await side_by_side(calls):
-        if isinstance(result, KubeFailure):
-            return result
-        results.append(result)
-    return results
+    """Returns all results, or a failure: the first one, unless another asks for a wait."""
+    results = await side_by_side(calls)
+    if failures := [one for one in results if isinstance(one, KubeFailure)]:
+        return max(failures, key=lambda one: (one.throttled, one.retry_after or 0))
+    return [one for one in results if not isinstance(one, KubeFailure)]

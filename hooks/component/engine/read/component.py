@@ -7,6 +7,7 @@ from typing import NamedTuple
 
 from pydantic import ValidationError
 
+from hooks.component.engine.read.limits import spec_fault
 from hooks.component.engine.read.sap_status import taken_over
 from hooks.component.model.hiding import Hider
 from hooks.component.model.kinds import selected_types
@@ -33,7 +34,7 @@ class Component(NamedTuple):
     hider: Hider
     """Each step of the pass shows it the secrets that it meets."""
     fault: str = ""
-    """What is wrong with the spec. Nothing is applied then."""
+    """What is wrong with the spec. Nothing is applied then, but a deletion goes on."""
 
     @property
     def namespace(self) -> str:
@@ -104,7 +105,7 @@ def read_component(raw: Raw) -> Component | Unreadable:
         spec = ComponentSpec.model_validate(raw.get("spec") or {})
     except ValidationError as error:
         return Component(raw, None, status, Hider(), f"the spec is not valid: set or correct {_fields(error, 'spec')}")
-    return Component(raw, spec, status, Hider())
+    return Component(raw, spec, status, Hider(), spec_fault(spec))
 
 
 def _fields(error: ValidationError, top: str) -> str:

@@ -53,6 +53,8 @@ class Outcome(NamedTuple):
     """Of the seed that the render used; None if the stored one stays."""
     unconfirmed: str = ""
     """Says which objects wait for consent before they are pruned."""
+    throttled: KubeFailure | None = None
+    """The 429 that has ended the writes. The status still records those before it."""
 
 
 Result = Outcome | KubeFailure
@@ -135,7 +137,9 @@ def blocked(text: str) -> Outcome:
 
 def _unfinished(state: State, reason: Reason, plan: Plan) -> Outcome:
     if plan.faults:
-        return failed(listed(plan.faults))
+        return failed(listed(plan.faults))._replace(throttled=plan.throttled)
+    if plan.throttled:
+        return Outcome(state, reason, sentence(listed(plan.waits)), throttled=plan.throttled)
     if plan.store:
         return Outcome(state, reason, "The list of objects is stored before they are written", AT_ONCE)
     if plan.waits:

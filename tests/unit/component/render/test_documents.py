@@ -7,7 +7,7 @@ import json
 import pytest
 
 from hooks.component.render.documents import read
-from hooks.component.render.parser import DEPTH
+from hooks.meta.nesting import DEPTH
 
 HEAD = "apiVersion: v1\nkind: Thing\n"
 

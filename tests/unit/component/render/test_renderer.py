@@ -67,9 +67,14 @@ async def test_the_cache_is_bounded():
 class Scripted:
     """Never ends a job with the name `endless`, and has a new question in each round of `curious`."""
 
+    running = False
+
+    async def start(self):
+        self.running = True
+
     async def ask(self, request, seconds):
         job = Job(*marshal.loads(request))  # noqa: S302 - the pool wrote it
-        await asyncio.sleep(seconds if job.name == "endless" else min(1, seconds))
+        await asyncio.sleep(seconds if job.name == "endless" else min(1 if job.name == "curious" else 0.5, seconds))
         if job.name == "endless" or seconds < 1:
             return Stopped(TOO_SLOW, "a.yaml, line 3" if job.trace else "")
         return Rendered([], questions=((str(len(job.answers)),),) if job.name == "curious" else ())
@@ -81,7 +86,7 @@ async def test_an_endless_template_ends_within_15_seconds_and_delays_nobody():
     endless = asyncio.ensure_future(one.render("endless", job, NOTHING))
     await asyncio.sleep(1)
     await asyncio.gather(*(one.render(uid, job_of({}), NOTHING) for uid in "abc"))
-    assert clock() == 4
+    assert clock() == 2.5
     assert (await endless).fault.startswith("rendering took longer than 10 s, and stopped near a.yaml, line 3")
     await one.render("endless", job._replace(now=job.now + PAUSE - 1), NOTHING)
     assert (clock(), one.refusals) == (13, 1)

@@ -31,8 +31,8 @@ class Server(Artifacts):
         super().__init__(net)
         self.cache = Cache(Downloader(AsyncClient(transport=net)).download, LoopClock(), size)
 
-    async def files(self, path="/a", digest=DIGEST, header=""):
-        return await self.cache.files(Address(self.url + path, digest, header), Deadline(math.inf))
+    async def files(self, path="/a", digest=DIGEST, header="", namespace="red"):
+        return await self.cache.files(Address(self.url + path, digest, header), Deadline(math.inf), namespace)
 
     def slowly(self, seconds):
         async def chunks():
@@ -81,6 +81,8 @@ async def test_large_downloads_take_turns_and_small_ones_pass(monkeypatch):
     await server.files()
     assert (await server.files("/large")).reason is Cause.MISSING
     assert await server.files("/small", digest_of(small)) == {"b": b""}
+    server.put("/other", DATA)
+    assert await server.files("/other", namespace="blue") == FILES
     async with asyncio.timeout(1):
         await server.cache.aclose()
 

@@ -1,0 +1,61 @@
+"""Measures and cuts the levels of JSON. The API server stores 10,000, and Python's parsers read far fewer."""
+
+from __future__ import annotations
+
+import re
+from collections.abc import Callable
+from typing import Any
+
+DEPTH = 200
+"""Levels that values and manifests may have."""
+READ = DEPTH + 50
+"""Levels that are kept of an object that is too deep to parse. What is cut still has more than `DEPTH`."""
+
+_TOKEN = re.compile(r'"[^"\\]*(?:\\.[^"\\]*)*"?|[\[\]{}]')
+
+
+def too_deep(value: Any, depth: int = DEPTH) -> bool:
+    level = [value] if isinstance(value, dict | list) else []
+    for _ in range(depth):
+        level = [
+            child
+            for parent in level
+            for child in (parent.values() if isinstance(parent, dict) else parent)
+            if isinstance(child, dict | list)
+        ]
+        if not level:
+            return False
+    return True
+
+
+def cut(value: Any, depth: int = READ) -> Any:
+    """Returns the value with None for each list and object below these levels."""
+    if isinstance(value, dict):
+        return {key: cut(item, depth - 1) for key, item in value.items()} if depth else None
+    if isinstance(value, list):
+        return [cut(item, depth - 1) for item in value] if depth else None
+    return value
+
+
+def cut_text(text: str, depth: int = READ) -> str:
+    """Does the same to JSON text, in linear time. A part that does not end stays as it is."""
+    parts: list[str] = []
+    level = start = kept = 0
+    for token in _TOKEN.finditer(text):
+        if token[0] in "[{":
+            level += 1
+            start = token.start() if level == depth + 1 else start
+        elif token[0] in "]}":
+            level -= 1
+            if level == depth:
+                parts += [text[kept:start], "null"]
+                kept = token.end()
+    return "".join([*parts, text[kept:]])
+
+
+def parsed(parse: Callable[[Any], Any], content: Any) -> Any:
+    """Parses bytes of JSON of any depth, so that one object never makes its neighbours unreadable."""
+    try:
+        return parse(content)
+    except RecursionError:
+        return parse(cut_text(bytes(content).decode()))

@@ -1,0 +1,99 @@
+"""What the Components of one Namespace can cost the others, in real time: endless templates, and input past limits."""
+
+from __future__ import annotations
+
+import asyncio
+import json
+import os
+import time
+from contextlib import AsyncExitStack
+from pathlib import Path
+from statistics import median
+
+from hooks.component.archive import ENTRIES
+from tests.bench.component import PATIENCE, Hooks, start
+from tests.bench.components import children
+from tests.bench.figures import Figure
+from tests.support.component.user import Object, User, blueprint, component, config_map
+from tests.support.rights import named
+
+ENDLESS = "{{ range until 100000 }}{{ range until 100000 }}{{ end }}{{ end }}"
+NOISY = 8
+CHANGES = 15
+BETWEEN = 2.0
+"""Seconds between two changes, so that they meet all stages of an endless render, which takes 13 s."""
+
+
+async def neighbours() -> list[Figure]:
+    async with AsyncExitStack() as opened:
+        user, hooks = await start(opened)
+        await user.apply(blueprint("app", config_map("a")), component("app"))
+        await user.until_state("Ready", "app", within=PATIENCE)
+        refusals = [await _refusal(user, hooks, name, *case) for name, case in _past_limits().items()]
+        usual = median([await _change(user, 0.3) for _ in range(CHANGES)])
+        source = {"blueprint": {"name": "endless"}}
+        noisy = blueprint("endless", ENDLESS), *(component(f"endless-{n}", sourceRef=source) for n in range(NOISY))
+        for one in noisy:
+            one["metadata"]["namespace"] = "noisy"
+        await user.apply(named("Namespace", "noisy"), *noisy)
+        beside = [await _change(user, BETWEEN) for _ in range(CHANGES)]
+        statuses = [(await user.live("Component", f"endless-{n}", "noisy")).get("status") for n in range(NOISY)]
+        assert "rendering took longer" in json.dumps(statuses), statuses
+        return [
+            Figure("neighbours_usual_change", usual, "seconds"),
+            Figure("neighbours_change_beside_endless", median(beside) / usual, "times-usual", 2),
+            Figure("neighbours_slowest_change_beside_endless", max(beside) / usual, "times-usual"),
+            *refusals,
+        ]
+
+
+async def _change(user: User, pause: float) -> float:
+    """Returns the seconds from an edit of the Blueprint until its Component is Ready."""
+    await asyncio.sleep(pause)
+    revision, began = (await user.live("Component", "app"))["status"]["revision"] + 1, time.monotonic()
+    await user.apply(blueprint("app", config_map("a", text=str(revision))))
+    async with asyncio.timeout(PATIENCE):
+        while True:
+            status = (await user.live("Component", "app"))["status"]
+            if (status["state"], status["revision"]) == ("Ready", revision):
+                return time.monotonic() - began
+            await asyncio.sleep(0.01)
+
+
+def _past_limits() -> dict[str, tuple[Object, Object, str]]:
+    """Returns the files, the spec, and a part of the refusal."""
+
+    def maps(count: int, prefix: str) -> Object:
+        one = f"---\napiVersion: v1\nkind: ConfigMap\nmetadata:\n  name: {prefix}-NUMBER\n"
+        return {"a.yaml": "".join(one.replace("NUMBER", str(number)) for number in range(count))}
+
+    return {
+        "long_path": ({"a/" * 60_000 + "x.yaml": ""}, {}, "more than 1024 characters"),
+        "many_files": (dict.fromkeys(map(str, range(ENTRIES + 1)), ""), {}, "more than 50000 files"),
+        # The small Kubernetes API stores no deeper ones.
+        "deep_values": ({}, {"values": {"a": json.loads("[" * 220 + "]" * 220)}}, "more than 200 levels"),
+        "deep_manifest": ({"a.yaml": "a: " + "[" * 9000 + "]" * 9000}, {}, "more than 200 levels"),
+        "many_objects": (maps(3501, "a"), {}, "have 3501 objects"),
+        "large_status": (maps(3300, "a" * 150), {}, "KiB in the status"),
+    }
+
+
+async def _refusal(user: User, hooks: Hooks, case: str, files: Object, spec: Object, told: str) -> Figure:
+    """Returns the CPU time of the webhooks and their workers from the Component's creation until its refusal."""
+    name = case.replace("_", "-")
+    await user.apply(blueprint(name) | {"spec": {"files": files}})
+    await asyncio.sleep(2)
+    before = _cpu(hooks.pid)
+    await user.apply(component(name, **spec))
+    await user.until_state("Error", name, told, PATIENCE)
+    spent = _cpu(hooks.pid) - before
+    for kind in ("Component", "Blueprint"):
+        await user.delete(kind, name)
+        await user.until_gone(kind, name)
+    return Figure(f"neighbours_refusal_{case}", spent, "cpu-seconds", 1)
+
+
+def _cpu(pid: int) -> float:
+    """Returns the CPU seconds of a process and its children, also of those that have ended."""
+    ticks = Path(f"/proc/{pid}/stat").read_text().rpartition(")")[2].split()[11:15]
+    return sum(map(int, ticks)) / os.sysconf("SC_CLK_TCK") + sum(map(_cpu, children(pid)))

@@ -1,0 +1,78 @@
+"""Components at and past their limits. They run on any API server."""
+
+from __future__ import annotations
+
+import json
+import re
+from collections.abc import Awaitable, Callable
+
+from hooks.component.engine.read.limits import RESERVE, STORED
+from hooks.component.model.names import API_VERSION
+from tests.support.component.app import AppUser
+from tests.support.component.user import blueprint, component, config_map, secret
+from tests.support.rendering import showing
+
+COMPONENTS = f"/apis/{API_VERSION}/namespaces/default/components"
+MANY = "{{ range until 200 }}\n---\n" + config_map("N").replace("name: N", "name: map-{{ . }}") + "{{ end }}"
+
+
+def deep_component(levels: int, padding: int = 0) -> str:
+    """Returns JSON, which Python could not write from an object."""
+    plain = component("deep", values={"padding": "x" * padding, "deep": "HERE"}, dependencies=[{"name": "app"}])
+    return json.dumps(plain).replace('"HERE"', "[" * levels + "]" * levels)
+
+
+async def deep_values(user: AppUser, levels: int = 210, padding: int = 0) -> None:
+    """The Component says what is wrong, still counts as one that depends on another, and can be deleted."""
+    await user.deploy(config_map("a"))
+    await user.until_ready()
+    headers = {"Content-Type": "application/json"}
+    assert (await user.client.post(COMPONENTS, content=deep_component(levels, padding), headers=headers)).is_success
+    await user.until_state("Error", "deep", "spec.values has more than 200 levels")
+    await user.delete("Component", "app")
+    await user.until_shown("DeletionPending", "blocked by depending Components: default/deep")
+    await user.delete("Component", "deep")
+    for name in ("deep", "app"):
+        await user.until_gone("Component", name)
+    await user.delete("Blueprint", "app")
+    await user.until_gone("Blueprint", "app")
+
+
+async def _too_large(user: AppUser, padding: int) -> str:
+    await user.deploy(MANY, values={"padding": "x" * padding})
+    message = await user.until_shown("Error/Error", "The list of 200 objects needs")
+    assert await user.get("ConfigMap", "map-0") is None
+    return message
+
+
+async def large_status(user: AppUser) -> None:
+    """The status shares etcd's limit with the spec."""
+    await _too_large(user, 1_510_000)
+    await user.remove()
+
+
+async def largest_status(user: AppUser) -> None:
+    """What is just below the limit becomes Ready, and can be deleted."""
+    records, rest = map(int, re.findall(r"(\d+) KiB", await _too_large(user, 1_510_000))[:2])
+    excess = (records + rest + 2) * 1024 + RESERVE - STORED
+    await user.apply(component("app", values={"padding": "x" * (1_510_000 - excess)}))
+    await user.until_shown("Ready", within=120)
+    await user.remove()
+
+
+async def names_with_a_slash(user: AppUser) -> None:
+    """The API server would read what follows as a subresource, or as another object."""
+    await user.apply(secret("values", values="a: 1"))
+    await user.deploy(config_map("a"), valuesFrom=[{"name": "other/values"}])
+    await user.until_shown("Error/Error", 'spec.valuesFrom[0].name is "other/values", but a name has no /')
+    await user.apply(blueprint("app", showing('lookup "v1" "Namespace" "" "default/secrets/values"')), component("app"))
+    await user.until_shown("Error/Error", "is no valid name of an object")
+    await user.remove()
+
+
+SCENARIOS: dict[str, Callable[[AppUser], Awaitable[None]]] = {
+    "deep values": deep_values,
+    "large status": large_status,
+    "names with a slash": names_with_a_slash,
+}
+"""By name, for the test of each backend."""

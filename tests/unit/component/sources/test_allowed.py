@@ -1,0 +1,45 @@
+"""The setting http-sources."""
+
+from __future__ import annotations
+
+import pytest
+
+from hooks.component.settings import _http_sources
+from hooks.component.sources.web import is_allowed
+
+ALLOWED = _http_sources("https://files.test/team/, http://open.test:8080")
+
+
+@pytest.mark.parametrize(
+    "url", ["https://FILES.test:443/team/a.tgz?x=1", "https://files.test/team", "http://open.test:8080/a"]
+)
+def test_allowed(url):
+    assert is_allowed(url, ALLOWED)
+    assert is_allowed(url, _http_sources("any"))
+    assert not is_allowed(url, _http_sources("none"))
+
+
+@pytest.mark.parametrize(
+    "url",
+    [
+        "http://files.test/team/a",
+        "https://files.test:8443/team/a",
+        "https://files.test.other.test/team/a",
+        "https://files.test@other.test/team/a",
+        "https://files.test/team-b/a",
+        "https://files.test/team/../b/a",
+        "https://files.test/team/%2e%2e/b/a",
+        "https://files.test/team/..%2fb/a",
+        "https://files.test/team/%252e%252e/b/a",
+        "https://files.test/team/..;/b/a",
+        "https://[",
+    ],
+)
+def test_not_allowed(url):
+    assert not is_allowed(url, ALLOWED)
+
+
+@pytest.mark.parametrize("text", ["files.test", "none,https://files.test", "https://files.test/?a", ","])
+def test_a_wrong_setting(text):
+    with pytest.raises(ValueError, match="expected"):
+        _http_sources(text)

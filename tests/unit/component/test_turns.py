@@ -1,0 +1,57 @@
+"""Namespaces take turns at the render workers."""
+
+from __future__ import annotations
+
+import asyncio
+
+import pytest
+
+from hooks.component.render.pool import SLOW, Pool
+from hooks.component.turns import Busy, Turns
+from tests.support.rendering import job_of
+from tests.unit.component.render.test_renderer import Scripted
+
+OTHER = job_of({})._replace(home="blue")
+
+
+async def test_namespaces_alternate():
+    turns, order = Turns(1), []
+
+    async def work(namespace):
+        async with turns.take(namespace):
+            order.append(namespace)
+            await asyncio.sleep(1)
+
+    await asyncio.gather(*map(work, "aaaabbc"))
+    assert "".join(order) == "abcabaa"
+
+
+async def test_a_cancelled_wait_takes_no_place():
+    turns = Turns(1)
+    async with turns.take("a"):
+        with pytest.raises(TimeoutError):
+            async with asyncio.timeout(1), turns.take("b"):
+                pass
+    async with asyncio.timeout(1), turns.take("c"):
+        pass
+
+
+@pytest.mark.parametrize("after", [0.1, 2.5, 9])
+async def test_endless_templates_of_one_namespace_leave_a_worker_to_others(after):
+    pool, clock = Pool([Scripted(), Scripted()]), asyncio.get_running_loop().time
+    # The turn is that of the Component's own Namespace, whatever its spec says.
+    jobs = [job_of({}, name="endless", namespace=f"team-{number}") for number in range(8)]
+    endless = asyncio.gather(*(pool.run(job, 0) for job in jobs), return_exceptions=True)
+    await asyncio.sleep(after)
+    assert after < SLOW or any(worker.running for worker in pool.workers)
+    await pool.run(OTHER, 0)
+    assert clock() == max(after, SLOW) + 0.5
+    first, *others = await endless
+    assert first[0].fault.startswith("rendering took longer than 10 s")
+    assert all(isinstance(one, Busy) for one in others)
+
+
+async def test_quick_jobs_of_one_namespace_use_all_workers():
+    pool = Pool([Scripted(), Scripted()])
+    await asyncio.gather(*(pool.run(OTHER, 0) for _ in range(8)))
+    assert (asyncio.get_running_loop().time(), pool.restarts) == (2, 0)
