@@ -109,7 +109,7 @@ async def _key(cluster: Cluster, namespace: str) -> Finding:
     if isinstance(raw, KubeFailure):
         return not_checked(name, raw)
     if raw is None:
-        fix = "nothing to do if no template has used one yet; otherwise restore it, or Components with generated passwords stop"
+        fix = "nothing to do if no template has used one yet; otherwise restore it, or their Components stop"
         return warn(f"{name} with the key for random functions does not exist", fix)
     if len(b64decode(at(raw, "data", "key") or "")) < 32:
         return fail(f"{name} has less than 32 bytes in its key `key`", "restore it from a backup")
