@@ -76,6 +76,15 @@ async def test_a_chart_that_has_only_its_definitions_left() -> None:
         await user.until_shown("Error", "has no manifest, so ConfigMap default/data would")
 
 
+async def test_a_path_without_manifests() -> None:
+    files = {"app/a.yaml": config_map("data"), "docs/README.md": "Hello"}
+    async with running_user() as user:
+        await user.deploy_files(files, path="app")
+        await user.until_ready()
+        await user.deploy_files(files, path="docs")
+        await user.until_shown("Error", 'path "docs" of the source has no manifest')
+
+
 async def test_values_may_switch_a_whole_chart_off() -> None:
     async with running_user() as user:
         await user.deploy_files(chart(a=OPTIONAL), values={"on": True})

@@ -2,12 +2,13 @@
 
 from __future__ import annotations
 
+import tarfile
 from collections.abc import AsyncIterator
 from contextlib import asynccontextmanager
 
 import pytest
 
-from tests.support.artifacts import GROUP, Artifacts, Flux, pack
+from tests.support.artifacts import GROUP, Artifacts, Flux, entry, pack
 from tests.support.component import scenarios_sources as scenarios
 from tests.support.component.app import deployment
 from tests.support.component.running import running_components, running_user
@@ -46,6 +47,13 @@ async def test_cs_12_the_source_has_no_artifact() -> None:
 async def test_cs_14_the_folder_does_not_exist() -> None:
     async with running_flux() as flux:
         await scenarios.no_such_folder(flux)
+
+
+async def test_an_archive_with_only_folders_removes_nothing() -> None:
+    async with running_flux() as flux:
+        await deployed(flux, "app")
+        await flux.publish("app", pack({}, entry(".", type=tarfile.DIRTYPE)), "v2")
+        await flux.user.until_state("Error", "app", "has no manifest, so ConfigMap default/app would be removed")
 
 
 async def test_cs_15_the_source_has_another_revision() -> None:

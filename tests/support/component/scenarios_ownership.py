@@ -8,6 +8,7 @@ from __future__ import annotations
 from collections.abc import Awaitable, Callable
 
 from hooks.component.model.names import NAME, OWNER_ID
+from tests.support.component.app import confirm
 from tests.support.component.user import User, blueprint, component, config_map, definition, instance
 
 Scenario = Callable[[User], Awaitable[None]]
@@ -103,6 +104,7 @@ async def cs_67_object_of_another_component(user: User) -> None:
     assert after["metadata"]["labels"][OWNER_ID] != before["metadata"]["labels"][OWNER_ID]
 
     await user.apply(blueprint("cs-67-old"))
+    await confirm(user, await user.until_state("Error", "cs-67-old", "has no manifest"), "cs-67-old")
     await user.until_state("Ready", "cs-67-old", "no objects")
     await _remove(user, "cs-67-old")
     assert (await user.live("ConfigMap", "cs-67"))["metadata"]["uid"] == before["metadata"]["uid"]
