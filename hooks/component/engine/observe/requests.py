@@ -20,7 +20,13 @@ async def side_by_side(calls: Iterable[Awaitable[T]]) -> list[T]:
         async with turn:
             return await call
 
-    return list(await asyncio.gather(*map(one, calls)))
+    waiting = list(calls)
+    try:
+        return list(await asyncio.gather(*map(one, waiting)))
+    except asyncio.CancelledError:
+        for call in filter(asyncio.iscoroutine, waiting):
+            call.close()  # Python warns about each one that never had its turn
+        raise
 
 
 async def all_of(calls: Iterable[Awaitable[T | KubeFailure]]) -> list[T] | KubeFailure:
