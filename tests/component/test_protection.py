@@ -4,6 +4,7 @@ from __future__ import annotations
 
 import pytest
 
+from hooks.component.model.names import DELETE_POLICY, RESOURCE_POLICY
 from tests.support.component.app import job, manifest
 from tests.support.component.plans import plan
 from tests.support.component.running import BEHIND, running_components, running_user
@@ -21,6 +22,26 @@ def claim(name: str, size: str = "1Gi", **annotations) -> str:
 async def test_scenario(name: str) -> None:
     async with running_user() as user:
         await SCENARIOS[name](user, name)
+
+
+@pytest.mark.quick
+@pytest.mark.parametrize(
+    "policies", [{}, {"update_policy": "replace"}, {"update_policy": "ssa-merge"}, {"drift": "correct"}], ids=str
+)
+async def test_an_annotation_that_keeps_a_live_object_outlasts_updates(policies: dict[str, str]) -> None:
+    async with running_user() as user:
+        await deploy(user, "app", config_map("data", **policies), config_map("other"))
+        for annotation in ({DELETE_POLICY: "orphan"}, {RESOURCE_POLICY: "keep"}):
+            await user.patch("ConfigMap", "data", {"metadata": {"annotations": annotation}})
+            edit = config_map("data", text=str(annotation), **policies)
+            assert not (await plan(user, blueprint("app", edit, config_map("other")))).says(f"{DELETE_POLICY}: orphan")
+            await change(user, "app", edit, config_map("other"))
+        await user.clock.sleep(30)
+        live = await user.live("ConfigMap", "data")
+        assert {DELETE_POLICY, RESOURCE_POLICY} <= live["metadata"]["annotations"].keys()
+        await user.clock.sleep(30)
+        await change(user, "app", config_map("other"))
+        assert await user.live("ConfigMap", "data") == live
 
 
 @pytest.mark.quick

@@ -9,6 +9,7 @@ import json
 from collections.abc import Sequence
 from typing import Any
 
+from hooks.component.engine.decide.managed_fields import KEEPER
 from hooks.meta.objects import Raw
 
 
@@ -18,6 +19,7 @@ def without_reclaimed(applied: Raw, remaining: Sequence[Raw]) -> Raw:
     entries = applied["metadata"].get("managedFields") or ()
     taken = [entry.get("fieldsV1") or {} for entry in entries if _manager(entry) not in names]
     kept = [entry.get("fieldsV1") or {} for entry in entries if _manager(entry) in names]
+    kept += [entry["fieldsV1"] for entry in remaining if entry.get("manager") == KEEPER]
     return dict(_pruned(applied, taken, kept))
 
 

@@ -8,7 +8,7 @@ from itertools import groupby
 from typing import NamedTuple, Protocol
 
 from hooks.component.engine.act.containers import Blocked, Kept, check_definition, check_namespace
-from hooks.component.engine.decide.managed_fields import reclaimed
+from hooks.component.engine.decide.managed_fields import kept_by_hand, reclaimed
 from hooks.component.engine.decide.steps import Action, Step
 from hooks.component.engine.observe.ownership import OwnerId
 from hooks.component.engine.observe.requests import side_by_side
@@ -168,9 +168,13 @@ class Writer:
         body, version = self._marked(dependent), live["metadata"]["resourceVersion"]
         if dependent.update is UpdatePolicy.REPLACE:
             finalizers = {*(live["metadata"].get("finalizers") or ()), *(body["metadata"].get("finalizers") or ())}
-            body = {**body, "metadata": {**body["metadata"], "finalizers": sorted(finalizers)}}
+            kept = {
+                "finalizers": sorted(finalizers),
+                "annotations": kept_by_hand(live) | body["metadata"]["annotations"],
+            }
+            body = {**body, "metadata": body["metadata"] | kept}
             return await self._objects.replace(resource, _versioned(body, version), self._deadline)
-        entries = reclaimed(live["metadata"].get("managedFields") or (), dependent.update)
+        entries = reclaimed(live, dependent.update)
         if entries is not None:
             change = [
                 {"op": "replace", "path": "/metadata/managedFields", "value": entries},

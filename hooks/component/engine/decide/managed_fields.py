@@ -1,23 +1,39 @@
 """Takes over the fields that other ways of writing left behind in `managedFields`.
 
 Server-side apply only removes fields that the same manager has applied. So fields of `kubectl edit`, and those that the
-operator wrote with PUT or POST, first become part of the operator's own entry.
+operator wrote with PUT or POST, first become part of the operator's own entry. An annotation with which somebody keeps
+the live object is the exception: no update removes it.
 """
 
 from __future__ import annotations
 
-from collections.abc import Sequence
-
-from hooks.component.model.names import NAME
-from hooks.component.model.policies import UpdatePolicy
+from hooks.component.engine.read.annotations import own_delete_policy
+from hooks.component.model.names import DELETE_POLICY, NAME, RESOURCE_POLICY
+from hooks.component.model.policies import DeletePolicy, UpdatePolicy
 from hooks.meta.objects import Raw
 
 RECLAIMED = "kubectl"
 """Beginning of the managers whose fields `ssa-override` takes over."""
+KEEPER = "kept-by-hand"
+"""The manager that gets the keeping annotations of an entry that is taken over."""
 
 
-def reclaimed(entries: Sequence[Raw], policy: UpdatePolicy) -> list[Raw] | None:
+def kept_by_hand(live: Raw) -> dict[str, str]:
+    """Returns the annotations that keep the object, and that somebody else than the operator has set."""
+    meta = live["metadata"]
+    theirs = [_annotations(entry) for entry in meta.get("managedFields") or () if entry.get("manager") != NAME]
+    return {
+        name: value
+        for name, value in (meta.get("annotations") or {}).items()
+        if name in (DELETE_POLICY, RESOURCE_POLICY)
+        and any(f"f:{name}" in fields for fields in theirs)
+        and own_delete_policy({"metadata": {"annotations": {name: value}}}) not in (None, DeletePolicy.DELETE)
+    }
+
+
+def reclaimed(live: Raw, policy: UpdatePolicy) -> list[Raw] | None:
     """Returns the new `managedFields`, or None if nothing must be taken over."""
+    entries = live["metadata"].get("managedFields") or ()
     taken = [entry for entry in entries if _is_taken(entry, policy)]
     if not taken:
         return None
@@ -26,7 +42,16 @@ def reclaimed(entries: Sequence[Raw], policy: UpdatePolicy) -> list[Raw] | None:
     for entry in taken:
         fields = union(fields, entry.get("fieldsV1") or {})
     merged = {**(own or taken[-1]), "manager": NAME, "operation": "Apply", "fieldsV1": fields}
-    return [merged, *(entry for entry in entries if entry is not own and entry not in taken)]
+    others = [entry for entry in entries if entry is not own and entry not in taken]
+    if marks := kept_by_hand(live):  # an apply removes no field that another manager shares
+        held = {"f:metadata": {"f:annotations": {f"f:{name}": {} for name in marks}}}
+        keeper = {**taken[-1], "manager": KEEPER, "operation": "Update", "fieldsV1": held}
+        others = [*(entry for entry in others if entry.get("manager") != KEEPER), keeper]
+    return [merged, *others]
+
+
+def _annotations(entry: Raw) -> Raw:
+    return ((entry.get("fieldsV1") or {}).get("f:metadata") or {}).get("f:annotations") or {}
 
 
 def is_own(entry: Raw) -> bool:
