@@ -2,12 +2,27 @@
 
 from __future__ import annotations
 
+import re
+
 import pytest
 
+from tests.properties.campaign.planted import planted
+from tests.properties.campaign.run import run
 from tests.properties.component_campaign import trial
+from tests.properties.component_campaign.planted import PLANTED, seeds_for
 
 
-@pytest.mark.parametrize("seed", [1, *range(4, 25)])
+@pytest.mark.parametrize("seed", range(1, 19))
 async def test_components_survive_two_periods_with_faults(seed: int) -> None:
     result = await trial(seed)
     assert not result.problems, "\n".join([*result.story, *result.problems])
+
+
+@pytest.mark.parametrize("name", PLANTED)
+def test_a_seed_finds_a_planted_fault(name: str) -> None:
+    fault = PLANTED[name]
+    with planted(fault, "component"):
+        results = (run("component", seed) for seed in seeds_for(fault))
+        found = next((one for one in results if any(re.search(fault.finding, text) for text in one.problems)), None)
+    assert found is not None, f"no seed notices that {name}"
+    assert not run("component", found.seed).problems, f"seed {found.seed} fails with the guard too"

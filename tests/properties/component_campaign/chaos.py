@@ -1,6 +1,6 @@
 """Faults of a trial: hooks and Metacontroller die, requests are slow or lost, and people change objects by hand.
 
-The other cluster and its kubeconfig come and go, and the ServiceAccount loses rights.
+The other cluster and its kubeconfig come and go, the ServiceAccount loses rights, and an API group is down.
 
 The schedule depends only on the seed. Each request takes effect within `SETTLED` of its sender's death, as the
 inventory protocol assumes (inventory §6).
@@ -9,6 +9,7 @@ inventory protocol assumes (inventory §6).
 from __future__ import annotations
 
 import asyncio
+import json
 import re
 from collections.abc import Awaitable, Callable
 from contextlib import suppress
@@ -20,12 +21,14 @@ from starlette.responses import JSONResponse
 from hooks.clock import Random
 from hooks.component.model.names import OWNER_ID
 from hooks.component.model.status import Key
+from hooks.component.names import KEY_SECRET
 from hooks.local.loopback import App
 from hooks.telemetry.log import ABOUT
 from tests.properties.campaign.chaos import Lagging
 from tests.properties.component_campaign.observer import Observer
 from tests.properties.component_campaign.order import Order, OrderedReplicas
 from tests.properties.component_campaign.setup import FAR, Setup
+from tests.properties.component_campaign.sources import OPTIONAL_API
 from tests.support.component.running import BEHIND, RunningCluster
 from tests.support.rights import WRITE
 
@@ -35,6 +38,7 @@ THIEF = "somebody-else"
 """Value of the owner label on objects that a person has given to another owner."""
 _NO_DEPENDENT = re.compile(
     r"^/(apis?|version)$|/core\.cs\.sap\.com/|/events|/kube-system$|/secrets/far$|/namespaces/default/leases"
+    rf"|/secrets/{KEY_SECRET}$"
 )
 
 
@@ -57,7 +61,7 @@ class Chaos:
         self._delivery = delivery
         self._chance = chance
         self._note = note
-        self._replicas = OrderedReplicas(cluster, chance, order)
+        self._replicas = OrderedReplicas(cluster, chance, order, setup.losses)
         self._controller = asyncio.ensure_future(cluster.metacontroller.run())
         self._calls_left: int | None = None
         """Requests until the hooks die in the middle of one."""
@@ -65,6 +69,7 @@ class Chaos:
         """The sender of the next create dies, and the user edits or deletes before the create takes effect."""
         self._ambushed = asyncio.Event()
         self._stormy = False
+        self._api_down = False
         cluster.net.hosts[BEHIND] = partial(self._serve, cluster.api.app, setup.here)
         cluster.net.hosts[FAR] = self._far = partial(self._serve, setup.far.app, setup.there)
         self._kinds: tuple[Callable[[], Awaitable[None]], ...] = (
@@ -79,6 +84,8 @@ class Chaos:
         )
         if not setup.plain:
             self._kinds += (self._change_far_cluster, self._change_rights) * 3 + (self._change_kubeconfig,)
+        if setup.keeper:
+            self._kinds += (self._change_rights,)
 
     async def storm(self, seconds: float, count: int) -> None:
         """Causes `count` disturbances at random times within this period."""
@@ -94,6 +101,7 @@ class Chaos:
         """Ends all faults. Objects that a person gave to another owner are deleted by hand."""
         self._note("calm")
         self._stormy, self._ambush, self._calls_left, self._delivery.longest = False, False, None, 0.0
+        self._api_down = False
         self._replicas.ensure()
         self._cluster.net.hosts[FAR] = self._far
         await self._setup.grant()
@@ -109,6 +117,11 @@ class Chaos:
             async with asyncio.timeout(seconds):
                 await self._ambushed.wait()
 
+    def change_discovery(self) -> None:
+        """Lets the API server lose the kinds of one group, or find them again."""
+        self._api_down = not self._api_down
+        self._note(f"{OPTIONAL_API} is {'down' if self._api_down else 'back'}")
+
     async def end(self) -> None:
         self._controller.cancel()
         await asyncio.gather(self._controller, return_exceptions=True)
@@ -120,6 +133,8 @@ class Chaos:
     async def _serve(self, app: App, observer: Observer, scope: Any, receive: Any, send: Any) -> None:
         """Handles a request of the hooks to a Kubernetes API."""
         self._check(observer, scope)
+        if self._api_down and scope["path"] == "/apis":
+            app = partial(_stale_discovery, app)
         if not self._stormy:
             await app(scope, receive, send)
             return
@@ -231,3 +246,17 @@ class Chaos:
         headers = {"Content-Type": "application/merge-patch+json"}
         answer = await self._cluster.client.request(method, path, json=body, headers=headers if body else None)
         assert answer.status_code in (200, 202, 404), answer.text
+
+
+async def _stale_discovery(app: App, scope: Any, receive: Any, send: Any) -> None:
+    """Answers as an API server does while the server behind `OPTIONAL_API` is down."""
+    parts: list[bytes] = []
+
+    async def keep(message: Any) -> None:
+        parts.append(message.get("body", b""))
+
+    await app(scope | {"headers": [one for one in scope["headers"] if one[0] != b"if-none-match"]}, receive, keep)
+    document, (name, version) = json.loads(b"".join(parts)), OPTIONAL_API.split("/")
+    (group,) = (one for one in document["items"] if one["metadata"]["name"] == name)
+    group["versions"] = [{"version": version, "freshness": "Stale"}]
+    await JSONResponse(document)(scope, receive, send)

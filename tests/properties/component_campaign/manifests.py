@@ -13,11 +13,13 @@ from hooks.local.kubernetes.kinds.readiness import READY_AFTER
 Object = dict[str, Any]
 SHARED = "shared"
 """Name of the ConfigMap that all Components can ask for."""
+PASSWORD = "-password"
+"""Ends the name of each Secret with a generated value."""
 UPDATE = ("ssa-override", "ssa-merge", "replace", "recreate")
 
 
-def draw(owner: str, chance: Random) -> list[Object]:
-    """Returns a set for the Component `owner`, with random contents, waves and policies."""
+def draw(owner: str, chance: Random, containers: float = 0.4) -> list[Object]:
+    """Returns a set with random contents, waves and policies. `containers` is the share with a Namespace."""
     found = [_object("v1", "ConfigMap", f"{owner}-{index}", chance, data=_data(chance)) for index in range(3)]
     found.append(_object("v1", "Secret", owner, chance, stringData=_data(chance)))
     found.append(_object("apps/v1", "Deployment", owner, chance, spec=_workload(owner)))
@@ -33,7 +35,7 @@ def draw(owner: str, chance: Random) -> list[Object]:
         job = _object("batch/v1", "Job", f"{owner}-{chance.randint(0, 1)}", chance, spec=_job())
         job["metadata"]["annotations"][PREFIX + "purge-order"] = str(chance.randint(0, 2))
         found.append(job)
-    if chance.random() < 0.4:
+    if chance.random() < containers:
         found += _namespace(owner, chance)
     if chance.random() < 0.4:
         found += _definition(owner, chance)

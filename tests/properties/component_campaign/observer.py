@@ -11,7 +11,6 @@ from hooks.component.model.policies import DeletePolicy
 from hooks.component.model.resources import COMPONENT
 from hooks.component.model.status import Item, Key
 from hooks.local.kubernetes.registry.store import Change, Store
-from hooks.telemetry.log import ABOUT
 
 Object = dict[str, Any]
 INTERNAL = {"Event", "Lease", "Component", "Blueprint", "BlueprintVersion"}
@@ -79,9 +78,6 @@ class Observer:
         if change.new.get("kind") in INTERNAL:
             return
         key, before, after = Key.of(change.new), owner_of(change.old), owner_of(change.new)
-        going = change.verb == "DELETED" or change.new["metadata"].get("deletionTimestamp")
-        if going and not (change.old or {"metadata": {}})["metadata"].get("deletionTimestamp"):
-            self._judge_deletion(key, before)
         self._labelled[before].discard(key)
         if change.verb == "DELETED":
             self.objects.pop(key, None)
@@ -96,16 +92,6 @@ class Observer:
         if after in self._inventories:
             self._labelled[after].add(key)
             self._compare(after)
-
-    def _judge_deletion(self, key: Key, label: str) -> None:
-        """Finds out which Component's pass deletes the object, if any. The log's context follows each request."""
-        actor = ABOUT.get()
-        home = self.objects.get(Key("", "Namespace", "", key.namespace))
-        emptied = home is not None and home["metadata"].get("deletionTimestamp")
-        if actor.get("kind") != COMPONENT.kind or emptied:
-            return
-        if label != self.label(actor["namespace"], actor["name"]):
-            self.problems.append(f"{actor['name']} deleted {key}, which is not its own")
 
     def _compare(self, label: str) -> None:
         """Compares the objects of a Component with its stored inventory."""

@@ -9,6 +9,7 @@ from hooks.clock import Random
 from hooks.component.model.resources import COMPONENT
 from hooks.local.kubernetes.registry.store import Change
 from tests.properties.campaign.replicas import Replicas
+from tests.properties.component_campaign.losses import Losses
 from tests.properties.component_campaign.observer import Object
 from tests.support.component.running import RunningCluster
 
@@ -59,14 +60,17 @@ class Order:
 
 
 class OrderedReplicas(Replicas):
-    """Tells `Order` when each pass begins."""
+    """Tells `Order` and `Losses` when each pass begins."""
 
-    def __init__(self, cluster: RunningCluster, chance: Random, order: Order) -> None:
+    def __init__(self, cluster: RunningCluster, chance: Random, order: Order, losses: list[Losses]) -> None:
         super().__init__(cluster, chance)
         self._order = order
+        self._losses = losses
 
     async def _serve(self, scope: Any, receive: Any, send: Any) -> None:
         _BEGAN.set(len(self._order.history) - 1)
+        for one in self._losses:
+            one.pass_begins()
         await super()._serve(scope, receive, send)
 
 

@@ -4,6 +4,7 @@ from __future__ import annotations
 
 from hooks.clock import Random, seeded
 from hooks.local.kubernetes import KubernetesApi, kubeconfig
+from tests.properties.component_campaign.losses import Losses
 from tests.properties.component_campaign.observer import Object, Observer
 from tests.support.component.running import RunningCluster
 from tests.support.component.user import secret
@@ -15,15 +16,24 @@ _ACCESS: tuple[Object, ...] = ({}, {"serviceAccountName": ACCOUNT}, {"kubeConfig
 
 
 class Setup:
-    """`access` has a part of each Component's spec. In a `plain` trial, all faults aim at the inventory."""
+    """`access` has a part of each Component's spec. A `plain` trial has one cluster and no dependencies."""
 
-    def __init__(self, cluster: RunningCluster, chance: Random) -> None:
-        self.plain = chance.random() < 0.25
+    def __init__(self, cluster: RunningCluster, chance: Random, keeper: bool) -> None:
+        self.keeper = keeper
+        self.plain = keeper or chance.random() < 0.25
         names = ("one", "two") if self.plain else ("one", "two", "three")
         self.access = {name: {} if self.plain else chance.choice(_ACCESS) for name in names}
+        if keeper:
+            self.access = {name: chance.choice(_ACCESS[:2]) for name in names}
         self.far = KubernetesApi(cluster.clock, seeded(2))
         self.here = Observer(cluster.api._store, cluster.api._store)
         self.there = Observer(cluster.api._store, self.far._store)
+        self.meant: dict[str, list[Object]] = {}
+        """The manifests that the user means with the next write of each Blueprint."""
+        self.losses = [
+            Losses(cluster.api._store, api._store, observer, self.meant)
+            for api, observer in ((cluster.api, self.here), (self.far, self.there))
+        ]
         self._admin = cluster.user()
         self._tokens = 0
 

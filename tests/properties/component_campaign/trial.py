@@ -4,25 +4,25 @@ from __future__ import annotations
 
 import asyncio
 import json
-from collections.abc import Awaitable, Callable
-from typing import Any
 
 from hooks.clock import Random, seeded
-from hooks.component.model.names import OWNER_ID
-from hooks.component.model.resources import COMPONENT
 from tests.properties.campaign.chaos import Lagging
 from tests.properties.campaign.result import Result
 from tests.properties.campaign.traffic import Traffic
 from tests.properties.component_campaign.chaos import Chaos
-from tests.properties.component_campaign.manifests import SHARED, draw, is_purged, key_of, text
+from tests.properties.component_campaign.keeper import FAVOURITES, Keeper
 from tests.properties.component_campaign.order import Order
 from tests.properties.component_campaign.setup import Setup
+from tests.properties.component_campaign.user import User
 from tests.support.component.running import RunningCluster
-from tests.support.component.user import component
 
-Object = dict[str, Any]
 PATIENCE = 900.0
 """Seconds without faults after which all Components must be settled. After an error, a pass follows within 300."""
+
+
+def favourite_of(seed: int) -> str:
+    """Even seeds have a `Keeper` with a favourite action. Odd ones aim at the inventory, the order and the rights."""
+    return "" if seed % 2 else FAVOURITES[seed // 2 % len(FAVOURITES)]
 
 
 async def trial(seed: int) -> Result:
@@ -35,13 +35,17 @@ async def trial(seed: int) -> Result:
         result.story.append(f"{cluster.clock.monotonic():8.2f} {event}")
 
     traffic = Traffic(cluster.net)
-    setup, order = Setup(cluster, chance), Order(cluster)
+    setup, order = Setup(cluster, chance, bool(favourite_of(seed))), Order(cluster)
     note(f"Components: {setup.access}")
     await setup.grant()
     await setup.renew_kubeconfig()
     chaos = Chaos(cluster, setup, order, delivery, chance, note)
-    user = User(cluster, setup, chance, note, chaos.pause)
+    if setup.keeper:  # with its own dice, so that a change of the operator changes few of its actions
+        user: User = Keeper(cluster, setup, seeded(seed + 10**9), note, chaos, favourite_of(seed))
+    else:
+        user = User(cluster, setup, chance, note, chaos.pause)
     try:
+        await user.begin()
         await _live(cluster, chaos, user, order, result, chance)
     finally:
         await chaos.end()
@@ -71,109 +75,3 @@ async def _live(
             await cluster.until(settled, within=PATIENCE)
         except AssertionError as late:
             result.problems.append(f"{work.__name__}: not settled {user.missing()}\n{late}")
-
-
-class User:
-    """Edits the Components and their Blueprints, and knows what must exist in the end."""
-
-    def __init__(
-        self,
-        cluster: RunningCluster,
-        setup: Setup,
-        chance: Random,
-        note: Callable[[str], None],
-        pause: Callable[[float], Awaitable[None]],
-    ) -> None:
-        self._pause = pause
-        self._cluster = cluster
-        self._setup = setup
-        self._names = list(setup.access)
-        self._observer = setup.here
-        self._kubectl = cluster.user()
-        self._chance = chance
-        self._note = note
-        self._wanted: dict[str, list[Object]] = {}
-
-    async def edit(self, seconds: float) -> None:
-        """Creates the Components and changes their manifests at random times."""
-        count = self._chance.randint(2, 8)
-        for _ in range(count):
-            await self._write(self._chance.choice(self._names))
-            await self._pause(self._chance.uniform(0.0, 2 * seconds / count))
-
-    async def finish(self) -> None:
-        """Leaves the shared object to the first Component, and ends all cycles."""
-        for name in self._wanted:
-            await self._write(name, final=True)
-
-    async def delete(self, seconds: float) -> None:
-        """Deletes the Components, perhaps in the middle of a change, or as a cycle."""
-        names, ring = list(self._wanted), not self._setup.plain and self._chance.random() < 0.25
-        if ring:
-            self._note("all Components form a cycle")
-            for place, name in enumerate(names):
-                await self._depend(name, [names[place - 1]])
-        for name in names:
-            if not ring and self._chance.random() < 0.7:
-                await self._write(name)
-                await self._pause(self._chance.uniform(0.0, 3.0))
-            self._note(f"Component {name} deleted")
-            del self._wanted[name]
-            await self._cluster.delete(COMPONENT, name)
-            await self._pause(self._chance.uniform(0.0, seconds / 2))
-
-    async def all_ready(self) -> bool:
-        return not self.missing()
-
-    async def all_gone(self) -> bool:
-        return not self._observer.components
-
-    def missing(self) -> list[str]:
-        """Returns what differs from the manifests: Components that are not ready, and objects."""
-        found = [
-            f"Component {one['metadata']['name']} is {one.get('status', {}).get('state')}"
-            for one in self._observer.components.values()
-            if one.get("status", {}).get("state") != "Ready"
-        ]
-        for name, manifests in self._wanted.items():
-            label = self._observer.label("default", name)
-            for manifest in manifests:
-                live = self._setup.observer(name).objects.get(key_of(manifest))
-                if is_purged(manifest) is not (live is None):
-                    found.append(f"{key_of(manifest)} {'does not exist' if live is None else 'is not purged'}")
-                elif live is not None and not _matches(live, manifest, label):
-                    found.append(f"{key_of(manifest)} is not as in the manifest")
-        return found
-
-    async def _write(self, name: str, final: bool = False) -> None:
-        manifests = draw(name, self._chance)
-        if final and name != self._names[0]:
-            manifests = [manifest for manifest in manifests if manifest["metadata"]["name"] != SHARED]
-        self._note(f"{name} asks for {', '.join(sorted(str(key_of(manifest)) for manifest in manifests))}")
-        await self._cluster.blueprint(name, all=text(manifests))
-        await self._depend(name, self._dependencies(name, final))
-        self._wanted[name] = manifests
-
-    async def _depend(self, name: str, needs: list[str]) -> None:
-        if needs:
-            self._note(f"{name} depends on {', '.join(needs)}")
-        await self._kubectl.apply(
-            component(name, **self._setup.access[name], dependencies=[{"name": one} for one in needs])
-        )
-
-    def _dependencies(self, name: str, final: bool) -> list[str]:
-        """Final ones lead only to later names: the first Component may wait until the others give up `shared`."""
-        if self._setup.plain:
-            return []
-        if final:
-            later = self._names[self._names.index(name) + 1 :]
-            return [other for other in later if other in self._wanted and self._chance.random() < 0.6]
-        likely = self._wanted.keys() - {name}
-        return [other for other in self._names if self._chance.random() < (0.4 if other in likely else 0.05)]
-
-
-def _matches(live: Object, manifest: Object, label: str) -> bool:
-    """Compares the label of the owner and the annotations, which have a random part in each manifest."""
-    meta = live["metadata"]
-    same = manifest["metadata"]["annotations"].items() <= meta.get("annotations", {}).items()
-    return same and live.get("data") == manifest.get("data", live.get("data")) and meta["labels"][OWNER_ID] == label

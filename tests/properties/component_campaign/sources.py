@@ -1,0 +1,56 @@
+"""The files of a source with a generated password, whole or as a failed edit leaves them."""
+
+from __future__ import annotations
+
+import json
+
+import yaml
+
+from hooks.clock import Random
+from hooks.component.model.names import PREFIX, RESOURCE_POLICY
+from tests.properties.component_campaign.manifests import PASSWORD, Object
+from tests.properties.component_campaign.observer import is_kept
+
+OPTIONAL_API = "networking.k8s.io/v1"
+"""A chart has one object only if the cluster serves this."""
+DAMAGES = ("no files", "only a README", "zero bytes", "a lost ---", "a file that is cut off")
+
+
+class Source:
+    """A chart or a plain folder, in JSON or in block style. `fixed` are the objects that each version has."""
+
+    def __init__(self, owner: str, chance: Random) -> None:
+        self._chance = chance
+        self._chart = chance.random() < 0.4
+        self._json = chance.random() < 0.3
+        password = _plain("Secret", owner + PASSWORD, stringData={"word": "{{ randAlphaNum 20 }}"})
+        self.fixed = [password, *([_plain("ConfigMap", f"{owner}-optional")] if self._chart else [])]
+
+    def adapt(self, manifest: Object) -> None:
+        """Removes the operator's annotations, which a chart must not set, and keeps an object in Helm's way."""
+        if self._chart:
+            own = {name: value for name, value in manifest["metadata"]["annotations"].items() if PREFIX not in name}
+            manifest["metadata"]["annotations"] = own | ({RESOURCE_POLICY: "keep"} if is_kept(manifest) else {})
+
+    def files(self, manifests: list[Object], damage: str = "") -> dict[str, str]:
+        """Returns the files for at least two manifests, and for the fixed objects."""
+        documents = [json.dumps(one) + "\n" if self._json else yaml.safe_dump(one) for one in manifests]
+        place = self._chance.randint(1, len(documents) - 1)
+        head, tail = "---\n".join(documents[:place]), "---\n".join(documents[place:])
+        # After an opening quote, the rest is invalid. What is still valid cannot be told from an edit.
+        cut = tail[: tail.index('"') + 3] if self._json else "apiVersion: 'v"
+        whole = {"a lost ---": head + tail, "a file that is cut off": f"{head}---\n{cut}"}
+        files = {"all.yaml": whole.get(damage, f"{head}---\n{tail}"), "password.yaml": json.dumps(self.fixed[0])}
+        if self._chart:
+            condition = f'if .Capabilities.APIVersions.Has "{OPTIONAL_API}"'
+            files["optional.yaml"] = f"{{{{ {condition} }}}}\n{json.dumps(self.fixed[1])}\n{{{{ end }}}}\n"
+        if damage == "zero bytes":
+            files = dict.fromkeys(files, "")
+        if self._chart:
+            files = {f"templates/{name}": text for name, text in files.items()}
+            files["Chart.yaml"] = "{apiVersion: v2, name: app, version: 1.0.0}"
+        return {"no files": {}, "only a README": {"README.md": "# App"}}.get(damage, files)
+
+
+def _plain(kind: str, name: str, **fields: object) -> Object:
+    return {"apiVersion": "v1", "kind": kind, "metadata": {"name": name, "annotations": {}}, **fields}
