@@ -41,7 +41,9 @@ class Keeper(User):
     ) -> None:
         super().__init__(cluster, setup, chance, note, chaos.pause)
         self._chaos = chaos
-        self._sources = {name: Source(name, chance) for name in self._names}
+        self._sources = {
+            name: Source(name, chance, favourite == "api" or chance.random() < 0.3) for name in self._names
+        }
         self._specs: dict[str, Object] = {name: {} for name in self._names}
         self._drawn: dict[str, list[Object]] = {}
         self._holder = self._names[0]
@@ -75,10 +77,12 @@ class Keeper(User):
             await self._cluster.until(self.all_ready)
 
     async def edit(self, seconds: float) -> None:
-        count = self._chance.randint(3, 8)
-        for action in (self._favourite, *self._chance.choices(self._actions, k=count - 1)):
+        await self._favourite(self._chance.choice(self._names))
+        await self._cluster.clock.sleep(seconds / 2)  # or the next action would often repair it before any pass
+        count = self._chance.randint(2, 7)
+        for action in self._chance.choices(self._actions, k=count):
             await action(self._chance.choice(self._names))
-            await self._pause(self._chance.uniform(0.0, 2 * seconds / count))
+            await self._pause(self._chance.uniform(0.0, seconds / count))
 
     async def finish(self) -> None:
         await self._set_key(KEY)
@@ -195,7 +199,9 @@ class Keeper(User):
     async def _lose_key(self, name: str) -> None:
         """Deletes, replaces or restores the key. A Component that starts with another key would need that one."""
         if all(one.get("status", {}).get("keyFingerprint") for one in self._observer.components.values()):
-            await self._set_key(self._chance.choice([key for key in (KEY, "x" * 32, None) if key != self._key]))
+            await self._set_key(
+                self._chance.choice([key for key in (KEY, "x" * 32, "y" * 32, None) if key != self._key])
+            )
             await self._write(name)
 
     async def _lose_api(self, name: str) -> None:

@@ -19,9 +19,9 @@ DAMAGES = ("no files", "only a README", "zero bytes", "a lost ---", "a file that
 class Source:
     """A chart or a plain folder, in JSON or in block style. `fixed` are the objects that each version has."""
 
-    def __init__(self, owner: str, chance: Random) -> None:
+    def __init__(self, owner: str, chance: Random, chart: bool) -> None:
         self._chance = chance
-        self._chart = chance.random() < 0.4
+        self._chart = chart
         self._json = chance.random() < 0.3
         password = _plain("Secret", owner + PASSWORD, stringData={"word": "{{ randAlphaNum 20 }}"})
         self.fixed = [password, *([_plain("ConfigMap", f"{owner}-optional")] if self._chart else [])]
