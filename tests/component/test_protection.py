@@ -45,6 +45,18 @@ async def test_an_annotation_that_keeps_a_live_object_outlasts_updates(policies:
 
 
 @pytest.mark.quick
+async def test_a_namespace_from_before_stays_when_the_manifests_drop_it_a_second_time() -> None:
+    async with running_user() as user:
+        await deploy(user, "app", config_map("data"))
+        await user.apply(namespace("shop"))
+        for _ in range(2):
+            await change(user, "app", config_map("data"), namespace("shop"))
+            await change(user, "app", config_map("data"))
+            await user.clock.sleep(30)
+            assert await uid(user, "Namespace", "shop")
+
+
+@pytest.mark.quick
 async def test_only_its_own_annotation_recreates_a_claim() -> None:
     async with running_user() as user:
         await deploy(user, "app", claim("data"), updatePolicy="Recreate")

@@ -52,7 +52,9 @@ def _records(inventory: Sequence[Item], view: View) -> dict[Key, Item]:
             if key in view.moved:  # recorded, so that it still holds when the manifest with that word is gone
                 records[key] = records[key].model_copy(update={"deletePolicy": DeletePolicy.ORPHAN})
     for key, dependent in view.dependents.items():
-        found = key[:2] == NAMESPACE and key in view.live and not is_ours(view.live[key], view.owner)
+        # One that was left behind has lost its record, but still has the label.
+        live = view.live.get(key) if key[:2] == NAMESPACE else None
+        found = live is not None and (key not in before or not is_ours(live, view.owner))
         records[key] = _record(dependent, before.get(key), found)
     return records
 
