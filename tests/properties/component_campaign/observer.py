@@ -30,7 +30,7 @@ class Observer:
         self._released: set[Key] = set()
         """Objects that were left behind because their delete policy says so."""
         self._shelters: set[str] = set()
-        """UIDs of Namespaces and definitions that may stay: they had no owner, or a kept or foreign object."""
+        """UIDs of Namespaces and definitions that had no owner, held a kept or foreign object, or were left behind."""
         self._orphaning: set[str] = set()
         """Labels of the Components whose spec has asked to keep all objects."""
         (self._cluster,) = (
@@ -65,6 +65,8 @@ class Observer:
             self._orphaning.add(label)
         dropped = before.keys() - after.keys()
         self._released |= {key for key in dropped if before[key].keeps(deleting) or self._may_stay(key, label)}
+        left = (self.objects[key] for key in self._released & self.objects.keys() if key.kind == "Namespace")
+        self._shelters |= {live["metadata"]["uid"] for live in left}
         self._released -= after.keys()
         self._inventories[label] = after
         self._compare(label)
