@@ -44,7 +44,7 @@ def reclaimed(live: Raw, policy: UpdatePolicy) -> list[Raw] | None:
     merged = {**(own or taken[-1]), "manager": NAME, "operation": "Apply", "fieldsV1": fields}
     others = [entry for entry in entries if entry is not own and entry not in taken]
     if marks := kept_by_hand(live):  # an apply removes no field that another manager shares
-        held = {"f:metadata": {"f:annotations": {f"f:{name}": {} for name in marks}}}
+        held: Raw = {"f:metadata": {"f:annotations": {f"f:{name}": {} for name in marks}}}
         keeper = {**taken[-1], "manager": KEEPER, "operation": "Update", "fieldsV1": held}
         others = [*(entry for entry in others if entry.get("manager") != KEEPER), keeper]
     return [merged, *others]
