@@ -86,7 +86,7 @@ def trouble(response: Response) -> KubeFailure:
     # A Namespace that is being deleted can soon be created again.
     permanent = (refused and TERMINATING not in _causes(response, "reason")) or any(words in text for words in UNTYPED)
     said = one_line(f"the Kubernetes API answered {status}: {text}")
-    return KubeFailure(said, _retry_after(response), permanent, throttled=status == 429)
+    return KubeFailure(said, retry_after(response), permanent, throttled=status == 429)
 
 
 def _message(response: Response) -> str:
@@ -97,7 +97,7 @@ def _message(response: Response) -> str:
     return one_line(text)
 
 
-def _retry_after(response: Response) -> float | None:
+def retry_after(response: Response) -> float | None:
     seconds = response.headers.get("Retry-After", "")
     return float(seconds) if seconds.isascii() and seconds.isdecimal() else None
 

@@ -10,9 +10,10 @@ import pytest
 from starlette.responses import JSONResponse
 
 from tests.component.test_other_clusters import REMOTE, add_cluster, kubeconfig
+from tests.support.artifacts import Artifacts, pack
 from tests.support.component.monitoring import events
 from tests.support.component.running import BEHIND, RunningCluster, running_components
-from tests.support.component.user import config_map, secret
+from tests.support.component.user import component, config_map, secret
 from tests.support.rendering import showing
 
 
@@ -21,7 +22,7 @@ class Refusing:
 
     def __init__(self, cluster: RunningCluster, host: str, method: str, path: str, status: int = 429) -> None:
         self.on, self.times = True, list[float]()
-        app, headers = cluster.net.hosts[host], {"Retry-After": "20"} if status == 429 else {}
+        app, headers = cluster.net.hosts[host], {"Retry-After": "22"} if status == 429 else {}
 
         def answer(scope: Any, *more: Any) -> Any:
             if not (self.on and scope["method"] == method and path in scope["path"]):
@@ -63,7 +64,7 @@ async def test_a_429_is_waited_for_and_is_no_error(host: str, method: str, path:
             await user.patch("Component", "app", {"metadata": {"labels": {"edit": str(number)}}})
         gaps = [later - earlier for earlier, later in pairwise(server.times)]
         assert len(gaps) >= 2
-        assert all(20 <= gap <= 26 for gap in gaps), gaps
+        assert all(22 <= gap <= 28 for gap in gaps), gaps
         server.on = False
         await (
             user.until_gone("Component", "app", within=30)
@@ -72,6 +73,18 @@ async def test_a_429_is_waited_for_and_is_no_error(host: str, method: str, path:
         )
         told = [*await events(user, "Component"), *await events(user, "ConfigMap")]
         assert [one["message"] for one in told if one["type"] == "Warning"] == []
+
+
+@pytest.mark.parametrize(("method", "mode"), [("HEAD", "manage"), ("GET", "manage"), ("HEAD", "observe")])
+async def test_a_429_of_a_source_is_waited_for(method: str, mode: str) -> None:
+    async with running_components() as cluster:
+        cluster.start_hooks(mode=mode)
+        user, url = cluster.user(), Artifacts(cluster.net).put("/a", pack({"a.yaml": config_map("a")}), etag="1")
+        server = Refusing(cluster, "artifacts.test", method, "/a")
+        await user.apply(component("app", sourceRef={"httpRepository": {"url": url}}))
+        await asyncio.sleep(70)
+        assert min(later - earlier for earlier, later in pairwise(server.times[-3:])) >= 22
+        assert [one for one in await events(user, "Component") if one["type"] == "Warning"] == []
 
 
 @pytest.mark.quick

@@ -14,6 +14,7 @@ from cachetools import TTLCache
 from hooks.component.clusters.target import Target
 from hooks.component.controllers.desired import Desired, Inputs, Wanted, fetch, wanted
 from hooks.component.controllers.ports import Ports
+from hooks.component.controllers.setbacks import LONGEST_WAIT
 from hooks.component.engine.act.forecast import forecast
 from hooks.component.engine.observe.ownership import owner_id
 from hooks.component.engine.read.component import Component, Unreadable, read_component
@@ -72,6 +73,8 @@ class Changeover:
         version = meta["uid"], meta.get("generation"), status.get("processingDigest"), status.get("state")
         if self._resource is COMPONENT and version not in self._reported:
             text = await _forecast(read_component(live), self._ports, deadline)
+            if isinstance(text, KubeFailure) and text.throttled:
+                return RetryLater(ceil(min(text.retry_after or OBSERVING.retry_after, LONGEST_WAIT)), text.text)
             if isinstance(text, KubeFailure):
                 text = f"Cannot tell what would change: {text.text}"
             else:

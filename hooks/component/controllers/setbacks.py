@@ -22,7 +22,7 @@ LASTING = 30.0
 FORGOTTEN = 120.0
 """Seconds after the due attempt. If none has failed here by then, another replica has probably succeeded."""
 LONGEST_WAIT = 3600.0
-"""Another cluster can ask for any time."""
+"""A server that a user has chosen can ask for any time."""
 REMEMBERED = 10_000
 
 
@@ -41,7 +41,7 @@ class Setbacks:
         """Returns the rest of the wait after a 429. Any event makes Metacontroller call before its end."""
         known, now = self._known.get(parent.metadata.uid), self._clock.monotonic()
         if known and known.throttled and now < known.due:
-            return RetryLater(ceil(known.due - now), "the Kubernetes API has asked to wait")
+            return RetryLater(ceil(known.due - now), "a server has asked to wait")
         return None
 
     def retry(self, parent: Parent, failure: KubeFailure) -> RetryLater:

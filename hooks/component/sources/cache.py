@@ -12,6 +12,7 @@ from hooks.component.archive import UNPACKED, Files
 from hooks.component.model.faults import Cause, Fault, missing
 from hooks.component.sources.download import Address, Downloaded
 from hooks.meta.deadline import Deadline
+from hooks.meta.outcomes import KubeFailure
 
 UNUSED = 15 * 60.0
 """Seconds after which unused files are dropped. Metacontroller calls for each Component more often."""
@@ -33,7 +34,7 @@ class Cache:
         self._files: TTLCache[Address, tuple[Files, int]] = TTLCache(
             size, UNUSED, clock.monotonic, getsizeof=lambda entry: entry[1]
         )
-        self._faults: TTLCache[Address, Fault] = TTLCache(1000, REFUSED, clock.monotonic)
+        self._faults: TTLCache[Address, Fault | KubeFailure] = TTLCache(1000, REFUSED, clock.monotonic)
         self._running: dict[Address, asyncio.Task[Downloaded]] = {}
 
     async def files(self, address: Address, deadline: Deadline, namespace: str = "") -> Downloaded:
@@ -42,7 +43,7 @@ class Cache:
             self._files[address] = entry  # starts its time again
             return entry[0]
         result = self._faults.get(address) or await self._wait(address, deadline, namespace)
-        if isinstance(result, Fault) and result.reason is not Cause.REFUSED:
+        if isinstance(result, KubeFailure) or (isinstance(result, Fault) and result.reason is not Cause.REFUSED):
             self._faults.pop(address, None)  # a pass has heard of it, and the next one tries again
         return result
 

@@ -12,9 +12,10 @@ from typing import NamedTuple
 from hooks.component import archive
 from hooks.component.archive import MIB, Files
 from hooks.component.model.faults import Cause, Fault, refused
-from hooks.component.sources.web import ANY, FAILURES, Allowed, Forbidden, requested, why
+from hooks.component.sources.web import ANY, FAILURES, Allowed, Forbidden, requested, throttled, why
 from hooks.component.turns import Turns
 from hooks.http import AsyncClient, Response
+from hooks.meta.outcomes import KubeFailure
 
 DOWNLOAD_TIME = 120.0
 UNPACK_TIME = 20.0
@@ -38,7 +39,7 @@ class Address(NamedTuple):
     """Where redirects may lead. Files that came from elsewhere must not be found in the cache."""
 
 
-Downloaded = Files | Fault
+Downloaded = Files | Fault | KubeFailure
 
 
 class Downloader:
@@ -95,8 +96,10 @@ class Downloader:
             return refused(f"the archive takes more than {UNPACK_TIME:.0f} s to unpack: leave files out")
 
 
-def _unusable(address: Address, responses: list[Response]) -> Fault | None:
+def _unusable(address: Address, responses: list[Response]) -> Fault | KubeFailure | None:
     """Finds out before the download whether the server sends the wanted version."""
+    if failure := throttled(responses[-1]):
+        return failure
     status = responses[-1].status_code
     if status != 200:
         reason = Cause.VERSION_GONE if status in (404, 410) else Cause.MISSING

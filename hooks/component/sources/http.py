@@ -8,8 +8,9 @@ from hooks.component.model.faults import Cause, Fault, refused
 from hooks.component.model.spec import HttpRepository
 from hooks.component.model.status import Artifact, SourceStatus
 from hooks.component.sources.source import identified
-from hooks.component.sources.web import ANY, FAILURES, Allowed, Forbidden, is_url, requested, why
+from hooks.component.sources.web import ANY, FAILURES, Allowed, Forbidden, is_url, requested, throttled, why
 from hooks.http import AsyncClient
+from hooks.meta.outcomes import KubeFailure
 
 FIELD = "spec.sourceRef.httpRepository"
 HEAD_TIME = 5.0
@@ -21,7 +22,9 @@ def digest_header(repository: HttpRepository) -> str:
     return repository.digestHeader or "ETag"
 
 
-async def current(repository: HttpRepository, client: AsyncClient, allowed: Allowed = ANY) -> SourceStatus | Fault:
+async def current(
+    repository: HttpRepository, client: AsyncClient, allowed: Allowed = ANY
+) -> SourceStatus | Fault | KubeFailure:
     """Returns the version that the server has now.
 
     Its URL is that of the spec: the target of a redirect is often signed, and then another one at each request.
@@ -42,7 +45,8 @@ async def current(repository: HttpRepository, client: AsyncClient, allowed: Allo
             Cause.SOURCE_UNREACHABLE, f"{FIELD}.url cannot be reached ({why(failure)}): check the URL and the server"
         )
     if response.is_error:
-        return refused(f"{FIELD}.url: the server answered {response.status_code} to HEAD: check the URL and the server")
+        text = f"{FIELD}.url: the server answered {response.status_code} to HEAD: check the URL and the server"
+        return throttled(response) or refused(text)
     found = {part: response.headers.get(name, "") for part, name in headers.items()}
     for part, value in found.items():
         if not 0 < len(value) <= LONGEST:

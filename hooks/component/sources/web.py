@@ -7,6 +7,8 @@ from contextlib import aclosing, asynccontextmanager
 from urllib.parse import unquote
 
 from hooks.http import URL, AsyncClient, HTTPError, InvalidURL, Request, Response, Timeout
+from hooks.kube.answers import retry_after
+from hooks.meta.outcomes import KubeFailure
 
 REDIRECTS = 10
 FAILURES = (HTTPError, InvalidURL, UnicodeError, TimeoutError)
@@ -71,6 +73,13 @@ async def requested(
                 return
             url = str(response.next_request.url)
     raise InvalidURL(f"more than {REDIRECTS} redirects")
+
+
+def throttled(response: Response) -> KubeFailure | None:
+    """Returns a 429 in the form of one from Kubernetes, so that a pass waits for it in the same way."""
+    if response.status_code != 429:
+        return None
+    return KubeFailure("the server of the source has too many requests (429)", retry_after(response), throttled=True)
 
 
 def why(failure: Exception) -> str:
