@@ -19,6 +19,7 @@ from hooks.component.monitoring.counters import Counters
 from hooks.component.monitoring.dependent_events import DependentEvents
 from hooks.component.monitoring.events import ComponentEvents
 from hooks.component.monitoring.health import RemoteMonitor, RenderMonitor, sandbox_warning
+from hooks.component.monitoring.messages import Messages
 from hooks.component.monitoring.notifications import Notifications
 from hooks.component.monitoring.recorder import Recorder
 from hooks.component.monitoring.states import States
@@ -84,8 +85,12 @@ def assemble(  # noqa: PLR0913 - tests replace each part
     remotes = Remotes(connect or partial(foreign_client, user_agent=NAME), clock, counters.request)
     renderer = Renderer(workers or worker_pool(current()))
     notifications = Notifications(http, lambda: current().events_address, clock, counters, telemetry.log)
+    messages = Messages()
     recorder = Recorder(
-        counters, ComponentEvents(objects.wire, notifications, counters), DependentEvents(port, counters)
+        counters,
+        ComponentEvents(objects.wire, notifications, counters),
+        DependentEvents(port, counters, messages),
+        messages,
     )
     monitor, states = RenderMonitor(renderer), States(objects)
     for collector in (monitor, states, RemoteMonitor(remotes)):

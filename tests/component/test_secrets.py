@@ -5,6 +5,7 @@ from __future__ import annotations
 import asyncio
 import json
 from base64 import b64encode
+from threading import current_thread
 from typing import Any
 
 import pytest
@@ -12,12 +13,14 @@ from starlette.responses import JSONResponse
 
 from hooks.component.controllers import component as passes
 from hooks.component.model.hiding import Hider
+from hooks.component.render.pool import Pool
 from tests.component.test_other_clusters import REMOTE, kubeconfig
 from tests.support.component import scenarios_secrets as scenarios
 from tests.support.component.monitoring import events, flux
 from tests.support.component.running import BEHIND, RunningCluster, running_components
 from tests.support.component.scenarios_secrets import FROM, PARTS, nothing_shows
 from tests.support.component.user import config_map, secret
+from tests.support.rendering import InProcess, job_of
 from tests.support.sops import age_key, encrypted
 
 PASSWORD = "Tok3n/of the day"
@@ -80,6 +83,27 @@ async def test_each_origin_of_a_secret(origin: str) -> None:
         await user.until_shown("Error", "Cannot create ConfigMap default/a: ")
         assert "(hidden)" in await user.message()
         await nothing_shows(user, hidden)
+
+
+async def test_large_secrets_are_read_once_and_off_the_event_loop(monkeypatch: pytest.MonkeyPatch) -> None:
+    threads, read = [], Hider._read
+    monkeypatch.setattr(Hider, "_read", lambda one: (one.size and threads.append(current_thread()), read(one)))
+    async with running_components() as cluster:
+        user = cluster.user()
+        await user.apply(secret("values", values=f"a: {PASSWORD}\nb: {'x' * 40_000}"))
+        await user.deploy("{{ fail .a }}", valuesFrom=FROM)
+        await user.until_shown("Error", "(hidden)")
+        await asyncio.sleep(10)
+        assert len(threads) == 1
+        assert current_thread() not in threads
+
+
+async def test_a_failed_patch_reports_the_rendered_secrets_to_the_filter() -> None:
+    patch = {"patch": "[{op: remove, path: /missing}]", "target": {"kind": "Secret"}}
+    job = job_of({"a.yaml": json.dumps(secret("made", A=PASSWORD))}, postBuild={"patches": [patch]})
+    result, _ = await Pool([InProcess()]).run(job, 0)
+    assert result.fault
+    assert result.secrets == (b64encode(PASSWORD.encode()).decode(),)
 
 
 async def test_the_forecast_of_the_mode_observe() -> None:

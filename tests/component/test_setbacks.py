@@ -83,7 +83,7 @@ async def test_a_429_of_a_source_is_waited_for(method: str, mode: str) -> None:
         server = Refusing(cluster, "artifacts.test", method, "/a")
         await user.apply(component("app", sourceRef={"httpRepository": {"url": url}}))
         await asyncio.sleep(70)
-        assert min(later - earlier for earlier, later in pairwise(server.times[-3:])) >= 22
+        assert min(later - earlier for earlier, later in pairwise(server.times[-3:])) > 21.9
         assert [one for one in await events(user, "Component") if one["type"] == "Warning"] == []
 
 

@@ -21,7 +21,6 @@ from hooks.component.engine.read.component import Component, Unreadable, read_co
 from hooks.component.model.faults import Fault
 from hooks.component.model.names import GROUP, NAME
 from hooks.component.model.resources import COMPONENT
-from hooks.component.monitoring.messages import hiding_in_bugs, shown
 from hooks.contract.controller import our_finalizer
 from hooks.contract.replies import FinalizeReply, Reply, RetryLater
 from hooks.contract.requests import SyncCall
@@ -103,11 +102,11 @@ async def _forecast(component: Component | Unreadable, ports: Ports, deadline: D
     """Says in a sentence without secrets what `manage` would do, as soon as the dependencies allow it."""
     if isinstance(component, Unreadable):
         return f"Would stop: {component.text}"
-    async with hiding_in_bugs(component):
+    async with ports.recorder.messages.hiding_in_bugs(component):
         said = await _would(component, ports, deadline)
     if isinstance(said, KubeFailure):
-        return said._replace(text=await shown(component, said.text))
-    return said if said == NOTHING else await shown(component, said)
+        return said._replace(text=await ports.recorder.messages.shown(component, said.text))
+    return said if said == NOTHING else await ports.recorder.messages.shown(component, said)
 
 
 async def _would(component: Component, ports: Ports, deadline: Deadline) -> str | KubeFailure:

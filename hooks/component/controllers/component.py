@@ -32,7 +32,6 @@ from hooks.component.engine.report.outcome import (
 from hooks.component.engine.report.status import report
 from hooks.component.model.faults import Fault
 from hooks.component.model.resources import COMPONENT
-from hooks.component.monitoring.messages import hiding_in_bugs, without_secrets
 from hooks.contract.replies import FinalizeReply, Reply, RetryLater, SyncReply
 from hooks.contract.requests import Parent, SyncCall
 from hooks.meta.deadline import Deadline
@@ -67,11 +66,11 @@ async def reconcile(call: SyncCall, ports: Ports, setbacks: Setbacks, deadline: 
 async def _work(call: SyncCall, component: Component, ports: Ports, deadline: Deadline) -> Result:
     """Applies or deletes. No text leaves this function with a secret."""
     work = delete_component if call.finalizing else apply_component
-    async with hiding_in_bugs(component):
+    async with ports.recorder.messages.hiding_in_bugs(component):
         if call.finalizing and component.status.inventory:  # a refusal can quote the live object
             await learn_secrets(component, ports, deadline)
         result = await work(component, ports, deadline)
-    return await without_secrets(component, result)
+    return await ports.recorder.messages.without_secrets(component, result)
 
 
 async def _read(

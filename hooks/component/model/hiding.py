@@ -10,7 +10,9 @@ import re
 from base64 import b64decode, b64encode
 from collections.abc import Iterable, Iterator
 from contextlib import suppress
+from hashlib import sha256
 from threading import Lock
+from typing import NamedTuple
 from urllib.parse import quote
 
 import yaml
@@ -47,32 +49,36 @@ def is_secret(obj: Raw) -> bool:
     return (obj.get("apiVersion"), obj.get("kind")) == ("v1", "Secret")
 
 
+class _Secret(NamedTuple):
+    text: str | bytes
+    kubeconfig: bool = False
+
+
 class Hider:
     """Learns the secrets of one pass or plan. It only notes them until a text needs it, which at rest none does."""
 
     def __init__(self) -> None:
-        self._objects: list[object] = []
-        self._texts: list[str | bytes] = []
-        self._kubeconfigs: list[str] = []
+        self._notes: list[object] = []
+        self._done = 0
         self._public: set[str] = set()
         self._learned: set[str] = set()
         self._values: set[str] = set()
         self._cuttable: set[str] = set()
         """The values whose parts are secret too, in lower case. The keys in a document are not."""
-        self._size = 0
         self._reading = Lock()  # much work is done in a thread
 
     def learn(self, obj: object) -> None:
         """Notes a Secret, which can be malformed or in a list. Ignores anything else."""
-        self._objects.append(obj)
+        self._notes.append(obj)
 
     def learn_texts(self, texts: Iterable[str | bytes]) -> None:
         """Notes secret values, or documents with such values."""
-        self._texts += texts
+        self._notes += map(_Secret, texts)
 
     def learn_kubeconfig(self, text: str) -> None:
         """Notes its credentials. Messages need its names and addresses."""
-        self._kubeconfigs.append(text)
+        if (note := _Secret(text, kubeconfig=True)) not in self._notes:
+            self._notes.append(note)
 
     def allow(self, names: Iterable[str]) -> None:
         """Keeps these names in messages, because their readers see them anyway."""
@@ -81,8 +87,11 @@ class Hider:
     @property
     def size(self) -> int:
         """Characters of all secrets. The work for a message grows with them."""
-        noted = (*self._texts, *self._kubeconfigs, *_secret_texts(self._objects))
-        return self._size + sum(map(len, noted))
+        return sum(map(len, _texts(self._notes)))
+
+    def digest(self, text: str) -> bytes:
+        """Identifies what `message` would return, at a small part of its cost."""
+        return sha256(json.dumps([text, sorted(self._public), *_texts(self._notes)]).encode()).digest()
 
     def value(self, text: str) -> str:
         """Hides secrets in the value of a field."""
@@ -121,16 +130,14 @@ class Hider:
 
     def _read(self) -> None:
         """Turns the notes into values."""
-        while self._objects:
-            self._texts += _secret_texts([self._objects.pop()])
-        while self._kubeconfigs:
-            self._texts += (value for key, value in _scalars(self._kubeconfigs.pop()) if key in _CREDENTIALS)
-        while self._texts:
-            text = self._texts.pop()
-            self._size += len(text)
-            text = text if isinstance(text, str) else text.decode(errors="replace")
-            self._add(text, _DOCUMENTS)
-            self._add(_decoded(text), _DOCUMENTS)
+        while self._done < len(self._notes):
+            texts = _texts(note := self._notes[self._done])
+            if isinstance(note, _Secret) and note.kubeconfig:
+                texts = (value for key, value in _scalars(next(texts)) if key in _CREDENTIALS)
+            for text in texts:
+                self._add(text, _DOCUMENTS)
+                self._add(_decoded(text), _DOCUMENTS)
+            self._done += 1
 
     def _add(self, text: str, levels: int) -> None:
         if text in self._learned or not text.strip():
@@ -148,14 +155,16 @@ class Hider:
             self._values.update(filter(None, (line.partition("=")[2].strip(" \"'=") for line in lines)))
 
 
-def _secret_texts(objects: Iterable[object]) -> Iterator[str]:
-    for obj in objects:
-        if isinstance(obj, list):
-            yield from _secret_texts(obj)
-        elif isinstance(obj, dict) and is_secret(obj):
-            for field in ("data", "stringData"):
-                values = obj[field].values() if isinstance(obj.get(field), dict) else ()
-                yield from (str(value or "") for value in values)
+def _texts(note: object) -> Iterator[str]:
+    """Yields the texts in a note, without parsing any."""
+    if isinstance(note, _Secret):
+        yield note.text if isinstance(note.text, str) else note.text.decode(errors="replace")
+    elif isinstance(note, list):
+        yield from (text for one in note for text in _texts(one))
+    elif isinstance(note, dict) and is_secret(note):
+        for field in ("data", "stringData"):
+            values = note[field].values() if isinstance(note.get(field), dict) else ()
+            yield from (str(value or "") for value in values)
 
 
 def _decoded(text: str) -> str:

@@ -14,7 +14,7 @@ from hooks.component.engine.read.component import Component
 from hooks.component.model.names import DISABLE_EVENTS, NAME
 from hooks.component.monitoring.counters import Counters
 from hooks.component.monitoring.events import REMEMBERED, REPEAT_AFTER
-from hooks.component.monitoring.messages import shown
+from hooks.component.monitoring.messages import Messages
 from hooks.kube.answers import one_line
 from hooks.kube.events import CREATED, EXISTS, News, compose, create
 from hooks.kube.outbox import Outbox
@@ -50,7 +50,8 @@ class _Queued(NamedTuple):
 class DependentEvents:
     """Each cluster has its own outbox, so that a slow one delays no other."""
 
-    def __init__(self, clock: Clock, counters: Counters) -> None:
+    def __init__(self, clock: Clock, counters: Counters, messages: Messages) -> None:
+        self._messages = messages
         self._clock = clock
         self._periods: TTLCache[str, _Period] = TTLCache(REMEMBERED, REPEAT_AFTER, clock.monotonic)
         self._counters = counters
@@ -84,7 +85,7 @@ class DependentEvents:
             self._counters.event("dependent", "dropped")
             return
         if queued.refusal:
-            queued.event["message"] = one_line(await shown(*queued.refusal))
+            queued.event["message"] = one_line(await self._messages.shown(*queued.refusal))
         status = await create(queued.wire, queued.event)
         self._counters.event("dependent", "sent" if status in (CREATED, EXISTS) else "failed")
         if status == FORBIDDEN:

@@ -10,6 +10,7 @@ from hooks.component.engine.read.component import Component
 from hooks.component.monitoring.counters import Counters
 from hooks.component.monitoring.dependent_events import DependentEvents, PassListener
 from hooks.component.monitoring.events import ComponentEvents
+from hooks.component.monitoring.messages import Messages
 
 DRAIN_TIME = 2.0
 """Seconds for which a replica that stops still sends Events and notifications."""
@@ -20,6 +21,7 @@ class Recorder:
     counters: Counters
     components: ComponentEvents
     dependents: DependentEvents
+    messages: Messages
 
     def listener(self, component: Component, target: Target) -> PassListener | None:
         return PassListener(component, target, self.dependents, self.counters)

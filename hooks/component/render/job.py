@@ -66,7 +66,8 @@ class Reads:
         self.expires: float | None = None
         self.blank = False
         self.unavailable: list[str] = []
-        self.decrypted: list[str] = []
+        self.secrets: list[str] = []
+        """For the filter of messages: the values that the hooks cannot find in the result."""
 
     def ask(self, *question: str) -> Any:
         """Returns the answer of the hooks."""

@@ -29,7 +29,7 @@ def answer(request: bytes, engine: Engine) -> bytes:
     reads = Reads(job.answers)
 
     def reply(**result: Any) -> bytes:
-        read = {"questions": list(reads.questions), "expires": reads.expires, "secrets": reads.decrypted}
+        read = {"questions": list(reads.questions), "expires": reads.expires, "secrets": reads.secrets}
         return json.dumps(result | read).encode()
 
     try:
@@ -44,7 +44,7 @@ def answer(request: bytes, engine: Engine) -> bytes:
 
 def _objects(job: Job, reads: Reads, engine: Engine) -> list[dict[str, Any]]:
     def decrypted(files: Mapping[str, bytes]) -> dict[str, bytes]:
-        return dict(files) if job.keys is None else sops.decrypt(files, job.keys, reads.decrypted)
+        return dict(files) if job.keys is None else sops.decrypt(files, job.keys, reads.secrets)
 
     job, values = job._replace(files=decrypted(job.files)), given_values(job)
     if posixpath.join(job.folder, CHART) in job.files:
@@ -53,7 +53,12 @@ def _objects(job: Job, reads: Reads, engine: Engine) -> list[dict[str, Any]]:
         templates = Templates(job, reads, engine, lambda path: decrypted(reads.ask("files", path)), {})
         objects = kustomize.build(templates.render(job.folder, job.files, values), job.folder)
         reads.blank = not objects and not templates.switched_off()
-    objects = kustomize.patched(substitute(objects, job.variables), job.changes)
+    try:
+        objects = kustomize.patched(substitute(objects, job.variables), job.changes)
+    except BadInput:  # kustomize can quote a whole object, with its generated passwords
+        fields = (one.get(field) for one in objects if one.get("kind") == "Secret" for field in ("data", "stringData"))
+        reads.secrets += [str(value) for data in fields if isinstance(data, dict) for value in data.values()]
+        raise
     check_objects(objects, decrypts=job.keys is not None)
     check_values(values, objects)
     return objects

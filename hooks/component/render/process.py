@@ -53,7 +53,7 @@ class Rendered(NamedTuple):
     unavailable: tuple[str, ...] = ()
     """API groups that are down, and that the objects may depend on."""
     secrets: tuple[str, ...] = ()
-    """The values that were decrypted, for the filter of messages."""
+    """For the filter of messages: decrypted values, and those of Secrets that a failed render has made."""
 
 
 class Stopped(NamedTuple):
