@@ -41,6 +41,8 @@ class Controller:
     """Returns what to await before the reply is sent. That must not keep the call, whose memory is free by then."""
     guests: Guests = field(default_factory=dict)
     """Sync may get only some of the guests in other Namespaces, but all that have a proof."""
+    any_depth: bool = False
+    """Whether its CRD allows any JSON. Levels that are too deep to parse are then cut, and the call is not refused."""
 
     @property
     def group(self) -> str:

@@ -118,7 +118,7 @@ class Body:
         if self._hook != "customize" and await self._wait(self._gate.small_calls, weight(bytes(text))) is None:
             return NO_MEMORY
         try:
-            return parsed(_PARSER.decode, text)
+            return parsed(_PARSER.decode, text) if self._controller.any_depth else _PARSER.decode(text)
         except msgspec.DecodeError:  # the slower way says better what is wrong
             return from_json(text, allow_inf_nan=False)
 
@@ -132,7 +132,14 @@ class Body:
             await self._wait(self._gate.large_calls, room)
         if self._share is None:
             return NO_MEMORY
-        pieces = Pieces(self._parts(), self._controller.group, room, self._hook == "finalize", self._guests)
+        pieces = Pieces(
+            self._parts(),
+            self._controller.group,
+            room,
+            self._hook == "finalize",
+            self._guests,
+            any_depth=self._controller.any_depth,
+        )
         self._pieces = pieces
         try:
             body = await pieces.read()

@@ -41,7 +41,8 @@ class TooLarge(Exception):
 class _Text:
     """JSON that arrives in parts. All methods raise ValueError if it is not valid."""
 
-    def __init__(self, parts: AsyncIterator[bytes]) -> None:
+    def __init__(self, parts: AsyncIterator[bytes], any_depth: bool) -> None:
+        self._any_depth = any_depth
         self._parts = parts
         self._decode = codecs.getincrementaldecoder("utf-8")().decode
         self._scan = json.JSONDecoder().raw_decode
@@ -98,6 +99,8 @@ class _Text:
 
     def _cut(self) -> bool:
         """Removes the levels that are too deep to parse. Returns False if it needs more text for that."""
+        if not self._any_depth:
+            raise ValueError("too many levels of lists and objects")
         rest = self._text[self._at :]
         self._text, self._at = cut_text(rest), 0
         if self._ended and len(self._text) == len(rest):
@@ -130,7 +133,14 @@ class Pieces:
     """
 
     def __init__(
-        self, parts: AsyncIterator[bytes], group: str, room: int, may_leave_out: bool, guests: Guests | None = None
+        self,
+        parts: AsyncIterator[bytes],
+        group: str,
+        room: int,
+        may_leave_out: bool,
+        guests: Guests | None = None,
+        *,
+        any_depth: bool = False,
     ) -> None:
         self.weight = 0
         self.left_out = False
@@ -138,7 +148,8 @@ class Pieces:
         """Whether it is reading a kind in `guests` now."""
         self._guests, self._guest_room, self._home = guests or {}, GUESTS, ""
         self._parent: Raw = {}
-        self._text = _Text(parts)
+        self._text = _Text(parts, any_depth)
+        self._any_depth = any_depth
         self._group = group
         self._room = room
         self._may_leave_out = may_leave_out
@@ -185,7 +196,7 @@ class Pieces:
         try:
             self._store(into, key, value, dispensable)
         except ValueError:  # pydantic's limit of levels. Such an object must still get its status, and be deleted
-            if not too_deep(value, LEVELS):
+            if not self._any_depth or not too_deep(value, LEVELS):
                 raise
             self._store(into, key, cut(value, LEVELS), dispensable)
 

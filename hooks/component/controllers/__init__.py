@@ -39,6 +39,7 @@ def controllers(ports: Ports) -> Mapping[str, Controller]:
         finalize=work,
         customize=partial(customize, ports),
         ends_with_caller=True,
+        any_depth=True,
     )
     blueprints = Blueprints(ports.objects, ports.kube, ports.sources.cross_namespace)
     table = {}
