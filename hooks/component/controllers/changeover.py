@@ -12,8 +12,9 @@ from math import ceil
 from cachetools import TTLCache
 
 from hooks.component.clusters.target import Target
-from hooks.component.controllers.desired import Desired, Inputs, Wanted, fetch, wanted
+from hooks.component.controllers.desired import Desired, Inputs, doubt, fetch, render, validate
 from hooks.component.controllers.ports import Ports
+from hooks.component.controllers.seed import Seed
 from hooks.component.controllers.setbacks import LONGEST_WAIT
 from hooks.component.engine.act.forecast import forecast
 from hooks.component.engine.observe.ownership import owner_id
@@ -21,6 +22,7 @@ from hooks.component.engine.read.component import Component, Unreadable, read_co
 from hooks.component.model.faults import Fault
 from hooks.component.model.names import GROUP, NAME
 from hooks.component.model.resources import COMPONENT
+from hooks.component.render.process import Rendered
 from hooks.contract.controller import our_finalizer
 from hooks.contract.replies import FinalizeReply, Reply, RetryLater
 from hooks.contract.requests import SyncCall
@@ -123,6 +125,19 @@ def _would_stop(fault: Fault | KubeFailure) -> str | KubeFailure:
     return fault if isinstance(fault, KubeFailure) else f"Would stop: {fault.text}"
 
 
+async def _desired(
+    component: Component, inputs: Inputs, target: Target, ports: Ports, deadline: Deadline
+) -> Desired | Fault | KubeFailure:
+    seed = Seed(component, ports, deadline)
+    rendered = await render(component, inputs, target, ports, deadline, seed.read)
+    if not isinstance(rendered, Rendered):
+        return rendered
+    desired = await validate(component, rendered.objects, inputs, target, deadline)
+    if not isinstance(desired, dict):
+        return desired
+    return await doubt(component, rendered, desired, seed, inputs, target, ports, deadline) or desired
+
+
 async def _would_in(target: Target, component: Component, ports: Ports, deadline: Deadline) -> str | KubeFailure:
     desired: Desired = {}
     parts = []
@@ -130,10 +145,10 @@ async def _would_in(target: Target, component: Component, ports: Ports, deadline
         inputs = await fetch(component, target, ports, deadline)
         if not isinstance(inputs, Inputs):
             return _would_stop(inputs)
-        found = await wanted(component, inputs, target, ports, deadline)
-        if not isinstance(found, Wanted):
+        found = await _desired(component, inputs, target, ports, deadline)
+        if not isinstance(found, dict):
             return _would_stop(found)
-        desired = found.dependents
+        desired = found
         if inputs.digest != component.status.processingDigest:
             parts.append(f"start revision {(component.status.revision or 0) + 1}")
     cluster = await ports.kube.cluster_id(deadline)

@@ -11,8 +11,9 @@ from hooks.component.clusters.target import Target
 from hooks.component.controllers.customize import polls
 from hooks.component.controllers.deletion import delete_component
 from hooks.component.controllers.dependencies import Found, waiting_for
-from hooks.component.controllers.desired import Inputs, Wanted, fetch, learn_secrets, wanted
+from hooks.component.controllers.desired import Inputs, doubt, fetch, learn_secrets, render, uses_seed, validate
 from hooks.component.controllers.ports import Ports
+from hooks.component.controllers.seed import Seed
 from hooks.component.controllers.setbacks import Setbacks
 from hooks.component.engine.act.rollout import advance
 from hooks.component.engine.read.component import Component, Unreadable, read_component
@@ -32,6 +33,7 @@ from hooks.component.engine.report.outcome import (
 from hooks.component.engine.report.status import report
 from hooks.component.model.faults import Fault
 from hooks.component.model.resources import COMPONENT
+from hooks.component.render.process import Rendered
 from hooks.contract.replies import FinalizeReply, Reply, RetryLater, SyncReply
 from hooks.contract.requests import Parent, SyncCall
 from hooks.meta.deadline import Deadline
@@ -124,16 +126,23 @@ async def apply_component(component: Component, ports: Ports, deadline: Deadline
 
 async def _roll_out(component: Component, inputs: Inputs, target: Target, ports: Ports, deadline: Deadline) -> Result:
     """Renders and validates the manifests. Then applies them wave by wave, and prunes what they no longer have."""
-    found = await wanted(component, inputs, target, ports, deadline)
-    if not isinstance(found, Wanted):
-        return stopped(found)
-    desired, fingerprint = found
+    seed = Seed(component, ports, deadline)
+    rendered = await render(component, inputs, target, ports, deadline, seed.read)
+    if not isinstance(rendered, Rendered):
+        return stopped(rendered)
+
+    desired = await validate(component, rendered.objects, inputs, target, deadline)
+    if not isinstance(desired, dict):
+        return stopped(desired)
+    if refusal := await doubt(component, rendered, desired, seed, inputs, target, ports, deadline):
+        return stopped(refusal)
 
     listener = ports.recorder.listener(component, target)
     plan = await advance(component, desired, target.objects, ports.kube, deadline, listener, ports.readiness)
     if isinstance(plan, KubeFailure):
         return plan
     corrected = frozenset(key for key, one in desired.items() if one.corrects_drift)
+    fingerprint = seed.fingerprint if uses_seed(rendered) else None
     return after_apply(plan)._replace(location=target.location, corrected=corrected, fingerprint=fingerprint)
 
 

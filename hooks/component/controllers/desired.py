@@ -49,12 +49,6 @@ class Inputs(NamedTuple):
     """Of the Component and of all that."""
 
 
-class Wanted(NamedTuple):
-    dependents: Desired
-    fingerprint: str | None
-    """Of the seed, if the templates use random functions."""
-
-
 async def fetch(component: Component, target: Target, ports: Ports, deadline: Deadline) -> Inputs | Fault | KubeFailure:
     """Reads the source and the Secrets, with the operator's own rights."""
     assert component.spec is not None, "the caller has checked the spec"
@@ -82,33 +76,34 @@ async def learn_secrets(component: Component, ports: Ports, deadline: Deadline) 
     return secrets
 
 
-async def wanted(
-    component: Component, inputs: Inputs, target: Target, ports: Ports, deadline: Deadline
-) -> Wanted | Fault | KubeFailure:
-    """Renders and validates the manifests. Refuses a result that may be incomplete, or has other passwords."""
-    seed = Seed(component, ports, deadline)
-    rendered = await render(component, inputs, target, ports, deadline, seed.read)
-    if not isinstance(rendered, Rendered):
-        return rendered
-    desired = await validate(component, rendered.objects, inputs, target, deadline)
-    if not isinstance(desired, dict):
-        return desired
+async def doubt(
+    component: Component,
+    rendered: Rendered,
+    desired: Desired,
+    seed: Seed,
+    inputs: Inputs,
+    target: Target,
+    ports: Ports,
+    deadline: Deadline,
+) -> Fault | KubeFailure | None:
+    """Refuses valid manifests that may be incomplete, or that have other passwords than the live objects."""
     if fault := incomplete(component, rendered, desired):
         return fault
-    if ("seed",) not in rendered.questions:
-        return Wanted(desired, None)
-    if seed.expected is None and ports.knows_key() and (unproven := of_unknown_seed(component, desired)):
-        # The fields that differ with another seed are the generated ones.
-        probe = await render(component, inputs, target, ports, deadline, _other_seed)
-        other = (
-            await validate(component, probe.objects, inputs, target, deadline) if isinstance(probe, Rendered) else probe
-        )
-        if isinstance(other, KubeFailure):
-            return other
-        others = other if isinstance(other, dict) else {}
-        if refusal := await overwritten(component, unproven, others, target.objects, deadline):
-            return refusal
-    return Wanted(desired, seed.fingerprint)
+    unproven = (
+        uses_seed(rendered) and seed.expected is None and ports.knows_key() and of_unknown_seed(component, desired)
+    )
+    if not unproven:
+        return None
+    # The fields that differ with another seed are the generated ones.
+    probe = await render(component, inputs, target, ports, deadline, _other_seed)
+    other = await validate(component, probe.objects, inputs, target, deadline) if isinstance(probe, Rendered) else probe
+    if isinstance(other, KubeFailure):
+        return other
+    return await overwritten(component, unproven, other if isinstance(other, dict) else {}, target.objects, deadline)
+
+
+def uses_seed(rendered: Rendered) -> bool:
+    return ("seed",) in rendered.questions
 
 
 async def _other_seed() -> bytes:
