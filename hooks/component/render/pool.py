@@ -88,6 +88,7 @@ class Pool:
                 return await self._explain(worker, job, result) if isinstance(result, Stopped) else result
         except TimeoutError:
             self.restarts += 1
+            await worker.start()  # another Namespace may need it next
             return None
         finally:
             spare.cancel()

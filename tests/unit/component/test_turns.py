@@ -36,7 +36,7 @@ async def test_a_cancelled_wait_takes_no_place():
         pass
 
 
-@pytest.mark.parametrize("after", [0.1, 2.5, 9])
+@pytest.mark.parametrize("after", [0.1, 1.5, 9])
 async def test_endless_templates_of_one_namespace_leave_a_worker_to_others(after):
     pool, clock = Pool([Scripted(), Scripted()]), asyncio.get_running_loop().time
     # The turn is that of the Component's own Namespace, whatever its spec says.
@@ -49,6 +49,14 @@ async def test_endless_templates_of_one_namespace_leave_a_worker_to_others(after
     first, *others = await endless
     assert first[0].fault.startswith("rendering took longer than 10 s")
     assert all(isinstance(one, Busy) for one in others)
+
+
+async def test_a_free_worker_starts_during_a_slow_job():
+    pool = Pool([Scripted(), Scripted()])
+    await pool.run(OTHER, 0)
+    assert pool.running == 0  # these count as running only after `start`
+    await pool.run(job_of({}, name="endless"), 0)
+    assert pool.running == 1
 
 
 async def test_quick_jobs_of_one_namespace_use_all_workers():
