@@ -23,7 +23,7 @@ AT_ONCE = ("Project", "KeyPair", "SecurityRule", "Subnet", "SecurityGroup")
 """Kinds that are ready at the first read, so that they skip Provisioning. The last two take as long as their VPC."""
 
 
-@pytest.mark.parametrize("kind", kinds.ALL)
+@pytest.mark.parametrize("kind", kinds.OF_GO)
 async def test_s01_a_new_object_passes_the_phases_to_active(kind: str) -> None:
     """Each phase has the message OK. A Project waits for nothing and starts in Creating."""
     async with running_system(timings=REALISTIC) as system:

@@ -2,12 +2,11 @@
 
 from __future__ import annotations
 
-import re
 from collections.abc import Awaitable, Callable
 
 import yaml
 
-from hooks.component.model.names import API_VERSION, CONFIRM_PRUNE, DELETE_POLICY, OWNER_ID
+from hooks.component.model.names import API_VERSION, CONFIRM, DELETE_POLICY, OWNER_ID
 from tests.support.component.app import manifest
 from tests.support.component.user import Object, User, blueprint, component, config_map, definition, instance, marks
 
@@ -299,7 +298,7 @@ async def consent(user: User, name: str) -> None:
     message = await change(user, name, config_map(name, text="new"), text="wait for consent")
     assert await user.get("ConfigMap", "plain", name) is None
     assert (await user.live("ConfigMap", name))["data"] == {"text": "new"}
-    words = sorted(re.findall(r"\w+/[\w.-]+@\w+", message))
+    words = sorted(message.rpartition("=")[2].split(","))
     assert [word.partition("@")[0] for word in words] == [
         f"CustomResourceDefinition/treasures.{group}",
         f"Namespace/{name}",
@@ -307,7 +306,7 @@ async def consent(user: User, name: str) -> None:
 
     async def confirm(*given: str) -> str:
         before = (await user.live("Component", name))["status"]["revision"]
-        await patch_component(user, name, {"metadata": {"annotations": {CONFIRM_PRUNE: ",".join(given)}}})
+        await patch_component(user, name, {"metadata": {"annotations": {CONFIRM: ",".join(given)}}})
         return await revised(user, name, before)
 
     assert words[0] in await confirm(words[1], words[0].partition("@")[0] + "@12345678")

@@ -6,15 +6,15 @@ careful answer wins. What a Namespace or a definition contains is checked just b
 
 from __future__ import annotations
 
-import re
 from datetime import datetime
 from enum import Enum, auto
 from typing import NamedTuple
 
 from hooks.component.engine.read.annotations import own_delete_policy
 from hooks.component.engine.read.component import Component
+from hooks.component.engine.read.confirmation import confirmed
 from hooks.component.model.kinds import NAMESPACE, RUNS, STATEFUL_SET, WITH_DATA
-from hooks.component.model.names import CONFIRM_PRUNE, PRUNE, UPDATE_POLICY
+from hooks.component.model.names import PRUNE, UPDATE_POLICY
 from hooks.component.model.policies import DeletePolicy, PrunePolicy, UpdatePolicy, kebab, read_policy
 from hooks.component.model.status import Item, Key
 from hooks.meta.objects import Raw
@@ -52,7 +52,7 @@ def wishes_of(component: Component) -> Wishes:
         orphan=(component.raw.get("spec") or {}).get("deletePolicy") not in (None, "", DeletePolicy.DELETE),
         created=parse_time(component.raw["metadata"].get("creationTimestamp")),
         asks_consent=kebab(annotations.get(PRUNE, "").strip()) not in ("", "default", kebab(PrunePolicy.AUTOMATIC)),
-        confirmed=frozenset(re.split(r"[,\s]+", annotations.get(CONFIRM_PRUNE, ""))),
+        confirmed=frozenset(confirmed(component)),
     )
 
 

@@ -9,14 +9,14 @@ from hooks.component.engine.decide.steps import Plan
 from hooks.component.engine.read.component import Component
 from hooks.component.engine.read.location import Location, has_moved, refuse_move
 from hooks.component.model.faults import Cause, Fault
-from hooks.component.model.names import CONFIRM_PRUNE
+from hooks.component.model.names import CONFIRM
 from hooks.component.model.status import Item, Key, Reason, SourceStatus, State
 from hooks.meta.outcomes import KubeFailure
 from hooks.meta.text import NAMED, sentence
 
 AT_ONCE = 0.01
 """Seconds until a pass that only needs the stored status. Metacontroller ignores 0."""
-CONFIRMED = 10
+_NAMED_FOR_CONSENT = 10
 """Objects that one message names for a confirmation. So many fit, also with the longest names."""
 RETRY = 10.0
 """Seconds until the next attempt after a fault that can end without a change of the Component."""
@@ -116,10 +116,10 @@ def after_apply(plan: Plan) -> Outcome:
 
 
 def _ask_consent(words: tuple[str, ...]) -> str:
-    more = f" ({len(words) - CONFIRMED} more follow)" if len(words) > CONFIRMED else ""
+    more = f" ({len(words) - _NAMED_FOR_CONSENT} more follow)" if len(words) > _NAMED_FOR_CONSENT else ""
     return (
         f"Objects with data wait for consent before they are pruned{more}. To delete them with their data, "
-        f"set the Component's annotation {CONFIRM_PRUNE} to {','.join(words[:CONFIRMED])}"
+        f"annotate the Component with {CONFIRM}={','.join(words[:_NAMED_FOR_CONSENT])}"
     )
 
 
