@@ -178,3 +178,20 @@ async def test_a_plan_shows_what_waits_for_consent_and_what_stays() -> None:
         assert shown.says(
             f"PersistentVolumeClaim/default/data@{(await uid(user, 'PersistentVolumeClaim', 'data'))[-8:]}"
         )
+
+
+async def test_without_the_right_to_leases_there_is_a_warning_and_no_deletion() -> None:
+    async with running_components() as cluster:
+        user, app = cluster.user(), cluster.api.app
+
+        async def refusing(scope, receive, send) -> None:
+            if "/leases" in scope["path"]:
+                scope = scope | {"headers": [*scope["headers"], (b"impersonate-user", b"nobody")]}
+            await app(scope, receive, send)
+
+        cluster.net.hosts[BEHIND] = refusing
+        await deploy(user, "app", config_map("data"))
+        await user.delete("Component", "app")
+        await user.until_shown("Error", "check for --cascade=orphan")
+        assert await uid(user, "ConfigMap", "data")
+        assert "NoLease" in {event["reason"] for event in (await user.client.get("/api/v1/events")).json()["items"]}

@@ -13,6 +13,7 @@ from hooks.component.engine.read.component import Component
 from hooks.component.model.resources import COMPONENT, LEASES
 from hooks.kube.objects import Objects
 from hooks.meta.deadline import Deadline
+from hooks.meta.objects import Raw
 from hooks.meta.outcomes import KubeFailure
 
 REMEMBERED = 20_000
@@ -24,20 +25,17 @@ class Cascade:
         self._objects = objects
         self._known: LRUCache[str, None] = LRUCache(REMEMBERED)
 
-    async def prepare(self, component: Component, deadline: Deadline) -> None:
-        """Creates the Lease. After a failure, the next pass tries again, and until then only the finalizer tells."""
-        if component.uid in self._known:
-            return
+    async def prepare(self, component: Component, deadline: Deadline) -> str | None:
+        """Creates the Lease. Returns a warning if the API server refuses; the next pass tries again."""
+        if component.deleting or component.uid in self._known:
+            return None
         found = await self._objects.get(LEASES, component.namespace, _name(component), deadline)
-        if found is None:
-            owner = {"apiVersion": COMPONENT.api_version, "kind": COMPONENT.kind, "name": component.name}
-            meta = {"name": _name(component), "namespace": component.namespace}
-            lease = {"apiVersion": LEASES.api_version, "kind": LEASES.kind}
-            lease_meta = meta | {"ownerReferences": [owner | {"uid": component.uid}]}
-            if isinstance(await self._objects.create(LEASES, {**lease, "metadata": lease_meta}, deadline), dict):
-                self._known[component.uid] = None
-        elif isinstance(found, dict):
+        lease = found or await self._objects.create(LEASES, _manifest(component), deadline)
+        if isinstance(lease, dict):
             self._known[component.uid] = None
+        elif isinstance(lease, KubeFailure) and lease.permanent:
+            return f"--cascade=orphan may delete the objects until the operator can create a Lease: {lease.text}"
+        return None
 
     async def orphans(self, component: Component, deadline: Deadline) -> bool | KubeFailure:
         """Says whether the deletion asks to keep the objects."""
@@ -53,6 +51,12 @@ class Cascade:
         lease = await self._objects.get(LEASES, component.namespace, _name(component), deadline)
         if isinstance(lease, dict) and not lease["metadata"].get("ownerReferences"):
             await self._objects.delete(LEASES, lease, deadline)
+
+
+def _manifest(component: Component) -> Raw:
+    owner = {"apiVersion": COMPONENT.api_version, "kind": COMPONENT.kind, "name": component.name, "uid": component.uid}
+    meta = {"name": _name(component), "namespace": component.namespace, "ownerReferences": [owner]}
+    return {"apiVersion": LEASES.api_version, "kind": LEASES.kind, "metadata": meta}
 
 
 def _name(component: Component) -> str:

@@ -47,8 +47,8 @@ async def reconcile(call: SyncCall, ports: Ports, setbacks: Setbacks, deadline: 
         return component
     if call.finalizing and not call.parent.metadata.deleting:  # the controller no longer selects this Component
         return FinalizeReply(status=call.parent.status or {}, finalized=True)
-    if isinstance(component, Component) and not call.finalizing:
-        await ports.cascade.prepare(component, deadline)
+    if isinstance(component, Component) and (warning := await ports.cascade.prepare(component, deadline)):
+        ports.kube.record_event(component.raw, COMPONENT.kind, True, "NoLease", warning)
     result = (
         failed(component.text) if isinstance(component, Unreadable) else await _work(call, component, ports, deadline)
     )

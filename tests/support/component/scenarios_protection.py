@@ -113,6 +113,21 @@ async def live_annotations(user: User, name: str) -> None:
 
 
 @scenario
+async def live_annotation_outlasts_updates(user: User, name: str) -> None:
+    """The default update policy removes all other fields that kubectl has set."""
+    policies = ("ssa-override", "replace")
+    await deploy(user, name, *(config_map(f"{name}-{one}", update_policy=one) for one in policies))
+    for one in policies:
+        path = f"/api/v1/namespaces/default/configmaps/{name}-{one}?fieldManager=kubectl-annotate"
+        body, headers = {"metadata": {"annotations": KEEP}}, {"Content-Type": "application/merge-patch+json"}
+        assert (await user.client.patch(path, json=body, headers=headers)).is_success
+    for text in "ab":
+        await change(user, name, *(config_map(f"{name}-{one}", text=text, update_policy=one) for one in policies))
+    await remove(user, name)
+    assert [(await user.live("ConfigMap", f"{name}-{one}"))["data"] for one in policies] == [{"text": "b"}] * 2
+
+
+@scenario
 async def kept_is_not_purged(user: User, name: str) -> None:
     await deploy(
         user, name, config_map(name, purge_order=0, delete_policy="orphan"), config_map(f"{name}-b", purge_order=0)
