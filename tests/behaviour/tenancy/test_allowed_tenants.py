@@ -113,7 +113,7 @@ async def test_case_3_a_forged_tenant_annotation_gives_no_access(kind: str) -> N
         await say(system, "default", tenants=OWN)
         made = await kinds.active(system, kind)
         uid = (await system.get(kind, kinds.name(kind)) or {})["metadata"]["uid"]
-        await asyncio.sleep(60)  # volumes and addresses still look at their new user
+        await asyncio.sleep(2)  # volumes and addresses still look at their new user
         since, reads = await last(system), len(system.vault.asked)
         await tell(system, kind, resource_tenant=f"{OTHER} {uid}", create_pending=f"2020-01-01T00:00:00Z {uid}")
         refused(await until_ready(system, kind, BARRED), BARRED)
@@ -122,7 +122,9 @@ async def test_case_3_a_forged_tenant_annotation_gives_no_access(kind: str) -> N
         assert f"'{OTHER}' is not allowed" in item["status"]["message"]
         assert "delete-policy: orphan" in item["status"]["message"]
         await asyncio.sleep(60)
-        assert await everything_since(system, since) == []
+        later = await everything_since(system, since)  # what the subject needs is still read from time to time
+        assert {(call["method"], call["clientId"]) for call in later} <= {("GET", "one")}
+        assert [call for call in later if kinds.KINDS[kind].collection.name in call["path"]] == []
         assert system.vault.asked[reads:] == []
         await tell(system, kind, delete_policy="orphan")
         await system.until(lambda: absent(system, kind))

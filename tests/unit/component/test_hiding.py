@@ -40,7 +40,7 @@ def filtered(text: str, *secrets: str) -> str:
         ("pin: 84736251", "8.4736251e+07"),
         ("pin: 0123456", "42798"),
         ("x9!", "x9!"),
-        ("url: postgres://app:s3cret@db/app", "s3cret"),
+        ("url: postgres://app:secret-example@db/app", "secret-example"),
         ("file: |\n  inner: swordfish\n", "swordfish"),
         ("A=b\nPASSWORD=swordfish\n", "swordfish"),
         (LONG, LONG[5:20]),
