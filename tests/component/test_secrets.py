@@ -1,4 +1,4 @@
-"""No status, Event, notification or log line shows a secret, whoever quotes it."""
+"""No status, Event, notification or log line shows a secret, even if another system quotes it."""
 
 from __future__ import annotations
 
