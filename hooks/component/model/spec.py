@@ -190,6 +190,12 @@ class ComponentSpec(Part):
     """How encrypted files of the source are decrypted."""
     postBuild: PostBuild | None = None
     """Changes to the rendered objects."""
+    skipTemplates: bool | None = None
+    """The files of a folder that is no chart are used as they are, not as templates."""
+    skipHooks: bool | None = None
+    """No hook of a chart runs, also none for the deletion."""
+    skipCrds: bool | None = None
+    """The definitions in a chart's folder crds are not applied. Those that exist stay."""
     dependencies: tuple[ObjectRef, ...] | None = None
     """Components that must be ready before this one is applied. They are deleted after it."""
     serviceAccountName: str | None = None

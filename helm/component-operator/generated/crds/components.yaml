@@ -265,6 +265,15 @@ spec:
                             type: string
                         required:
                           - name
+                skipTemplates:
+                  description: The files of a folder that is no chart are used as they are, not as templates.
+                  type: boolean
+                skipHooks:
+                  description: No hook of a chart runs, also none for the deletion.
+                  type: boolean
+                skipCrds:
+                  description: The definitions in a chart's folder crds are not applied. Those that exist stay.
+                  type: boolean
                 dependencies:
                   description: Components that must be ready before this one is applied. They are deleted after it.
                   type: array
