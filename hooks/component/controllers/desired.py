@@ -184,4 +184,5 @@ def build_job(component: Raw, files: Mapping[str, str | bytes], secrets: Secrets
         answers={},
         service=status.get("releaseService") or "",
         home=meta["namespace"],
+        release=status.get("revision") or 1,
     )

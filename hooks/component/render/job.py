@@ -27,10 +27,12 @@ class Job(NamedTuple):
     name: str
     namespace: str
     revision: int
+    """`status.revision`."""
     digest: str
     created: float
     """When the Component was created, in Unix time like the next two fields."""
     revised: float
+    """When the operation began. Templates see it as `now`."""
     now: float
     values_from: tuple[tuple[str, bytes], ...]
     """The origin and the YAML text of each entry of `spec.valuesFrom`."""
@@ -47,6 +49,11 @@ class Job(NamedTuple):
     """Replaces `Helm` as `.Release.Service`."""
     home: str = ""
     """The Namespace of the Component, in whose turn the job runs. Its author chooses `namespace`."""
+    release: int = 1
+    """`.Release.Revision`; 1 is the installation."""
+    present: tuple[str, int, float] | None = None
+    """The digest, `release` and `revised` of the last operation. It goes on if its digest is empty, or is that of the
+    values and files. Otherwise the two fields of the job describe the next one."""
 
 
 class Unanswered(BadInput):
@@ -66,6 +73,8 @@ class Reads:
         self.expires: float | None = None
         self.blank = False
         self.unavailable: list[str] = []
+        self.inputs = ""
+        self.crds: list[str] | None = None
         self.secrets: list[str] = []
         """For the filter of messages: the values that the hooks cannot find in the result."""
 

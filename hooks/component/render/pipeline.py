@@ -5,13 +5,15 @@ from __future__ import annotations
 import json
 import marshal
 import posixpath
-from collections.abc import Mapping
+import re
+from collections.abc import Callable, Mapping
+from hashlib import sha256
 from typing import Any
 
 from hooks.component.render import kustomize, sops
 from hooks.component.render.fault import BadInput
 from hooks.component.render.frames import REPLY_BYTES
-from hooks.component.render.helm.charts import CHART, render_chart
+from hooks.component.render.helm.charts import CHART, chart_files, render_chart
 from hooks.component.render.helm.engine import Engine
 from hooks.component.render.job import Job, Reads
 from hooks.component.render.sops.leftovers import check_objects, check_values
@@ -21,6 +23,7 @@ from hooks.component.render.values import given_values
 
 LONGEST = 2000
 """Characters of a fault."""
+_TIME = re.compile(rb"\b(now|tpl)\b")
 
 
 def answer(request: bytes, engine: Engine) -> bytes:
@@ -33,7 +36,9 @@ def answer(request: bytes, engine: Engine) -> bytes:
         return json.dumps(result | read).encode()
 
     try:
-        whole = reply(objects=_objects(job, reads, engine), blank=reads.blank, unavailable=reads.unavailable)
+        objects = _objects(job, reads, engine)
+        about = {"blank": reads.blank, "unavailable": reads.unavailable, "inputs": reads.inputs, "crds": reads.crds}
+        whole = reply(objects=objects, **about)
     except BadInput as fault:
         return reply(fault=text if len(text := str(fault)) <= LONGEST else f"{text[:LONGEST]}…")
     if len(whole) > REPLY_BYTES:
@@ -46,13 +51,23 @@ def _objects(job: Job, reads: Reads, engine: Engine) -> list[dict[str, Any]]:
     def decrypted(files: Mapping[str, bytes]) -> dict[str, bytes]:
         return dict(files) if job.keys is None else sops.decrypt(files, job.keys, reads.secrets)
 
+    def load(path: str) -> dict[str, bytes]:
+        used.update(found := decrypted(reads.ask("files", path)))
+        return found
+
     job, values = job._replace(files=decrypted(job.files)), given_values(job)
     if posixpath.join(job.folder, CHART) in job.files:
-        objects = render_chart(job, values, reads, engine)
+        used = chart_files(job)
+        reads.inputs = _digest(job, values, used)
+        objects = render_chart(_continued(job, reads.inputs), used, values, reads, engine)
     else:
-        templates = Templates(job, reads, engine, lambda path: decrypted(reads.ask("files", path)), {})
-        objects = kustomize.build(templates.render(job.folder, job.files, values), job.folder)
-        reads.blank = not objects and not templates.switched_off()
+        # Only the render shows which other folders are used, so the time of the last operation is tried first.
+        used, tried = dict(job.files), _continued(job, None)
+        objects = _render_folder(tried, values, reads, engine, load)
+        reads.inputs = _digest(job, values, used)
+        final = _continued(job, reads.inputs)
+        if final.revised != tried.revised and any(map(_TIME.search, used.values())):
+            objects = _render_folder(final, values, reads, engine, load)
     try:
         objects = kustomize.patched(substitute(objects, job.variables), job.changes)
     except BadInput:  # kustomize can quote a whole object, with its generated passwords
@@ -62,3 +77,27 @@ def _objects(job: Job, reads: Reads, engine: Engine) -> list[dict[str, Any]]:
     check_objects(objects, decrypts=job.keys is not None)
     check_values(values, objects)
     return objects
+
+
+def _render_folder(
+    job: Job, values: dict[str, Any], reads: Reads, engine: Engine, load: Callable[[str], Mapping[str, bytes]]
+) -> list[dict[str, Any]]:
+    templates = Templates(job, reads, engine, load, {})
+    objects = kustomize.build(templates.render(job.folder, job.files, values), job.folder)
+    reads.blank = not objects and not templates.switched_off()
+    return objects
+
+
+def _continued(job: Job, inputs: str | None) -> Job:
+    """Returns the job as a part of the last operation, unless that had other inputs."""
+    if job.present is None:
+        return job
+    digest, release, revised = job.present
+    return job._replace(release=release, revised=revised) if not digest or inputs in (None, digest) else job
+
+
+def _digest(job: Job, values: dict[str, Any], files: Mapping[str, bytes]) -> str:
+    """A new result starts an upgrade, with its hooks. So do not change how it is made."""
+    contents = {path: sha256(content).hexdigest() for path, content in files.items()}
+    parts = [job.name, job.namespace, values, job.variables, job.changes, contents]
+    return sha256(json.dumps(parts, sort_keys=True).encode()).hexdigest()

@@ -54,6 +54,10 @@ class Rendered(NamedTuple):
     """API groups that are down, and that the objects may depend on."""
     secrets: tuple[str, ...] = ()
     """For the filter of messages: decrypted values, and those of Secrets that a failed render has made."""
+    inputs: str = ""
+    """Digest of the values and of the files that were used."""
+    crds: tuple[str, ...] | None = None
+    """The names of the definitions in the folders `crds`; None if the source is no chart."""
 
 
 class Stopped(NamedTuple):
@@ -185,5 +189,10 @@ def read_reply(reply: bytes) -> Rendered:
             asked = tuple(map(tuple, questions))
             gaps = bool(message.get("blank")), tuple(message.get("unavailable", ()))
             result = Rendered(message.get("objects", []), message.get("fault", ""), asked, expires, len(reply), *gaps)
-            return result._replace(secrets=tuple(map(str, message.get("secrets", ()))))
+            crds = message.get("crds")
+            return result._replace(
+                secrets=tuple(map(str, message.get("secrets", ()))),
+                inputs=str(message.get("inputs", "")),
+                crds=None if crds is None else tuple(map(str, crds)),
+            )
     raise ValueError("no reply of a worker")

@@ -37,15 +37,22 @@ _MANIFEST = re.compile(r"(charts/\d+/)*templates/(?!tests/)(.*/)?(?!_|NOTES\.txt
 _DRAFT = re.compile(r"https?://json-schema\.org/(draft-0[467]/|draft/20(19-09|20-12)/)?schema#?")
 
 
-def render_chart(job: Job, values: dict[str, Any], reads: Reads, engine: Engine) -> list[dict[str, Any]]:
-    """Returns the CRDs and the objects of the templates, with Helm's hooks as the operator's annotations."""
+def chart_files(job: Job) -> dict[str, bytes]:
+    """Returns the files that Helm would load, by their path in the chart."""
+    return not_ignored(below(job.files, job.folder), ".helmignore", trim=True)
+
+
+def render_chart(
+    job: Job, own: Mapping[str, bytes], values: dict[str, Any], reads: Reads, engine: Engine
+) -> list[dict[str, Any]]:
+    """Returns the CRDs and the objects of the templates."""
     served = api_versions(reads)
     options = {
         "name": job.name,
         "namespace": job.namespace,
-        "revision": job.revision,
-        "is_install": job.revision == 1,
-        "is_upgrade": job.revision > 1,
+        "revision": job.release,
+        "is_install": job.release == 1,
+        "is_upgrade": job.release > 1,
         "kube_version": reads.ask("version")["gitVersion"],
         "api_versions": [*served, *(SERVED + name for name in served)],
     }
@@ -54,8 +61,7 @@ def render_chart(job: Job, values: dict[str, Any], reads: Reads, engine: Engine)
         return None if path == _VERSION_CHECK else posixpath.join(job.folder, path)
 
     dialect = Dialect(job, reads)
-    own = below(job.files, job.folder)
-    files = _prepared(not_ignored(own, ".helmignore", trim=True), job.folder, (), dialect)
+    files = _prepared(own, job.folder, (), dialect)
     reads.blank = all(is_blank(as_text(content)) for path, content in files.items() if _MANIFEST.fullmatch(path))
     if job.service:
         files[_FIRST] = b'{{ $_ := set .Release "Service" %b }}' % json.dumps(job.service).encode()
@@ -65,7 +71,7 @@ def render_chart(job: Job, values: dict[str, Any], reads: Reads, engine: Engine)
         for path, text in texts.items()
         if not path.endswith("NOTES.txt")
     }
-    return translated(read_objects(manifests), job.revision)
+    return translated(read_objects(manifests), job.release)
 
 
 def _trimmed(text: str) -> str:

@@ -55,7 +55,7 @@ async def test_lookups_are_limited(monkeypatch, limit):
 
 async def test_the_cache_is_bounded():
     job = job_of({"a.yaml": showing('repeat 1000 "x"')})
-    one = Renderer(Pool([InProcess()]), cache_bytes=20_000)  # room for two
+    one = Renderer(Pool([InProcess()]), cache_bytes=24_000)  # room for two
     for uid in "12121231":
         await one.render(uid, job, NOTHING)
     assert one.renders == 4
