@@ -19,10 +19,9 @@ import yaml
 from hooks.clock import SystemClock
 from hooks.component.manifests import crds
 from hooks.component.model.names import NAME
-from hooks.meta.times import format_time
 from tests.e2e.pages import walk
 from tests.e2e.site import Site, metacontroller, site
-from tests.e2e.waiting import PATIENCE
+from tests.e2e.waiting import PATIENCE, until
 from tests.support import sap
 from tests.support.component.app import AppUser
 from tests.support.component.user import Object, blueprint, component, config_map
@@ -39,7 +38,7 @@ async def test_over_and_back(tmp_path: Path) -> None:
         user = AppUser(here.kube, SystemClock(), here.story, None)
         await _install_saps(here)
         async with _saps_operator(here):
-            await (_roll_out(here, user) if BINARY else sap.lay_out(user))
+            await (_roll_out(here, user) if BINARY else sap.lay_out(user, _finished))
             await here.sh("kubectl rollout status deployment/web")
             before = await _state(user)
             await metacontroller(here, ["--discovery-interval=1s", "--client-go-qps=100", "--client-go-burst=200"])
@@ -126,22 +125,27 @@ async def _saps_operator(here: Site) -> AsyncIterator[None]:
         await process.wait()
 
 
-async def _complete(here: Site, user: AppUser, job: str) -> None:
-    """The cluster has no controller for Jobs."""
-    await user.until_live("Job", job, within=PATIENCE)
-    times = dict.fromkeys(("startTime", "completionTime"), format_time(user.clock.now()))
-    conditions = [{"type": name, "status": "True"} for name in ("SuccessCriteriaMet", "Complete")]
-    change = json.dumps({"status": {**times, "succeeded": 1, "conditions": conditions}})
-    await here.sh(f"kubectl patch job {job} --subresource=status --type=merge -p '{change}'")
+async def _complete(here: Site, job: str) -> None:
+    """The machine has no such image, so the Pod waits until it is told to succeed."""
+    waiting = f"kubectl get pods -l job-name={job} -o jsonpath='{{.items[?(@.status.podIP)].metadata.name}}'"
+    pod = await until(lambda: here.sh(waiting))
+    change = json.dumps({"status": {"phase": "Succeeded"}})
+    await here.sh(f"kubectl patch pod {pod} --subresource=status --type=merge -p '{change}'")
+
+
+def _finished(item: Object) -> None:
+    """The Job controller would run a recorded Job before its status is written."""
+    if item["kind"] == "Job":
+        item["spec"]["managedBy"] = "example.org/recording"
 
 
 async def _roll_out(here: Site, user: AppUser) -> None:
     await user.apply(sap.GIVEN.read_text())
-    await _complete(here, user, "pre-install")
+    await _complete(here, "pre-install")
     await user.until_ready(1, PATIENCE)
     await user.patch("Component", "app", {"metadata": {"annotations": {"example.org/upgrade": "1"}}})
-    await _complete(here, user, "pre-upgrade")
-    await _complete(here, user, "post-upgrade")
+    await _complete(here, "pre-upgrade")
+    await _complete(here, "post-upgrade")
     await user.until_ready(2, PATIENCE)
     if os.environ.get("WRITE"):
         version = f"app--{(await user.status())['lastAppliedDigest']}"

@@ -35,6 +35,12 @@ CONTROLLERS = (
     "deployment-controller",
     "replicaset-controller",
     "statefulset-controller",
+    "daemonset-controller",
+    "job-controller",
+    "ttl-after-finished-controller",
+    "serviceaccount-token-controller",
+    "disruption-controller",
+    "persistentvolumeclaim-protection-controller",
     "endpoints-controller",
     "endpointslice-controller",
     "validatingadmissionpolicy-status-controller",
@@ -168,6 +174,9 @@ class Cluster:
             f"--secure-port={free_ports(1)[0]}",
             "--leader-elect=false",
             "--use-service-account-credentials=false",
+            "--kube-api-qps=200",  # tests that run side by side share each controller
+            "--kube-api-burst=400",
+            f"--service-account-private-key-file={self.folder / 'accounts.key'}",
             f"--root-ca-file={self.folder / 'ca.crt'}",
             f"--cert-dir={self.folder / 'kcm'}",
         ]

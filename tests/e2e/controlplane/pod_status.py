@@ -1,0 +1,50 @@
+"""The status that a kubelet writes for a Pod, in each state of its containers."""
+
+from __future__ import annotations
+
+from typing import Any
+
+Object = dict[str, Any]
+
+
+def running(pod: Object, since: str, *, ready: bool, restarts: int = 0) -> Object:
+    state = {"running": {"startedAt": since}}
+    return _status(pod, since, "Running", {"state": state, "ready": ready, "started": True, "restartCount": restarts})
+
+
+def crashed(pod: Object, since: str, now: str, code: int, restarts: int) -> Object:
+    """The containers have failed, and the restart policy lets them start again."""
+    state = {"waiting": {"reason": "CrashLoopBackOff"}}
+    container = {"state": state, "lastState": _terminated(since, now, code), "restartCount": restarts}
+    return _status(pod, since, "Running", container)
+
+
+def ended(pod: Object, since: str, now: str, code: int, restarts: int = 0) -> Object:
+    container = {"state": _terminated(since, now, code), "restartCount": restarts}
+    return _status(pod, since, "Failed" if code else "Succeeded", container)
+
+
+def _terminated(since: str, now: str, code: int) -> Object:
+    reason = "Error" if code else "Completed"
+    return {"terminated": {"exitCode": code, "reason": reason, "startedAt": since, "finishedAt": now}}
+
+
+def _status(pod: Object, since: str, phase: str, container: Object) -> Object:
+    def states(key: str, common: Object) -> list[Object]:
+        idle = {"imageID": "", "ready": False, "started": False, "restartCount": 0}
+        return [{"name": one["name"], "image": one["image"], **idle, **common} for one in pod["spec"].get(key, ())]
+
+    ready = container.get("ready", False)
+    reason = {"Running": "ContainersNotReady", "Succeeded": "PodCompleted", "Failed": "PodFailed"}[phase]
+    readiness = {"status": "True"} if ready else {"status": "False", "reason": reason}
+    conditions = [
+        *({"type": name, "status": "True"} for name in ("PodScheduled", "Initialized")),
+        *({"type": name, **readiness} for name in ("ContainersReady", "Ready")),
+    ]
+    return {
+        "phase": phase,
+        "startTime": since,
+        "conditions": [condition | {"lastTransitionTime": since} for condition in conditions],
+        "initContainerStatuses": states("initContainers", {"state": _terminated(since, since, 0), "ready": True}),
+        "containerStatuses": states("containers", container),
+    }

@@ -1,0 +1,28 @@
+"""Follows the objects of one collection of a real API server."""
+
+from __future__ import annotations
+
+import json
+from collections.abc import AsyncIterator
+from typing import Any
+
+from hooks.http import AsyncClient
+
+Object = dict[str, Any]
+
+
+async def changes(kube: AsyncClient, path: str, **params: str) -> AsyncIterator[tuple[str, Object]]:
+    """Yields each existing object as ADDED, and then every change: ADDED, MODIFIED or DELETED. It never ends."""
+    listed = (await kube.get(path, params=params)).raise_for_status().json()
+    for item in listed["items"]:
+        yield "ADDED", item
+    params |= {"watch": "true", "allowWatchBookmarks": "true", "resourceVersion": listed["metadata"]["resourceVersion"]}
+    while True:
+        async with kube.stream("GET", path, params=params, timeout=None) as answer:
+            assert answer.status_code == 200, await answer.aread()
+            async for line in answer.aiter_lines():
+                event = json.loads(line)
+                assert event["type"] != "ERROR", event
+                params["resourceVersion"] = event["object"]["metadata"]["resourceVersion"]
+                if event["type"] != "BOOKMARK":
+                    yield event["type"], event["object"]
