@@ -26,6 +26,7 @@ from hooks.component.model.status import Key
 from hooks.component.render.fault import BadInput
 from hooks.component.render.files import entry_folder, selected
 from hooks.component.render.job import Job
+from hooks.component.render.packages import is_packaged
 from hooks.component.render.process import Rendered
 from hooks.component.sources.secrets import Secrets, read_secrets
 from hooks.component.sources.source import Source
@@ -182,6 +183,8 @@ def build_job(component: Raw, files: Mapping[str, str | bytes], secrets: Secrets
         variables=secrets.variables | (post_build.substitute or {}),
         changes={name: entries for name, entries in changes.items() if entries},
         answers={},
+        skip_templates=bool(spec.skipTemplates),
+        packaged=is_packaged(spec.sourceRef, files, folder),
         service=status.get("releaseService") or "",
         home=meta["namespace"],
         release=status.get("revision") or 1,

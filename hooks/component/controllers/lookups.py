@@ -12,7 +12,7 @@ from hooks.component.controllers.ports import Ports
 from hooks.component.engine.read.location import LOCAL
 from hooks.component.model.hiding import Hider
 from hooks.component.render.fault import BadInput
-from hooks.component.render.files import selected
+from hooks.component.render.files import named, selected
 from hooks.component.render.job import HOME, UNAVAILABLE, Answer, Question, group_is_down
 from hooks.kube.config import Unusable
 from hooks.kube.objects import Objects
@@ -53,6 +53,8 @@ class Lookups(NamedTuple):
         match question:
             case ("files", path):
                 return selected(self.files, path)
+            case ("named", *paths):
+                return named(self.files, paths)
             case ("component",):
                 return self.component
             case ("seed",):

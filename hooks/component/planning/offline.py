@@ -23,7 +23,7 @@ from hooks.component.model.spec import ComponentSpec
 from hooks.component.model.status import Artifact
 from hooks.component.planning.offline_cluster import OfflineCluster
 from hooks.component.render.fault import BadInput
-from hooks.component.render.files import selected
+from hooks.component.render.files import named, selected
 from hooks.component.render.job import Answer, Question
 from hooks.component.render.process import Rendered
 from hooks.component.render.renderer import Renderer
@@ -119,6 +119,8 @@ class Offline(NamedTuple):
         match question:
             case ("files", path):
                 return selected(self.files, path)
+            case ("named", *paths):
+                return named(self.files, paths)
             case ("component",):
                 return self.component
             case ("seed",):

@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 import posixpath
-from collections.abc import Mapping
+from collections.abc import Iterable, Mapping
 from typing import TypeVar
 
 from hooks.component.render.fault import BadInput
@@ -33,10 +33,16 @@ def below(files: Mapping[str, T], folder: str) -> dict[str, T]:
 
 def selected(files: Mapping[str, str | bytes], path: str) -> dict[str, bytes]:
     """Returns the file with this path, or those in this folder, sorted by their path in the source."""
-    found = {name: files[name] for name in sorted(files) if contains(path, name)}
+    found = named(files, sorted(name for name in files if contains(path, name)))
     if sum(map(len, found.values())) > MOST_BYTES:
         raise BadInput(f'the folder "{path or "."}" has more than {MOST_BYTES >> 20} MiB: name a smaller folder')
-    return {name: content.encode() if isinstance(content, str) else content for name, content in found.items()}
+    return found
+
+
+def named(files: Mapping[str, str | bytes], paths: Iterable[str]) -> dict[str, bytes]:
+    """Returns those of the files that exist."""
+    found = ((path, files.get(path)) for path in paths)
+    return {path: one.encode() if isinstance(one, str) else one for path, one in found if one is not None}
 
 
 def entry_folder(files: Mapping[str, object], path: str) -> str:
