@@ -3,8 +3,9 @@
 from __future__ import annotations
 
 import asyncio
-from collections.abc import AsyncIterator
-from contextlib import asynccontextmanager
+import math
+from collections.abc import AsyncIterator, Iterator
+from contextlib import asynccontextmanager, contextmanager
 from dataclasses import dataclass, field
 
 
@@ -22,6 +23,16 @@ class Turn:
     place: int = 0
     """How many places its Namespace had when it began, this one included."""
 
+    @contextmanager
+    def resting(self) -> Iterator[None]:
+        """This time does not make the work slow."""
+        now = asyncio.get_running_loop().time
+        worked, self.began = now() - self.began, math.inf
+        try:
+            yield
+        finally:
+            self.began = now() - worked
+
 
 class Turns:
     """A free place goes to the Namespace with the fewest, and among those to the one that has waited longest."""
@@ -30,6 +41,11 @@ class Turns:
         self._places = places
         self._running: list[Turn] = []
         self._waiting: dict[str, list[Turn]] = {}
+
+    @property
+    def wanted(self) -> bool:
+        """Whether somebody waits for a place."""
+        return any(self._waiting.values())
 
     @asynccontextmanager
     async def take(self, namespace: str, most: int = 1, patience: float | None = None) -> AsyncIterator[Turn]:

@@ -12,6 +12,7 @@ from tests.bench.fairness import FAILING, crowd, fairness
 from tests.bench.figures import Figure
 from tests.bench.hostile import hostile
 from tests.bench.life import whole_life
+from tests.bench.lookups import lookups
 from tests.bench.neighbours import neighbours
 from tests.bench.rendering import rendering
 from tests.bench.rest import at_rest
@@ -44,4 +45,5 @@ SCENARIOS = {
     "components": Scenario(many_components, (500,)),
     "neighbours": Scenario(neighbours),
     "rendering": Scenario(rendering),
+    "lookups": Scenario(lookups),
 }

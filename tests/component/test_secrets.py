@@ -101,7 +101,7 @@ async def test_large_secrets_are_read_once_and_off_the_event_loop(monkeypatch: p
 async def test_a_failed_patch_reports_the_rendered_secrets_to_the_filter() -> None:
     patch = {"patch": "[{op: remove, path: /missing}]", "target": {"kind": "Secret"}}
     job = job_of({"a.yaml": json.dumps(secret("made", A=PASSWORD))}, postBuild={"patches": [patch]})
-    result, _ = await Pool([InProcess()]).run(job, 0)
+    result = await Pool([InProcess()]).run(job)
     assert result.fault
     assert result.secrets == (b64encode(PASSWORD.encode()).decode(),)
 

@@ -11,11 +11,11 @@ from typing import Any
 from hooks.component.controllers.desired import build_job
 from hooks.component.controllers.lookups import api_resources
 from hooks.component.render import pipeline
-from hooks.component.render.files import selected
+from hooks.component.render.files import named, selected
 from hooks.component.render.helm.engine import Engine
 from hooks.component.render.helm.gateway import Gateway
-from hooks.component.render.job import Job
-from hooks.component.render.process import Rendered, read_reply
+from hooks.component.render.job import Answer, Job, Question
+from hooks.component.render.process import Asked, Rendered, read_reply
 from hooks.component.sources.secrets import SECRET, Secrets
 from hooks.meta.resources import Resource
 from tests.support.time import EPOCH
@@ -36,11 +36,14 @@ def engine() -> Engine:
 
 
 class InProcess:
-    """Answers as the worker process does, also in virtual time. Use it as `Pool([InProcess()])`."""
+    """Renders as the worker process does, also in virtual time, but ends a job at each question that it cannot answer.
+
+    Use it as `Pool([InProcess()])`.
+    """
 
     running = True
 
-    async def ask(self, request: bytes, seconds: float) -> Rendered:
+    async def ask(self, request: bytes, seconds: float) -> Rendered | Asked:
         return read_reply(pipeline.answer(request, engine()))
 
     async def start(self) -> None:
@@ -65,11 +68,16 @@ def run(job: Job, files: Files | None = None) -> Rendered:
     """Renders a job. A lookup that it has no answer for finds nothing."""
     while True:
         result = read_reply(pipeline.answer(marshal.dumps(tuple(job)), engine()))
+        assert isinstance(result, Rendered)
         missing = [question for question in result.questions if question not in job.answers]
         if not missing:
             return result
         for one in missing:
-            job.answers[one] = (selected(files or {}, one[1]) if one[0] == "files" else [], "")
+            job.answers[one] = (_found(files or {}, *one), "")
+
+
+def _found(files: Files, subject: str, *paths: str) -> Any:
+    return selected(files, *paths) if subject == "files" else named(files, paths) if subject == "named" else []
 
 
 def objects_of(files: Files, **spec: Any) -> list[dict[str, Any]]:
@@ -96,3 +104,18 @@ def showing(pipeline: str, name: str = "shown") -> str:
     """Returns the template of a ConfigMap whose `text`, in line 5, is the result of a pipeline."""
     head = f"apiVersion: v1\nkind: ConfigMap\nmetadata: {{name: {name}}}\ndata:\n"
     return f"{head}  text: {{{{ {pipeline} | toString | toJson }}}}\n"
+
+
+CHAINS = {"must": "mustLookup", "folder": "lookup", "chart": "lookup"}
+
+
+def chained(kind: str, count: int) -> dict[str, str]:
+    """Returns a source in which each lookup takes its name from the answer before. It shows the last name."""
+    step = f'{{{{ $name = ({CHAINS[kind]} "v1" "Secret" "a" $name).data.next }}}}'
+    text = f'{{{{ $name := "0" }}}}{{{{ range {count} }}}}{step}{{{{ end }}}}{showing("$name")}'
+    return chart(a=text) if kind == "chart" else {"a.yaml": text}
+
+
+async def next_link(question: Question) -> Answer:
+    """Answers for `chained`."""
+    return ANSWERS.get(question) or ({"data": {"next": str(int(question[4]) + 1)}}, "")

@@ -58,7 +58,7 @@ async def read_manifests(name: str, content: bytes, renderer: Renderer, now: dat
     """Reads a YAML file in the worker, which has the parser of Kubernetes. PyYAML takes 12:30 for a number."""
     files = {"input.yaml": content, ".component-config.yaml": b"templateSuffix: .none"}
     reader = {"metadata": {"name": "", "namespace": ""}, "spec": {"sourceRef": {}}, "status": {"processingDigest": ""}}
-    result, _ = await renderer.pool.run(build_job(reader, files, Secrets((), {}, {}, {}), now), 0)
+    result = await renderer.pool.run(build_job(reader, files, Secrets((), {}, {}, {}), now))
     if result.fault:
         raise BadInput(result.fault.replace("input.yaml", name).replace("set spec.decryption", f"decrypt {name} first"))
     found = [read_manifest(raw, position) for position, raw in enumerate(result.objects, 1)]

@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+from collections.abc import Callable
 from typing import Any, NamedTuple
 
 from hooks.component.render.fault import BadInput
@@ -10,6 +11,7 @@ Question = tuple[str, ...]
 """What only the hooks know: a subject such as `object` or `version`, and its arguments."""
 Answer = tuple[Any, str]
 """The value, or None and why there is none."""
+Hooks = Callable[[Question], Answer | None]
 HOME = "home"
 """In place of the kubeconfig of a lookup: the cluster of the Component. Empty text means that of its dependents."""
 UNAVAILABLE = "Unavailable"
@@ -60,7 +62,7 @@ class Job(NamedTuple):
 
 
 class Unanswered(BadInput):
-    """The job does not contain the answer. The hooks add it, and send the job again."""
+    """The hooks need the worker for another job. They add the answer, and send this job again."""
 
 
 def group_is_down(group: str) -> BadInput:
@@ -68,10 +70,14 @@ def group_is_down(group: str) -> BadInput:
 
 
 class Reads:
-    """Records what the result of a job depends on, so that the hooks know how far and how long to trust it."""
+    """Records what the result of a job depends on, so that the hooks know how far and how long to trust it.
 
-    def __init__(self, answers: dict[Question, Answer]) -> None:
+    `hooks` waits for an answer that the job lacks. It returns None if the job is to end without it.
+    """
+
+    def __init__(self, answers: dict[Question, Answer], hooks: Hooks | None = None) -> None:
         self._answers = answers
+        self._hooks = hooks
         self.questions: dict[Question, None] = {}
         self.expires: float | None = None
         self.blank = False
@@ -85,7 +91,10 @@ class Reads:
         """Returns the answer of the hooks."""
         self.questions[question] = None
         if question not in self._answers:
-            raise Unanswered(question[0])
+            if (answer := self._hooks and self._hooks(question)) is None:
+                self._hooks = None
+                raise Unanswered(question[0])
+            self._answers[question] = answer
         value, error = self._answers[question]
         if error:
             raise BadInput(error)

@@ -15,7 +15,7 @@ from hooks.component.render.fault import BadInput
 from hooks.component.render.frames import REPLY_BYTES
 from hooks.component.render.helm.charts import CHART, chart_files, render_chart
 from hooks.component.render.helm.engine import Engine
-from hooks.component.render.job import Job, Reads
+from hooks.component.render.job import Hooks, Job, Reads
 from hooks.component.render.sops.leftovers import check_objects, check_values
 from hooks.component.render.substitution import substitute
 from hooks.component.render.templates import Templates
@@ -26,10 +26,10 @@ LONGEST = 2000
 _TIME = re.compile(rb"\b(now|tpl)\b")
 
 
-def answer(request: bytes, engine: Engine) -> bytes:
+def answer(request: bytes, engine: Engine, hooks: Hooks | None = None) -> bytes:
     """Returns the objects or the fault as JSON, with the questions that the result depends on."""
     job = Job(*marshal.loads(request))  # noqa: S302 - the hooks wrote it
-    reads = Reads(job.answers)
+    reads = Reads(job.answers, hooks)
 
     def reply(**result: Any) -> bytes:
         read = {"questions": list(reads.questions), "expires": reads.expires, "secrets": reads.secrets}

@@ -67,6 +67,12 @@ class Stopped(NamedTuple):
     place: str = ""
 
 
+class Asked(NamedTuple):
+    """The worker waits in the middle of a job. The next request is the answer, or None to end the job."""
+
+    question: Question
+
+
 TOO_SLOW = "rendering took too long"
 
 
@@ -77,19 +83,21 @@ class WorkerProcess:
         self._command = command
         self._process: Process | None = None
         self._scratch: str | None = None
+        self._in_job = False
         self._starting = asyncio.Lock()
 
     @property
     def running(self) -> bool:
         return self._process is not None and self._process.returncode is None
 
-    async def ask(self, request: bytes, seconds: float) -> Rendered | Stopped:
+    async def ask(self, request: bytes, seconds: float) -> Rendered | Asked | Stopped:
         """Sends the request and returns the reply. The time includes the start of the process."""
         reusable = False
         try:
             async with asyncio.timeout(seconds):
                 result = read_reply(await self._exchange(request))
-            reusable = self.memory() <= IDLE_BYTES
+            self._in_job = isinstance(result, Asked)
+            reusable = self._in_job or self.memory() <= IDLE_BYTES
         except TimeoutError:
             return Stopped(TOO_SLOW, self._place())
         except (EOFError, OSError) as error:
@@ -121,6 +129,8 @@ class WorkerProcess:
             shutil.rmtree(scratch, ignore_errors=True)
 
     async def _exchange(self, request: bytes) -> bytes:
+        if self._in_job and not self.running:  # a new process would take the answer for a job
+            raise EOFError
         process = await self._started()
         assert process.stdin is not None
         assert process.stdout is not None
@@ -151,7 +161,7 @@ class WorkerProcess:
 
     async def _kill(self) -> str:
         """Kills the process, if there is one, and returns what it wrote about errors."""
-        process, self._process = self._process, None
+        process, self._process, self._in_job = self._process, None, False
         if process is None:
             return ""
         with suppress(ProcessLookupError, PermissionError):
@@ -181,10 +191,12 @@ def _why_stopped(errors: str) -> str:
     return f"the render process stopped: {one_line(said)}"
 
 
-def read_reply(reply: bytes) -> Rendered:
+def read_reply(reply: bytes) -> Rendered | Asked:
     """Reads a reply of the worker. Raises ValueError or TypeError if it is none."""
     message: Any = json.loads(reply)
     match message:
+        case {"question": list(question)}:
+            return Asked(tuple(map(str, question)))
         case {"questions": list(questions), "expires": expires}:
             asked = tuple(map(tuple, questions))
             gaps = bool(message.get("blank")), tuple(message.get("unavailable", ()))

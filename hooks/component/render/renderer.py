@@ -1,11 +1,13 @@
 """Renders the objects of Components, and keeps them until something changes that they depend on.
 
-A worker never waits for the cluster. It replies with its questions, and gets the same job again with the answers.
+A worker gets each answer while it renders. If it has to give way to another job, it starts again with those it had.
 """
 
 from __future__ import annotations
 
-from collections.abc import Awaitable, Callable, Iterable
+import asyncio
+from collections.abc import Awaitable, Callable, Mapping
+from contextlib import closing
 from hashlib import sha256
 from typing import NamedTuple
 
@@ -18,12 +20,16 @@ from hooks.meta.outcomes import KubeFailure
 
 CACHE_BYTES = 64 * 2**20
 """Memory for results that are kept."""
-QUESTIONS = 500
+LOOKUPS = 500
 ANSWER_BYTES = 16 * 2**20
 """How much the templates of one Component may read from clusters."""
 
 _MEMORY_PER_BYTE = 8
 """Python objects take about eight times the memory of their JSON text."""
+
+_OF_CLUSTERS = ("object", "list")
+_OF_THE_SOURCE = ("files", "named")
+"""Their answers are part of the version."""
 
 Ask = Callable[[Question], Awaitable[Answer | KubeFailure]]
 
@@ -34,33 +40,60 @@ class _Kept(NamedTuple):
     """The digest of each answer that can change within a version."""
     result: Rendered
 
+    def is_for(self, version: tuple[str, int], now: float) -> bool:
+        return self.version == version and (self.result.expires is None or now < self.result.expires)
+
 
 class _Answers:
-    """The answers of one render."""
+    """The answers of one render. There are no more after a failure, or when they are too many."""
 
     def __init__(self, ask: Ask) -> None:
         self._ask = ask
-        self._size = 0
+        self._lookups = self._size = 0
+        self._open: dict[Question, asyncio.Future[Answer | KubeFailure]] = {}
+        self.failure: KubeFailure | None = None
         self.given: dict[Question, Answer] = {}
         self.digests: dict[Question, bytes] = {}
 
     @property
     def too_many(self) -> bool:
-        return len(self.given) > QUESTIONS or self._size > ANSWER_BYTES
+        return self._lookups > LOOKUPS or self._size > ANSWER_BYTES
 
-    async def add(self, questions: Iterable[Question]) -> KubeFailure | None:
-        for question in questions:
-            if question in self.given or self.too_many:
-                continue
-            answer = await self._ask(question)
-            if isinstance(answer, KubeFailure):
-                return answer
-            self.given[question] = answer
-            if question[0] != "files":  # they are part of the version
-                text = ascii(answer).encode()
-                self._size += len(text)
-                self.digests[question] = sha256(text).digest()
-        return None
+    @property
+    def ended(self) -> bool:
+        return self.failure is not None or self.too_many
+
+    async def get(self, question: Question) -> Answer | None:
+        """The request goes on if this call is cancelled, and the next call takes its answer."""
+        if question not in self.given and not self.ended:
+            if question not in self._open:
+                self._open[question] = asyncio.ensure_future(self._ask(question))
+            answer = await asyncio.shield(self._open[question])
+            del self._open[question]
+            self._add(question, answer)
+        return None if self.too_many else self.given.get(question)
+
+    async def are_still(self, digests: Mapping[Question, bytes]) -> bool:
+        """Stops at the first difference, because the templates may ask other questions from there on."""
+        for question, digest in digests.items():
+            if await self.get(question) is None or self.digests[question] != digest:
+                return False
+        return True
+
+    def close(self) -> None:
+        for request in self._open.values():
+            request.cancel()
+
+    def _add(self, question: Question, answer: Answer | KubeFailure) -> None:
+        if isinstance(answer, KubeFailure):
+            self.failure = answer
+            return
+        self.given[question] = answer
+        self._lookups += question[0] in _OF_CLUSTERS
+        if question[0] not in _OF_THE_SOURCE:
+            text = ascii(answer).encode()
+            self._size += len(text)
+            self.digests[question] = sha256(text).digest()
 
 
 class Renderer:
@@ -73,31 +106,28 @@ class Renderer:
 
     async def render(self, uid: str, job: Job, ask: Ask) -> Rendered | KubeFailure:
         """Returns the objects of the Component with this UID. Later passes get the same ones: do not modify them."""
-        answers, version, kept = _Answers(ask), (job.digest, job.revision), self._kept.get(uid)
-        if kept and kept.version == version:
-            if failure := await answers.add(kept.answers):
-                return failure
-            if answers.digests == kept.answers and (kept.result.expires is None or job.now < kept.result.expires):
+        version, kept = (job.digest, job.revision), self._kept.get(uid)
+        with closing(_Answers(ask)) as answers:
+            if kept and kept.is_for(version, job.now) and await answers.are_still(kept.answers):
                 return kept.result
-        result = await self._in_rounds(job, answers)
+            result = await self._in_rounds(job, answers)
         if isinstance(result, Rendered):
             self.renders += 1
             self.refusals += bool(result.fault)
-            used = {question: digest for question, digest in answers.digests.items() if question in result.questions}
+            used = {question: answers.digests[question] for question in result.questions if question in answers.digests}
             if _memory(kept := _Kept(version, used, result)) <= self._kept.maxsize:
                 self._kept[uid] = kept
         return result
 
     async def _in_rounds(self, job: Job, answers: _Answers) -> Rendered | KubeFailure:
-        spent = 0.0
-        while not answers.too_many:
-            result, spent = await self.pool.run(job._replace(answers=answers.given), spent)
-            if answers.given.keys() >= set(result.questions):
+        while not answers.ended:
+            result = await self.pool.run(job._replace(answers=answers.given), answers.get)
+            if answers.given.keys() >= set(result.questions) and not answers.too_many:
                 return result
-            if failure := await answers.add(result.questions):
-                return failure
-        text = f"the templates make more than {QUESTIONS} lookups, or read more than {ANSWER_BYTES >> 20} MiB"
-        return Rendered([], f"{text}: look up fewer objects", expires=job.now + PAUSE)
+            for question in result.questions:
+                await answers.get(question)
+        text = f"the templates make more than {LOOKUPS} lookups, or read more than {ANSWER_BYTES >> 20} MiB"
+        return answers.failure or Rendered([], f"{text}: look up fewer objects", expires=job.now + PAUSE)
 
 
 def _memory(kept: _Kept) -> int:

@@ -41,25 +41,25 @@ async def test_endless_templates_of_one_namespace_leave_a_worker_to_others(after
     pool, clock = Pool([Scripted(), Scripted()]), asyncio.get_running_loop().time
     # The turn is that of the Component's own Namespace, whatever its spec says.
     jobs = [job_of({}, name="endless", namespace=f"team-{number}") for number in range(8)]
-    endless = asyncio.gather(*(pool.run(job, 0) for job in jobs), return_exceptions=True)
+    endless = asyncio.gather(*(pool.run(job) for job in jobs), return_exceptions=True)
     await asyncio.sleep(after)
     assert after < SLOW or any(worker.running for worker in pool.workers)
-    await pool.run(OTHER, 0)
+    await pool.run(OTHER)
     assert clock() == max(after, SLOW) + 0.5
     first, *others = await endless
-    assert first[0].fault.startswith("rendering took longer than 10 s")
+    assert first.fault.startswith("rendering took longer than 10 s")
     assert all(isinstance(one, Busy) for one in others)
 
 
 async def test_a_free_worker_starts_during_a_slow_job():
     pool = Pool([Scripted(), Scripted()])
-    await pool.run(OTHER, 0)
+    await pool.run(OTHER)
     assert pool.running == 0  # these count as running only after `start`
-    await pool.run(job_of({}, name="endless"), 0)
+    await pool.run(job_of({}, name="endless"))
     assert pool.running == 1
 
 
 async def test_quick_jobs_of_one_namespace_use_all_workers():
     pool = Pool([Scripted(), Scripted()])
-    await asyncio.gather(*(pool.run(OTHER, 0) for _ in range(8)))
+    await asyncio.gather(*(pool.run(OTHER) for _ in range(8)))
     assert (asyncio.get_running_loop().time(), pool.restarts) == (2, 0)

@@ -14,7 +14,7 @@ from textwrap import indent
 from typing import Any
 
 from hooks.component.render.fault import BadInput
-from hooks.component.render.job import HOME, UNAVAILABLE, Reads, Unanswered, group_is_down
+from hooks.component.render.job import HOME, UNAVAILABLE, Reads, group_is_down
 from hooks.component.render.parser import ParseFault, parse
 
 Table = dict[str, Callable[..., Any]]
@@ -80,11 +80,7 @@ def _there(read: Callable[..., Any], api_version: str, kind: str, namespace: str
 
 
 def _lookup(reads: Reads, *arguments: str) -> Any:
-    """Continues without an answer, so that the hooks get the later questions of this render at the same time."""
-    try:
-        return reads.ask("object", *arguments) or {}
-    except Unanswered:
-        return {}
+    return reads.ask("object", *arguments) or {}
 
 
 def _must_lookup(reads: Reads, api_version: str, kind: str, namespace: str, name: str, kubeconfig: str) -> Any:
@@ -95,10 +91,7 @@ def _must_lookup(reads: Reads, api_version: str, kind: str, namespace: str, name
 
 
 def _lookup_list(reads: Reads, *arguments: str) -> Any:
-    try:
-        return reads.ask("list", *arguments)
-    except Unanswered:
-        return []
+    return reads.ask("list", *arguments)
 
 
 def _helm_lookup(reads: Reads, api_version: str, kind: str, namespace: str, name: str) -> Any:

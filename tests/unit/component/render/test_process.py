@@ -68,10 +68,10 @@ async def test_a_killed_process_is_replaced_and_its_job_is_finished():
         pool = Pool([worker], PATIENCE, PATIENCE)
         await ask(worker)
         os.kill(worker._process.pid, signal.SIGSTOP)
-        asking = asyncio.create_task(pool.run(JOB, 0))
+        asking = asyncio.create_task(pool.run(JOB))
         await asyncio.sleep(0)
         os.kill(worker._process.pid, signal.SIGKILL)
-        result, _ = await asking
+        result = await asking
         assert (result.objects, pool.restarts, pool.running) == ([THING], 1, 1)
 
 

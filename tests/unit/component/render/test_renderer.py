@@ -46,7 +46,7 @@ async def test_a_failed_lookup_never_counts_as_a_missing_object():
     assert await one.render("uid", LOOKING, answering(away)) is away
 
 
-@pytest.mark.parametrize("limit", ["QUESTIONS", "ANSWER_BYTES"])
+@pytest.mark.parametrize("limit", ["LOOKUPS", "ANSWER_BYTES"])
 async def test_lookups_are_limited(monkeypatch, limit):
     monkeypatch.setattr(renderer, limit, 5)
     job = job_of({"a": '{{ range 10 }}{{ lookup "v1" "Secret" "a" (print .) }}{{ end }}'})
@@ -65,7 +65,7 @@ async def test_the_cache_is_bounded():
 
 
 class Scripted:
-    """Never ends a job with the name `endless`, and has a new question in each round of `curious`."""
+    """Never ends a job with the name `endless`."""
 
     running = False
 
@@ -74,10 +74,10 @@ class Scripted:
 
     async def ask(self, request, seconds):
         job = Job(*marshal.loads(request))  # noqa: S302 - the pool wrote it
-        await asyncio.sleep(seconds if job.name == "endless" else min(1 if job.name == "curious" else 0.5, seconds))
-        if job.name == "endless" or seconds < 1:
+        await asyncio.sleep(seconds if job.name == "endless" else 0.5)
+        if job.name == "endless":
             return Stopped(TOO_SLOW, "a.yaml, line 3" if job.trace else "")
-        return Rendered([], questions=((str(len(job.answers)),),) if job.name == "curious" else ())
+        return Rendered([])
 
 
 async def test_an_endless_template_ends_within_15_seconds_and_delays_nobody():
@@ -92,11 +92,6 @@ async def test_an_endless_template_ends_within_15_seconds_and_delays_nobody():
     assert (clock(), one.refusals) == (13, 1)
     await one.render("endless", job._replace(now=job.now + PAUSE), NOTHING)
     assert (one.refusals, one.pool.restarts) == (2, 4)
-
-
-async def test_all_rounds_share_the_time():
-    result = await Renderer(Pool([Scripted()])).render("uid", job_of({}, name="curious"), NOTHING)
-    assert result.fault == "rendering took longer than 10 s"
 
 
 def test_a_set_that_is_too_large_is_refused(monkeypatch):

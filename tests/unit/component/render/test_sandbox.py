@@ -62,7 +62,7 @@ STOPPING = {
     "huge in a function": (chart(a="\n{{ randBytes 9000000000 }}"), "line 2: randBytes: the result is too large"),
     "endless": (
         {"a.yaml": "\n\n{{ range 99999999999 }}{{ end }}"},
-        "longer than 10 s, and stopped near a.yaml, line 3",
+        "longer than 1 s, and stopped near a.yaml, line 3",
     ),
 }
 
@@ -79,14 +79,14 @@ def test_the_operator_itself_refuses_it_without_landlock(name):
 async def test_the_workers_are_as_before_after_all_hostile_input():
     workers, normal = [WorkerProcess(), WorkerProcess()], job_of(chart(a=showing("bitwiseOr 1 2")))
     async with aclosing(Pool(workers, seconds=120, trace=120)) as pool:
-        before, _ = await pool.run(normal, 0)
+        before = await pool.run(normal)
         memory = sum(worker.memory() for worker in workers)
         for name, (files, message) in (REFUSED | STOPPING).items():
-            # Only the endless one must run out of time. Its first attempt has spent most of it already.
+            # Only the endless one must run out of time.
             hurried = name == "endless"
-            result, _ = await (Pool(workers, trace=10) if hurried else pool).run(job_of(files), 9)
+            result = await (Pool(workers, 1, trace=10) if hurried else pool).run(job_of(files))
             assert message in result.fault, name
-            assert (await pool.run(normal, 0))[0] == before, name
+            assert await pool.run(normal) == before, name
         assert pool.running == 1
         assert sum(worker.memory() for worker in workers) < 1.2 * memory
 
@@ -98,7 +98,7 @@ async def test_all_libraries_and_kustomize_work_inside_the_sandbox():
     files |= {".component-ignore": "c", "a.yaml": showing('cat (readFile "a") (readFile "b") (len (bcrypt "a"))')}
     files |= {"d": '{{ genCAWithKey "ca" 1 (genPrivateKey "ecdsa") }}'}
     async with aclosing(Pool([WorkerProcess()], seconds=120)) as pool:
-        result, _ = await pool.run(job_of(files)._replace(keys={"a.agekey": age.private, "b.asc": pgp.private}), 0)
+        result = await pool.run(job_of(files)._replace(keys={"a.agekey": age.private, "b.asc": pgp.private}))
     assert (result.fault, [item["data"] for item in result.objects]) == ("", [{"text": "age pgp 60"}])
 
 
