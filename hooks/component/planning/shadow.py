@@ -9,6 +9,8 @@ from dataclasses import dataclass, field
 from typing import NamedTuple
 from uuid import UUID
 
+from hooks.component.engine.decide.alternatives import displaced
+from hooks.component.engine.decide.managed_fields import REMOVED_VERSION
 from hooks.component.model.hiding import Hider
 from hooks.component.model.kinds import CRD
 from hooks.component.model.status import Key
@@ -179,6 +181,11 @@ class Shadow(Objects):
     async def _apply(self, resource: Resource, obj: Raw, deadline: Deadline) -> Written:
         result = await self.real.apply(resource, obj, deadline)
         remaining = self.memory.managers.get(Key.of(obj))
+        if remaining is not None and isinstance(result, KubeFailure):
+            stored = await self._stored(resource, Key.of(obj), deadline)
+            if REMOVED_VERSION in result.text or (isinstance(stored, dict) and displaced(obj, stored)):
+                self.memory.unchecked[Key.of(obj)] = "its managedFields must change first, so a replacement was tried"
+                return await self.real.replace(resource, obj, deadline)
         if remaining is None or not isinstance(result, dict):
             return result
         pruned = without_reclaimed(result, remaining)

@@ -7,8 +7,10 @@ from dataclasses import dataclass, field
 from itertools import groupby
 from typing import NamedTuple, Protocol
 
+from hooks.component.engine.act.advice import advised
 from hooks.component.engine.act.containers import Blocked, Kept, check_definition, check_namespace
-from hooks.component.engine.decide.managed_fields import kept_by_hand, reclaimed
+from hooks.component.engine.decide.alternatives import without_displaced
+from hooks.component.engine.decide.managed_fields import REMOVED_VERSION, kept_by_hand, prepared
 from hooks.component.engine.decide.steps import Action, Step
 from hooks.component.engine.observe.ownership import OwnerId
 from hooks.component.engine.observe.requests import side_by_side
@@ -49,12 +51,6 @@ class Changed(NamedTuple):
 Result = Raw | None | Blocked | Kept | Changed | KubeFailure
 OUT_OF_TIME = Blocked("the pass had no time left for all objects; the next one continues at once")
 THROTTLED = Blocked("the Kubernetes API has too many requests (429): waiting as long as it asks")
-FIXED = ("immutable", "updates to", "may not change", "may not be changed", "cannot change")
-"""In the API server's refusal to change a field of an existing object."""
-RECREATE = (
-    f". To delete and create the object instead, set its annotation {UPDATE_POLICY} to recreate. "
-    "All data in it is lost then. An object whose delete policy keeps it is never re-created"
-)
 RESERVE = 3.0
 """Seconds of a pass in which nothing is written any more, so that the status is stored in time."""
 
@@ -121,6 +117,8 @@ class Writer:
         if not isinstance(resource, Resource):
             return resource
         result = await self._write(step, resource)
+        if isinstance(result, KubeFailure) and step.action in (Action.CREATE, Action.UPDATE):
+            return await advised(result, step, resource, self._owner, self._objects, self._deadline)
         if not isinstance(result, Stale):
             return result
         found = await self._objects.get(resource, key.namespace, key.name, self._deadline)
@@ -174,7 +172,19 @@ class Writer:
             }
             body = {**body, "metadata": body["metadata"] | kept}
             return await self._objects.replace(resource, _versioned(body, version), self._deadline)
-        entries = reclaimed(live, dependent.update)
+        result = await self._apply(body, live, dependent.update, resource)
+        if not isinstance(result, KubeFailure) or REMOVED_VERSION not in result.text:
+            return result
+        served = await self._objects.resources(self._deadline, fresh=True)
+        if isinstance(served, KubeFailure):
+            return served
+        return await self._apply(body, live, dependent.update, resource, served)
+
+    async def _apply(
+        self, body: Raw, live: Raw, policy: UpdatePolicy, resource: Resource, served: Resources | None = None
+    ) -> Written:
+        """Applies the manifest, after correcting who owns the live fields."""
+        entries, version = prepared(live, body, policy, served), live["metadata"]["resourceVersion"]
         if entries is not None:
             change = [
                 {"op": "replace", "path": "/metadata/managedFields", "value": entries},
@@ -184,7 +194,7 @@ class Writer:
             if not isinstance(changed, dict):
                 return changed
             version = changed["metadata"]["resourceVersion"]
-        return await self._objects.apply(resource, _versioned(body, version), self._deadline)
+        return await self._objects.apply(resource, _versioned(without_displaced(body, live), version), self._deadline)
 
     async def _remove(self, step: Step, live: Raw, resource: Resource) -> Result | Stale:
         """Deletes the object, or removes the operator's finalizer or label."""
@@ -239,8 +249,7 @@ def _note(applied: Applied, step: Step, result: Result) -> None:
     if isinstance(result, Blocked):
         applied.waits.append(result.text)
     elif isinstance(result, KubeFailure):
-        fixed = step.action is Action.UPDATE and any(words in result.text for words in FIXED)
-        applied.faults.append(f"cannot {step.action.value} {key}: {result.text.rstrip('.')}{RECREATE if fixed else ''}")
+        applied.faults.append(f"cannot {step.action.value} {key}: {result.text.rstrip('.')}")
     elif isinstance(result, Kept):
         applied.items[key] = step.item.model_copy(update={"deletePolicy": DeletePolicy.ORPHAN})
     elif isinstance(result, Changed):

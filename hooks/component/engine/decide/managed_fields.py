@@ -3,19 +3,73 @@
 Server-side apply only removes fields that the same manager has applied. So fields of `kubectl edit`, and those that the
 operator wrote with PUT or POST, first become part of the operator's own entry. An annotation with which somebody keeps
 the live object is the exception: no update removes it.
+
+The same goes for fields that the new manifest displaces (`alternatives`), whoever has them.
 """
 
 from __future__ import annotations
 
+from hooks.component.engine.decide.alternatives import Path, displaced
 from hooks.component.engine.read.annotations import own_delete_policy
 from hooks.component.model.names import DELETE_POLICY, NAME, RESOURCE_POLICY
 from hooks.component.model.policies import DeletePolicy, UpdatePolicy
 from hooks.meta.objects import Raw
+from hooks.meta.resources import Resources
 
 RECLAIMED = "kubectl"
 """Beginning of the managers whose fields `ssa-override` takes over."""
 KEEPER = "kept-by-hand"
 """The manager that gets the keeping annotations of an entry that is taken over."""
+REMOVED_VERSION = "invalid group/version"
+"""In the refusal of each apply, while an entry has a version that the CustomResourceDefinition has lost."""
+
+
+def prepared(live: Raw, manifest: Raw, policy: UpdatePolicy, served: Resources | None = None) -> list[Raw] | None:
+    """Returns the `managedFields` that an apply of the manifest needs, or None if it needs no others.
+
+    With `served`, entries of other versions get that of the manifest.
+    """
+    before = live["metadata"].get("managedFields") or []
+    entries = reclaimed(live, policy) or before
+    if served:
+        entries = _in_served_versions(entries, manifest, served)
+    for path in displaced(manifest, live):
+        entries = _claimed(entries, path, manifest["apiVersion"])
+    return None if entries == before else entries
+
+
+def _in_served_versions(entries: list[Raw], manifest: Raw, served: Resources) -> list[Raw]:
+    """A manager has one entry for each version with which it has updated. Those that become equal are merged."""
+    merged: dict[tuple[object, ...], Raw] = {}
+    for entry in entries:
+        group, _, version = entry["apiVersion"].rpartition("/")
+        api_version = (entry if served.find(group, manifest["kind"], version) else manifest)["apiVersion"]
+        who = (api_version, *map(entry.get, ("manager", "operation", "subresource")))
+        fields = union(merged.get(who, {}).get("fieldsV1") or {}, entry.get("fieldsV1") or {})
+        merged[who] = {**entry, "apiVersion": api_version, "fieldsV1": fields}
+    return list(merged.values())
+
+
+def _claimed(entries: list[Raw], path: Path, api_version: str) -> list[Raw]:
+    """Makes the operator the only owner of a field, so that its next apply removes it."""
+    field: Raw = {}
+    for step in reversed(path):
+        field = {step: field}
+    new = {"manager": NAME, "operation": "Apply", "apiVersion": api_version, "fieldsType": "FieldsV1"}
+    return [
+        {**entry, "fieldsV1": union(fields, field) if is_own(entry) else _without(fields, path)}
+        for entry in (entries if any(map(is_own, entries)) else [*entries, new])
+        for fields in [entry.get("fieldsV1") or {}]
+    ]
+
+
+def _without(fields: Raw, path: Path) -> Raw:
+    """A key with nothing below it would mean that the manager owns that field itself, so it goes too."""
+    step = path[0]
+    if step not in fields or (path[1:] and not fields[step]):
+        return fields
+    below = _without(fields[step], path[1:]) if path[1:] else {}
+    return {**fields, step: below} if below else {name: value for name, value in fields.items() if name != step}
 
 
 def kept_by_hand(live: Raw) -> dict[str, str]:

@@ -1,0 +1,77 @@
+"""Says what to do about a write that the API server has refused. The advice comes before the server's long text."""
+
+from __future__ import annotations
+
+from collections.abc import Iterator
+
+from hooks.component.engine.decide.steps import Action, Step
+from hooks.component.engine.observe.ownership import OwnerId, is_ours
+from hooks.component.model.names import UPDATE_POLICY
+from hooks.component.model.policies import UpdatePolicy
+from hooks.component.model.status import Key
+from hooks.kube.objects import Objects
+from hooks.meta.deadline import Deadline
+from hooks.meta.objects import Raw
+from hooks.meta.outcomes import KubeFailure, Stale
+from hooks.meta.resources import Resource
+from hooks.meta.text import sentence
+
+FIXED = ("immutable", "updates to", "may not change", "may not be changed", "cannot change")
+"""In the API server's refusal to change a field of an existing object."""
+RECREATE = (
+    f"a field cannot be changed. To delete and create the object instead, set its annotation {UPDATE_POLICY} to "
+    "recreate. All data in it is lost then. An object whose delete policy keeps it is never re-created"
+)
+DUPLICATE = "duplicate entries for key"
+ONE_OF_THEM = (
+    "a list has two entries with the same key, which server-side apply does not accept. "
+    f"Remove one of them, or set the object's annotation {UPDATE_POLICY} to replace"
+)
+LEFT_OVER = (
+    "the manifest is valid, but does not fit the live object. If a field that the manifest does not have is in the "
+    f"way, remove it from the live object, or set the annotation {UPDATE_POLICY} to replace"
+)
+ALLOCATED = "already allocated"
+
+
+async def advised(
+    failure: KubeFailure, step: Step, resource: Resource, owner: OwnerId, objects: Objects, deadline: Deadline
+) -> KubeFailure:
+    """Returns the failure of a creation or an update, with advice if there is any."""
+    assert step.dependent is not None
+    body, updates, advice = step.dependent.body, step.action is Action.UPDATE, ""
+    if DUPLICATE in failure.text:
+        advice = ONE_OF_THEM
+    elif ALLOCATED in failure.text and (resource.group, resource.kind) == ("", "Service"):
+        advice = await _holder(body, resource, owner, objects, deadline)
+    elif updates and any(words in failure.text for words in FIXED):
+        advice = RECREATE
+    elif updates and "answered 422" in failure.text and step.dependent.update is not UpdatePolicy.REPLACE:
+        advice = LEFT_OVER if isinstance(await objects.try_create(resource, body, deadline), Stale) else ""
+    return failure._replace(text=f"{advice}. {sentence(failure.text)}") if advice else failure
+
+
+async def _holder(body: Raw, services: Resource, owner: OwnerId, objects: Objects, deadline: Deadline) -> str:
+    """Names the Service that has a node port or an address which the manifest asks for."""
+    key, wanted = Key.of(body), set(_allocations(body))
+    found = await objects.list(services, deadline)
+    if isinstance(found, KubeFailure):  # a ServiceAccount may see only its Namespace
+        found = await objects.list(services, deadline, namespace=key.namespace)
+    for other in found if isinstance(found, list) else ():
+        if Key.of(other) != key and (held := sorted(wanted.intersection(_allocations(other)))):
+            text = f"{Key.of(other)} holds {' and '.join(held)}"
+            if not is_ours(other, owner):
+                return f"{text}: choose another value, or change that Service"
+            return (
+                f"{text}, and nothing is pruned before all objects are applied. "
+                "If this Service replaces that one, delete that one with kubectl. Otherwise choose another value"
+            )
+    return "another Service holds its node port or cluster IP: choose another value, or delete that Service"
+
+
+def _allocations(service: Raw) -> Iterator[str]:
+    spec = service.get("spec") or {}
+    ports = (spec.get("healthCheckNodePort"), *(port.get("nodePort") for port in spec.get("ports") or () if port))
+    yield from (f"the node port {port}" for port in ports if port)
+    addresses = (spec.get("clusterIP"), *(spec.get("clusterIPs") or ()))
+    yield from (f"the cluster IP {address}" for address in addresses if address and address != "None")

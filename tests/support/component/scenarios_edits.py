@@ -1,0 +1,211 @@
+"""Ordinary edits that only a real API server refuses. Each scenario gets a name for all its objects."""
+
+from __future__ import annotations
+
+from collections.abc import Awaitable, Callable
+
+import yaml
+
+from hooks.component.model.names import UPDATE_POLICY
+from tests.support.component.app import AppUser, job, manifest
+from tests.support.component.plans import plan
+from tests.support.component.scenarios_protection import KEEP, change, deploy, remove, uid
+from tests.support.component.user import Object, User, blueprint, component, config_map, definition, instance
+
+SCENARIOS: dict[str, Callable[[AppUser, str], Awaitable[None]]] = {}
+SERVER = "The Kubernetes API answered"
+
+
+def scenario(play):
+    SCENARIOS[play.__name__.replace("_", "-")] = play
+    return play
+
+
+def workload(
+    name: str, kind: str = "Deployment", main: Object | None = None, pod: Object | None = None, **spec
+) -> Object:
+    """Returns a workload without Pods, which is ready at once."""
+    labels, containers = {"app": name}, [{"name": "main", "image": "example.org/app:1", **(main or {})}]
+    template = {"metadata": {"labels": labels}, "spec": {"containers": containers, **(pod or {})}}
+    spec = {"replicas": 0, "selector": {"matchLabels": labels}, "template": template, **spec}
+    return {"apiVersion": "apps/v1", "kind": kind, "metadata": {"name": name}, "spec": spec}
+
+
+def service(name: str, port: Object | None = None, **spec) -> str:
+    return manifest("Service", name, spec={"ports": [{"port": 80, **(port or {})}], **spec})
+
+
+def texts(*objects: Object) -> list[str]:
+    return [yaml.safe_dump(one) for one in objects]
+
+
+def another(user: User) -> User:
+    return User(user.client, user.clock, manager="another-tool")
+
+
+@scenario
+async def removed_versions(user: AppUser, name: str) -> None:
+    group = f"{name}.example"
+    crd = yaml.safe_load(definition(group, "Relic"))
+    (stored,) = crd["spec"]["versions"]
+    old = [{**stored, "name": version, "storage": False} for version in ("v1beta1", "v1alpha1")]
+    await user.install(yaml.safe_dump({**crd, "spec": {**crd["spec"], "versions": [stored, *old]}}))
+    relic = instance(group, name, "Relic")
+    await deploy(user, name, relic.replace("/v1", "/v1beta1") + "spec: {size: 1, dropped: true}\n")
+    for version in ("v1alpha1", "v1"):  # another manager has an entry for each
+        answer = await user.client.patch(
+            f"/apis/{group}/{version}/namespaces/default/relics/{name}?fieldManager=another-tool",
+            json={"spec": {version: True}},
+            headers={"Content-Type": "application/merge-patch+json"},
+        )
+        assert answer.is_success, answer.text
+    await user.apply(crd)
+
+    async def removed() -> bool:
+        return (await user.client.get(f"/apis/{group}/v1beta1/relics")).status_code == 404
+
+    await user.until(removed)
+    edited = relic + "spec: {size: 2}\n"
+    assert (await plan(user, blueprint(name, edited))).says("spec.size: 1 → 2")
+    await change(user, name, edited)
+    live = await user.live("Relic", name)
+    assert live["spec"] == {"size": 2, "v1alpha1": True, "v1": True}
+    (theirs,) = (entry for entry in live["metadata"]["managedFields"] if entry["manager"] == "another-tool")
+    assert theirs["fieldsV1"] == {"f:spec": {"f:v1": {}, "f:v1alpha1": {}}}
+    await remove(user, name)
+    await user.delete("CustomResourceDefinition", crd["metadata"]["name"])
+
+
+@scenario
+async def defaults_give_way(user: AppUser, name: str) -> None:
+    before = (
+        workload(name, pod={"volumes": [{"name": "data"}]}),
+        workload(name, "StatefulSet"),
+        workload(f"{name}-null"),
+    )
+    await deploy(user, name, *texts(*before))
+    first = await uid(user, "Deployment", name)
+    volumes = [{"name": "data", "configMap": {"name": name, "defaultMode": 0o400}}]
+    after = texts(
+        workload(name, pod={"volumes": volumes}, strategy={"type": "Recreate"}),
+        workload(name, "StatefulSet", updateStrategy={"type": "OnDelete"}),
+        workload(f"{name}-null", strategy={"type": "Recreate", "rollingUpdate": None}),
+    )
+    assert (await plan(user, blueprint(name, *after))).says("spec.strategy.type: RollingUpdate → Recreate")
+    await change(user, name, *after)
+    live = await user.live("Deployment", name)
+    assert (live["metadata"]["uid"], live["spec"]["strategy"]) == (first, {"type": "Recreate"})
+    assert live["spec"]["template"]["spec"]["volumes"] == volumes
+    assert (await user.live("StatefulSet", name))["spec"]["updateStrategy"] == {"type": "OnDelete"}
+    again = workload(f"{name}-null", strategy={"type": "Recreate", "rollingUpdate": None}, minReadySeconds=1)
+    await change(user, name, *after[:2], *texts(again))
+    await change(user, name, *texts(*before))
+    assert (await user.live("Deployment", name))["spec"]["strategy"]["type"] == "RollingUpdate"
+    await remove(user, name)
+
+
+@scenario
+async def fields_of_others_give_way(user: AppUser, name: str) -> None:
+    """Another tool has applied the objects before. Of its fields, only those go that the manifest excludes."""
+
+    def budget(**spec) -> Object:
+        return yaml.safe_load(manifest("PodDisruptionBudget", name, "policy/v1", spec))
+
+    variable = {"name": "NODE", "valueFrom": {"fieldRef": {"apiVersion": "v1", "fieldPath": "spec.nodeName"}}}
+    old = {"livenessProbe": {"httpGet": {"port": 80}, "periodSeconds": 7}, "env": [{"name": "NODE", "value": "a"}]}
+    new = {"livenessProbe": {"tcpSocket": {"port": 80}}, "env": [variable]}
+    await another(user).apply(workload(name, main=old, pod={"volumes": [{"name": "data", "emptyDir": {}}]}))
+    await another(user).apply(budget(minAvailable=1))
+    edited = workload(name, main=new, pod={"volumes": [{"name": "data", "secret": {"secretName": name}}]})
+    await user.apply(blueprint(name, *texts(edited, budget(maxUnavailable=1))), component(name))
+    await user.until_live("PodDisruptionBudget", name, lambda live: live["spec"] == {"maxUnavailable": 1})
+    await user.until_live("Deployment", name, lambda live: live["metadata"]["generation"] > 1)
+    pod = (await user.live("Deployment", name))["spec"]["template"]["spec"]
+    probe = pod["containers"][0]["livenessProbe"]
+    assert (probe.get("httpGet"), probe["tcpSocket"], probe["periodSeconds"]) == (None, {"port": 80}, 7)
+    assert (pod["containers"][0]["env"], set(pod["volumes"][0])) == ([variable], {"name", "secret"})
+    await remove(user, name)
+
+
+@scenario
+async def service_types(user: AppUser, name: str) -> None:
+    await deploy(user, name, service(name, type="NodePort", sessionAffinity="ClientIP"))
+    for spec in ({"type": "ClusterIP"}, {"type": "ExternalName", "externalName": "example.org"}, {"type": "NodePort"}):
+        await change(user, name, service(name, **spec))
+        assert spec.items() <= (await user.live("Service", name))["spec"].items()
+    message = await change(user, name, service(name, clusterIP="None"), state="Error")
+    assert message.index(f"{UPDATE_POLICY} to recreate") < message.index(SERVER)
+    await remove(user, name)
+
+
+@scenario
+async def duplicate_entries(user: AppUser, name: str) -> None:
+    env = [{"name": "MODE", "value": "a"}, {"name": "MODE", "value": "b"}]
+    ports = [{"containerPort": 80, "name": "web"}, {"containerPort": 80, "name": "metrics"}]
+    await deploy(user, name, *texts(workload(name)))
+    for twice in (workload(name, main={"env": env}), workload(f"{name}-new", main={"ports": ports})):
+        message = await change(user, name, *texts(twice), state="Error", text="two entries with the same key")
+        assert message.index(f"{UPDATE_POLICY} to replace") < message.index(SERVER)
+        twice["metadata"]["annotations"] = {UPDATE_POLICY: "replace"}
+        await change(user, name, *texts(twice))
+    await change(user, name, *texts(workload(f"{name}-new", main={"ports": ports[:1]})))
+    await remove(user, name)
+
+
+@scenario
+async def renamed_services(user: AppUser, name: str) -> None:
+    """The API server hands out such low ports and addresses last."""
+    fixed = {
+        "the node port 30011": {"port": {"nodePort": 30011}, "type": "NodePort"},
+        "the cluster IP 10.0.0.11": {"clusterIP": "10.0.0.11"},
+    }
+    for held, spec in fixed.items():
+        await deploy(user, name, service(f"{name}-old", **spec))
+        text = f"Service default/{name}-old holds {held}"
+        message = await change(user, name, service(f"{name}-new", **spec), state="Error", text=text)
+        assert message.index("delete that one with kubectl") < message.index(SERVER)
+        await user.delete("Service", f"{name}-old")
+        await user.until_state("Ready", name)
+
+        await user.apply(blueprint(f"{name}-2", service(f"{name}-2", **spec)), component(f"{name}-2"))
+        await user.until_state("Error", f"{name}-2", f"Service default/{name}-new holds {held}: choose another value")
+        await remove(user, f"{name}-2")
+        await remove(user, name)
+
+
+@scenario
+async def advice_comes_first(user: AppUser, name: str) -> None:
+    await user.apply(blueprint(name, job(name)), component(name))
+    await user.until_live("Job", name)
+    message = await change(user, name, job(name, "example.org/job:2"), state="Error", text="Cannot update Job")
+    assert message.index(f"{UPDATE_POLICY} to recreate") < message.index(SERVER)
+
+    await change(user, name, *texts(workload(name)))
+    await another(user).apply(workload(name, main={"resources": {"limits": {"cpu": "1"}}}))
+    greedy = workload(name, main={"resources": {"requests": {"cpu": "2"}}})
+    message = await change(user, name, *texts(greedy), state="Error", text="does not fit the live object")
+    assert message.index(f"{UPDATE_POLICY} to replace") < message.index(SERVER)
+    assert UPDATE_POLICY not in await change(user, name, *texts(workload(name, replicas=-1)), state="Error")
+    await remove(user, name)
+
+
+@scenario
+async def kept_with_kubectl(user: AppUser, name: str) -> None:
+    """The annotation outlasts an update, and the chart that drops the object."""
+
+    async def release(revision: int, *manifests: str) -> None:
+        files = {
+            "Chart.yaml": "{apiVersion: v2, name: app, version: 1.0.0}",
+            "templates/all.yaml": "---\n".join(manifests),
+        }
+        await user.apply(blueprint(name) | {"spec": {"files": files}}, component(name))
+        await user.until_live("Component", name, lambda live: live.get("status", {}).get("revision") == revision)
+        await user.until_state("Ready", name)
+
+    await release(1, config_map(name), config_map(f"{name}-other"))
+    await user.patch("ConfigMap", name, {"metadata": {"annotations": KEEP}})
+    await release(2, config_map(name, text="new"), config_map(f"{name}-other"))
+    await release(3, config_map(f"{name}-other"))
+    await remove(user, name)
+    assert (await user.live("ConfigMap", name))["data"] == {"text": "new"}
+    await user.delete("ConfigMap", name)
