@@ -29,6 +29,7 @@ from hooks.component.engine.report.outcome import (
     failed,
     moved,
     stopped,
+    with_stale_source,
 )
 from hooks.component.engine.report.status import report
 from hooks.component.model.faults import Fault
@@ -120,6 +121,8 @@ async def apply_component(component: Component, ports: Ports, deadline: Deadline
                 return no_turn(target.location.server)
             result = await target.guarded(_roll_out(component, inputs, target, ports, deadline))
     result = result if isinstance(result, Outcome) else stopped(result)
+    if isinstance(result, Outcome) and (stale := inputs.source.stale):
+        result = with_stale_source(result, stale.text, stale.revision, stale.outdated)
     attempt = Attempt(inputs.digest, inputs.source.status)
     return result._replace(attempt=attempt) if isinstance(result, Outcome) else result
 

@@ -20,7 +20,7 @@ from hooks.component.engine.read.sap_status import continued_digest, continued_s
 from hooks.component.engine.read.validation import check_against, read_defaults, read_dependents
 from hooks.component.engine.report.outcome import RETRY, Attempt
 from hooks.component.engine.report.status import attempted
-from hooks.component.model.faults import Fault, invalid
+from hooks.component.model.faults import Fault, invalid, missing
 from hooks.component.model.spec import ComponentSpec, PostBuild
 from hooks.component.model.status import Key
 from hooks.component.render.fault import BadInput
@@ -54,7 +54,9 @@ async def fetch(component: Component, target: Target, ports: Ports, deadline: De
     """Reads the source and the Secrets, with the operator's own rights."""
     assert component.spec is not None, "the caller has checked the spec"
     kept = component.kept_source(ports.clock.now())
-    source = await ports.sources.resolve(component.namespace, component.spec, deadline, kept)
+    source = await ports.sources.resolve(
+        component.namespace, component.spec, deadline, kept, component.status.sourceRef
+    )
     if not isinstance(source, Source):
         return source
     secrets = await learn_secrets(component, ports, deadline)
@@ -63,7 +65,10 @@ async def fetch(component: Component, target: Target, ports: Ports, deadline: De
     if component.spec.sourceRef.httpRepository:
         source = source._replace(status=continued_source(component.status, source.status))
     references = {"source": source.status.digest or "", **secrets.digests, **target.digests}
-    return Inputs(source, secrets, continued_digest(component.raw, component.status, references))
+    digest = continued_digest(component.raw, component.status, references)
+    if source.stale and source.stale.outdated and digest != component.status.processingDigest:
+        return missing(source.stale.text)  # the change may be meant for the files that are still to come
+    return Inputs(source, secrets, digest)
 
 
 async def learn_secrets(component: Component, ports: Ports, deadline: Deadline) -> Secrets | Fault | KubeFailure:

@@ -163,8 +163,14 @@ class PlannedSources(Sources):
     files: Files | None = None
 
     async def resolve(
-        self, namespace: str, spec: ComponentSpec, deadline: Deadline, keep: SourceStatus | None = None
+        self,
+        namespace: str,
+        spec: ComponentSpec,
+        deadline: Deadline,
+        keep: SourceStatus | None = None,
+        last: SourceStatus | None = None,
     ) -> Resolved:
+        """Never goes on with the `last` version: a plan for old files would mislead."""
         if self.files is not None:
             artifact = Artifact(url="local", digest=spec.digest or "local", revision=spec.revision or "local")
             return self.refusal(namespace, spec) or loaded(artifact, self.files)

@@ -7,7 +7,7 @@ import asyncio
 from hooks.component.model.faults import Cause, Fault, refused
 from hooks.component.model.spec import HttpRepository
 from hooks.component.model.status import Artifact, SourceStatus
-from hooks.component.sources.source import identified
+from hooks.component.sources.source import Failing, identified
 from hooks.component.sources.web import ANY, FAILURES, Allowed, Forbidden, is_url, requested, throttled, why
 from hooks.http import AsyncClient
 from hooks.meta.outcomes import KubeFailure
@@ -24,7 +24,7 @@ def digest_header(repository: HttpRepository) -> str:
 
 async def current(
     repository: HttpRepository, client: AsyncClient, allowed: Allowed = ANY
-) -> SourceStatus | Fault | KubeFailure:
+) -> SourceStatus | Failing | Fault | KubeFailure:
     """Returns the version that the server has now.
 
     Its URL is that of the spec: the target of a redirect is often signed, and then another one at each request.
@@ -41,12 +41,11 @@ async def current(
     except Forbidden as failure:
         return refused(f"{FIELD}: {failure}")
     except FAILURES as failure:
-        return Fault(
-            Cause.SOURCE_UNREACHABLE, f"{FIELD}.url cannot be reached ({why(failure)}): check the URL and the server"
-        )
+        text = f"{FIELD}.url cannot be reached ({why(failure)}): check the URL and the server"
+        return Failing(Fault(Cause.SOURCE_UNREACHABLE, text))
     if response.is_error:
         text = f"{FIELD}.url: the server answered {response.status_code} to HEAD: check the URL and the server"
-        return throttled(response) or refused(text)
+        return throttled(response) or (Failing(refused(text)) if response.is_server_error else refused(text))
     found = {part: response.headers.get(name, "") for part, name in headers.items()}
     for part, value in found.items():
         if not 0 < len(value) <= LONGEST:

@@ -12,7 +12,7 @@ from hooks.component.model.status import SourceStatus
 from hooks.component.sources import blueprints, flux, http
 from hooks.component.sources.cache import Cache
 from hooks.component.sources.download import Address, Downloader
-from hooks.component.sources.source import Resolved, Source, unmet_pin
+from hooks.component.sources.source import Failing, Resolved, Source, Staleness, unmet_pin
 from hooks.component.sources.versions import Version
 from hooks.component.sources.web import ANY, Allowed, is_allowed
 from hooks.contract.replies import RelatedRule
@@ -52,17 +52,23 @@ class Sources:
         self._cache = Cache(Downloader(client).download, clock)
 
     async def resolve(
-        self, namespace: str, spec: ComponentSpec, deadline: Deadline, keep: SourceStatus | None = None
+        self,
+        namespace: str,
+        spec: ComponentSpec,
+        deadline: Deadline,
+        keep: SourceStatus | None = None,
+        last: SourceStatus | None = None,
     ) -> Resolved:
         """Returns the files of the source that the spec of a Component in this Namespace names.
 
         `keep` is the version in the status of a sticky Component that is still being processed. It is used again,
         unless the spec now asks for another source or version, or the version is no longer stored.
+        `last` is the version in the status of any Component. It is used again, as stale, while its source fails.
         """
         if refused := self.refusal(namespace, spec):
             return refused
         kept = await self._kept(namespace, spec, keep, deadline) if keep else None
-        return kept or await self._current(namespace, spec, deadline)
+        return kept or await self._current(namespace, spec, last, deadline)
 
     def refusal(self, namespace: str, spec: ComponentSpec) -> Fault | None:
         """Says why the settings do not allow this source."""
@@ -94,16 +100,40 @@ class Sources:
         """Ends the running downloads."""
         await self._cache.aclose()
 
-    async def _current(self, namespace: str, spec: ComponentSpec, deadline: Deadline) -> Resolved:
+    async def _current(
+        self, namespace: str, spec: ComponentSpec, last: SourceStatus | None, deadline: Deadline
+    ) -> Resolved:
         ref = spec.sourceRef
         if blueprint := blueprint_of(namespace, ref):
             return await blueprints.current(*blueprint, spec, self._objects, deadline, self._stores())
-        version: SourceStatus | Resolved = refused("spec.sourceRef names no source: set one of its fields")
+        version: SourceStatus | Failing | Resolved = refused("spec.sourceRef names no source: set one of its fields")
         if source := flux.source_of(namespace, ref):
-            version = await flux.current(source, self._objects, deadline)
+            version = await flux.current(source, last, self._objects, deadline)
         elif ref.httpRepository:
             version = await http.current(ref.httpRepository, self._client, self._http_sources())
-        return await self._load(namespace, spec, version, deadline) if isinstance(version, SourceStatus) else version
+        if isinstance(version, Failing):
+            return await self._stale(namespace, spec, last, version, deadline)
+        if not isinstance(version, SourceStatus):
+            return version
+        assert version.artifact is not None, "a version has an artifact"
+        if unmet := unmet_pin(spec, version.artifact):
+            return unmet
+        found = await self._load(namespace, spec, version, deadline)
+        is_new = last is not None and last.artifact != version.artifact
+        if is_new and isinstance(found, Fault) and found.reason is not Cause.REFUSED:
+            return await self._stale(namespace, spec, last, Failing(found, outdated=True), deadline)
+        return found
+
+    async def _stale(
+        self, namespace: str, spec: ComponentSpec, last: SourceStatus | None, failing: Failing, deadline: Deadline
+    ) -> Source | Fault:
+        """Returns the last version, if its files can still be had. It keeps its digest, so it is no new revision."""
+        found = await self._kept(namespace, spec, last, deadline) if last else None
+        if not isinstance(found, Source) or found.status.artifact is None:
+            return failing.fault
+        return found._replace(
+            stale=Staleness(failing.fault.text, found.status.artifact.revision or "", failing.outdated)
+        )
 
     async def _kept(
         self, namespace: str, spec: ComponentSpec, keep: SourceStatus, deadline: Deadline
@@ -121,8 +151,6 @@ class Sources:
         """Returns the files of a version that is an archive on a server."""
         artifact, repository = version.artifact, spec.sourceRef.httpRepository
         assert artifact is not None, "a version has an artifact"
-        if unmet := unmet_pin(spec, artifact):
-            return unmet
         address = Address(artifact.url or "", artifact.digest or "")
         if repository:
             address = address._replace(header=http.digest_header(repository), allowed=self._http_sources())

@@ -12,12 +12,31 @@ from hooks.component.model.status import Artifact, SourceStatus
 from hooks.meta.outcomes import KubeFailure
 
 
+class Staleness(NamedTuple):
+    """Why a Component goes on with the version in its status."""
+
+    text: str
+    revision: str
+    """Of that version."""
+    outdated: bool
+    """The source asks for another version, or may do so. Otherwise it has only failed to look for a newer one."""
+
+
 class Source(NamedTuple):
     """A version of a source. `status` is the Component's `status.sourceRef`; its digest is part of the Component's."""
 
     status: SourceStatus
     files: Mapping[str, str | bytes]
     """Content of each file by its path."""
+    stale: Staleness | None = None
+
+
+class Failing(NamedTuple):
+    """A source exists, but cannot say which version it has now."""
+
+    fault: Fault
+    outdated: bool = False
+    """As in `Staleness`."""
 
 
 Resolved = Source | Fault | KubeFailure

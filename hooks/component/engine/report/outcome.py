@@ -88,6 +88,15 @@ def stopped(fault: Fault | KubeFailure) -> Result:
     return retrying(fault.text, RETRY)
 
 
+def with_stale_source(outcome: Outcome, why: str, revision: str, outdated: bool) -> Outcome:
+    """Returns the outcome of a pass that has used the last version of a source. With an outdated one, none is ready."""
+    message = f"The source is stale, so revision {revision} stays in use: {why}. {outcome.message}"
+    if outdated and outcome.state is State.READY:
+        outcome = outcome._replace(state=State.PENDING, reason=Reason.RETRYING)
+    looks_again = outdated and outcome.state is not State.PROCESSING
+    return outcome._replace(message=message, after=min(outcome.after or RETRY, RETRY) if looks_again else outcome.after)
+
+
 def moved(component: Component, location: Location) -> Outcome | None:
     """Returns the outcome of a pass whose cluster is not the one of the inventory."""
     if not has_moved(component, location):
