@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 import tarfile
-from collections.abc import AsyncIterator
+from collections.abc import AsyncIterator, Awaitable, Callable
 from contextlib import asynccontextmanager
 
 import pytest
@@ -76,6 +76,7 @@ async def test_cs_17_a_new_version_is_applied_at_once() -> None:
 async def test_cs_18_the_source_gets_an_annotation() -> None:
     async with running_flux() as flux:
         await scenarios.annotated_source(flux)
+        assert len(flux.artifacts.downloads) == 1
 
 
 async def test_cs_19_the_source_is_in_another_namespace() -> None:
@@ -93,6 +94,20 @@ async def test_cs_21_an_archive_contains_a_dangerous_path() -> None:
     """Links in an archive are never followed (R#303)."""
     async with running_flux() as flux:
         await scenarios.dangerous_paths(flux)
+
+
+@pytest.mark.parametrize(
+    "scenario",
+    [
+        scenarios.one_revision_for_a_tag,
+        scenarios.tag_comes_later,
+        pytest.param(scenarios.server_is_down, marks=pytest.mark.quick),
+        scenarios.url_is_down,
+    ],
+)
+async def test_a_source_changes_or_fails(scenario: Callable[[Flux], Awaitable[None]]) -> None:
+    async with running_flux() as flux:
+        await scenario(flux)
 
 
 async def test_cs_13_flux_is_installed_later_and_polled_until_it_is_watched() -> None:

@@ -1,19 +1,24 @@
-"""Runs the scenarios about sources with a real API server, Flux's real definitions, and archives behind a socket."""
+"""Runs the scenarios about sources with a real API server, Flux's real definitions, and archives behind a socket.
+
+Flux's source controller is played, or is the real one if SOURCE_CONTROLLER is the path of its binary.
+"""
 
 from __future__ import annotations
 
 import asyncio
 import os
 import subprocess
+from contextlib import nullcontext
 from pathlib import Path
 
 import pytest
 import yaml
 
 from tests.e2e.components import real_components
-from tests.e2e.controlplane.cluster import Cluster
+from tests.e2e.controlplane.cluster import Cluster, documents
+from tests.e2e.flux.controller import BINARY, real_flux
 from tests.e2e.programs import GO, ORACLES, binary
-from tests.support.artifacts import GROUP, KINDS, Flux, listening
+from tests.support.artifacts import Flux, listening
 from tests.support.component import scenarios_sources as scenarios
 
 pytestmark = pytest.mark.real_time
@@ -21,25 +26,28 @@ pytestmark = pytest.mark.real_time
 
 @pytest.fixture
 def definitions() -> list[str]:
-    """Generates the definitions of the four kinds from Flux's API module."""
+    """Generates the definitions from Flux's API module, unless SOURCE_CONTROLLER_CRDS names a manifest."""
+    if manifest := os.environ.get("SOURCE_CONTROLLER_CRDS"):
+        return [yaml.safe_dump(crd) for crd in documents(Path(manifest).read_text())]
     printed = subprocess.check_output([binary("flux")], cwd=ORACLES["flux"], env=os.environ | GO, text=True)
-    found = [yaml.safe_dump(crd) for crd in yaml.safe_load_all(printed) if crd["spec"]["names"]["kind"] in KINDS]
-    assert len(found) == len(KINDS)
-    return found
+    return [yaml.safe_dump(crd) for crd in documents(printed)]
 
 
 async def test_cs_10_to_21(definitions: list[str], cluster: Cluster, tmp_path: Path) -> None:
     """At the end Flux is removed, and all Components can still be deleted."""
     async with listening() as artifacts, real_components(cluster, tmp_path) as user:
-        flux = Flux(user, artifacts, definitions)
-        await scenarios.flux_comes_later(flux)
-        async with asyncio.TaskGroup() as group:
-            for scenario in scenarios.WITH_FLUX:
-                group.create_task(scenario(flux), name=scenario.__name__)
+        played = Flux(user, artifacts, definitions)
+        chosen = real_flux(user, artifacts, definitions, cluster, tmp_path) if BINARY else nullcontext(played)
+        async with chosen as flux:
+            await scenarios.flux_comes_later(flux)
+            async with asyncio.TaskGroup() as group:
+                for some, controller in ((scenarios.WITH_FLUX, flux), (scenarios.FORGED, played)):
+                    for scenario in some:
+                        group.create_task(scenario(controller), name=scenario.__name__)
 
-        for _, plural, _ in KINDS.values():
-            await user.delete("CustomResourceDefinition", f"{plural}.{GROUP}")
-            await user.until_gone("CustomResourceDefinition", f"{plural}.{GROUP}")
+            for name in (yaml.safe_load(text)["metadata"]["name"] for text in definitions):
+                await user.delete("CustomResourceDefinition", name)
+                await user.until_gone("CustomResourceDefinition", name)
         deleted = await user.client.delete("/apis/core.cs.sap.com/v1alpha1/namespaces/default/components")
         for item in deleted.json()["items"]:
             await user.until_gone("Component", item["metadata"]["name"])

@@ -6,9 +6,10 @@ import gzip
 import hashlib
 import io
 import tarfile
-from collections.abc import AsyncIterator, Iterable, Mapping
+from collections import defaultdict
+from collections.abc import AsyncIterator, Awaitable, Callable, Iterable, Mapping
 from contextlib import asynccontextmanager
-from typing import Any
+from typing import Any, NamedTuple
 
 from starlette.responses import Response
 
@@ -90,13 +91,50 @@ def minimal_definition(kind: str) -> str:
     return definition(GROUP, kind).replace(f"{kind.lower()}s", KINDS[kind][1])
 
 
+class Repository(NamedTuple):
+    """A source of Flux, and what it fetches from."""
+
+    name: str
+    kind: str = "GitRepository"
+    namespace: str = "default"
+
+    @property
+    def ref(self) -> Object:
+        """The `spec.sourceRef` for it."""
+        return {KINDS[self.kind][0]: {"name": self.name, "namespace": self.namespace}}
+
+
+def chart_version(tag: str) -> str:
+    return f"{tag.removeprefix('v')}.0.0"
+
+
+def selection(kind: str, tag: str | None) -> Object:
+    """Returns the fields of a spec that ask for a tag; without one, for the newest release."""
+    return {
+        "GitRepository": {"ref": {"tag": tag} if tag else {"branch": "main"}},
+        "OCIRepository": {"ref": {"tag": tag or "latest"}},
+        "Bucket": {},
+        "HelmChart": {"version": chart_version(tag) if tag else "*"},
+    }[kind]
+
+
+Meanwhile = Callable[[], Awaitable[Any]] | None
+
+
 class Flux:
-    """Plays the source controller. Without `definitions`, it has minimal ones."""
+    """Plays the source controller and the servers behind it. Without `definitions`, it has minimal ones.
+
+    `scenarios_sources.statuses_of_flux` holds for this class and for the real controller.
+    """
 
     def __init__(self, user: AppUser, artifacts: Artifacts, definitions: Iterable[str] = ()) -> None:
         self.user = user
         self.artifacts = artifacts
+        self.releases: dict[Repository, dict[str, bytes]] = defaultdict(dict)
+        self.down: set[Repository] = set()
+        """Their servers answer with an error."""
         self._definitions = list(definitions or map(minimal_definition, KINDS))
+        self._tags: dict[Repository, str | None] = {}
 
     async def install(self) -> Flux:
         for text in self._definitions:
@@ -104,20 +142,62 @@ class Flux:
         return self
 
     async def publish(
-        self, name: str, data: bytes, revision: str = "v1", kind: str = "GitRepository", namespace: str = "default"
+        self, name: str, data: bytes, tag: str = "v1", kind: str = "GitRepository", namespace: str = "default"
     ) -> Object:
         """Makes the archive the artifact of a ready source. Returns the `spec.sourceRef` for it."""
-        field, _, spec = KINDS[kind]
-        named = {"name": name, "namespace": namespace}
-        manifest = {"apiVersion": f"{GROUP}/v1", "kind": kind, "metadata": named, "spec": {"interval": "1m", **spec}}
-        live = await self.user.apply(manifest)
-        path, time = f"{kind.lower()}/{namespace}/{name}/{revision}.tar.gz", live["metadata"]["creationTimestamp"]
-        url = self.artifacts.put(f"/{path}", data)
-        artifact = {"url": url, "path": path, "digest": digest_of(data), "revision": revision, "lastUpdateTime": time}
-        ready = {"type": "Ready", "status": "True", "reason": "Succeeded", "message": "", "lastTransitionTime": time}
-        conditions = [{**ready, "observedGeneration": live["metadata"]["generation"]}]
-        await self.set_status(name, kind, namespace, artifact=artifact, conditions=conditions)
-        return {field: named}
+        source = Repository(name, kind, namespace)
+        await self.release(source, tag, data)
+        await self.select(source)
+        return source.ref
+
+    async def release(self, source: Repository, tag: str, data: bytes) -> None:
+        """Puts the files of the archive on the server, as the newest release."""
+        self.releases[source].pop(tag, None)
+        self.releases[source][tag] = data
+
+    def revision(self, source: Repository, tag: str) -> str:
+        """Returns what Flux calls a release, with the present spec of the source."""
+        return chart_version(tag) if source.kind == "HelmChart" else tag
+
+    async def select(self, source: Repository, tag: str | None = None, meanwhile: Meanwhile = None) -> None:
+        """Writes the spec of the source, and returns when Flux has tried to fetch it."""
+        self._tags[source] = tag
+        await self.user.apply(self._manifest(source, {"interval": "1m", **selection(source.kind, tag)}))
+        await self.fetch(source, meanwhile)
+
+    async def fetch(self, source: Repository, meanwhile: Meanwhile = None) -> None:
+        """Writes the conditions, and then the rest of the status. `meanwhile` runs between the two."""
+        name, kind, namespace = source
+        live = await self.user.live(kind, name, namespace)
+        generation, time = live["metadata"]["generation"], live["metadata"]["creationTimestamp"]
+
+        def condition(type_: str, status: str, message: str) -> Object:
+            told = {"type": type_, "status": status, "reason": "Played", "message": message}
+            return {**told, "observedGeneration": generation, "lastTransitionTime": time}
+
+        rest: Object = {"observedGeneration": generation}
+        if tag := self._available(source):
+            revision, data = self.revision(source, tag), self.releases[source][tag]
+            told = f"stored artifact for revision '{revision}'"
+            told = f"pulled '{name}' chart with version '{revision}'" if kind == "HelmChart" else told
+            conditions = [condition("Ready", "True", told), condition("ArtifactInStorage", "True", told)]
+            path = f"{kind.lower()}/{namespace}/{name}/{revision}.tar.gz"
+            stored = {"url": self.artifacts.put(f"/{path}", data), "path": path, "digest": digest_of(data)}
+            rest["artifact"] = {**stored, "revision": revision, "lastUpdateTime": time}
+        else:
+            stalls = kind == "HelmChart"  # only then has a failed attempt observed the generation
+            earlier = [
+                one for one in live.get("status", {}).get("conditions", ()) if one["type"] == "ArtifactInStorage"
+            ]
+            conditions = [
+                condition(type_, "True", "failed") for type_ in ("Stalled" if stalls else "Reconciling", "FetchFailed")
+            ]
+            conditions += [condition("Ready", "False", "failed to fetch the release"), *earlier]
+            rest = rest if stalls else {}
+        await self.set_status(name, kind, namespace, conditions=conditions)
+        if meanwhile:
+            await meanwhile()
+        await self.set_status(name, kind, namespace, **rest)
 
     async def set_status(
         self, name: str, kind: str = "GitRepository", namespace: str = "default", **status: Any
@@ -125,3 +205,12 @@ class Flux:
         path = f"/apis/{GROUP}/v1/namespaces/{namespace}/{KINDS[kind][1]}/{name}/status"
         answer = await self.user.client.patch(path, json={"status": status}, headers={"Content-Type": MERGE_PATCH})
         assert answer.is_success, answer.text
+
+    def _manifest(self, source: Repository, spec: Object) -> Object:
+        named, spec = {"name": source.name, "namespace": source.namespace}, KINDS[source.kind][2] | spec
+        return {"apiVersion": f"{GROUP}/v1", "kind": source.kind, "metadata": named, "spec": spec}
+
+    def _available(self, source: Repository) -> str | None:
+        """Returns the tag that the source asks for, if its server can deliver it."""
+        tag = self._tags[source] or next(reversed(self.releases[source]), None)
+        return tag if tag in self.releases[source] and source not in self.down else None

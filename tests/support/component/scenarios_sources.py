@@ -1,16 +1,29 @@
-"""CS 10-21, on any API server. Each scenario uses names of its own, so that they can run at the same time."""
+"""CS 10-21 and failing sources, on any API server. Each has names of its own, so they can run at the same time."""
 
 from __future__ import annotations
 
 import tarfile
+from functools import partial
 
-from tests.support.artifacts import KINDS, Flux, entry, pack
+from starlette.responses import Response
+
+from hooks.meta.conditions import by_type
+from tests.support.artifacts import KINDS, Flux, Repository, chart_version, entry, pack
 from tests.support.component.user import Object, component, config_map
 
 
 def version(name: str, text: str = "one") -> bytes:
     """Returns an archive with one ConfigMap."""
     return pack({"map.yaml": config_map(name, text=text)})
+
+
+def release(source: Repository, tag: str) -> bytes:
+    """Returns an archive with a folder of the source's name. Its ConfigMap has the tag as its text."""
+    name = source.name
+    if source.kind != "HelmChart":
+        return pack({f"{name}/map.yaml": config_map(name, text=tag)})
+    chart = f"{{apiVersion: v2, name: {name}, version: {chart_version(tag)}}}"
+    return pack({f"{name}/Chart.yaml": chart, f"{name}/templates/map.yaml": config_map(name, text=tag)})
 
 
 async def until_applied(flux: Flux, name: str, text: str = "one", revision: int = 1, within: float = 60.0) -> Object:
@@ -34,10 +47,10 @@ async def deployed(flux: Flux, name: str) -> None:
 async def source_comes_later(flux: Flux) -> None:
     for kind, (field, _, _) in KINDS.items():
         name = f"cs10-{kind.lower()}"
-        await flux.user.apply(component(name, sourceRef={field: {"name": name}}))
+        await flux.user.apply(component(name, sourceRef={field: {"name": name}}, path=name))
         await flux.user.until_state("Pending/Retrying", name, f"{kind} default/{name} does not exist")
-        await flux.publish(name, version(name), kind=kind)
-        await until_applied(flux, name)
+        await flux.publish(name, release(Repository(name, kind), "v1"), kind=kind)
+        await until_applied(flux, name, "v1")
 
 
 async def ready_for_an_older_spec(flux: Flux) -> None:
@@ -74,10 +87,17 @@ async def no_such_folder(flux: Flux) -> None:
 
 
 async def pinned_revision(flux: Flux) -> None:
-    await flux.user.apply(component("cs15", sourceRef=await flux.publish("cs15", version("cs15")), revision="v2"))
-    await flux.user.until_state("Pending/Retrying", "cs15", "spec.revision is v2, but the source has v1")
-    await flux.publish("cs15", version("cs15", "two"), "v2")
-    await until_applied(flux, "cs15", "two")
+    source = Repository("cs15")
+    for tag in ("v1", "v2"):
+        await flux.release(source, tag, version("cs15", tag))
+    await flux.select(source, "v2")
+    wanted = flux.revision(source, "v2")
+    await flux.select(source, "v1")
+    await flux.user.apply(component("cs15", sourceRef=source.ref, revision=wanted))
+    text = f"spec.revision is {wanted}, but the source has {flux.revision(source, 'v1')}"
+    await flux.user.until_state("Pending/Retrying", "cs15", text)
+    await flux.select(source, "v2")
+    await until_applied(flux, "cs15", "v2")
 
 
 async def deleted_while_pinned(flux: Flux) -> None:
@@ -92,7 +112,8 @@ async def deleted_while_pinned(flux: Flux) -> None:
 async def new_version(flux: Flux, within: float = 20.0) -> None:
     await deployed(flux, "cs17")
     await flux.publish("cs17", version("cs17", "two"), "v2")
-    assert (await until_applied(flux, "cs17", "two", 2, within))["lastAppliedRevision"] == "v2"
+    status = await until_applied(flux, "cs17", "two", 2, within)
+    assert status["lastAppliedRevision"] == flux.revision(Repository("cs17"), "v2")
 
     async def restarted() -> bool:
         events = (await flux.user.client.get("/api/v1/namespaces/default/events")).json()["items"]
@@ -105,7 +126,6 @@ async def annotated_source(flux: Flux) -> None:
     await deployed(flux, "cs18")
     await flux.user.patch("GitRepository", "cs18", {"metadata": {"annotations": {"touched": "now"}}})
     await until_applied(flux, "cs18", revision=2)
-    assert sum("/cs18/" in path for path in flux.artifacts.downloads) == 1
 
 
 async def other_namespace(flux: Flux) -> None:
@@ -140,10 +160,127 @@ async def dangerous_paths(flux: Flux) -> None:
     assert await flux.user.live("ConfigMap", "cs21") == before
 
 
+async def on_tag(flux: Flux, source: Repository, **spec: object) -> None:
+    """Deploys the tag v1."""
+    await flux.release(source, "v1", release(source, "v1"))
+    await flux.select(source, "v1")
+    await flux.user.apply(component(source.name, sourceRef=source.ref, path=source.name, **spec))
+    await until_applied(flux, source.name, "v1")
+
+
+async def until_repaired(flux: Flux, name: str, text: str = "v1") -> None:
+    """Deletes the ConfigMap of a Component, and waits until it is back."""
+    await flux.user.delete("ConfigMap", name)
+    await flux.user.until_live("ConfigMap", name, lambda live: live["data"] == {"text": text})
+
+
+async def statuses_of_flux(flux: Flux) -> None:
+    """What the operator relies on: the generations in the status of a source, and which artifact it keeps."""
+
+    async def seen(source: Repository) -> tuple[object, ...]:
+        status = (await flux.user.live(source.kind, source.name))["status"]
+        ready, stored = (by_type(status["conditions"])[name] for name in ("Ready", "ArtifactInStorage"))
+        if source.kind == "HelmChart" and ready["status"] == "True":
+            assert ready["message"] == f"pulled '{source.name}' chart with version '{status['artifact']['revision']}'"
+        generations = (one["observedGeneration"] for one in (ready, stored, status))
+        return ready["status"], *generations, status["artifact"]["revision"]
+
+    for kind in TAGGED:
+        source = Repository(f"told-{kind.lower()}", kind)
+        await flux.release(source, "v1", release(source, "v1"))
+        await flux.select(source, "v1")
+        first = flux.revision(source, "v1")
+        assert await seen(source) == ("True", 1, 1, 1, first)
+        if kind != "HelmChart":  # its repository keeps the index, so it does not notice
+            flux.down.add(source)
+            await flux.fetch(source)
+            assert await seen(source) == ("False", 1, 1, 1, first)
+            flux.down.remove(source)
+        await flux.select(source, "v2")
+        assert await seen(source) == ("False", 2, 1, 2 if kind == "HelmChart" else 1, first)
+        await flux.release(source, "v2", release(source, "v2"))
+        await flux.fetch(source)
+        assert await seen(source) == ("True", 2, 2, 2, flux.revision(source, "v2"))
+
+
+async def one_revision_for_a_tag(flux: Flux) -> None:
+    """Flux says that it is ready before it names the new artifact."""
+    for kind in TAGGED:
+        source = Repository(f"tag-{kind.lower()}", kind)
+        await on_tag(flux, source)
+        for number in (2, 3):
+            await flux.release(source, f"v{number}", release(source, f"v{number}"))
+            text = f"has generation {number}, but its status is for {number - 1}"
+            await flux.select(source, f"v{number}", partial(flux.user.until_state, "Pending", source.name, text))
+            await until_applied(flux, source.name, f"v{number}", number)
+
+
+async def tag_comes_later(flux: Flux) -> None:
+    """The old files repair drift, but are not taken for the new ones, and get no values that are meant for those."""
+    for kind in ("GitRepository", "HelmChart"):
+        source, user = Repository(f"late-{kind.lower()}", kind), flux.user
+        await on_tag(flux, source, requeueInterval="1s")
+        stale = f"The source is stale, so revision {flux.revision(source, 'v1')} stays in use: {kind} default/"
+        await flux.select(source, "v2")
+        await user.until_state("Pending/Retrying", source.name, f"{stale}{source.name} is not ready")
+        await until_repaired(flux, source.name)
+        await user.patch("Component", source.name, {"spec": {"values": {"for": "v2"}}})
+        assert "stays in use" not in await user.until_state("Pending/Retrying", source.name, "is not ready")
+        await flux.release(source, "v2", release(source, "v2"))
+        text = "its artifact is still 1.0.0" if kind == "HelmChart" else "its status is for 1"
+        await flux.fetch(source, partial(user.until_state, "Pending", source.name, text))
+        await until_applied(flux, source.name, "v2", 2)
+
+
+async def server_is_down(flux: Flux) -> None:
+    """Drift is repaired, also behind a dependency. The outage itself is no revision, and edits go through."""
+    source, user = Repository("down"), flux.user
+    await flux.release(
+        source, "v1", pack({f"{name}/map.yaml": config_map(name, text="v1") for name in ("down", "down-2")})
+    )
+    await flux.select(source)
+    for name, needs in (("down", []), ("down-2", [{"name": "down"}])):
+        await user.apply(component(name, sourceRef=source.ref, path=name, dependencies=needs, requeueInterval="1s"))
+        await until_applied(flux, name, "v1")
+
+    async def outage() -> None:
+        flux.down.add(source)
+        await flux.fetch(source)
+        told = by_type((await user.live(source.kind, "down"))["status"]["conditions"])["Ready"]["message"]
+        for name in ("down", "down-2"):
+            assert "stale" in await user.until_state("Ready", name, f"is not ready ({told[:25]}")
+            await until_repaired(flux, name)
+
+    async def recovery(revision: int) -> None:
+        flux.down.remove(source)
+        await flux.fetch(source)
+        await user.until_live("Component", "down", lambda live: "stale" not in str(live["status"]["conditions"]))
+        await until_applied(flux, "down", "v1", revision)
+
+    await outage()
+    await recovery(1)
+    await outage()
+    await user.patch(source.kind, "down", {"metadata": {"annotations": {"reconcile.fluxcd.io/requestedAt": "now"}}})
+    await user.patch("Component", "down", {"spec": {"values": {"urgent": True}}})
+    await until_applied(flux, "down", "v1", 2)
+    await recovery(3)  # the annotation of the source counts now
+
+
+async def url_is_down(flux: Flux) -> None:
+    user, artifacts = flux.user, flux.artifacts
+    url = artifacts.put("/url-down", version("url-down"), etag='"1"')
+    await user.apply(component("url-down", sourceRef={"httpRepository": {"url": url}}, requeueInterval="1s"))
+    await until_applied(flux, "url-down")
+    artifacts.answers["/url-down"] = Response(status_code=503)
+    assert "stale" in await user.until_state("Ready", "url-down", "the server answered 503")
+    await until_repaired(flux, "url-down", "one")
+    artifacts.put("/url-down", version("url-down", "two"), etag='"2"')
+    await until_applied(flux, "url-down", "two", 2)
+
+
+TAGGED = ("GitRepository", "OCIRepository", "HelmChart")
 WITH_FLUX = (
     source_comes_later,
-    ready_for_an_older_spec,
-    no_artifact,
     no_such_folder,
     pinned_revision,
     deleted_while_pinned,
@@ -151,5 +288,11 @@ WITH_FLUX = (
     annotated_source,
     other_namespace,
     file_behind_a_url,
-    dangerous_paths,
+    statuses_of_flux,
+    one_revision_for_a_tag,
+    tag_comes_later,
+    server_is_down,
+    url_is_down,
 )
+FORGED = (ready_for_an_older_spec, no_artifact, dangerous_paths)
+"""These need a status or an archive that the real source controller does not make on demand."""

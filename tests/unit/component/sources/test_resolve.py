@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 import asyncio
+from unittest.mock import ANY
 
 import pytest
 from starlette.responses import RedirectResponse, Response
@@ -10,7 +11,8 @@ from starlette.responses import RedirectResponse, Response
 from hooks.component.model.faults import Cause
 from hooks.component.model.spec import ComponentSpec, SourceRef
 from hooks.component.sources.resolve import Sources
-from tests.support.artifacts import GROUP, Artifacts, Flux, minimal_definition, pack
+from hooks.component.sources.source import Staleness
+from tests.support.artifacts import GROUP, Artifacts, Flux, Repository, minimal_definition, pack
 from tests.support.component.app import AppUser
 from tests.support.component.cluster import KUBE, Cluster
 
@@ -28,9 +30,9 @@ class World(Cluster):
     async def restart(self):
         self.sources = Sources(self.objects, self.client, self.clock, lambda: True)
 
-    async def look(self, ref, keep=None):
-        spec = ComponentSpec.model_validate({"sourceRef": ref})
-        return await self.sources.resolve("default", spec, self.soon(), keep)
+    async def look(self, ref, keep=None, last=None, **pins):
+        spec = ComponentSpec.model_validate({"sourceRef": ref, **pins})
+        return await self.sources.resolve("default", spec, self.soon(), keep, last)
 
 
 async def silent(*_):
@@ -120,3 +122,66 @@ async def test_faults_of_a_url(ref, result, text):
     fault = await world.look(ref)
     assert fault.reason is result
     assert text in fault.text
+
+
+async def failing(world):
+    """Returns a source whose server has just gone down, and its last version."""
+    source = Repository("a")
+    first = await world.look(await (await world.flux.install()).publish("a", ONE))
+    world.flux.down.add(source)
+    await world.flux.fetch(source)
+    return source, first
+
+
+async def test_a_failing_source_gives_only_its_own_last_version_and_only_if_the_pins_allow_it():
+    world = World()
+    source, first = await failing(world)
+    await world.restart()
+    found = await world.look(source.ref, last=first.status, revision="v1")
+    assert found == first._replace(stale=Staleness(ANY, "v1", outdated=False))
+    other = await world.look(await world.flux.publish("b", TWO))
+    for last, pins in ((None, {}), (other.status, {}), (first.status, {"revision": "v2"})):
+        assert "is not ready (failed to fetch" in (await world.look(source.ref, last=last, **pins)).text
+
+
+async def test_the_last_version_is_outdated_unless_only_the_fetching_fails():
+    world = World()
+    source, first = await failing(world)
+    ready = {"type": "Ready", "status": "False", "observedGeneration": 1}
+    for status, outdated in (
+        ({"artifact": {"digest": "sha256:0"}}, True),
+        ({"artifact": None, "conditions": [ready]}, False),  # Flux has lost its storage too
+        ({"conditions": [ready | {"status": "Unknown"}]}, True),
+    ):
+        await world.flux.set_status("a", **status)
+        assert (await world.look(source.ref, last=first.status)).stale.outdated is outdated
+
+
+async def test_a_source_that_does_not_say_which_generation_it_has_observed_is_used():
+    world = World()
+    ref = await (await world.flux.install()).publish("a", ONE)
+    for observed in (None, -1):
+        await world.flux.set_status("a", observedGeneration=observed)
+        assert (await world.look(ref)).files == {"a": b"1"}
+
+
+async def test_the_last_version_stays_in_use_while_a_new_one_cannot_be_downloaded():
+    world = World()
+    ref = await (await world.flux.install()).publish("a", ONE)
+    first = await world.look(ref)
+    await world.flux.publish("a", TWO, "v2")
+    del world.net.hosts["artifacts.test"]
+    found = await world.look(ref, last=first.status)
+    assert found == first._replace(stale=Staleness(ANY, "v1", outdated=True))
+    assert "the download failed" in found.stale.text
+    assert "spec.revision is v1" in (await world.look(ref, last=first.status, revision="v1")).text
+
+
+async def test_a_server_that_cannot_be_reached_leaves_the_version_in_memory():
+    world = World()
+    world.server.put("/a", ONE, etag="1")
+    first = await world.look(at())
+    del world.net.hosts["artifacts.test"]
+    assert await world.look(at(), last=first.status) == first._replace(stale=Staleness(ANY, "1", outdated=False))
+    await world.restart()
+    assert (await world.look(at(), last=first.status)).reason is Cause.SOURCE_UNREACHABLE

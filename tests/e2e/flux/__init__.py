@@ -1,0 +1,1 @@
+"""Flux's real source controller, and the servers that it fetches from."""

@@ -1,0 +1,105 @@
+"""Runs the binary that SOURCE_CONTROLLER names, in place of the played source controller."""
+
+from __future__ import annotations
+
+import asyncio
+import os
+from collections.abc import AsyncIterator, Iterable
+from contextlib import asynccontextmanager
+from pathlib import Path
+
+from hooks.meta.conditions import by_type
+from tests.e2e.controlplane.children import die_with_us
+from tests.e2e.controlplane.cluster import HOST, Cluster, free_ports
+from tests.e2e.flux.servers import Servers
+from tests.e2e.installed import serving
+from tests.support.artifacts import Artifacts, Flux, Meanwhile, Repository
+from tests.support.component.app import AppUser
+from tests.support.component.user import Object
+
+BINARY = os.environ.get("SOURCE_CONTROLLER", "")
+LABEL = "real-flux"
+"""The controller leaves sources without this label to the played one. Their URLs are not on this machine."""
+FLAGS = ("--metrics-addr=0", "--health-addr=0", "--max-retry-delay=1s", f"--watch-label-selector={LABEL}")
+
+
+class RealFlux(Flux):
+    def __init__(
+        self, user: AppUser, artifacts: Artifacts, definitions: Iterable[str], cluster: Cluster, folder: Path
+    ) -> None:
+        super().__init__(user, artifacts, definitions)
+        self.servers = Servers(folder, self.down)
+        self.process: asyncio.subprocess.Process | None = None
+        self._kubeconfig, self._folder = cluster.admin, folder
+        self._digests: dict[tuple[Repository, str], str] = {}
+
+    async def install(self) -> Flux:
+        await super().install()
+        storage, address = self._folder / "artifacts", f"{HOST}:{free_ports(1)[0]}"
+        storage.mkdir()
+        flags = (*FLAGS, f"--storage-path={storage}", f"--storage-addr={address}", f"--storage-adv-addr={address}")
+        plain = {"KUBECONFIG": str(self._kubeconfig), "HOME": str(self._folder), "TMPDIR": str(self._folder)}
+        with (self._folder / "source-controller.log").open("wb") as log:
+            self.process = await asyncio.create_subprocess_exec(
+                BINARY, *flags, env=plain, stdout=log, stderr=log, preexec_fn=die_with_us
+            )
+        return self
+
+    async def release(self, source: Repository, tag: str, data: bytes) -> None:
+        await super().release(source, tag, data)
+        self._digests[source, tag] = await self.servers.release(source, tag, data)
+
+    def revision(self, source: Repository, tag: str) -> str:
+        newest = {"GitRepository": "main", "OCIRepository": "latest"}.get(source.kind)
+        digest = self._digests[source, tag]
+        return f"{self._tags[source] or newest}@{digest}" if newest else digest
+
+    async def select(self, source: Repository, tag: str | None = None, meanwhile: Meanwhile = None) -> None:
+        if source.kind == "HelmChart":
+            spec = {"interval": "1s", **self.servers.spec(source)}
+            await self.user.apply(self._manifest(source, {}) | {"kind": "HelmRepository", "spec": spec})
+        await super().select(source, tag)
+
+    async def fetch(self, source: Repository, meanwhile: Meanwhile = None) -> None:
+        """Waits for the result. Nothing can hold the real controller between its writes, so `meanwhile` never runs."""
+        tag = self._available(source)
+
+        async def done() -> bool:
+            live = await self.user.live(source.kind, source.name, source.namespace)
+            status, generation = live.get("status", {}), live["metadata"]["generation"]
+            conditions = by_type(status.get("conditions"))
+            ready = conditions.get("Ready", {})
+            if (ready.get("status"), ready.get("observedGeneration")) != (str(bool(tag)), generation):
+                return False
+            if tag and status.get("artifact", {}).get("revision") != self.revision(source, tag):
+                return False
+            return status["observedGeneration"] == generation or not (tag or "Stalled" in conditions)
+
+        try:
+            await self.user.until(done)
+        except AssertionError as failure:
+            failure.add_note(str(await self.user.live(source.kind, source.name, source.namespace)))
+            raise
+
+    def _manifest(self, source: Repository, spec: Object) -> Object:
+        chart = {"chart": source.name, "sourceRef": {"kind": "HelmRepository", "name": source.name}}
+        found = chart if source.kind == "HelmChart" else self.servers.spec(source)
+        manifest = super()._manifest(source, {**spec, **found, "interval": "1s"})
+        manifest["metadata"]["labels"] = {LABEL: "true"}
+        return manifest
+
+
+@asynccontextmanager
+async def real_flux(
+    user: AppUser, artifacts: Artifacts, definitions: Iterable[str], cluster: Cluster, folder: Path
+) -> AsyncIterator[Flux]:
+    """Starts the servers. The controller starts with `install`, and `folder` gets its log."""
+    flux = RealFlux(user, artifacts, definitions, cluster, folder)
+    async with serving(flux.servers) as server:
+        flux.servers.host = server.url.removeprefix("http://")
+        try:
+            yield flux
+        finally:
+            if flux.process and flux.process.returncode is None:
+                flux.process.kill()
+                await flux.process.wait()
