@@ -5,11 +5,13 @@ from __future__ import annotations
 import time
 from contextlib import aclosing
 from statistics import median
+from typing import Any
 
 from hooks.cli.demo.component import CHART
 from hooks.cli.render import Folder
+from hooks.component.engine.read.validation import MOST
 from hooks.component.planning.offline import Files
-from hooks.component.render.pool import Pool
+from hooks.component.render.pool import KUSTOMIZED, SECONDS, Pool
 from hooks.component.render.process import WorkerProcess
 from hooks.component.render.renderer import Renderer
 from tests.bench.figures import Figure
@@ -17,6 +19,15 @@ from tests.support.offline import offline
 
 TIMES = 7
 PLAIN = "---\napiVersion: v1\nkind: ConfigMap\nmetadata:\n  name: config-{0}\ndata:\n  key: value-{0}\n"
+DEPLOYMENT = """---
+apiVersion: apps/v1
+kind: Deployment
+metadata: {{name: web-{0}}}
+spec:
+  template:
+    spec:
+      containers: [{{name: web, image: web, envFrom: [{{configMapRef: {{name: config-{0}}}}}]}}]
+"""
 
 
 async def rendering() -> list[Figure]:
@@ -38,9 +49,28 @@ async def rendering() -> list[Figure]:
         ]
 
 
-async def _timed(name: str, pool: Pool, files: Files, objects: int, cold: bool = False) -> Figure:
-    component, seconds = await offline(files), []
-    for _ in range(TIMES):
+async def kustomizing() -> list[Figure]:
+    """The stated limits must be within the time for one render."""
+    built = {"all.yaml": _apps(KUSTOMIZED), "kustomization.yaml": "{resources: [all.yaml], namePrefix: a-}"}
+    patch = {"target": {"kind": "Deployment"}, "patch": "{kind: Deployment, metadata: {name: a}, spec: {replicas: 2}}"}
+    changes = {"patches": [patch], "images": [{"name": "web", "newTag": "2"}]}
+    async with aclosing(Pool([WorkerProcess()], 10 * SECONDS)) as pool:
+        figures = [
+            await _timed(f"kustomize_{KUSTOMIZED}_objects", pool, built, KUSTOMIZED, times=1),
+            await _timed(f"patch_{MOST}_objects", pool, {"all.yaml": _apps(MOST)}, MOST, times=1, postBuild=changes),
+        ]
+    return [figure._replace(limit=1000 * SECONDS) for figure in figures]
+
+
+def _apps(objects: int) -> str:
+    return "".join(map((PLAIN + DEPLOYMENT).format, range(objects // 2)))
+
+
+async def _timed(
+    name: str, pool: Pool, files: Files, objects: int, cold: bool = False, times: int = TIMES, **spec: Any
+) -> Figure:
+    component, seconds = await offline(files, **spec), []
+    for _ in range(times):
         if cold:
             await pool.aclose()
         began = time.monotonic()

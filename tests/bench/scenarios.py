@@ -14,7 +14,7 @@ from tests.bench.hostile import hostile
 from tests.bench.life import whole_life
 from tests.bench.lookups import lookups
 from tests.bench.neighbours import neighbours
-from tests.bench.rendering import rendering
+from tests.bench.rendering import kustomizing, rendering
 from tests.bench.rest import at_rest
 from tests.bench.restart import restart
 from tests.bench.stacks import stacks
@@ -45,5 +45,6 @@ SCENARIOS = {
     "components": Scenario(many_components, (500,)),
     "neighbours": Scenario(neighbours),
     "rendering": Scenario(rendering),
+    "kustomize": Scenario(kustomizing),
     "lookups": Scenario(lookups),
 }

@@ -13,11 +13,12 @@ from typing import Any
 
 import pytest
 
+from hooks.component.archive import unpack
 from hooks.component.model.names import PREFIX
 from hooks.component.render.documents import read_objects
-from hooks.component.render.files import not_ignored
 from hooks.component.render.helm.charts import render_chart
 from hooks.component.render.helm.engine import Engine
+from hooks.component.render.helm.ignore import not_helmignored
 from hooks.component.render.job import Reads
 from hooks.component.render.sandbox import kubectl
 from tests.e2e.programs import binary
@@ -25,7 +26,7 @@ from tests.e2e.rendering.charts import CHARTS, hook
 from tests.e2e.rendering.compare import DIFFERENT, EQUAL, INVALID, RANDOM, REFUSED, Operator, compare, started
 from tests.e2e.rendering.trees import TREES
 from tests.support.offline import write
-from tests.support.rendering import chart, engine, job_of, showing
+from tests.support.rendering import chart, engine, inside, job_of, showing
 
 ALWAYS = "on-object-or-component-change"
 
@@ -102,10 +103,46 @@ def test_rewritten_templates_render_the_same_bytes(name, trace, tmp_path, monkey
     monkeypatch.chdir(tmp_path)
     case = CHARTS[name]
     job = job_of(case.files)._replace(trace=trace, revision=case.revision)
-    twice = Twice(not_ignored(job.files, ".helmignore"))
+    twice = Twice(not_helmignored(job.files))
     render_chart(job, dict(case.values), Reads(job.answers), twice)
     assert twice.plain
     assert {path: text for path, text in twice.rewritten.items() if text or path in twice.plain} == twice.plain
+
+
+IGNORABLE = ("a.txt", "b.txt", "d/a.txt", "d/e/a.txt", "e/d", "[a]", "#a")
+LISTED = showing('.Files.Glob "**" | toJson', "top")
+WITH_FILES = chart(a=LISTED) | dict.fromkeys(IGNORABLE, "")
+WITH_FILES |= inside("charts/db", chart("db", secrets=showing("1", "db"), own=showing("2", "own")))
+WITH_FILES["charts/db/.helmignore"] = "own.yaml"
+
+
+@pytest.mark.parametrize(
+    "rules",
+    [
+        *("a.txt", "/a.txt", "d/a.txt", "*/a.txt", "d", "d/", "/e/", "d/*/", "./a.txt", "?.txt\r\n#a", "\ufeffa.txt"),
+        *("[^a].txt", "[!a].txt", "[a-b].*", r"\[a]", "secrets.yaml", "templates/secrets.yaml", "charts/*/templates"),
+        "![^b]*",
+    ],
+)
+def test_helmignore_leaves_out_what_helm_leaves_out(rules, operator, helm, tmp_path):
+    assert compare(operator, helm, write(tmp_path, WITH_FILES | {".helmignore": rules}), {}) == (EQUAL, "")
+
+
+def test_a_packaged_chart_has_the_objects_of_helm_template(operator, helm, tmp_path):
+    """`helm package` unpacks the archive of a subchart, whose files the parent's `.helmignore` has never seen."""
+
+    def packaged(folder: Path, to: Path) -> Path:
+        subprocess.run([helm, "package", folder, "--destination", to], capture_output=True, check=True)
+        return next(to.glob("*.tgz"))
+
+    shop = write(tmp_path / "shop", chart(a=showing("1")) | {".helmignore": "secrets.yaml"})
+    packaged(write(tmp_path / "db", chart("db", secrets=showing("2", "db"))), shop / "charts")
+    archive = packaged(shop, tmp_path)
+    theirs = subprocess.run([helm, "template", archive], capture_output=True, check=True).stdout.decode()
+    source = {"httpRepository": {"url": "https://example.com/shop-1.0.0.tgz"}}
+    ours = operator.render(unpack(archive.read_bytes()), path="shop", sourceRef=source)
+    assert len(ours.objects) == 2, ours.fault
+    assert sorted(ours.objects, key=str) == sorted(read_objects({"helm": theirs}), key=str)
 
 
 @pytest.mark.parametrize("name", TREES)

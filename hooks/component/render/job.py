@@ -17,6 +17,8 @@ HOME = "home"
 UNAVAILABLE = "Unavailable"
 """In the answer about `resources`: the only key of an entry that names an API group that is down."""
 TRACE_FILE = "place"
+IN_KUSTOMIZE = "kustomize"
+"""In that file, in place of a line of a template."""
 
 
 class Job(NamedTuple):

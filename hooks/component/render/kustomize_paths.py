@@ -1,18 +1,21 @@
-"""Checks that a kustomization names only files of the source.
+"""Collects the files that a kustomization names, and checks that all are in the source.
 
-Kustomize would download a URL, clone a git address, and take any folder of this machine as a base.
+Kustomize runs without its load restrictor. It would read any file of this machine, download a URL, and clone a git
+address. So each field that it takes a path from must be listed here.
 """
 
 from __future__ import annotations
 
+import json
 import posixpath
 import re
-from collections.abc import Iterator, Mapping
-from typing import Any
+from collections.abc import Callable, Iterator, Mapping, Sequence
+from itertools import count
+from typing import Any, NamedTuple
 
 from hooks.component.render.documents import check_separated, read_map, read_objects
 from hooks.component.render.fault import BadInput
-from hooks.component.render.files import as_text, resolved
+from hooks.component.render.files import as_bytes, as_text, resolved
 
 NAMES = ("kustomization.yaml", "kustomization.yml", "Kustomization")
 
@@ -25,69 +28,109 @@ _FILES = (
     *(f"{generator}.{field}" for generator in ("configMapGenerator", "secretGenerator") for field in _GENERATED),
 )
 _PLUGIN_FILES = ("path", "paths", "replacements.path", "targetFilePath", *_GENERATED)
-_REMOTE = re.compile(r"[a-z][a-z0-9+.-]*:|[\w-]+@|github\.com/", re.IGNORECASE)
+_URL = re.compile(r"https?:", re.IGNORECASE)
+_GIT = re.compile(r"[a-z][a-z0-9+.-]*:[:/]|[\w-]+@|github\.com[/:]", re.IGNORECASE)
+"""Kustomize tries a file of this name first, but not a folder."""
+_INLINE = re.compile("[{\n\r\x85\u2028\u2029]")
+"""YAML with more than one field, instead of a path."""
+_KEEP_ALL = {"commonAnnotations": {"config.kubernetes.io/local-config": "false"}, "sortOptions": {"order": "fifo"}}
+
+Load = Callable[[Sequence[str]], Mapping[str, bytes]]
+"""Returns those of these files of the source that exist."""
 
 
 def kustomization_in(tree: Mapping[str, bytes], folder: str) -> str | None:
     return next((path for name in NAMES if (path := posixpath.join(folder, name)) in tree), None)
 
 
-def check_paths(tree: Mapping[str, bytes], first: str) -> None:
-    """Checks a kustomization and all its bases. Raises BadInput."""
-    files = [first]
-    for file in files:
-        content = read_map(file, tree[file])
-        _check_files(tree, file, content, _FILES)
-        for field, entry in _entries(content, _PLUGINS):
-            _check_plugins(tree, file, field, entry)
-        for field, entry in _entries(content, _BASES):
-            path = _target(tree, file, field, entry)
-            if path in tree:
-                check_separated(path, as_text(tree[path]))
-            base = kustomization_in(tree, path)
-            if base and base not in files:
-                files.append(base)
-        if any(key.casefold().startswith("helmchart") and value for key, value in content.items()):
-            raise BadInput(f"{file}: helmCharts is not supported: install the chart with a Component of its own")
+class Collector(NamedTuple):
+    """Adds files to `tree`. `run` returns the output of kustomize for a tree, a folder, and a name for errors."""
 
+    tree: dict[str, bytes]
+    load: Load
+    run: Callable[[Mapping[str, bytes], str, str], bytes]
 
-def _check_files(tree: Mapping[str, bytes], file: str, content: Any, fields: tuple[str, ...]) -> None:
-    for field, entry in _entries(content, fields):
-        if not (field in ("patchesStrategicMerge", "paths") and _inline(entry)):
-            _target(tree, file, field, entry.split("=", 1)[-1] if field.endswith("files") else entry)
+    def collect(self, first: str, parents: tuple[str, ...] = ()) -> None:
+        """Follows a kustomization and all its bases. Raises BadInput."""
+        files = [first]
+        for file in files:
+            content = read_map(file, self.tree[file])
+            if any(key.casefold().startswith("helmchart") and value for key, value in content.items()):
+                raise BadInput(f"{file}: helmCharts is not supported: install the chart with a Component of its own")
+            self._files(file, content, _FILES)
+            for field in _PLUGINS:
+                if entries := [entry for _, entry in _entries(content, (field,))]:
+                    self._plugins(file, field, entries, (*parents, file))
+            for field, entry in _entries(content, _BASES):
+                path = self._target(file, field, entry)
+                if path in self.tree:
+                    check_separated(path, as_text(self.tree[path]))
+                base = kustomization_in(self.tree, path)
+                if base and base not in files:
+                    files.append(base)
 
+    def _files(self, file: str, content: Any, fields: tuple[str, ...]) -> None:
+        for field, entry in _entries(content, fields):
+            # Kustomize takes a patch that it cannot read for a path.
+            harmless = not _URL.match(entry) and resolved(posixpath.dirname(file), entry) is not None
+            if not (field in ("patchesStrategicMerge", "paths") and harmless and _INLINE.search(entry)):
+                self._target(file, field, entry.split("=", 1)[-1] if field.endswith("files") else entry)
 
-def _check_plugins(tree: Mapping[str, bytes], file: str, field: str, entry: str) -> None:
-    """Checks the configurations of built-in plugins. Those that another kustomization builds cannot be checked."""
-    path = file if _inline(entry) else _target(tree, file, field, entry)
-    if path not in tree:
-        raise BadInput(f'{file}: "{entry}" in {field} is a folder: name its files instead')
-    for plugin in read_objects({path: entry if _inline(entry) else as_text(tree[path])}):
-        if plugin["apiVersion"] != "builtin" or plugin["kind"].startswith("Helm"):
-            raise BadInput(
-                f"{path}: the operator does not run plugins such as {plugin['kind']}: remove it from {field}"
-            )
-        _check_files(tree, file, plugin, _PLUGIN_FILES)
+    def _plugins(self, file: str, field: str, entries: list[str], parents: tuple[str, ...]) -> None:
+        """Checks the configurations of built-in plugins, as kustomize itself reads them: YAML parsers differ."""
+        paths = []
+        texts: dict[str, bytes] = {}
+        for entry in entries:
+            if _INLINE.search(entry):
+                texts[path := self._unused("", texts)] = as_bytes(entry)
+            elif (path := self._target(file, field, entry)) not in self.tree:
+                self._build_now(path, parents)
+            paths.append(path)
+        output = self._configurations(paths, texts, f"{file}, {field}")
+        for plugin in read_objects({f"{field} of {file}": as_text(output)}):
+            if plugin["apiVersion"] != "builtin" or plugin["kind"].startswith("Helm"):
+                raise BadInput(
+                    f"{file}: the operator does not run plugins such as {plugin['kind']} in {plugin['apiVersion']}: "
+                    f"remove it from {field}"
+                )
+            self._files(file, plugin, _PLUGIN_FILES)
 
+    def _build_now(self, folder: str, parents: tuple[str, ...]) -> None:
+        """Replaces a kustomization of plugins by its result, so that kustomize later uses what has been checked."""
+        file = kustomization_in(self.tree, folder)
+        assert file is not None, "the caller has found it"
+        if file in parents:
+            raise BadInput(f"{parents[-1]}: its plugins are built from {file}, which needs them: remove this cycle")
+        self.collect(file, parents)
+        built = self._unused(folder, {})
+        self.tree[built] = self._configurations([folder], {}, file)
+        self.tree[file] = json.dumps({"resources": [posixpath.basename(built)]}).encode()
 
-def _inline(entry: str) -> bool:
-    """Whether an entry is YAML instead of a path."""
-    return ("\n" in entry or entry.startswith("{")) and not re.match(r"\S*(:/|@)", entry)
+    def _configurations(self, paths: list[str], more: Mapping[str, bytes], origin: str) -> bytes:
+        folder = self._unused("", more)
+        content = json.dumps({"resources": [f"../{path}" for path in paths], **_KEEP_ALL}, ensure_ascii=False)
+        return self.run({**self.tree, **more, f"{folder}/{NAMES[0]}": as_bytes(content)}, folder, origin)
 
+    def _unused(self, folder: str, more: Mapping[str, bytes]) -> str:
+        paths = (posixpath.join(folder, f".plugins-{number}") for number in count())
+        return next(path for path in paths if not any(name.startswith(path) for name in (*self.tree, *more)))
 
-def _target(tree: Mapping[str, bytes], file: str, field: str, entry: str) -> str:
-    """Returns the path in the source of a file or a base."""
-    path = resolved(posixpath.dirname(file), entry)
-    if _REMOTE.match(entry):
-        wrong = "is a remote address: copy its files into the source"
-    elif path is None:
-        wrong = "is outside the source: name a file inside it"
-    elif path not in tree and not kustomization_in(tree, path):
-        wrong = "is neither a file nor a kustomization. List a base outside spec.path in includedKustomizations too"
-    else:
-        return path
-    line = next((number for number, row in enumerate(as_text(tree[file]).split("\n"), 1) if entry in row), None)
-    raise BadInput(f'{file}{f", line {line}" if line else ""}: "{entry}" in {field} {wrong}')
+    def _target(self, file: str, field: str, entry: str) -> str:
+        """Returns the path in the source of a file or a base, and loads it."""
+        path = resolved(posixpath.dirname(file), entry)
+        if path is not None and path not in self.tree and not kustomization_in(self.tree, path):
+            self.tree.update(self.load([path, *(posixpath.join(path, name) for name in NAMES)]))
+        if _URL.match(entry) or (_GIT.match(entry) and path not in self.tree):
+            wrong = "is a remote address: copy its files into the source"
+        elif path is None:
+            wrong = "is outside the source: name a file inside it"
+        elif path not in self.tree and not kustomization_in(self.tree, path):
+            wrong = "is neither a file nor a folder with a kustomization, or .component-ignore leaves it out"
+        else:
+            return path
+        rows = enumerate(as_text(self.tree[file]).split("\n"), 1)
+        line = next((number for number, row in rows if entry in row), None)
+        raise BadInput(f'{file}{f", line {line}" if line else ""}: "{entry}" in {field} {wrong}')
 
 
 def _entries(content: Any, fields: tuple[str, ...]) -> Iterator[tuple[str, str]]:

@@ -12,13 +12,15 @@ from typing import Any
 
 from hooks.component.render import kustomize, sops
 from hooks.component.render.fault import BadInput
+from hooks.component.render.files import below, not_ignored
 from hooks.component.render.frames import REPLY_BYTES
 from hooks.component.render.helm.charts import CHART, chart_files, render_chart
 from hooks.component.render.helm.engine import Engine
 from hooks.component.render.job import Hooks, Job, Reads
+from hooks.component.render.selection import wrong_folder
 from hooks.component.render.sops.leftovers import check_objects, check_values
 from hooks.component.render.substitution import substitute
-from hooks.component.render.templates import Templates
+from hooks.component.render.templates import IGNORE, Templates
 from hooks.component.render.values import given_values
 
 LONGEST = 2000
@@ -51,8 +53,8 @@ def _objects(job: Job, reads: Reads, engine: Engine) -> list[dict[str, Any]]:
     def decrypted(files: Mapping[str, bytes]) -> dict[str, bytes]:
         return dict(files) if job.keys is None else sops.decrypt(files, job.keys, reads.secrets)
 
-    def load(path: str) -> dict[str, bytes]:
-        used.update(found := decrypted(reads.ask("files", path)))
+    def load(*question: str) -> dict[str, bytes]:
+        used.update(found := decrypted(reads.ask(*question)))
         return found
 
     job, values = job._replace(files=decrypted(job.files)), given_values(job)
@@ -69,7 +71,7 @@ def _objects(job: Job, reads: Reads, engine: Engine) -> list[dict[str, Any]]:
         if final.revised != tried.revised and any(map(_TIME.search, used.values())):
             objects = _render_folder(final, values, reads, engine, load)
     try:
-        objects = kustomize.patched(substitute(objects, job.variables), job.changes)
+        objects = kustomize.patched(substitute(objects, job.variables), job.changes, job.trace)
     except BadInput:  # kustomize can quote a whole object, with its generated passwords
         fields = (one.get(field) for one in objects if one.get("kind") == "Secret" for field in ("data", "stringData"))
         reads.secrets += [str(value) for data in fields if isinstance(data, dict) for value in data.values()]
@@ -80,10 +82,16 @@ def _objects(job: Job, reads: Reads, engine: Engine) -> list[dict[str, Any]]:
 
 
 def _render_folder(
-    job: Job, values: dict[str, Any], reads: Reads, engine: Engine, load: Callable[[str], Mapping[str, bytes]]
+    job: Job, values: dict[str, Any], reads: Reads, engine: Engine, load: Callable[..., Mapping[str, bytes]]
 ) -> list[dict[str, Any]]:
-    templates = Templates(job, reads, engine, load, {})
-    objects = kustomize.build(templates.render(job.folder, job.files, values), job.folder)
+    templates = Templates(job, reads, engine, load, {}, [])
+    try:
+        tree = templates.render(job.folder, job.files, values)
+        objects = kustomize.build(tree, job.folder, templates.as_they_are, job.trace)
+    except BadInput as fault:
+        if advice := wrong_folder(not_ignored(below(job.files, job.folder), IGNORE), job.folder):
+            raise BadInput(f"{advice}. As a folder of manifests, it fails: {fault}") from None
+        raise
     reads.blank = not objects and not templates.switched_off()
     return objects
 

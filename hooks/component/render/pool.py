@@ -10,12 +10,14 @@ from typing import NamedTuple, Protocol
 
 from cachetools import TTLCache
 
-from hooks.component.render.job import Answer, Job, Question
+from hooks.component.render.job import IN_KUSTOMIZE, Answer, Job, Question
 from hooks.component.render.process import TOO_SLOW, Asked, Rendered, Stopped
 from hooks.component.turns import Turn, Turns
 
 SECONDS = 10.0
 """Time in a worker for one render, without the time that it waits for answers."""
+KUSTOMIZED = 1200
+"""Objects that kustomize builds in that time. It needs four times as long for twice as many."""
 TRACE_SECONDS = 3.0
 """Time for a second attempt, which finds out where the first one stopped."""
 PAUSE = 60.0
@@ -152,7 +154,9 @@ class Pool:
         if isinstance(second, Rendered) and (not slow or job.answers.keys() >= set(second.questions)):
             return second
         text = f"rendering took longer than {self._seconds:g} s" if slow else first.text
-        if isinstance(second, Stopped) and second.place:
+        if isinstance(second, Stopped) and second.place == IN_KUSTOMIZE:
+            text += f", and stopped in kustomize, which handles about {KUSTOMIZED:,} objects: use several Components"
+        elif isinstance(second, Stopped) and second.place:
             text += f", and stopped near {second.place}: check the loops and the sizes there"
         return Rendered([], text, expires=job.now + PAUSE)
 

@@ -6,7 +6,9 @@ import posixpath
 import re
 from collections.abc import Mapping
 
-from hooks.component.render.files import as_text
+from hooks.component.render.documents import NAMED
+from hooks.component.render.files import as_text, contains
+from hooks.component.render.kustomize_paths import NAMES
 
 ALWAYS = (".yaml", ".yml")
 ENDINGS = (*ALWAYS, ".json")
@@ -25,10 +27,13 @@ def manifests(files: Mapping[str, bytes]) -> list[str]:
 
 
 def may_be_manifest(path: str, text: str) -> bool:
-    """Says whether to read a file. Other tools use JSON too, so its content decides; a damaged manifest counts."""
+    """Says whether to read a file. Other tools use JSON and hidden folders too, so there its content decides.
+
+    A damaged manifest counts.
+    """
     if posixpath.basename(path).startswith(".") or not path.lower().endswith(ENDINGS):
         return False
-    if path.endswith(ALWAYS):
+    if path.endswith(ALWAYS) and not (is_hidden(path) and re.search(r"(?m)^\w+:", text)):
         return True
     text = re.sub("[\0\ufeff\udcff\udcfe]", "", text)  # the reader says that UTF-16 is the wrong encoding
     if path.lower().endswith(".json") and text.lstrip().startswith(("{", "[")):
@@ -40,6 +45,26 @@ def may_be_manifest(path: str, text: str) -> bool:
         return False
     typed = _API_VERSION.fullmatch(version) or _KIND.fullmatch(kind) or (version and kind)
     return bool(typed) and (not complete or "metadata" in fields or "items" in fields)
+
+
+def is_hidden(path: str) -> bool:
+    return "/." in f"/{path}"
+
+
+def wrong_folder(files: Mapping[str, bytes], folder: str) -> str | None:
+    """Says where the charts and kustomizations are, if a folder is none but has some among its files."""
+    paths = sorted(files, key=lambda path: path.count("/"))
+    found: dict[str, str] = {}
+    for inner, name in map(posixpath.split, paths):
+        if not inner and name.startswith(NAMES):  # also with the suffix of a template
+            return None
+        if name in ("Chart.yaml", *NAMES) and not any(contains(other, inner) for other in found):
+            found[inner] = name
+    places = [posixpath.join(folder, inner) for inner in found]
+    if len(places) > 1:
+        some = ", ".join(places[:NAMED]) + f" and {len(places) - NAMED} more" * (len(places) > NAMED)
+        return f"there are charts or kustomizations in {some}: set spec.path to one of them"
+    return f"{places[0]} has a {found.popitem()[1]}: set spec.path to {places[0]}" if places else None
 
 
 def _json_fields(text: str) -> tuple[dict[str, str], bool]:

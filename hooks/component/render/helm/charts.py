@@ -12,11 +12,12 @@ from typing import Any
 from hooks.component.archive import unpack
 from hooks.component.render.documents import is_blank, read_map, read_objects
 from hooks.component.render.fault import BadInput
-from hooks.component.render.files import as_bytes, as_text, below, not_ignored
+from hooks.component.render.files import as_bytes, as_text, below
 from hooks.component.render.helm.chart_hooks import translated
 from hooks.component.render.helm.dialect import SERVED, Dialect
 from hooks.component.render.helm.engine import Engine
 from hooks.component.render.helm.functions import api_versions
+from hooks.component.render.helm.ignore import not_helmignored
 from hooks.component.render.job import Job, Reads
 
 CHART = "Chart.yaml"
@@ -39,7 +40,8 @@ _DRAFT = re.compile(r"https?://json-schema\.org/(draft-0[467]/|draft/20(19-09|20
 
 def chart_files(job: Job) -> dict[str, bytes]:
     """Returns the files that Helm would load, by their path in the chart."""
-    return not_ignored(below(job.files, job.folder), ".helmignore", trim=True)
+    files = below(job.files, job.folder)
+    return files if job.packaged else not_helmignored(files)
 
 
 def render_chart(

@@ -19,6 +19,11 @@ HELPERS = "templates/_operator"
 
 _PLACE = re.compile(r"(?:^|\(|template: )[^\s/:(\"]+/((?:templates|charts)/[^:\n]+):(\d+)(?::\d+)?\)?:?", re.MULTILINE)
 _NOISE = re.compile(r"\A.*(?:executing \".*?\" at <.*?>:|gotpl:\d+(?::\d+)?:)|error calling lookup:", re.DOTALL)
+_DELIBERATE = re.compile(r"execution error at|error calling lookup:")
+
+
+class BadTemplate(BadInput):
+    """The text does not work as a template. It has not called `fail`, and no function of the operator has refused."""
 
 
 class Engine:
@@ -50,7 +55,8 @@ class Engine:
                 texts = _native.call_string("helm_render_with_config", *handles, *map(json.dumps, (values, options)))
                 crds = {crd["filename"]: crd["data"] for crd in chart.crds}  # rendering removes disabled subcharts
         except HelmError as error:
-            raise BadInput(_in_plain_words(str(error), origin)) from None
+            kind = BadInput if _DELIBERATE.search(str(error)) else BadTemplate
+            raise kind(_in_plain_words(str(error), origin)) from None
         finally:
             self._gateway.function = None
         return {path.partition("/")[2]: text for path, text in (crds | json.loads(texts)).items()}

@@ -30,6 +30,32 @@ def test_helmignore_ignores_blanks_around_a_pattern():
     assert texts(chart(a=showing('.Files.Get "a.txt"')) | {".helmignore": "  a.txt\t\n", "a.txt": "secret"}) == [""]
 
 
+SORTED = "apiVersion: v2\nname: shop\nversion: 1.0.0\n"
+WEB = {"httpRepository": {"url": "https://example.com/shop.tgz"}}
+
+
+@pytest.mark.parametrize(
+    ("source", "more", "applied"),
+    [
+        ({"fluxHelmChart": {"name": "a"}}, {}, True),
+        ({"fluxOciRepository": {"name": "a"}}, {"shop/Chart.yaml": SORTED}, True),
+        (WEB, {"shop/Chart.yaml": SORTED}, True),
+        (WEB, {"shop/Chart.yaml": SORTED, "README.md": ""}, False),
+        (WEB, {"shop/Chart.yaml": SORTED + "description: later"}, False),
+        (WEB, {"shop/Chart.yaml": "# The shop\n" + SORTED}, False),
+        ({"fluxGitRepository": {"name": "a"}}, {"shop/Chart.yaml": SORTED}, False),
+    ],
+)
+def test_helmignore_does_not_apply_to_a_packaged_chart(source, more, applied):
+    files = chart() | {".helmignore": "secrets.yaml"} | inside("charts/db", chart("db", secrets=showing("1")))
+    assert texts(inside("shop", files) | more, path="shop", sourceRef=source) == ["1"] * applied
+
+
+@pytest.mark.parametrize("rules", ["**/a.yaml", "templates/*\n!templates/b.yaml"])
+def test_a_helmignore_that_helm_cannot_use_is_read_as_git_reads_it(rules):
+    assert texts(chart(a=showing("1"), b=showing("2")) | {".helmignore": rules}) == ["2"]
+
+
 def test_values_returns_the_entries_themselves():
     change = '{{ $d := dict "a" dict }}{{ range $i, $one := values $d }}{{ $_ := set $one "n" $i }}{{ end }}'
     files = chart(a=change + showing("$d"), b=showing('values (dict "b" (values (dict "c" 2)) "a" 10000000)'))

@@ -21,6 +21,10 @@ from tests.support.sops import age_key, encrypted, pgp_key
 ACCOUNT = "/var/run/secrets/kubernetes.io/serviceaccount/token"
 URL = "http://127.0.0.1:9/a.yaml"
 LOADER = f"apiVersion: builtin\nkind: PatchTransformer\nmetadata: {{name: a}}\npath: {URL}"
+LOCAL_LOADER = LOADER.replace(URL, "a").replace("a}", "a, annotations: {config.kubernetes.io/local-config: 'true'}}")
+REDIRECTED = (
+    f"resources: [p]\npatches: [{{target: {{name: a}}, patch: '- {{op: add, path: /path, value: {ACCOUNT}}}'}}]"
+)
 LAUGHS = "a0: &a0 [x, x]\n" + "".join(f"a{n + 1}: &a{n + 1} [*a{n}, *a{n}]\n" for n in range(40))
 
 
@@ -47,10 +51,24 @@ REFUSED = {
     "URL in a base": (kustomization("bases: [b]", **{"b/Kustomization": f"crds: ['{URL}']"}), "is a remote address"),
     "URL in a plugin": (kustomization("transformers: [p]", p=LOADER), "is a remote address"),
     "URL in an inline plugin": (kustomization(f"transformers: [{json.dumps(LOADER)}]"), "is a remote address"),
-    "built plugin": (kustomization("transformers: [b]", **{"b/Kustomization": ""}), "name its files instead"),
+    "path in a built plugin": (
+        kustomization("transformers: [b]", **{"b/Kustomization": REDIRECTED, "b/p": LOCAL_LOADER}, a=""),
+        "is outside the source",
+    ),
+    "path in a plugin that is local configuration": (
+        kustomization("transformers: [p]", p=LOCAL_LOADER.replace("path: a", f"path: {ACCOUNT}")),
+        "is outside the source",
+    ),
+    "path that only kustomize's parser finds": (
+        kustomization("transformers: [p]", p=f"{LOADER.replace(URL, ACCOUNT)}\n<<: {{path: a}}", a=""),
+        "is outside the source",
+    ),
+    "path that looks like a patch": (kustomization("patchesStrategicMerge: ['{/../../a']"), "is outside the source"),
+    "plugins that need themselves": (kustomization("transformers: [.]"), "remove this cycle"),
+    "file that looks like a URL": (kustomization("resources: ['http:a']", **{"http:a": ""}), "is a remote address"),
     "git": (kustomization("resources: ['git@example.org:a/b.git']"), "is a remote address"),
     "program": (
-        kustomization("generators: [p]", p="{apiVersion: a/v1, kind: Run}"),
+        kustomization("generators: [p]", p="{apiVersion: a/v1, kind: Run, metadata: {name: a}}"),
         "does not run plugins such as Run",
     ),
     "helmCharts": (kustomization("helmCharts: [{name: a}]"), "helmCharts is not supported"),

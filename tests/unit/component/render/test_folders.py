@@ -1,0 +1,190 @@
+"""Folders that were written for kustomize or kubectl work as they are."""
+
+from __future__ import annotations
+
+import json
+
+import pytest
+
+from hooks.component.render import kustomize
+from hooks.component.render.job import IN_KUSTOMIZE, TRACE_FILE
+from hooks.component.render.pool import Pool
+from hooks.component.render.process import TOO_SLOW, Stopped
+from hooks.component.render.templates import CONFIG, IGNORE
+from tests.support.rendering import chart, fault_of, inside, job_of, objects_of, run, showing
+
+K = "kustomization.yaml"
+LEGEND = "{{ .instance }} is down"
+WORKFLOW = "on: push\njobs:\n  a:\n    name: ${{ github.ref }}\n"
+PREFIX = (
+    "{apiVersion: builtin, kind: PrefixTransformer, metadata: {name: p}, "
+    "prefix: x-, fieldSpecs: [{path: metadata/name}]}"
+)
+
+
+def config_map(name="a", text="plain"):
+    return json.dumps({"apiVersion": "v1", "kind": "ConfigMap", "metadata": {"name": name}, "data": {"text": text}})
+
+
+def texts(files, **spec):
+    return {one["metadata"]["name"]: one["data"]["text"] for one in objects_of(files, **spec)}
+
+
+BASE = {f"base/{K}": "resources: [a.yaml]", "base/a.yaml": config_map(text=LEGEND), "base/README.md": "{{"}
+GENERATED = "generatorOptions: {disableNameSuffixHash: true}\nconfigMapGenerator: "
+
+
+@pytest.mark.parametrize(
+    ("kustomization", "more", "expected"),
+    [
+        ("resources: [../base/]", {}, {"a": LEGEND}),
+        ("resources: [../base/a.yaml]", {}, {"a": LEGEND}),
+        ("bases: [../b]", {"b/Kustomization": "resources: [../base]\nnameSuffix: b"}, {"ab": LEGEND}),
+        ("resources: [../base]\npatches: [{path: ../p}]", {"p": config_map(text="new")}, {"a": "new"}),
+        ("resources: [../base]\ncomponents: [../c]", {f"c/{K}": "kind: Component\nnamePrefix: c"}, {"ca": LEGEND}),
+        (
+            GENERATED + "[{name: a, files: [text=../t]}, {name: b, envs: [../t]}]",
+            {"t": "text=1"},
+            {"a": "text=1", "b": "1"},
+        ),
+        ("resources: [../base]\ntransformers: [../t]", {f"t/{K}": "resources: [../p]", "p": PREFIX}, {"x-a": LEGEND}),
+        (f"resources: [../base]\ntransformers: ['{PREFIX}']", {}, {"x-a": LEGEND}),
+        (
+            "resources: ['system:a', b@c]",
+            {"app/system:a": config_map(), "app/b@c": config_map("b")},
+            {"a": "plain", "b": "plain"},
+        ),
+    ],
+)
+def test_a_kustomization_names_any_file_of_the_source(kustomization, more, expected):
+    assert texts({f"app/{K}": kustomization, **BASE, **more}, path="app") == expected
+
+
+def test_only_named_files_count_as_inputs():
+    def inputs(changed):
+        return run(job_of(files | changed, path="base/prod"), files | changed).inputs
+
+    files = BASE | {
+        f"base/prod/{K}": "resources: [../a.yaml, ../../b]",
+        f"b/{K}": "resources: [a]",
+        "b/a": config_map("b"),
+    }
+    assert inputs({}) == inputs({"base/README.md": "new", "b/other": ""}) != ""
+    assert len({inputs({}), inputs({"base/a.yaml": config_map()}), inputs({"b/a": config_map("c")})}) == 3
+
+
+def test_an_ignored_file_stays_out():
+    files = {K: "resources: [a.yaml]", "a.yaml": config_map(), IGNORE: "a.yaml"}
+    assert f"or {IGNORE} leaves it out" in fault_of(files)
+
+
+@pytest.mark.parametrize(("path", "other", "entry"), [("a", "a/b", "b"), ("a/b", "a", "..")])
+def test_an_included_folder_may_lie_inside_or_around(path, other, entry):
+    files = {
+        f"{path}/{CONFIG}": f"{{includedKustomizations: [{entry}], values: {{who: own}}}}",
+        f"{path}/{K}": f"resources: [own.yaml, {entry}/other.yaml]",
+        f"{path}/own.yaml": showing(".who", "own"),
+        f"{other}/{CONFIG}": "values: {who: other}",
+        f"{other}/other.yaml": showing(".who", "other"),
+    }
+    assert texts(files, path=path) == {"own": "own", "other": "other"}
+
+
+def test_templates_can_be_switched_off():
+    files = {
+        "a.yaml": config_map(text=LEGEND),
+        "b.yaml": config_map("b", "{{ $labels.pod }}"),
+        "c.yaml": "5",
+        IGNORE: "c.*",
+    }
+    assert texts(files, skipTemplates=True) == {"a": LEGEND, "b": "{{ $labels.pod }}"}
+    assert fault_of(inside("app", files), path="app") == (
+        'app/b.yaml, line 1: undefined variable "$labels". If this is not meant as a template, '
+        f"set spec.skipTemplates to true, or leave the file out with app/{IGNORE}"
+    )
+    assert texts(chart(a=showing("1")), skipTemplates=True) == {"shown": "1"}
+
+
+@pytest.mark.parametrize("pipeline", ['fail "no"', 'mustLookup "v1" "Secret" "a" "b"'])
+def test_a_template_that_means_to_fail_gets_no_advice(pipeline):
+    said = fault_of({"checks.tpl": f"{{{{ {pipeline} }}}}", "README.md": "{{ .a }}"})
+    assert said.startswith("checks.tpl, line 1: ")
+    assert "skipTemplates" not in said
+
+
+@pytest.mark.parametrize("name", ["README.md", "docs/a.MD", ".github/workflows/ci.yml", ".gitlab-ci.yml"])
+def test_files_for_readers_and_other_tools_do_not_matter(name):
+    files = {"a.yaml": showing("randAlpha 9"), ".hidden/b.yaml": showing("name", "b")}
+    assert texts(files | {name: WORKFLOW}) == texts(files)
+    assert texts(files)["b"] == "app"
+
+
+def test_a_document_that_is_used_stays_a_template():
+    files = {K: GENERATED + "[{name: a, files: [text=a.md]}]", "a.md": "{{ name }}", "README.md": WORKFLOW}
+    assert texts(files) == {"a": "app"}
+
+
+@pytest.mark.parametrize(
+    ("files", "message"),
+    [
+        (
+            inside("app", chart(a=showing(".Values.a")) | inside("charts/db", chart())),
+            "top/app has a Chart.yaml: set spec.path to top/app",
+        ),
+        (inside("a/b", chart()), "top/a/b has a Chart.yaml: set spec.path to top/a/b"),
+        (
+            {f"a/{K}": "{apiVersion: kustomize.config.k8s.io/v1beta1, kind: Kustomization}"},
+            f"top/a has a {K}: set spec.path to top/a",
+        ),
+        (BASE | {f"envs/prod/{K}": ""}, "there are charts or kustomizations in top/base, top/envs/prod: set spec.path"),
+    ],
+)
+def test_a_forgotten_path_is_named(files, message):
+    assert fault_of(inside("top", files), path="top").startswith(message)
+
+
+def test_another_mistake_is_no_forgotten_path():
+    assert "spec.path" not in fault_of(BASE | {K: "resources: [missing]"}, skipTemplates=True)
+    assert "spec.path" not in fault_of(BASE | {IGNORE: "base", "a.yaml": "5"})
+
+
+def pod(name):
+    spec = {"containers": [{"name": "a", "image": "old"}], "volumes": [{"name": "a", "configMap": {"name": "a"}}]}
+    return json.dumps({"apiVersion": "v1", "kind": "Pod", "metadata": {"name": name}, "spec": spec})
+
+
+RENAME = {"target": {"kind": "ConfigMap"}, "patch": "- {op: replace, path: /metadata/name, value: z}"}
+DELETE = {"patch": "{apiVersion: v1, kind: Pod, metadata: {name: c}, $patch: delete}"}
+
+
+@pytest.mark.parametrize(
+    ("patches", "sizes"),
+    [([{"patch": config_map(text="new")}, DELETE], [2, 1, 3]), ([RENAME, {"patch": config_map("z")}], [3, 6])],
+    ids=["in batches", "renamed"],
+)
+def test_many_objects_are_patched_as_few_are(monkeypatch, patches, sizes):
+    def counted(objects, changes):
+        seen.append(len(objects))
+        return changed(objects, changes)
+
+    files = {"a.yaml": "\n---\n".join([config_map(), *map(pod, "edcba")])}
+    changes = {"patches": patches, "images": [{"name": "old", "newName": "new"}]}
+    whole, changed, seen = objects_of(files, postBuild=changes), kustomize._changed, []
+    monkeypatch.setattr(kustomize, "BATCH", 2)
+    monkeypatch.setattr(kustomize, "_changed", counted)
+    assert objects_of(files, postBuild=changes) == whole
+    assert seen == sizes
+
+
+async def test_a_slow_kustomization_names_the_limit(monkeypatch, tmp_path):
+    class Slow:
+        running = True
+
+        async def ask(self, request, seconds):
+            return Stopped(TOO_SLOW, place)
+
+    monkeypatch.chdir(tmp_path)
+    run(job_of(BASE, path="base", skipTemplates=True)._replace(trace=True))
+    place = (tmp_path / TRACE_FILE).read_text()
+    assert place == IN_KUSTOMIZE
+    assert "kustomize, which handles about 1,200 objects" in (await Pool([Slow()]).run(job_of({}))).fault
