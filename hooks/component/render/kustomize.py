@@ -22,7 +22,7 @@ from hooks.component.render.selection import manifests
 
 _OFFLINE = {"PATH": "", "HTTP_PROXY": "127.0.0.1:1", "HTTPS_PROXY": "127.0.0.1:1", "KUBERC": "off", "GOMAXPROCS": "2"}
 """Without git, and with a proxy that does not exist: another barrier if the kernel has no Landlock."""
-BATCH = 250
+BATCH = 400
 """Names of objects for one run with patches. Kustomize compares each object with all others."""
 
 

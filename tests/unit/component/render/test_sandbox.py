@@ -91,6 +91,19 @@ def test_the_operator_itself_refuses_it_without_landlock(name):
     assert message in fault_of(files)
 
 
+def test_kustomize_runs_a_built_plugin_with_the_path_that_was_checked():
+    """Kustomize fills in variables only at the end of a build. Without its value, this path leaves the source."""
+    variable = "{name: V, objref: {apiVersion: builtin, kind: PatchTransformer, name: a}, fieldref: {fieldpath: v}}"
+    plugins = {
+        "b/Kustomization": f"resources: [p]\nconfigurations: [c]\nvars: [{variable}]",
+        "b/c": "varReference: [{path: path}]",
+        "b/p": LOADER.replace(URL, "$(V)/../../patch") + "\nv: a/b",
+    }
+    thing = "apiVersion: v1\nkind: Thing\nmetadata: {name: a}\n"
+    files = kustomization("resources: [a]\ntransformers: [b]", a=thing, patch=thing + "patched: true", **plugins)
+    assert objects_of(files)[0]["patched"]
+
+
 @pytest.mark.sweep
 @pytest.mark.real_time
 @pytest.mark.skipif(sys.platform != "linux", reason="only Linux limits the memory")
