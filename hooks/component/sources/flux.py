@@ -84,7 +84,7 @@ async def current(
     return _version(source, live, last)
 
 
-def _version(source: FluxSource, live: Raw, last: SourceStatus | None) -> SourceStatus | Failing:
+def _version(source: FluxSource, live: Raw, last: SourceStatus | None = None) -> SourceStatus | Failing:
     status = live.get("status") or {}
     parts = {name: (status.get("artifact") or {}).get(name) for name in ("url", "digest", "revision")}
     if lack := _unready(live) or _lacking(parts):
