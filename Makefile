@@ -20,10 +20,10 @@ COMMANDS := $(BIN)/aruba-hooks $(BIN)/kubectl-aruba $(BIN)/kubectl_complete-arub
 INSTALL := $(RUN) -m pip install --quiet --disable-pip-version-check --require-hashes
 
 .DEFAULT_GOAL := help
-.PHONY: help demo demo-component demo-environment local install test check sweep all-kinds generate e2e-setup e2e compare-charts bench campaign fmt requirements wheel image release sbom audit clean
+.PHONY: help demo demo-component demo-environment local install test check sweep all-kinds generate e2e-setup e2e compare-charts compare-histories install-charts bench campaign fmt requirements wheel image release sbom audit clean
 
 help: ## this list
-	@sed -n 's/^\([a-z0-9-]*\):.*## /\1\t/p' $(MAKEFILE_LIST) | expand -t 18
+	@sed -n 's/^\([a-z0-9-]*\):.*## /\1\t/p' $(MAKEFILE_LIST) | expand -t 19
 
 demo: $(VENV)/$(if $(filter vault,$(TENANTS)),.vault,.local) ## a full stack from apply to Active to gone, on this machine
 	@$(RUN) -m hooks demo --timings "$(TIMINGS)" $(if $(TENANTS),--tenants $(TENANTS))
@@ -72,6 +72,17 @@ e2e: e2e-setup ## the same scenarios against a real control plane and a real Hel
 compare-charts: $(VENV)/.test ## render charts here and with helm template: make compare-charts CHARTS=DIR [HELM=PROGRAM]
 	@$(if $(HELM),,$(RUN) -m tests.e2e.programs helm)
 	@$(RUN) -m tests.e2e.rendering "$(CHARTS)" $(if $(HELM),--helm "$(HELM)")
+
+REAL := etcd kube-apiserver kube-controller-manager helm
+
+compare-histories: SEEDS = 200
+compare-histories: $(VENV)/.test ## generated charts and histories, with Helm and with a Component: [SEEDS=200] [FIRST=1]
+	@$(RUN) -m tests.e2e.programs $(REAL)
+	@$(RUN) -m tests.e2e.histories --seeds $(SEEDS) --first $(FIRST)
+
+install-charts: $(VENV)/.test ## install, upgrade and delete charts, and count their hook runs: make install-charts CHARTS=DIR
+	@$(RUN) -m tests.e2e.programs $(REAL)
+	@$(RUN) -m tests.e2e.installing "$(CHARTS)"
 
 bench: $(VENV)/.test ## figures, one NAME VALUE UNIT a line: make bench ONLY=life:20,rest WRITE=1
 	@$(if $(METACONTROLLER),$(RUN) -m tests.e2e.programs etcd kube-apiserver kube-controller-manager)

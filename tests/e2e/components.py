@@ -4,7 +4,7 @@ from __future__ import annotations
 
 import io
 import json
-from collections.abc import AsyncIterator
+from collections.abc import AsyncIterator, Callable
 from contextlib import asynccontextmanager
 from pathlib import Path
 from typing import Any
@@ -35,7 +35,9 @@ from tests.support.rendering import InProcess
 class Replica:
     """Serves the webhooks. `restart` replaces them in the middle of their work, as a new process would."""
 
-    def __init__(self, kube: AsyncClient, http: AsyncClient) -> None:
+    def __init__(self, kube: AsyncClient, http: AsyncClient, *, processes: bool = False) -> None:
+        """With `processes`, it renders in the real worker processes, which have limits and take time to start."""
+        self._processes = processes
         self.log = io.StringIO()
         self._clients = kube, http
         self._operator = self._assemble()
@@ -62,20 +64,29 @@ class Replica:
             clock=clock,
             chance=unpredictable(),
             telemetry=Telemetry(logger(self.log, "info", clock.now), Metrics("component")),
-            workers=Pool([InProcess()]),
+            workers=None if self._processes else Pool([InProcess()]),
         )
 
 
 @asynccontextmanager
-async def real_components(cluster: Cluster, folder: Path) -> AsyncIterator[AppUser]:
-    """Starts everything for the cluster, and stops it in order at the end. The user is the cluster's administrator."""
+async def real_components(
+    cluster: Cluster,
+    folder: Path,
+    front: Callable[[Replica], Any] = lambda replica: replica,
+    *,
+    processes: bool = False,
+) -> AsyncIterator[AppUser]:
+    """Starts everything for the cluster, and stops it in order at the end. The user is the cluster's administrator.
+
+    `front` returns the ASGI app that gets the calls of the webhooks.
+    """
     async with cluster.client() as admin:
         await install_components(admin)
         account = await cluster.account(NAMESPACE, ACCOUNT)
         async with cluster.client(account) as kube, stack.pool() as http:
-            replica = Replica(kube, http)
+            replica = Replica(kube, http, processes=processes)
             user = AppUser(admin, SystemClock(), lambda: replica.log.getvalue()[-3000:], replica.restart)
-            async with serving(replica) as server:
+            async with serving(front(replica)) as server:
                 controllers = composite_controllers(operator_names(server.url))
                 async with metacontroller(cluster, controllers, folder):
                     try:

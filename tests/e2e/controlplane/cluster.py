@@ -10,8 +10,10 @@ import json
 import socket
 import subprocess
 import time
-from collections.abc import Iterable
+from collections.abc import Iterable, Iterator
+from contextlib import contextmanager
 from pathlib import Path
+from tempfile import TemporaryDirectory
 from typing import Any
 
 import trustme
@@ -67,8 +69,10 @@ rules:
 class Cluster:
     """`folder` has its data, certificates and logs. `admin` is the administrator's kubeconfig."""
 
-    def __init__(self, folder: Path) -> None:
+    def __init__(self, folder: Path, *flags: str) -> None:
+        """The flags are for the API server."""
         self.folder = folder
+        self._flags = flags
         self._parts: list[subprocess.Popen[bytes]] = []
         self._ca = trustme.CA(organization_name="control plane of the tests")
         self._write("ca.crt", self._ca.cert_pem.bytes())
@@ -164,6 +168,7 @@ class Cluster:
             f"--audit-policy-file={self.folder / 'audit.yaml'}",
             f"--audit-log-path={self.folder / 'audit.log'}",
             "--profiling=false",
+            *self._flags,
         ]
 
     def _controller_manager(self) -> list[str]:
@@ -243,6 +248,18 @@ class Cluster:
         file = self.folder / name
         file.touch(mode=0o600)
         file.write_bytes(content)
+
+
+@contextmanager
+def temporary(*flags: str) -> Iterator[Cluster]:
+    """Runs a cluster for a command, and removes its folder afterwards."""
+    with TemporaryDirectory() as folder:
+        cluster = Cluster(Path(folder), *flags)
+        try:
+            cluster.start()
+            yield cluster
+        finally:
+            cluster.stop()
 
 
 def free_ports(count: int) -> list[int]:

@@ -10,7 +10,7 @@ from pathlib import Path
 
 from hooks.component.render.fault import BadInput
 from tests.e2e.programs import Unavailable, binary
-from tests.e2e.rendering.compare import DIFFERENT, UNSTABLE, compare, started
+from tests.e2e.rendering.compare import DIFFERENT, UNSTABLE, charts_below, compare, started
 
 
 def main() -> int:
@@ -18,8 +18,7 @@ def main() -> int:
     parser.add_argument("folder")
     parser.add_argument("--helm")
     args = parser.parse_args()
-    found = {file.parent for file in Path(args.folder).resolve().rglob("Chart.yaml")} if args.folder else set()
-    if not found:
+    if not (charts := charts_below(args.folder)):
         parser.error(f'there is no Chart.yaml below "{args.folder}": name a folder with CHARTS=DIR')
     try:
         helm = shutil.which(args.helm or binary("helm"))
@@ -29,7 +28,7 @@ def main() -> int:
         parser.error(f"{args.helm} is no program: correct HELM")
     verdicts: Counter[str] = Counter()
     with started() as operator:
-        for chart in sorted(chart for chart in found if found.isdisjoint(chart.parents)):
+        for chart in charts:
             try:
                 verdict, reason = compare(operator, Path(helm), chart, {})
             except BadInput as fault:

@@ -117,3 +117,9 @@ def _leaves(path: str, value: Any) -> Iterator[tuple[str, str]]:
 
 def _some(paths: set[str]) -> str:
     return ", ".join(sorted(paths)[:3]) + f" ({len(paths)} in all)"
+
+
+def charts_below(folder: str) -> list[Path]:
+    """Returns the charts that are not part of another."""
+    found = {file.parent for file in Path(folder).resolve().rglob("Chart.yaml")} if folder else set()
+    return sorted(chart for chart in found if found.isdisjoint(chart.parents))

@@ -1,0 +1,40 @@
+"""`make compare-histories`: plays many seeds. Exits with 1 if a Component differs from Helm in one."""
+
+from __future__ import annotations
+
+import asyncio
+import sys
+import time
+from argparse import ArgumentParser
+
+from tests.e2e.controlplane.cluster import temporary
+from tests.e2e.histories.play import Result, play
+from tests.e2e.histories.sides import FAILED
+
+
+def main() -> int:
+    parser = ArgumentParser(prog="compare-histories")
+    parser.add_argument("--seeds", type=int, default=200)
+    parser.add_argument("--first", type=int, default=1)
+    parser.add_argument("--at-once", type=int, default=16)
+    args = parser.parse_args()
+    began, seeds = time.monotonic(), range(args.first, args.first + args.seeds)
+    with temporary() as cluster:
+        results = asyncio.run(play(cluster, cluster.folder, seeds, args.at_once, _tell))
+    steps = [step for result in results for step in result.history]
+    different = sorted(result.seed for result in results if result.difference)
+    print(
+        f"{len(results)} seeds in {time.monotonic() - began:.0f} s: {len(steps)} steps, of which",
+        f"{sum(step.endswith(FAILED) for step in steps)} fail with Helm;",
+        f"{sum(one.hooks for one in results)} hook runs; {sum(one.kills for one in results)} kills.",
+        f"Different: {', '.join(map(str, different)) or 'none'}",
+    )
+    return int(bool(different))
+
+
+def _tell(result: Result) -> None:
+    print(result.difference or f"Seed {result.seed} is equal", flush=True)
+
+
+if __name__ == "__main__":
+    sys.exit(main())

@@ -1,0 +1,62 @@
+"""The intended differences between a Component and Helm. All else must be equal.
+
+The stories avoid these, so nothing has to make up for them:
+
+- `.Release.Revision` of an upgrade can skip numbers, and random values repeat. No template uses them.
+- Without a change there is no upgrade. Each step changes a value.
+- `lookup` is live for ordinary objects, and these are repaired. They look up only themselves.
+- A plain Job that its time to live has removed does not run again. Each step has its own.
+- The definitions in crds/ are updated. They do not change.
+
+Each function below makes up for one more.
+"""
+
+from __future__ import annotations
+
+from dataclasses import replace
+from typing import Any
+
+from hooks.component.model.names import PREFIX
+from tests.e2e.histories.chart import KEEP, POLICY
+from tests.e2e.histories.journal import is_hook
+from tests.e2e.histories.story import BEFORE, FAILED, RUNNING, Story, Thing
+
+Object = dict[str, Any]
+
+
+def for_helm(story: Story) -> Story:
+    """Returns the story with the delete policies that make Helm do what a Component does."""
+    return replace(story, things=tuple(_in_place(_replaced(one)) if one.events else one for one in story.things))
+
+
+def _replaced(hook: Thing) -> Thing:
+    """A Job or Pod that is left from an earlier run is always replaced. Helm would fail, or not run it."""
+    lacking = hook.kind in RUNNING and hook.policies and BEFORE not in hook.policies
+    return replace(hook, policies=(BEFORE, *hook.policies)) if lacking else hook
+
+
+def _in_place(hook: Thing) -> Thing:
+    """A hook that holds data or has `keep` is updated in place. Helm would delete it before each run."""
+    if hook.kind in RUNNING or not (hook.keep or hook.kind == "PersistentVolumeClaim"):
+        return hook
+    return replace(hook, policies=tuple(policy for policy in hook.policies if policy != BEFORE) or (FAILED,))
+
+
+def without_marks(marks: Object) -> Object:
+    """Each side has its own labels and annotations. The operator's Secret with the hooks is not compared either."""
+    own = (PREFIX, "meta.helm.sh/", "app.kubernetes.io/managed-by", POLICY)
+    return {name: text for name, text in marks.items() if not name.startswith(own)}
+
+
+def forgotten(objects: dict[str, Object], released: set[str]) -> list[str]:
+    """After a failure, Helm loses track of objects that only one of the releases had. A Component prunes them.
+
+    `released` has the objects of the release that has just succeeded, and none after the deletion.
+    """
+    ordinary = (key for key, item in objects.items() if not is_hook(item))
+    return [key for key in ordinary if key not in released and KEEP not in objects[key]["metadata"]["annotations"]]
+
+
+def compares_definitions(*, rendered: bool, deleted: bool) -> bool:
+    """Helm creates those in crds/ even if the render fails, and never deletes them. A Component deletes them."""
+    return rendered and not deleted

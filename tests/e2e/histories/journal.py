@@ -1,0 +1,108 @@
+"""Records every change of the compared objects, and tells from that what the hooks of a Namespace did and saw."""
+
+from __future__ import annotations
+
+import asyncio
+from bisect import insort
+from collections import Counter, defaultdict
+from typing import Any, NamedTuple
+
+from hooks.component.model.names import API_VERSION
+from hooks.http import AsyncClient
+from tests.e2e.controlplane.watching import changes
+from tests.e2e.histories.chart import LABEL, TEXT
+
+Object = dict[str, Any]
+PATHS = {
+    "ConfigMap": "/api/v1/configmaps",
+    "Secret": "/api/v1/secrets",
+    "ServiceAccount": "/api/v1/serviceaccounts",
+    "PersistentVolumeClaim": "/api/v1/persistentvolumeclaims",
+    "Pod": "/api/v1/pods",
+    "Job": "/apis/batch/v1/jobs",
+    "Deployment": "/apis/apps/v1/deployments",
+}
+
+
+class Change(NamedTuple):
+    """All kinds are in one etcd, so `version` orders the changes of different kinds too."""
+
+    version: int
+    key: str
+    item: Object | None
+
+
+class Past(NamedTuple):
+    """`hooks` has a line for each write of a hook, with all that existed then. `objects` are by `Kind/name`."""
+
+    hooks: list[str]
+    objects: dict[str, Object]
+    creations: Counter[str]
+
+
+class Journal:
+    """`components` has the live Component of each Namespace."""
+
+    def __init__(self) -> None:
+        self.changes: defaultdict[str, list[Change]] = defaultdict(list)
+        self.components: dict[str, Object] = {}
+
+    async def run(self, kube: AsyncClient) -> None:
+        """Runs until it is cancelled."""
+        await asyncio.gather(self._follow_components(kube), *(self._follow(kube, kind) for kind in PATHS))
+
+    def past(self, namespace: str) -> Past:
+        past = Past([], {}, Counter())
+        for _, key, item in self.changes[namespace]:
+            before = past.objects.pop(key, None)
+            if item is None:
+                continue
+            past.creations[key] += before is None
+            if is_hook(item) and (before is None or text_of(before) != text_of(item)):
+                seen = (f"{name}={_state(one)}" for name, one in sorted(past.objects.items()) if lasting(one))
+                verb = "updates" if before else "creates"
+                past.hooks.append(f"{verb} {key}={text_of(item)}, beside: {', '.join(seen)}")
+            past.objects[key] = item
+        return past
+
+    async def _follow(self, kube: AsyncClient, kind: str) -> None:
+        async for change, item in changes(kube, PATHS[kind], labelSelector=LABEL):
+            meta, left = item["metadata"], None if change == "DELETED" else item | {"kind": kind}
+            made = Change(int(meta["resourceVersion"]), f"{kind}/{meta['name']}", left)
+            insort(self.changes[meta["namespace"]], made, key=lambda one: one.version)
+
+    async def _follow_components(self, kube: AsyncClient) -> None:
+        async for change, item in changes(kube, f"/apis/{API_VERSION}/components"):
+            self.components[item["metadata"]["namespace"]] = item
+            if change == "DELETED":
+                del self.components[item["metadata"]["namespace"]]
+
+
+def is_hook(item: Object) -> bool:
+    return "helm.sh/hook" in item["metadata"]["annotations"]
+
+
+def text_of(item: Object) -> str:
+    return str(item["metadata"]["annotations"][TEXT])
+
+
+def lasting(item: Object) -> bool:
+    """When Kubernetes removes a deleted object, or a Job whose time to live ends, is a matter of chance."""
+    brief = item.get("spec", {}).get("ttlSecondsAfterFinished", 60) < 60 and progress(item) != "running"
+    return not brief and "deletionTimestamp" not in item["metadata"]
+
+
+def progress(item: Object) -> str:
+    status = item.get("status", {})
+    if item["kind"] == "Deployment":
+        current = status.get("observedGeneration") == item["metadata"]["generation"]
+        counts = {status.get(name) for name in ("replicas", "updatedReplicas", "availableReplicas")}
+        return "ready" if current and counts == {1} else "starting"
+    if item["kind"] not in ("Job", "Pod"):
+        return ""
+    reached = {status.get("phase"), *(one["type"] for one in status.get("conditions", ()) if one["status"] == "True")}
+    return "failed" if "Failed" in reached else "succeeded" if reached & {"Complete", "Succeeded"} else "running"
+
+
+def _state(item: Object) -> str:
+    return f"{text_of(item)} {progress(item)}".rstrip()

@@ -1,0 +1,140 @@
+"""Takes the steps of a story: with Helm in one Namespace, and with a Component in another."""
+
+from __future__ import annotations
+
+import asyncio
+import gzip
+import json
+import os
+from base64 import b64decode
+from pathlib import Path
+from typing import Any
+
+import yaml
+
+from hooks.component.model.names import API_VERSION
+from hooks.http import AsyncClient
+from hooks.kube.wire import MERGE_PATCH
+from tests.e2e.controlplane.cluster import Cluster, apply
+from tests.e2e.histories import differences
+from tests.e2e.histories.chart import files_of
+from tests.e2e.histories.journal import PATHS, Journal
+from tests.e2e.histories.story import Step, Story
+from tests.e2e.programs import binary
+from tests.support.component.user import blueprint, component
+
+Object = dict[str, Any]
+NAME = "app"
+DONE, FAILED = "succeeded", "failed"
+
+
+class Side:
+    def __init__(self, story: Story, namespace: str, kube: AsyncClient, journal: Journal) -> None:
+        self.story = story
+        self.namespace = namespace
+        self._kube = kube
+        self._journal = journal
+        self._numbers = {"files": 0, "values": 0}
+
+    def _advance(self, step: Step) -> tuple[dict[str, str], Object]:
+        """Returns the files and the values."""
+        self._numbers[step.through] = step.number
+        return files_of(self.story, self.namespace, self._numbers["files"]), {"values": self._numbers["values"]}
+
+
+class WithHelm(Side):
+    """Each method returns when Helm has ended. Then `outcome` and `message` are its result."""
+
+    outcome = message = ""
+    _installed = False
+
+    async def take(self, step: Step, cluster: Cluster, folder: Path) -> None:
+        files, values = self._advance(step)
+        chart = folder / self.namespace
+        for name, text in files.items():
+            (chart / name).parent.mkdir(parents=True, exist_ok=True)
+            (chart / name).write_text(text)
+        verb = ("upgrade",) if self._installed else ("install", "--replace")
+        flags = f"--set=values={values['values']}", "--wait-for-jobs", "--disable-openapi-validation"
+        await self._helm(cluster, folder, *verb, NAME, str(chart), *flags)
+        if self.outcome == DONE:
+            self._installed = True
+            await self._remove_forgotten(await self._released())
+
+    async def delete(self, cluster: Cluster, folder: Path, *, hooks: bool) -> None:
+        await self._helm(cluster, folder, "uninstall", NAME, "--ignore-not-found", *(() if hooks else ("--no-hooks",)))
+        if not await self._releases():
+            await self._remove_forgotten(set())
+
+    async def _helm(self, cluster: Cluster, folder: Path, *words: str) -> None:
+        own = {"HOME": str(folder), "KUBECONFIG": str(cluster.admin), "PATH": os.environ["PATH"], "GOGC": "off"}
+        common = f"--namespace={self.namespace}", "--wait", "--timeout=120s"
+        process = await asyncio.create_subprocess_exec(
+            binary("helm"), *words, *common, env=own, stdout=asyncio.subprocess.DEVNULL, stderr=asyncio.subprocess.PIPE
+        )
+        try:
+            self.message = (await process.communicate())[1].decode().strip()
+        finally:
+            if process.returncode is None:
+                process.kill()
+        self.outcome = FAILED if process.returncode else DONE
+
+    async def _releases(self) -> list[Object]:
+        path = f"/api/v1/namespaces/{self.namespace}/secrets"
+        return list((await self._kube.get(path, params={"labelSelector": "owner=helm"})).json()["items"])
+
+    async def _released(self) -> set[str]:
+        last = max(await self._releases(), key=lambda one: int(one["metadata"]["labels"]["version"]))
+        text = json.loads(gzip.decompress(b64decode(b64decode(last["data"]["release"]))))["manifest"]
+        return {f"{item['kind']}/{item['metadata']['name']}" for item in yaml.safe_load_all(text) if item}
+
+    async def _remove_forgotten(self, released: set[str]) -> None:
+        for key in differences.forgotten(self._journal.past(self.namespace).objects, released):
+            kind, name = key.split("/")
+            group, _, plural = PATHS[kind].rpartition("/")
+            path = f"{group}/namespaces/{self.namespace}/{plural}/{name}"
+            await self._kube.delete(path, params={"propagationPolicy": "Background"})
+
+
+class WithComponent(Side):
+    """Each method only makes the change. `outcome` is empty until the status shows the result of that change."""
+
+    _generation = 0
+    _revision = ""
+    _deleted = False
+
+    async def take(self, step: Step) -> None:
+        files, values = self._advance(step)
+        source = await apply(self._kube, self._path("blueprints"), blueprint(NAME) | {"spec": {"files": files}})
+        made = await apply(self._kube, self._path("components"), component(NAME, values=values))
+        self._revision = f"generation:{source['metadata']['generation']}"
+        self._generation = made["metadata"]["generation"]
+
+    async def delete(self, *, hooks: bool) -> None:
+        path, self._deleted = f"{self._path('components')}/{NAME}", True
+        if hooks:
+            answer = await self._kube.delete(path)
+        else:
+            change = {"spec": {"skipHooks": True}}
+            answer = await self._kube.patch(path, json=change, headers={"Content-Type": MERGE_PATCH})
+        self._generation = answer.json().get("metadata", {}).get("generation", 0)
+
+    @property
+    def status(self) -> Object:
+        return dict(self._journal.components.get(self.namespace, {}).get("status", {}))
+
+    @property
+    def message(self) -> str:
+        return " ".join([self.status.get("state", ""), *(one["message"] for one in self.status.get("conditions", ()))])
+
+    @property
+    def outcome(self) -> str:
+        if self._deleted and self.namespace not in self._journal.components:
+            return DONE
+        seen = self.status.get("observedGeneration"), self.status.get("lastAttemptedRevision")
+        if seen != (self._generation, self._revision):
+            return ""
+        return {"Ready": "" if self._deleted else DONE, "Error": FAILED}.get(self.status["state"], "")
+
+    def _path(self, plural: str) -> str:
+        return f"/apis/{API_VERSION}/namespaces/{self.namespace}/{plural}"

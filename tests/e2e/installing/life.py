@@ -1,0 +1,126 @@
+"""Takes one chart through its life, and checks the hook runs and the objects of each operation."""
+
+from __future__ import annotations
+
+import asyncio
+import re
+from pathlib import Path
+from typing import Any
+
+from tests.e2e.components import real_components
+from tests.e2e.controlplane.cluster import Cluster
+from tests.e2e.controlplane.kubelet import Kubelet, kubelet
+from tests.e2e.installing import expected
+from tests.e2e.installing.absent import standing_in
+from tests.e2e.waiting import PATIENCE
+from tests.support.artifacts import Artifacts, digest_of, listening, pack
+from tests.support.component.user import User, component
+
+Object = dict[str, Any]
+LASTING_ERROR = 30.0
+"""Seconds after which the state Error counts as final."""
+
+
+async def live_through(cluster: Cluster, chart: Path) -> dict[str, list[str]]:
+    """Returns the hook runs of each operation. Raises AssertionError if something is not as the chart calls for."""
+    async with (
+        listening() as artifacts,
+        real_components(cluster, cluster.folder, processes=True) as user,
+        kubelet(cluster) as node,
+        standing_in(cluster),
+    ):
+        life = Life(cluster, user, node, artifacts, chart)
+        return {"install": await life.install(), "upgrade": await life.upgrade(), "delete": await life.delete()}
+
+
+class Life:
+    """Each operation returns its hook runs. Component and Namespace have the name of the chart's folder."""
+
+    def __init__(self, cluster: Cluster, user: User, node: Kubelet, artifacts: Artifacts, chart: Path) -> None:
+        self._cluster = cluster
+        self._user = user
+        self._node = node
+        self._artifacts = artifacts
+        self._name = re.sub("[^a-z0-9]+", "-", chart.name.lower())
+        found = (file for file in chart.rglob("*") if file.is_file())
+        self._files = {f"chart/{file.relative_to(chart)}": file.read_bytes() for file in found}
+        self._objects: list[Object] = []
+        self._counted = 0
+
+    async def install(self) -> list[str]:
+        await self._user.apply({"apiVersion": "v1", "kind": "Namespace", "metadata": {"name": self._name}})
+        version = (await self._user.client.get("/version")).json()["gitVersion"]
+        await self._roll_out("install", f"--kube-version={version}")
+        return self._runs("install")
+
+    async def upgrade(self) -> list[str]:
+        """The chart gets its next version."""
+
+        def following(found: re.Match[bytes]) -> bytes:
+            return b"%s%d" % (found[1], int(found[2]) + 1)
+
+        text = self._files["chart/Chart.yaml"]
+        self._files["chart/Chart.yaml"] = re.sub(rb"(?m)^(version:\D*(?:\d+\.)*)(\d+)", following, text)
+        await self._roll_out("upgrade", "--is-upgrade", "--dry-run=server", "--disable-openapi-validation")
+        return self._runs("upgrade")
+
+    async def delete(self) -> list[str]:
+        await self._user.delete("Component", self._name, self._name)
+        await self._until("delete", "")
+        left = [expected.key(one) for one in await self._existing() if not expected.kept(one)]
+        assert not left, f"delete: leaves {', '.join(left)}"
+        return self._runs("delete")
+
+    async def _roll_out(self, operation: str, *flags: str) -> None:
+        archive = self._cluster.folder / f"{operation}.tgz"
+        # The notes make no object. In some charts, they fail each upgrade that is not given the passwords.
+        archive.write_bytes(pack({path: data for path, data in self._files.items() if not path.endswith("NOTES.txt")}))
+        self._objects = await expected.rendered(self._cluster, archive, self._name, *flags)
+        data = pack(self._files)
+        url = self._artifacts.put(f"/{archive.name}", data, ETag=digest_of(data))
+        made = component(self._name, sourceRef={"httpRepository": {"url": url}}, path="chart")
+        await self._user.apply(made | {"metadata": {"name": self._name, "namespace": self._name}})
+        await self._until(operation, "Ready")
+        existing = await self._existing()
+        missing = [expected.key(one) for one in self._ordinary if one not in existing]
+        assert not missing, f"{operation}: lacks {', '.join(missing)}"
+
+    async def _until(self, operation: str, state: str) -> None:
+        """A Component that is gone has no state."""
+        began = healthy = self._user.clock.monotonic()
+        while live := await self._user.get("Component", self._name, self._name):
+            status, now = live.get("status", {}), self._user.clock.monotonic()
+            if (status.get("state"), status.get("observedGeneration")) == (state, live["metadata"]["generation"]):
+                return
+            healthy = healthy if status.get("state") == "Error" else now
+            told = " ".join(one["message"] for one in status.get("conditions", ()))
+            assert now < min(began + PATIENCE, healthy + LASTING_ERROR), f"{operation}: {status.get('state')}: {told}"
+            await asyncio.sleep(0.5)
+
+    @property
+    def _ordinary(self) -> list[Object]:
+        """A plain Job may be gone because of its time to live."""
+        return [item for item in self._objects if not expected.events(item) and item["kind"] != "Job"]
+
+    async def _existing(self) -> list[Object]:
+        kube, found, places = self._user.client, [], {}
+        for version in {item["apiVersion"] for item in self._ordinary}:
+            root = f"/apis/{version}" if "/" in version else f"/api/{version}"
+            answer = await kube.get(root)
+            for one in answer.json()["resources"] if answer.status_code != 404 else ():
+                place = f"{root}/namespaces/{{}}/{one['name']}" if one["namespaced"] else f"{root}/{one['name']}"
+                places.setdefault((version, one["kind"]), place)
+        for item in self._ordinary:
+            meta, place = item["metadata"], places.get((item["apiVersion"], item["kind"]))
+            path = place and f"{place.format(meta.get('namespace') or self._name)}/{meta['name']}"
+            if path and (await kube.get(path)).is_success:
+                found.append(item)
+        return found
+
+    def _runs(self, operation: str) -> list[str]:
+        new, self._counted = self._node.runs[self._counted :], len(self._node.runs)
+        plain = {expected.key(item) for item in self._objects if not expected.events(item)}
+        ran = [run.owner + " (killed)" * run.killed for run in new if run.ends and run.owner not in plain]
+        wanted = expected.runs(self._objects, operation)
+        assert ran == wanted, f"{operation}: runs {ran}, but the chart calls for {wanted}"
+        return ran
