@@ -33,6 +33,9 @@ _CHECK_VERSION = b"""
 {{- end }}"""
 _FIRST = "templates/" + "~/" * 3 * DEPTH + "operator"
 """The engine renders the deepest file first, and all subcharts share one `.Release`."""
+_NOTES = b"""{{ $__was := .Release.IsUpgrade }}{{ $_ := set .Release "IsUpgrade" false }}%b
+{{ $_ := set .Release "IsUpgrade" $__was }}"""
+"""The notes may refuse values, but not an upgrade as such. Some ask for the passwords, lest Helm generate new ones."""
 _MANIFEST = re.compile(r"(charts/\d+/)*templates/(?!tests/)(.*/)?(?!_|NOTES\.txt)[^/]+")
 """The templates that can render an object."""
 _DRAFT = re.compile(r"https?://json-schema\.org/(draft-0[467]/|draft/20(19-09|20-12)/)?schema#?")
@@ -104,7 +107,7 @@ def _prepared(files: Mapping[str, bytes], folder: str, parents: tuple[str, ...],
         if path.startswith("templates/"):
             if not path.startswith("templates/."):
                 text = dialect.rewrite("/".join((*names, path)), as_text(content), posixpath.join(folder, path))
-                prepared[path] = as_bytes(text)
+                prepared[path] = _NOTES % as_bytes(text) if path == "templates/NOTES.txt" else as_bytes(text)
         elif path == "values.schema.json" and content.strip():
             prepared[path] = _local_schema(posixpath.join(folder, path), content)
         elif not path.startswith("charts/"):

@@ -4,7 +4,7 @@ from __future__ import annotations
 
 import pytest
 
-from tests.support.rendering import Files, chart, fault_of, inside, objects_of, showing
+from tests.support.rendering import Files, chart, fault_of, inside, job_of, objects_of, run, showing
 
 CONFIG = ".component-config.yaml"
 HEAD = "apiVersion: v1\nkind: ConfigMap\nmetadata: {name: a}\ndata:\n"
@@ -79,3 +79,13 @@ def test_the_settings_of_an_inner_folder_are_no_template():
 def test_the_version_of_kubernetes_is_printed_as_text():
     text = HEAD + "  text: {{ kubernetesVersion }} {{ with kubernetesVersion }}{{ .Minor }}{{ end }}"
     assert texts({"a.yaml": text}) == ["v1.36.3 36"]
+
+
+def test_the_notes_can_refuse_values_but_not_an_upgrade():
+    """The original operator does not read them. Helm renders a.yaml before them, and B.yaml after them."""
+    notes = '{{ if or .Release.IsUpgrade .Values.bad }}{{ fail "give the password" }}{{ end -}}'
+    files = chart(a=showing(".Release.IsUpgrade"), B=showing(".Release.IsUpgrade", "b")) | {
+        "templates/NOTES.txt": notes
+    }
+    assert [one["data"]["text"] for one in run(job_of(files)._replace(release=2)).objects] == ["true", "true"]
+    assert "NOTES.txt, line 1: give the password" in fault_of(files, values={"bad": True})
