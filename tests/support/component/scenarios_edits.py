@@ -10,7 +10,7 @@ from hooks.component.model.names import UPDATE_POLICY
 from tests.support.component.app import AppUser, job, manifest
 from tests.support.component.plans import plan
 from tests.support.component.scenarios_protection import KEEP, change, deploy, remove, uid
-from tests.support.component.user import Object, User, blueprint, component, config_map, definition, instance
+from tests.support.component.user import Object, User, blueprint, component, config_map, definition, instance, marks
 
 SCENARIOS: dict[str, Callable[[AppUser, str], Awaitable[None]]] = {}
 SERVER = "The Kubernetes API answered"
@@ -146,8 +146,10 @@ async def duplicate_entries(user: AppUser, name: str) -> None:
     for twice in (workload(name, main={"env": env}), workload(f"{name}-new", main={"ports": ports})):
         message = await change(user, name, *texts(twice), state="Error", text="two entries with the same key")
         assert message.index(f"{UPDATE_POLICY} to replace") < message.index(SERVER)
-        twice["metadata"]["annotations"] = {UPDATE_POLICY: "replace"}
+        twice["metadata"]["annotations"] = marks({"update_policy": "replace", "drift": "correct"})
         await change(user, name, *texts(twice))
+    await user.patch("Deployment", f"{name}-new", {"spec": {"replicas": 1}})
+    await user.until_live("Deployment", f"{name}-new", lambda live: live["spec"]["replicas"] == 0)
     await change(user, name, *texts(workload(f"{name}-new", main={"ports": ports[:1]})))
     await remove(user, name)
 

@@ -7,7 +7,7 @@ from dataclasses import dataclass, field
 from itertools import groupby
 from typing import NamedTuple, Protocol
 
-from hooks.component.engine.act.advice import advised
+from hooks.component.engine.act.advice import DUPLICATE, advised
 from hooks.component.engine.act.containers import Blocked, Kept, check_definition, check_namespace
 from hooks.component.engine.decide.alternatives import without_displaced
 from hooks.component.engine.decide.managed_fields import REMOVED_VERSION, kept_by_hand, prepared
@@ -140,7 +140,15 @@ class Writer:
         assert step.live is not None
         if step.action is Action.UPDATE:
             assert step.dependent is not None
-            return await self._update(step.dependent, step.live, resource)
+            result = await self._update(step.dependent, step.live, resource)
+            if (
+                step.item.updatePolicy is UpdatePolicy.REPLACE
+                and isinstance(result, KubeFailure)
+                and DUPLICATE in result.text
+            ):
+                # Drift is corrected with an apply, which such a manifest does not pass.
+                return await self._update(step.dependent._replace(update=UpdatePolicy.REPLACE), step.live, resource)
+            return result
         return await self._remove(step, step.live, resource)
 
     async def _create(self, dependent: Dependent, resource: Resource) -> Written:
