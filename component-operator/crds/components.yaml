@@ -407,14 +407,50 @@ spec:
                   description: The digest for which revision was last increased.
                   type: string
                 revision:
-                  description: Number of different versions that were processed. Charts see it as the release revision.
+                  description: Number of different versions that were processed. A chart sees it as the release revision
+                    of an upgrade.
                   type: integer
                   format: int64
                 revisedAt:
-                  description: Time when this revision began, unless it is the first. The function now of templates returns
-                    it.
+                  description: Time when this revision began, unless it is the first.
                   type: string
                   format: date-time
+                operation:
+                  description: The last installation, upgrade or deletion.
+                  type: object
+                  properties:
+                    type:
+                      description: Install until one has succeeded, then Upgrade, or Delete.
+                      type: string
+                    stage:
+                      description: 'How far it is: PreHooks, Objects, PostHooks or Done.'
+                      type: string
+                    revision:
+                      description: The revision in which it began. Charts see it as the release revision of an upgrade.
+                      type: integer
+                      format: int64
+                    startedAt:
+                      description: Time when it began, unless that was in the first revision. The function now of templates
+                        returns it.
+                      type: string
+                      format: date-time
+                    digest:
+                      description: Digest of the values and of the files in use. Another one starts the next operation.
+                      type: string
+                    processingDigest:
+                      description: The last version of the Component that is known to belong to it.
+                      type: string
+                    storedHooks:
+                      description: Digest of the manifests of hooks that are stored in a Secret.
+                      type: string
+                    deleteHooksIn:
+                      description: The Namespaces of the chart's delete hooks; an empty text for cluster-scoped ones.
+                      type: array
+                      items:
+                        type: string
+                  required:
+                    - type
+                    - revision
                 releaseService:
                   description: What charts see as .Release.Service; Helm by default. A Component from SAP's operator keeps
                     its name.
@@ -464,8 +500,8 @@ spec:
                     - Deleting
                     - Error
                 inventory:
-                  description: All dependents, in the order of their deletion. An object is created only after it is listed
-                    here.
+                  description: The dependents in the order of their deletion, then the hooks. An object is created only
+                    after it is listed.
                   type: array
                   items:
                     description: 'One dependent: an object that this Component manages or is about to create.'
@@ -552,6 +588,38 @@ spec:
                         description: Time since when nothing needs the object any more.
                         type: string
                         format: date-time
+                      hook:
+                        description: Set for the object of a Helm hook, which is neither repaired nor pruned.
+                        type: object
+                        properties:
+                          id:
+                            description: Identifies the run. The object has it in the annotation hook-run.
+                            type: string
+                          event:
+                            description: Such as pre-install. Empty if the run stands for all events of its operation.
+                            type: string
+                          operation:
+                            description: The revision of its operation.
+                            type: integer
+                            format: int64
+                          manifest:
+                            description: Short digest of the manifest.
+                            type: string
+                          result:
+                            description: Succeeded or Failed, as soon as it has ended.
+                            type: string
+                          message:
+                            description: Why it has failed.
+                            type: string
+                          expires:
+                            description: The failed object is deleted automatically, so its absence does not ask for another
+                              run.
+                            type: boolean
+                        required:
+                          - operation
+                      failedIn:
+                        description: Digest of the Component when this Job or hook failed. It runs again when that has changed.
+                        type: string
                     required:
                       - group
                       - version

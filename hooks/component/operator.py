@@ -12,6 +12,7 @@ from hooks.component.clusters.target import Clusters
 from hooks.component.controllers import controllers
 from hooks.component.controllers.cascade import Cascade
 from hooks.component.controllers.dependencies import Dependencies
+from hooks.component.controllers.hook_store import HookStore
 from hooks.component.controllers.ports import Ports
 from hooks.component.engine.decide.dependencies import summary
 from hooks.component.model.names import GROUP, NAME, VERSION
@@ -118,6 +119,7 @@ def assemble(  # noqa: PLR0913 - tests replace each part
             current,
             recorder,
             Cascade(objects),
+            HookStore(objects),
         )
     )
     return stack.assemble(

@@ -55,8 +55,9 @@ async def switch_on(cluster: RunningCluster) -> None:
 
 
 def written(cluster: RunningCluster) -> set[str]:
-    """Returns the end of each path that the hooks have written to. The key and the Lease are no dependents."""
+    """Returns the end of each path that the hooks have written to. The operator's own objects do not count."""
     paths = {path for method, path in cluster.requests if method != "GET" and "/events" not in path}
+    paths = {path for path in paths if "/component-hooks-" not in path}
     return {path.rpartition("/")[2] for path in paths} - {"secrets", "namespaces", "leases"}
 
 
@@ -76,7 +77,7 @@ async def test_nothing_is_written_and_a_reapply_changes_nothing() -> None:
         await switch_on(cluster)
         assert written(cluster) == set()
         await asyncio.sleep(4000)
-        assert written(cluster) == set(sap.DEPENDENTS)
+        assert written(cluster) == set(sap.DEPENDENTS) - {"post-upgrade"}
         assert await sap.dependents(user) == before
         after = await user.status()
         for field in ("state", "revision", "processingDigest", "lastProcessingDigest", "sourceRef"):
@@ -114,7 +115,7 @@ async def test_a_change_during_the_switch_is_foretold_and_not_lost() -> None:
         )
         await asyncio.sleep(330)
         (text,) = (one for one in await sap.forecasts(user) if "start revision 3" in one)
-        assert "; create Job default/pre-upgrade; delete ConfigMap default/fixed; re-create Job default/post-up" in text
+        assert "; run the hooks Job default/pre-upgrade, Job default/post-upgrade; delete ConfigMap default/fix" in text
         assert "; update ConfigMap default/shown" in text
         assert (await sap.dependents(user), await user.status(), await cluster.list(BLUEPRINT_VERSION)) == before
         await switch_on(cluster)
@@ -176,7 +177,7 @@ async def test_a_deletion_is_left_to_saps_operator_until_the_switch(early: bool)
             assert await cluster.list(BLUEPRINT_VERSION)
             await switch_on(cluster)
         for name, kind in (*sap.DEPENDENTS.items(), ("app", "Component"), ("app", "Blueprint")):
-            assert await user.get(kind, name) is None
+            assert (await user.get(kind, name) is None) == (name != "post-upgrade")
 
 
 async def test_a_deletion_that_nobody_else_would_finish_waits(capsys: pytest.CaptureFixture[str]) -> None:

@@ -108,22 +108,12 @@ async def test_cs_29_a_post_install_hook_runs_once() -> None:
         assert not [path for method, path in cluster.requests if method != "GET" and "/jobs" in path]
 
 
-@pytest.mark.parametrize(
-    ("annotations", "text"),
-    [
-        ({"hook": "pre-delete"}, 'the operator does not support "pre-delete"'),
-        ({"hook": "pre-install", "hook_delete_policy": "hook-failed"}, 'the operator does not support "hook-failed"'),
-        ({"hook": "pre-install", "hook_weight": "101"}, 'helm.sh/hook-weight is "101"'),
-    ],
-)
-async def test_cs_30_some_hooks_are_refused_and_tests_are_left_out(annotations: dict, text: str) -> None:
+async def test_cs_30_tests_and_unknown_hooks_are_left_out() -> None:
+    hooks = {name: helm(job(name), hook=name) for name in ("test", "pre-rollback", "crd-install")}
     async with running_user() as user:
-        await user.deploy_files(chart(a=config_map("a"), test=helm(job("test"), hook="test")))
+        await user.deploy_files(chart(a=config_map("a"), **hooks))
         await user.until_ready()
-        await user.deploy_files(chart(hook=helm(job("hook"), **annotations)))
-        await user.until_shown("Error", f"Job hook: {text}")
         assert [item["name"] for item in (await user.status())["inventory"]] == ["a"]
-        assert await user.get("ConfigMap", "a")
 
 
 async def test_cs_31_a_pre_upgrade_hook_runs_before_each_upgrade() -> None:

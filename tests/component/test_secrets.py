@@ -135,7 +135,7 @@ async def test_a_deletion_and_the_log(method: str) -> None:
 
 
 async def test_a_bug_shows_no_secret_in_the_log(monkeypatch: pytest.MonkeyPatch) -> None:
-    monkeypatch.setattr(passes, "render", lambda *_: int(PASSWORD))
+    monkeypatch.setattr(passes, "desire", lambda *_: int(PASSWORD))
     async with running_components() as cluster:
         user = cluster.user()
         await user.apply(secret("values", values=f"a: {PASSWORD}"))

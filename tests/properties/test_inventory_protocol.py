@@ -8,6 +8,7 @@ from datetime import timedelta
 import pytest
 
 from hooks.component.engine.decide import waves as engine
+from hooks.component.engine.decide import removal
 from hooks.component.engine.decide.steps import Plan, View
 from hooks.component.model.status import Item
 from tests.properties.inventory_protocol import LATEST, Rules, decide, search
@@ -52,6 +53,6 @@ def test_objects_must_be_recorded_before_they_are_created(monkeypatch: pytest.Mo
 def test_records_must_outlive_the_last_write_of_an_abandoned_pass(
     seconds: int, monkeypatch: pytest.MonkeyPatch
 ) -> None:
-    assert (LATEST + 1) * SECOND == engine.SETTLED
-    monkeypatch.setattr(engine, "SETTLED", seconds * SECOND)
+    assert (LATEST + 1) * SECOND == removal.SETTLED
+    monkeypatch.setattr(removal, "SETTLED", seconds * SECOND)
     assert search(Rules()).fault is not None

@@ -202,6 +202,9 @@ narrow:
         - secrets
       verbs:
         - get
+        - create
+        - update
+        - delete
     - apiGroups:
         - coordination.k8s.io
       resources:

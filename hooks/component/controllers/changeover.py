@@ -12,17 +12,18 @@ from math import ceil
 from cachetools import TTLCache
 
 from hooks.component.clusters.target import Target
-from hooks.component.controllers.desired import Desired, Inputs, doubt, fetch, render, validate
+from hooks.component.controllers.desired import Desired, Inputs, desire, fetch
+from hooks.component.controllers.operation import due_hooks, with_old_hooks
 from hooks.component.controllers.ports import Ports
-from hooks.component.controllers.seed import Seed
 from hooks.component.controllers.setbacks import LONGEST_WAIT
 from hooks.component.engine.act.forecast import forecast
 from hooks.component.engine.observe.ownership import owner_id
 from hooks.component.engine.read.component import Component, Unreadable, read_component
+from hooks.component.engine.read.dependent import Dependent
 from hooks.component.model.faults import Fault
 from hooks.component.model.names import GROUP, NAME
 from hooks.component.model.resources import COMPONENT
-from hooks.component.render.process import Rendered
+from hooks.component.model.status import Key
 from hooks.contract.controller import our_finalizer
 from hooks.contract.replies import FinalizeReply, Reply, RetryLater
 from hooks.contract.requests import SyncCall
@@ -125,37 +126,26 @@ def _would_stop(fault: Fault | KubeFailure) -> str | KubeFailure:
     return fault if isinstance(fault, KubeFailure) else f"Would stop: {fault.text}"
 
 
-async def _desired(
-    component: Component, inputs: Inputs, target: Target, ports: Ports, deadline: Deadline
-) -> Desired | Fault | KubeFailure:
-    seed = Seed(component, ports, deadline)
-    rendered = await render(component, inputs, target, ports, deadline, seed.read)
-    if not isinstance(rendered, Rendered):
-        return rendered
-    desired = await validate(component, rendered.objects, inputs, target, deadline)
-    if not isinstance(desired, dict):
-        return desired
-    return await doubt(component, rendered, desired, seed, inputs, target, ports, deadline) or desired
-
-
 async def _would_in(target: Target, component: Component, ports: Ports, deadline: Deadline) -> str | KubeFailure:
-    desired: Desired = {}
+    objects: dict[Key, Dependent] = {}
     parts = []
     if not component.deleting:
         inputs = await fetch(component, target, ports, deadline)
         if not isinstance(inputs, Inputs):
             return _would_stop(inputs)
-        found = await _desired(component, inputs, target, ports, deadline)
-        if not isinstance(found, dict):
-            return _would_stop(found)
-        desired = found
+        desired = await desire(component, inputs, target, ports, deadline)
+        if not isinstance(desired, Desired):
+            return _would_stop(desired)
+        objects, component = desired.objects, with_old_hooks(component, desired)
         if inputs.digest != component.status.processingDigest:
             parts.append(f"start revision {(component.status.revision or 0) + 1}")
+        if hooks := due_hooks(component, desired):
+            parts.append(f"run the hooks {some_of(hooks)}")
     cluster = await ports.kube.cluster_id(deadline)
     if isinstance(cluster, KubeFailure):
         return cluster
     owner = owner_id(cluster, component.namespace, component.name)
-    verbs = await forecast(component, desired, owner, target.objects, deadline)
+    verbs = await forecast(component, objects, owner, target.objects, deadline)
     if isinstance(verbs, KubeFailure):
         return verbs
     for verb in sorted(set(verbs.values())):

@@ -11,11 +11,11 @@ from hooks.component.clusters.target import Target
 from hooks.component.controllers.customize import polls
 from hooks.component.controllers.deletion import delete_component
 from hooks.component.controllers.dependencies import Found, waiting_for
-from hooks.component.controllers.desired import Inputs, doubt, fetch, learn_secrets, render, uses_seed, validate
+from hooks.component.controllers.desired import Desired, Inputs, desire, fetch, learn_secrets
+from hooks.component.controllers.operation import perform
 from hooks.component.controllers.ports import Ports
-from hooks.component.controllers.seed import Seed
 from hooks.component.controllers.setbacks import Setbacks
-from hooks.component.engine.act.rollout import advance
+from hooks.component.engine.act.rollout import Rollout
 from hooks.component.engine.read.component import Component, Unreadable, read_component
 from hooks.component.engine.report.outcome import (
     FIRST_SEEN,
@@ -25,7 +25,6 @@ from hooks.component.engine.report.outcome import (
     Attempt,
     Outcome,
     Result,
-    after_apply,
     failed,
     moved,
     stopped,
@@ -34,7 +33,6 @@ from hooks.component.engine.report.outcome import (
 from hooks.component.engine.report.status import report
 from hooks.component.model.faults import Fault
 from hooks.component.model.resources import COMPONENT
-from hooks.component.render.process import Rendered
 from hooks.contract.replies import FinalizeReply, Reply, RetryLater, SyncReply
 from hooks.contract.requests import Parent, SyncCall
 from hooks.meta.deadline import Deadline
@@ -128,25 +126,17 @@ async def apply_component(component: Component, ports: Ports, deadline: Deadline
 
 
 async def _roll_out(component: Component, inputs: Inputs, target: Target, ports: Ports, deadline: Deadline) -> Result:
-    """Renders and validates the manifests. Then applies them wave by wave, and prunes what they no longer have."""
-    seed = Seed(component, ports, deadline)
-    rendered = await render(component, inputs, target, ports, deadline, seed.read)
-    if not isinstance(rendered, Rendered):
-        return stopped(rendered)
-
-    desired = await validate(component, rendered.objects, inputs, target, deadline)
-    if not isinstance(desired, dict):
+    """Renders and validates the manifests. Then runs the hooks, applies the objects wave by wave, and prunes."""
+    desired = await desire(component, inputs, target, ports, deadline)
+    if not isinstance(desired, Desired):
         return stopped(desired)
-    if refusal := await doubt(component, rendered, desired, seed, inputs, target, ports, deadline):
-        return stopped(refusal)
-
     listener = ports.recorder.listener(component, target)
-    plan = await advance(component, desired, target.objects, ports.kube, deadline, listener, ports.readiness)
-    if isinstance(plan, KubeFailure):
-        return plan
-    corrected = frozenset(key for key, one in desired.items() if one.corrects_drift)
-    fingerprint = seed.fingerprint if uses_seed(rendered) else None
-    return after_apply(plan)._replace(location=target.location, corrected=corrected, fingerprint=fingerprint)
+    rollout = Rollout(target.objects, ports.kube, deadline, inputs.digest, listener, ports.readiness)
+    outcome = await perform(component, desired, rollout, ports)
+    if isinstance(outcome, KubeFailure) or outcome.inventory is None:
+        return outcome
+    corrected = frozenset(key for key, one in desired.objects.items() if one.corrects_drift)
+    return outcome._replace(location=target.location, corrected=corrected, fingerprint=desired.fingerprint)
 
 
 def _not_yet(component: Component, inputs: Inputs, dependencies: Found, ports: Ports) -> Outcome | None:

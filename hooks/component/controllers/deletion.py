@@ -2,26 +2,37 @@
 
 from __future__ import annotations
 
+from collections.abc import Iterable
+
 from hooks.component.clusters.remotes import no_turn
 from hooks.component.clusters.target import Target
+from hooks.component.controllers.delete_hooks import has_hooks_to_run, run_delete_hooks
 from hooks.component.controllers.ports import Ports
-from hooks.component.engine.act.rollout import advance, find_foreign
+from hooks.component.engine.act.rollout import Rollout, find_foreign
+from hooks.component.engine.decide.hook_steps import is_settled
+from hooks.component.engine.decide.operation import UNINSTALLED
+from hooks.component.engine.decide.steps import Plan
 from hooks.component.engine.read.component import Component
+from hooks.component.engine.read.digest import component_digest
 from hooks.component.engine.report.outcome import (
     AT_ONCE,
     GONE,
     RETRY,
+    WITHOUT_HOOKS,
+    Outcome,
     Result,
     after_removal,
     blocked,
     deletion_pending,
+    during_hooks,
     failed,
     moved,
     stopped,
 )
 from hooks.component.model.faults import Fault
+from hooks.component.model.kinds import manages
 from hooks.component.model.policies import DeletePolicy
-from hooks.component.model.status import Reason
+from hooks.component.model.status import Item, Operation, OperationStage, OperationType, Reason
 from hooks.meta.deadline import Deadline
 from hooks.meta.outcomes import KubeFailure
 from hooks.meta.text import some_of
@@ -31,27 +42,41 @@ LEAVE = "To leave the objects behind instead, remove the finalizer of this Compo
 
 async def delete_component(component: Component, ports: Ports, deadline: Deadline) -> Result:
     """Deletes the objects of the inventory, after the Components that depend on them. The source is not needed."""
-    inventory = component.status.inventory
-    if any(item.deletePolicy is not DeletePolicy.ORPHAN for item in inventory):
+    inventory, operation = component.status.inventory, component.status.operation
+    records = (*inventory, *component.hooks)
+    if any(item.deletePolicy is not DeletePolicy.ORPHAN for item in records) or (operation and operation.deleteHooksIn):
         orphans = await ports.cascade.orphans(component, deadline)
         if isinstance(orphans, KubeFailure):
             return await _unless_namespace_goes(orphans, component, ports, deadline)
         if orphans:  # stored first, since the proof can go with its Namespace
-            kept = tuple(item.model_copy(update={"deletePolicy": DeletePolicy.ORPHAN}) for item in inventory)
-            return deletion_pending("all objects stay, as --cascade=orphan asks", AT_ONCE)._replace(inventory=kept)
+            return deletion_pending("all objects stay, as --cascade=orphan asks", AT_ONCE)._replace(
+                inventory=_orphaned(inventory),
+                hooks=_orphaned(component.hooks),
+                operation=operation and operation.model_copy(update={"deleteHooksIn": ()}),
+            )
     result = await _delete_inventory(component, ports, deadline)
-    if result is GONE:
-        await ports.cascade.clean_up(component, deadline)
-    return result
+    if result is not GONE:
+        return result
+    failure = await ports.hook_store.clear(component, deadline) if operation and operation.storedHooks else None
+    if failure and not failure.permanent:
+        return failure
+    await ports.cascade.clean_up(component, deadline)
+    return GONE
+
+
+def _orphaned(records: Iterable[Item]) -> tuple[Item, ...]:
+    return tuple(item.model_copy(update={"deletePolicy": DeletePolicy.ORPHAN}) for item in records)
 
 
 async def _delete_inventory(component: Component, ports: Ports, deadline: Deadline) -> Result:
+    operation = component.status.operation
     begun = any(one.reason == Reason.DELETION_PROCESSING for one in component.status.conditions)
+    begun |= operation is not None and operation.type is OperationType.DELETE
     if not begun and (waiting := await ports.dependencies.before_deletion(component, deadline)):
         return waiting
     if component.finalizers:
         return blocked(f"the Component has the finalizers {some_of(component.finalizers)} of somebody else")
-    if not component.status.inventory:
+    if not (component.status.inventory or has_hooks_to_run(component) or not all(map(is_settled, component.hooks))):
         return GONE
     target = await ports.clusters.target(component, deadline)
     if isinstance(target, KubeFailure):
@@ -80,7 +105,8 @@ async def _unless_namespace_goes(
     if not failure.permanent:
         return failure
     home, remote = component.namespace, (component.raw.get("spec") or {}).get("kubeConfig")
-    if not remote and all(item.namespace == home for item in component.status.inventory):
+    records = (*component.status.inventory, *component.hooks)
+    if not remote and all(item.namespace == home for item in records):
         namespace = await ports.kube.get_namespace(home, deadline)
         if isinstance(namespace, dict) and "deletionTimestamp" in namespace["metadata"]:
             return GONE
@@ -88,9 +114,74 @@ async def _unless_namespace_goes(
 
 
 async def _delete(component: Component, target: Target, ports: Ports, deadline: Deadline) -> Result:
-    foreign = await find_foreign(component, target.objects, ports.kube, deadline)
+    """Runs the pre-delete hooks, deletes the objects, and runs the post-delete hooks."""
+    listener = ports.recorder.listener(component, target)
+    rollout = Rollout(target.objects, ports.kube, deadline, component_digest(component.raw, {}), listener)
+    operation = _as_deletion(component.status.operation)
+    if operation.stage is OperationStage.PRE_HOOKS:
+        plan = await run_delete_hooks(component, operation, rollout, ports)
+        if not isinstance(plan, Plan) or not plan.done:
+            return _with(_of_hooks(plan), operation)
+        component, operation = (
+            _with_bases(component._replace(hooks=plan.inventory)),
+            operation.at(OperationStage.OBJECTS),
+        )
+    if operation.stage is OperationStage.OBJECTS:
+        result = await _delete_objects(component, rollout)
+        if result is not GONE:
+            return _with(
+                result, operation if isinstance(result, Outcome) and _has_begun(result, component) else None, component
+            )
+        component, operation = component.with_inventory(()), operation.at(OperationStage.POST_HOOKS)
+    plan = await run_delete_hooks(component, operation, rollout, ports)
+    if not isinstance(plan, Plan) or not plan.done:
+        return _with(_of_hooks(plan), operation, component)
+    if not has_hooks_to_run(component):
+        return GONE
+    # Stored first: the next pass removes the manifests of the hooks.
+    return GONE._replace(after=AT_ONCE, inventory=(), hooks=plan.inventory, operation=operation.at(OperationStage.DONE))
+
+
+async def _delete_objects(component: Component, rollout: Rollout) -> Result:
+    foreign = await find_foreign(component, rollout.objects, rollout.kube, rollout.deadline)
     if foreign is not None:
         return foreign if isinstance(foreign, KubeFailure) else blocked(foreign)
-    listener = ports.recorder.listener(component, target)
-    plan = await advance(component, {}, target.objects, ports.kube, deadline, listener)
+    plan = await rollout.advance(component, {})
     return plan if isinstance(plan, KubeFailure) else after_removal(plan)
+
+
+def _as_deletion(last: Operation | None) -> Operation:
+    if last is not None and last.type is OperationType.DELETE:
+        return last
+    return (last or UNINSTALLED).model_copy(update={"type": OperationType.DELETE, "stage": OperationStage.PRE_HOOKS})
+
+
+def _has_begun(outcome: Outcome, component: Component) -> bool:
+    """A deletion that is blocked before its first step can still wait for a new Component that depends on this one."""
+    return outcome.reason is not Reason.DELETION_BLOCKED or has_hooks_to_run(component)
+
+
+def _with_bases(component: Component) -> Component:
+    """The objects of hooks stay. Among the other records, they keep the definitions of their kinds too."""
+    inventory = component.status.inventory
+    types, keys = [one for item in inventory for one in item.managedTypes], {item.key for item in inventory}
+    instances = [one for one in component.hooks if manages(types, one.group, one.version, one.kind)]
+    added = (one.model_copy(update={"hook": None}) for one in instances if one.key not in keys)
+    hooks = tuple(one for one in component.hooks if one not in instances)
+    return component.with_inventory((*inventory, *added))._replace(hooks=hooks)
+
+
+def _of_hooks(plan: Plan | Fault | KubeFailure) -> Result:
+    if isinstance(plan, Fault):
+        return blocked(f"{plan.text}. {WITHOUT_HOOKS}")
+    return plan if isinstance(plan, KubeFailure) else during_hooks(plan, deleting=True)
+
+
+def _with(result: Result, operation: Operation | None, component: Component | None = None) -> Result:
+    """Adds what the earlier stages of this pass have changed."""
+    if isinstance(result, KubeFailure) or operation is None:
+        return result
+    if component is not None:
+        inventory = component.status.inventory if result.inventory is None else result.inventory
+        result = result._replace(inventory=inventory, hooks=component.hooks if result.hooks is None else result.hooks)
+    return result._replace(operation=operation)

@@ -1,9 +1,9 @@
-"""Finds out which objects a Component asks for: fetches its source, renders it, and validates the objects."""
+"""Finds out what a Component asks for: fetches its source, renders it, and validates the objects and hooks."""
 
 from __future__ import annotations
 
 import asyncio
-from collections.abc import Mapping
+from collections.abc import Mapping, Sequence
 from datetime import datetime
 from functools import partial
 from typing import NamedTuple
@@ -13,16 +13,19 @@ from hooks.component.controllers.doubts import incomplete, of_unknown_seed, over
 from hooks.component.controllers.lookups import Lookups, ReadSeed
 from hooks.component.controllers.ports import Ports
 from hooks.component.controllers.seed import Seed
+from hooks.component.engine.decide.operation import expected_inputs, last_operation, next_operation, present_operation
 from hooks.component.engine.read.component import Component
 from hooks.component.engine.read.dependent import Dependent
+from hooks.component.engine.read.hook_waves import is_wave_of_hook
 from hooks.component.engine.read.limits import size_fault
+from hooks.component.engine.read.release import DELETE_EVENTS, Divided, Hooks, divided, read_hooks, read_objects
 from hooks.component.engine.read.sap_status import continued_digest, continued_source, inherit
-from hooks.component.engine.read.validation import check_against, read_defaults, read_dependents
+from hooks.component.engine.read.validation import check_against, read_defaults
 from hooks.component.engine.report.outcome import RETRY, Attempt
 from hooks.component.engine.report.status import attempted
 from hooks.component.model.faults import Fault, invalid, missing
 from hooks.component.model.spec import ComponentSpec, PostBuild
-from hooks.component.model.status import Key
+from hooks.component.model.status import ComponentStatus, Key, Operation, OperationStage, OperationType
 from hooks.component.render.fault import BadInput
 from hooks.component.render.files import entry_folder, selected
 from hooks.component.render.job import Job
@@ -36,7 +39,6 @@ from hooks.meta.objects import Raw
 from hooks.meta.outcomes import KubeFailure
 from hooks.meta.times import parse_time
 
-Desired = dict[Key, Dependent]
 MANY = 500
 """More objects are validated in a thread, so that other passes go on."""
 
@@ -48,6 +50,22 @@ class Inputs(NamedTuple):
     secrets: Secrets
     digest: str
     """Of the Component and of all that."""
+
+
+class Desired(NamedTuple):
+    """What a Component asks for."""
+
+    rendered: Rendered
+    operation: Operation
+    objects: dict[Key, Dependent]
+    hooks: Hooks
+    """Those that can still run in this operation, and in a deletion."""
+    hook_names: frozenset[tuple[str, str]]
+    """The kind and the name of each hook in the chart."""
+    from_store: bool
+    """The hooks are those of an earlier render."""
+    fingerprint: str | None = None
+    """Of the seed, if the templates use it."""
 
 
 async def fetch(component: Component, target: Target, ports: Ports, deadline: Deadline) -> Inputs | Fault | KubeFailure:
@@ -82,30 +100,82 @@ async def learn_secrets(component: Component, ports: Ports, deadline: Deadline) 
     return secrets
 
 
-async def doubt(
-    component: Component,
-    rendered: Rendered,
-    desired: Desired,
-    seed: Seed,
-    inputs: Inputs,
-    target: Target,
-    ports: Ports,
-    deadline: Deadline,
-) -> Fault | KubeFailure | None:
-    """Refuses valid manifests that may be incomplete, or that have other passwords than the live objects."""
-    if fault := incomplete(component, rendered, desired):
+async def desire(
+    component: Component, inputs: Inputs, target: Target, ports: Ports, deadline: Deadline
+) -> Desired | Fault | KubeFailure:
+    """Renders and validates the manifests. Refuses them if they may be incomplete, or would change passwords."""
+    seed = Seed(component, ports, deadline)
+    desired = await _read(component, inputs, target, ports, deadline, seed.read)
+    if not isinstance(desired, Desired):
+        return desired
+    if fault := incomplete(component, desired.rendered, desired.objects, desired.hook_names):
         return fault
-    unproven = (
-        uses_seed(rendered) and seed.expected is None and ports.knows_key() and of_unknown_seed(component, desired)
+    if not uses_seed(desired.rendered):
+        return desired
+    unproven = seed.expected is None and ports.knows_key() and of_unknown_seed(component, _kept(desired))
+    if unproven:  # the fields that differ with another seed are the generated ones
+        probe = await _read(component, inputs, target, ports, deadline, _other_seed)
+        if isinstance(probe, KubeFailure):
+            return probe
+        others = _kept(probe) if isinstance(probe, Desired) else {}
+        if refusal := await overwritten(component, unproven, others, target.objects, deadline):
+            return refusal
+    return desired._replace(fingerprint=seed.fingerprint)
+
+
+def _kept(desired: Desired) -> dict[Key, Dependent]:
+    """Returns what must keep its passwords. What the hooks of an installation find is left from an earlier one."""
+    upgrading = desired.operation.type is OperationType.UPGRADE
+    events = [desired.operation.event(moment) for moment in ("pre", "post") if upgrading]
+    return {hook.key: hook for event in events for hook in desired.hooks.get(event, ())} | desired.objects
+
+
+async def _read(
+    component: Component, inputs: Inputs, target: Target, ports: Ports, deadline: Deadline, seed: ReadSeed
+) -> Desired | Fault | KubeFailure:
+    assert component.spec is not None, "the caller has checked the spec"
+    # Templates see the status with the version that they are rendered for, also in the first pass.
+    before = component.raw["status"]
+    status = before | attempted(before, Attempt(inputs.digest, inputs.source.status), ports.clock.now())
+    rendered = await render(
+        component._replace(raw=component.raw | {"status": status}), inputs, target, ports, deadline, seed
     )
-    if not unproven:
+    if not isinstance(rendered, Rendered):
+        return rendered
+    operation = present_operation(_of_operations(status), rendered.inputs)
+    parts = divided(rendered.objects, chart=rendered.crds is not None)
+    hook_names = frozenset((one["kind"], str(one["metadata"].get("name"))) for one in parts.hooks)
+    stored = await _stored_hooks(component, operation, ports, deadline)
+    if isinstance(stored, KubeFailure):
+        return stored
+    events: tuple[str, ...] = (operation.event("pre"), operation.event("post"), *DELETE_EVENTS)
+    if stored is not None and operation.stage is OperationStage.DONE:
+        events = ()
+    elif operation.stage is OperationStage.DONE:
+        events = DELETE_EVENTS
+    hooks = [] if component.spec.skipHooks else parts.hooks if stored is None else stored
+    validated = await _validate(component, parts._replace(hooks=hooks), events, rendered, inputs, target, deadline)
+    if isinstance(validated, Fault | KubeFailure):
+        return validated
+    return Desired(rendered, operation, *validated, hook_names, from_store=stored is not None)
+
+
+async def _stored_hooks(
+    component: Component, operation: Operation, ports: Ports, deadline: Deadline
+) -> list[Raw] | KubeFailure | None:
+    """Returns the hooks as they were rendered when the operation began, or when a failed one was last tried again."""
+    again = any(
+        item.hook
+        and item.hook.operation == operation.revision
+        and item.failedIn not in (None, operation.processingDigest)
+        for item in component.hooks
+    )
+    if not operation.storedHooks or again or (component.spec and component.spec.skipHooks):
         return None
-    # The fields that differ with another seed are the generated ones.
-    probe = await render(component, inputs, target, ports, deadline, _other_seed)
-    other = await validate(component, probe.objects, inputs, target, deadline) if isinstance(probe, Rendered) else probe
-    if isinstance(other, KubeFailure):
-        return other
-    return await overwritten(component, unproven, other if isinstance(other, dict) else {}, target.objects, deadline)
+    stored = await ports.hook_store.read(component, operation.storedHooks, deadline)
+    if isinstance(stored, list):
+        component.hider.learn(stored)
+    return stored
 
 
 def uses_seed(rendered: Rendered) -> bool:
@@ -120,11 +190,8 @@ async def render(
     component: Component, inputs: Inputs, target: Target, ports: Ports, deadline: Deadline, seed: ReadSeed
 ) -> Rendered | Fault | KubeFailure:
     """Returns the objects of the source, as its templates make them."""
-    source, secrets, digest = inputs
-    now = ports.clock.now()
-    # Templates see the status with the version that they are rendered for, also in the first pass.
-    status = component.raw["status"] | attempted(component.raw["status"], Attempt(digest, source.status), now)
-    raw = {**component.raw, "status": status}
+    source, secrets, _ = inputs
+    raw, now = component.raw, ports.clock.now()
     lookups = Lookups(raw, source.files, target, ports, deadline, seed, component.hider)
     try:
         job = build_job(raw, source.files, secrets, now)
@@ -143,27 +210,43 @@ async def render(
     return invalid(f"cannot render the manifests: {result.fault}") if result.fault else result
 
 
-async def validate(
-    component: Component, objects: list[Raw], inputs: Inputs, target: Target, deadline: Deadline
-) -> Desired | Fault | KubeFailure:
-    """Returns the rendered objects as dependents, by key."""
+async def _validate(
+    component: Component,
+    parts: Divided,
+    events: Sequence[str],
+    rendered: Rendered,
+    inputs: Inputs,
+    target: Target,
+    deadline: Deadline,
+) -> tuple[dict[Key, Dependent], Hooks] | Fault | KubeFailure:
+    """Returns the dependents by key, and the hooks of these events."""
     assert component.spec is not None, "the caller has checked the spec"
     defaults = read_defaults(component.spec, component.namespace, inputs.digest, component.annotations)
     if isinstance(defaults, Fault):
         return defaults
-    fault = invalid()
+    fault, inventory = invalid(), component.status.inventory
     for fresh in (False, True):  # a kind that is unknown may have been installed a moment ago
         resources = await target.objects.resources(deadline, fresh)
         if isinstance(resources, KubeFailure):
             return resources
-        read = partial(read_dependents, objects, defaults, resources)
-        dependents = await asyncio.to_thread(read) if len(objects) > MANY else read()
-        if not isinstance(dependents, Fault):
-            faulty = check_against(component.status.inventory, dependents, component.namespace)
-            faulty = faulty or size_fault(component.raw, component.status.inventory, dependents)
-            return faulty or inherit(dependents, component.status.inventory, inputs.digest)
-        fault = dependents
+        read = partial(read_objects, parts, rendered.crds or (), bool(component.spec.skipCrds), defaults, resources)
+        objects = await asyncio.to_thread(read) if len(parts.objects) > MANY else read()
+        hooks = objects if isinstance(objects, Fault) else read_hooks(parts, events, defaults, resources)
+        if isinstance(hooks, Fault) or isinstance(objects, Fault):
+            fault = hooks if isinstance(hooks, Fault) else fault
+            continue
+        of_hooks = {(one["kind"], str(one["metadata"].get("name"))) for one in parts.hooks}
+        others = [item for item in inventory if not (is_wave_of_hook(item) and (item.kind, item.name) in of_hooks)]
+        steps = {hook.key: hook for some in hooks.values() for hook in some}
+        faulty = check_against(others, objects, component.namespace)
+        faulty = faulty or size_fault(component.raw, (*inventory, *component.hooks), (*objects, *steps.values()))
+        return faulty or (inherit(objects, inventory, inputs.digest), hooks)
     return fault
+
+
+def _of_operations(status: Raw) -> ComponentStatus:
+    """Reads the fields that decide about operations. The inventory would take much longer."""
+    return ComponentStatus.model_validate({name: value for name, value in status.items() if name != "inventory"})
 
 
 def build_job(component: Raw, files: Mapping[str, str | bytes], secrets: Secrets, now: datetime) -> Job:
@@ -172,6 +255,8 @@ def build_job(component: Raw, files: Mapping[str, str | bytes], secrets: Secrets
     folder, post_build = entry_folder(files, spec.path or ""), spec.postBuild or PostBuild()
     created = parse_time(meta.get("creationTimestamp")) or now
     changes = post_build.model_dump(mode="json", include={"patches", "images"}, exclude_none=True)
+    known = _of_operations(status)
+    last, following = last_operation(known), next_operation(known)
     return Job(
         folder=folder,
         files=selected(files, folder),
@@ -180,7 +265,7 @@ def build_job(component: Raw, files: Mapping[str, str | bytes], secrets: Secrets
         revision=status.get("revision") or 1,
         digest=status["processingDigest"],
         created=created.timestamp(),
-        revised=(parse_time(status.get("revisedAt")) or created).timestamp(),
+        revised=(following.startedAt or created).timestamp(),
         now=now.timestamp(),
         values_from=secrets.values,
         values=spec.values,
@@ -192,5 +277,6 @@ def build_job(component: Raw, files: Mapping[str, str | bytes], secrets: Secrets
         packaged=is_packaged(spec.sourceRef, files, folder),
         service=status.get("releaseService") or "",
         home=meta["namespace"],
-        release=status.get("revision") or 1,
+        release=following.release,
+        present=(expected_inputs(last, known), last.release, (last.startedAt or created).timestamp()) if last else None,
     )

@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 from base64 import b64encode
-from collections.abc import Mapping, Sequence
+from collections.abc import Container, Mapping, Sequence
 from typing import Any
 
 from hooks.component.controllers.seed import NEW_KEY, RESTORED
@@ -24,10 +24,12 @@ from hooks.meta.text import some_of
 from hooks.meta.times import parse_time
 
 
-def incomplete(component: Component, rendered: Rendered, desired: Mapping[Key, Dependent]) -> Fault | None:
+def incomplete(
+    component: Component, rendered: Rendered, desired: Mapping[Key, Dependent], hooks: Container[tuple[str, str]]
+) -> Fault | None:
     """Refuses a source without manifests, and changes that may come from an API group that is down."""
     needed = [item for item in component.status.inventory if item.since is None]
-    lost = [item for item in needed if item.key not in desired]
+    lost = [item for item in needed if item.key not in desired and (item.kind, item.name) not in hooks]
     # A chart without templates still has its folder crds.
     if rendered.blank and any(not desired or item.key[:2] != CRD for item in lost):
         written = sorted((item.key, str(item.lastAppliedAt)) for item in lost)

@@ -63,9 +63,9 @@ def _component_status() -> Schema:
     """Returns the schema of a Component's status.
 
     `observedGeneration` is -1 by default. Otherwise some tools regard a new Component without a status as ready.
-    The inventory has no enums: it must stay valid if another version of the operator wrote it.
+    Inventory and operation have no enums: they must stay valid if another version of the operator wrote them.
     """
     schema = without(structural(ComponentStatus), "default")
     fields = schema["properties"]
-    inventory = without(fields["inventory"], "enum")
-    return {**schema, "properties": {**fields, "inventory": inventory}, "default": {"observedGeneration": -1}}
+    fields = fields | {name: without(fields[name], "enum") for name in ("inventory", "operation")}
+    return {**schema, "properties": fields, "default": {"observedGeneration": -1}}

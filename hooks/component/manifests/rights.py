@@ -46,7 +46,7 @@ def narrow_rules(names: OperatorNames) -> dict[str, list[Raw]]:
         "key": [rule("", ["secrets"], ["get"]) | {"resourceNames": [KEY_SECRET]}, rule("", ["secrets"], ["create"])],
         "components": [
             rule("", ["serviceaccounts"], ["impersonate"]),
-            rule("", ["secrets"], ["get"]),
+            rule("", ["secrets"], ["get", "create", "update", "delete"]),  # it writes only those with a chart's hooks
             rule(LEASES.group, [LEASES.plural], ["get", "create", "delete"]),
         ],
     }

@@ -7,12 +7,14 @@ from collections.abc import Iterable
 from hooks.component.model.names import GROUP
 from hooks.component.model.spec import TypeSelector
 from hooks.component.model.status import ManagedType
+from hooks.meta.objects import Raw
 
 NAMESPACE = ("", "Namespace")
 CRD = ("apiextensions.k8s.io", "CustomResourceDefinition")
 API_SERVICE = ("apiregistration.k8s.io", "APIService")
 STATEFUL_SET = ("apps", "StatefulSet")
-RUNS = frozenset({("batch", "Job"), ("", "Pod")})
+JOB, POD = ("batch", "Job"), ("", "Pod")
+RUNS = frozenset({JOB, POD})
 """Kinds whose objects do their work once."""
 CONTAINERS = frozenset({NAMESPACE, CRD, ("arubacloud.com", "Project")})
 """Kinds whose deletion deletes other objects too."""
@@ -25,6 +27,11 @@ WITH_DATA = CONTAINERS | {
     *(("arubacloud.com", kind) for kind in ("BlockStorage", "Snapshot", "Backup")),
 }
 """Kinds whose deletion can lose something that no manifest brings back."""
+
+
+def has_time_to_live(job: Raw) -> bool:
+    spec = job.get("spec")
+    return isinstance(spec, dict) and spec.get("ttlSecondsAfterFinished") is not None
 
 
 def selected_types(selectors: Iterable[TypeSelector]) -> tuple[ManagedType, ...]:

@@ -65,6 +65,24 @@ class Readiness(StrEnum):
     NOT_FOUND = "NotFound"
 
 
+class OperationType(StrEnum):
+    INSTALL = "Install"
+    UPGRADE = "Upgrade"
+    DELETE = "Delete"
+
+
+class OperationStage(StrEnum):
+    PRE_HOOKS = "PreHooks"
+    OBJECTS = "Objects"
+    POST_HOOKS = "PostHooks"
+    DONE = "Done"
+
+
+class HookResult(StrEnum):
+    SUCCEEDED = "Succeeded"
+    FAILED = "Failed"
+
+
 class Key(NamedTuple):
     """Identifies a dependent. The version is no part of it: one object can be read in several versions."""
 
@@ -93,6 +111,25 @@ class ManagedType(Part):
     """Version; * for all."""
     kind: str
     """Kind; * for all."""
+
+
+class HookRun(Part):
+    """The last run of a Helm hook."""
+
+    id: str = ""
+    """Identifies the run. The object has it in the annotation hook-run."""
+    event: str = ""
+    """Such as pre-install. Empty if the run stands for all events of its operation."""
+    operation: int
+    """The revision of its operation."""
+    manifest: str = ""
+    """Short digest of the manifest."""
+    result: HookResult | None = None
+    """Succeeded or Failed, as soon as it has ended."""
+    message: str | None = None
+    """Why it has failed."""
+    expires: bool = False
+    """The failed object is deleted automatically, so its absence does not ask for another run."""
 
 
 class Item(Part):
@@ -136,6 +173,10 @@ class Item(Part):
     """Set for a Namespace that existed before the Component took it over."""
     since: datetime | None = None
     """Time since when nothing needs the object any more."""
+    hook: HookRun | None = None
+    """Set for the object of a Helm hook, which is neither repaired nor pruned."""
+    failedIn: str | None = None
+    """Digest of the Component when this Job or hook failed. It runs again when that has changed."""
 
     @property
     def key(self) -> Key:
@@ -164,6 +205,39 @@ class SourceStatus(Part):
     """The version."""
     digest: str | None = None
     """Digest of the reference to the source."""
+
+
+class Operation(Part):
+    """The last installation, upgrade or deletion."""
+
+    type: OperationType
+    """Install until one has succeeded, then Upgrade, or Delete."""
+    stage: OperationStage = OperationStage.PRE_HOOKS
+    """How far it is: PreHooks, Objects, PostHooks or Done."""
+    revision: int
+    """The revision in which it began. Charts see it as the release revision of an upgrade."""
+    startedAt: datetime | None = None
+    """Time when it began, unless that was in the first revision. The function now of templates returns it."""
+    digest: str | None = None
+    """Digest of the values and of the files in use. Another one starts the next operation."""
+    processingDigest: str | None = None
+    """The last version of the Component that is known to belong to it."""
+    storedHooks: str | None = None
+    """Digest of the manifests of hooks that are stored in a Secret."""
+    deleteHooksIn: tuple[str, ...] = ()
+    """The Namespaces of the chart's delete hooks; an empty text for cluster-scoped ones."""
+
+    @property
+    def release(self) -> int:
+        """`.Release.Revision`."""
+        return 1 if self.type is OperationType.INSTALL else self.revision
+
+    def event(self, moment: str) -> str:
+        """Returns Helm's name for the moment `pre` or `post`."""
+        return f"{moment}-{self.type.lower()}"
+
+    def at(self, stage: OperationStage) -> Operation:
+        return self.model_copy(update={"stage": stage})
 
 
 class ConditionSchema(Part):
@@ -199,9 +273,11 @@ class ComponentStatus(Part):
     lastProcessingDigest: str | None = None
     """The digest for which revision was last increased."""
     revision: int | None = None
-    """Number of different versions that were processed. Charts see it as the release revision."""
+    """Number of different versions that were processed. A chart sees it as the release revision of an upgrade."""
     revisedAt: datetime | None = None
-    """Time when this revision began, unless it is the first. The function now of templates returns it."""
+    """Time when this revision began, unless it is the first."""
+    operation: Operation | None = None
+    """The last installation, upgrade or deletion."""
     releaseService: str | None = None
     """What charts see as .Release.Service; Helm by default. A Component from SAP's operator keeps its name."""
     keyFingerprint: str | None = None
@@ -211,7 +287,7 @@ class ComponentStatus(Part):
     state: State | None = None
     """Coarse state."""
     inventory: tuple[Item, ...] = ()
-    """All dependents, in the order of their deletion. An object is created only after it is listed here."""
+    """The dependents in the order of their deletion, then the hooks. An object is created only after it is listed."""
     cluster: str | None = None
     """Where the dependents are: local, or the URL of another API server."""
     clusterID: str | None = None

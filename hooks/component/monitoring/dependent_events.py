@@ -106,7 +106,7 @@ class PassListener(NamedTuple):
         self.counters.operation("read", count)
 
     def wrote(self, step: Step, result: Raw | KubeFailure | None) -> None:
-        if step.action in (Action.RELEASE, Action.DISOWN):
+        if step.action in (Action.RELEASE, Action.MARK):
             return
         component, verb = self.component, step.action.value
         self.counters.operation(verb)

@@ -34,7 +34,8 @@ class Messages:
         """Returns the text without the secrets that the pass has met."""
         hider, status = component.hider, component.status
         hider.allow((component.namespace, component.name, status.cluster or ""))
-        hider.allow(name for one in status.inventory for name in (one.api_version, one.kind, one.namespace, one.name))
+        records = (*status.inventory, *component.hooks)
+        hider.allow(name for one in records for name in (one.api_version, one.kind, one.namespace, one.name))
         if hider.size <= LARGE:
             return hider.message(text)
         key = hider.digest(text)

@@ -10,17 +10,20 @@ from uuid import UUID
 from pydantic import ValidationError
 
 from hooks.component.controllers.desired import build_job
+from hooks.component.engine.decide.operation import next_operation
+from hooks.component.engine.decide.order import is_due
 from hooks.component.engine.read.component import Component, read_component
 from hooks.component.engine.read.digest import component_digest
 from hooks.component.engine.read.manifest import Manifest, read_manifest
-from hooks.component.engine.read.validation import read_defaults, read_dependents
+from hooks.component.engine.read.release import DELETE_EVENTS, HOOK_WAVE, divided, read_hooks, read_objects
+from hooks.component.engine.read.validation import read_defaults
 from hooks.component.engine.report.outcome import Attempt
 from hooks.component.engine.report.status import attempted
 from hooks.component.model.blueprint import BlueprintSpec
 from hooks.component.model.faults import Cause, Fault, invalid
 from hooks.component.model.resources import BLUEPRINT, COMPONENT
 from hooks.component.model.spec import ComponentSpec
-from hooks.component.model.status import Artifact
+from hooks.component.model.status import Artifact, ComponentStatus
 from hooks.component.planning.offline_cluster import OfflineCluster
 from hooks.component.render.fault import BadInput
 from hooks.component.render.files import named, selected
@@ -88,16 +91,26 @@ class Offline(NamedTuple):
             return defaults
         manifests = [one for raw in result.objects if isinstance(one := read_manifest(raw, 0), Manifest)]
         resources, assumed = self.cluster.resources_for(manifests)
-        dependents = read_dependents(result.objects, defaults, resources)
+        parts = divided(result.objects, chart=result.crds is not None)
+        dependents = read_objects(parts, result.crds or (), bool(self.spec.skipCrds), defaults, resources)
         if isinstance(dependents, Fault):
             return dependents
+        operation = next_operation(ComponentStatus.model_validate(self.component["status"]))
+        pre, post = operation.event("pre"), operation.event("post")
+        hooks = read_hooks(parts, () if self.spec.skipHooks else (pre, post, *DELETE_EVENTS), defaults, resources)
+        if isinstance(hooks, Fault):
+            return hooks
+        objects = sorted((one for one in dependents if not (one.shared and one.moved)), key=lambda one: one.apply_order)
+        early = [one for one in objects if is_due(one, -HOOK_WAVE - 1)] if pre in hooks else []
+        later = [hook for event in (post, *DELETE_EVENTS) for hook in hooks.get(event, ())]
+        ordered = {(one.key, one.digest): one for one in (*early, *hooks.get(pre, ()), *objects, *later)}
         notes = [
             f"{one.kind} in {one.api_version} is not known, and is taken for a namespaced kind: add its CRD with -f"
             for one in assumed
         ]
         if ("seed",) in result.questions:
             notes.append("generated passwords, keys and certificates differ in each run, and from those in a cluster")
-        return Preview([_tidy(one.body) for one in sorted(dependents, key=lambda one: one.apply_order)], notes)
+        return Preview([_tidy(one.body) for one in ordered.values()], notes)
 
     async def render(self, renderer: Renderer) -> Rendered:
         """Returns the objects before validation. The digest does not cover the files: use a new Renderer for others."""
@@ -147,6 +160,8 @@ async def prepare(given: Sequence[Manifest], files: Files | None, circumstances:
         raise BadInput(secrets.text + " (this command reads Secrets only from -f)" * absent)
     attempt = Attempt(component_digest(raw, secrets.digests), _SOURCE)
     raw["status"] = attempted({"revision": circumstances.revision - 1}, attempt, circumstances.now)
+    if circumstances.revision > 1:
+        raw["status"]["operation"] = {"type": "Install", "stage": "Done", "revision": 1}
     source = await _blueprint_files(spec, home, cluster) if files is None else files
     return Offline(raw, spec, source, secrets, cluster, circumstances)
 

@@ -32,6 +32,7 @@ from hooks.component.planning.ports import (
     Impossible,
     OwnObjects,
     PlannedClusters,
+    PlannedHookStore,
     PlannedKube,
     PlannedSources,
     Seen,
@@ -107,6 +108,7 @@ class Planner:
             recorder=Silent(),
             knows_key=lambda: not self._own.made_up_key,
             cascade=Cascade(self._own),
+            hook_store=PlannedHookStore(self._own),
         )
 
     async def aclose(self) -> None:
@@ -175,7 +177,8 @@ class Planner:
             if outcome.message == MOVED.message:
                 planned.changes += [_orphan(one, "stays in the previous cluster") for one in component.status.inventory]
             elif outcome.inventory is not None:
-                items |= {item.key: item for item in (*component.status.inventory, *outcome.inventory)}
+                records = (*component.hooks, *(outcome.hooks or ()), *component.status.inventory, *outcome.inventory)
+                items |= {item.key: item for item in records}
             reply = report(component, outcome, self._kube.now())
             raw = raw | {"status": reply.status}
             if not planned.obstacles:  # those that depend on it must see that it waits

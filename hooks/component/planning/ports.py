@@ -4,11 +4,14 @@ from __future__ import annotations
 
 from base64 import b64encode
 from collections import defaultdict
+from collections.abc import Sequence
 from dataclasses import dataclass, field
 from datetime import datetime, timedelta
+from hashlib import sha256
 
 from hooks.clock import Clock
 from hooks.component.clusters.target import Clusters, Target
+from hooks.component.controllers.hook_store import HookStore, pack
 from hooks.component.controllers.seed import KEY_BYTES
 from hooks.component.engine.observe.kstatus import Assessment
 from hooks.component.engine.observe.readiness import assess
@@ -117,6 +120,28 @@ class PlannedKube(Kube):
 
     async def list_objects(self, plural: str, selector: str, deadline: Deadline) -> list[Raw] | KubeFailure:
         return await self._own.list(COMPONENT, deadline, selector=selector)
+
+
+class PlannedHookStore(HookStore):
+    """Stores in memory. If the user may not read the stored hooks, the rendered ones stand for them."""
+
+    def __init__(self, own: OwnObjects) -> None:
+        super().__init__(own.real)
+        self._stored: dict[str, list[Raw]] = {}
+
+    async def read(self, component: Component, digest: str, deadline: Deadline) -> list[Raw] | None:
+        found = self._stored.get(digest) or await super().read(component, digest, deadline)
+        return None if isinstance(found, KubeFailure) else found
+
+    async def write(self, component: Component, hooks: Sequence[Raw], deadline: Deadline) -> str | Fault:
+        packed = pack(hooks)
+        if isinstance(packed, Fault):
+            return packed
+        self._stored[key := sha256(packed).hexdigest()] = list(hooks)
+        return key
+
+    async def clear(self, component: Component, deadline: Deadline) -> None:
+        return None
 
 
 class Silent(Recorder):

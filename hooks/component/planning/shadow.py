@@ -123,7 +123,11 @@ class Shadow(Objects):
         if not isinstance(change, dict):
             self.memory.managers[key] = next(one["value"] for one in change if one["path"] == "/metadata/managedFields")
             return obj
-        result = await self.real.patch(resource, obj, change, deadline)
+        planned = self.memory.objects.get(key)
+        if planned and "finalizers" in change["metadata"] and "labels" not in change["metadata"]:
+            result: Written = _with(planned, finalizers=change["metadata"]["finalizers"])  # the server may not have it
+        else:
+            result = await self.real.patch(resource, obj, change, deadline)
         if isinstance(result, dict):
             self.memory.objects[key] = None if result["metadata"].get("deletionTimestamp") else result
         return result

@@ -5,6 +5,7 @@ from __future__ import annotations
 from typing import Any
 
 from hooks.component.engine.decide.protection import Verdict
+from hooks.component.model.faults import Fault
 from tests.properties.campaign.planted import Planted
 from tests.properties.component_campaign.trial import favourite_of
 
@@ -12,7 +13,7 @@ WANTED = "deleted .*, which is still wanted"
 
 
 def _without_moved(found: Any, *_: Any) -> Any:
-    return {key: one for key, one in found.items() if not one.moved} if isinstance(found, dict) else found
+    return found if isinstance(found, Fault) else tuple(one for one in found if not one.moved)
 
 
 PLANTED = {
@@ -49,7 +50,7 @@ PLANTED = {
     "the fingerprint fits every key": Planted(
         "controllers.seed:Seed._signed", lambda _, seed, key, uid: f"{uid}.0", "the password .* has changed", "key"
     ),
-    "a move is ignored": Planted("controllers.desired:validate", _without_moved, "which has moved", "move"),
+    "a move is ignored": Planted("engine.read.release:read_objects", _without_moved, "which has moved", "move"),
 }
 
 

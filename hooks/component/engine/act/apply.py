@@ -205,14 +205,14 @@ class Writer:
         return await self._objects.apply(resource, _versioned(without_displaced(body, live), version), self._deadline)
 
     async def _remove(self, step: Step, live: Raw, resource: Resource) -> Result | Stale:
-        """Deletes the object, or removes the operator's finalizer or label."""
+        """Deletes the object, removes the operator's finalizer, or changes its marks."""
         meta = live["metadata"]
         goes = step.action is Action.DELETE or (step.action is Action.RELEASE and meta.get("deletionTimestamp"))
         if goes and (obstacle := await self._obstacle(step, live, resource)):
             return obstacle
         if step.action is Action.DELETE:
             return await self._objects.delete(resource, live, self._deadline)
-        change: Raw = {"labels": {OWNER_ID: None}}
+        change = dict(step.marks or {})
         if step.action is Action.RELEASE:
             change = {"finalizers": [name for name in meta["finalizers"] if name != NAME] or None}
         change["resourceVersion"] = meta["resourceVersion"]
@@ -235,7 +235,7 @@ class Writer:
         return found
 
     def _marked(self, dependent: Dependent) -> Raw:
-        """Returns the manifest with the marks of its owner. A definition gets a finalizer too."""
+        """Returns the manifest with the marks of its owner. A definition or a held Job gets a finalizer too."""
         meta = dependent.body["metadata"]
         marks = {OWNER_ID: self._owner.text, DIGEST: dependent.digest}
         marked = {
@@ -243,7 +243,7 @@ class Writer:
             "labels": {**(meta.get("labels") or {}), OWNER_ID: self._owner.label},
             "annotations": {**(meta.get("annotations") or {}), **marks},
         }
-        if dependent.managed_types:
+        if dependent.managed_types or dependent.held:
             marked["finalizers"] = [*(meta.get("finalizers") or ()), NAME]
         return {**dependent.body, "metadata": marked}
 

@@ -8,8 +8,8 @@ from hooks.component.engine.observe.live import find_instance
 from hooks.component.engine.observe.ownership import OwnerId, has_owner, owner_of
 from hooks.component.engine.observe.requests import all_of
 from hooks.component.engine.read.annotations import own_delete_policy
-from hooks.component.model.kinds import CRD
-from hooks.component.model.names import DELETE_POLICY, OWNER_ID
+from hooks.component.model.kinds import CRD, WITH_DATA
+from hooks.component.model.names import DELETE_POLICY, HOOK_RUN, OWNER_ID
 from hooks.component.model.policies import DeletePolicy
 from hooks.component.model.resources import COMPONENT
 from hooks.component.model.status import Item, Key
@@ -75,7 +75,8 @@ def _must_stay(live: Raw, owner: OwnerId) -> str:
         return "" if owner.text.endswith(f"/{meta['namespace']}/{meta['name']}") else "has objects of its own"
     if has_owner(live) and owner_of(live) != owner.text:
         return f"belongs to {owner_of(live)}"
-    marked = OWNER_ID in (meta.get("annotations") or {})
+    marks = meta.get("annotations") or {}
+    marked = OWNER_ID in marks and (HOOK_RUN not in marks or Key.of(live)[:2] in WITH_DATA)  # a hook leaves its Job
     return "is kept" if marked or own_delete_policy(live) not in (None, DeletePolicy.DELETE) else ""
 
 

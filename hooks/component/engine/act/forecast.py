@@ -5,6 +5,7 @@ from __future__ import annotations
 from collections.abc import Mapping
 
 from hooks.component.engine.decide.protection import Purpose, Verdict, Wishes, may_delete, wishes_of
+from hooks.component.engine.decide.sharing import only_uses
 from hooks.component.engine.decide.waves import must_recreate
 from hooks.component.engine.observe.live import observe
 from hooks.component.engine.observe.ownership import OwnerId, is_ours, judge
@@ -54,12 +55,16 @@ def _verb(dependent: Dependent, item: Item | None, live: Raw | None, owner: Owne
             return ""
         return "delete" if may_delete(Purpose.PURGE, item, live, wishes, dependent.body) is Verdict.YES else ""
     if live is None:
-        return "create"
+        return (
+            "" if dependent.held and item and (item.digest, item.phase) == (dependent.digest, Phase.READY) else "create"
+        )
+    if only_uses(dependent, live, owner):
+        return ""
     if not is_ours(live, owner):
         return "refuse to adopt" if judge(live, owner, dependent.adoption) else "adopt"
     if (live["metadata"].get("annotations") or {}).get(DIGEST) != dependent.digest:
         return "re-create" if item and must_recreate(dependent, item, live, owner, wishes) else "update"
-    return "" if dependent.digest == ONCE else _IN_SYNC
+    return "" if dependent.digest == ONCE or dependent.held else _IN_SYNC
 
 
 async def _reapplied(dependent: Dependent, resources: Resources, objects: Objects, deadline: Deadline) -> str:

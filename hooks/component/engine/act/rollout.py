@@ -1,13 +1,16 @@
-"""Brings the dependents of a Component as far as possible in one pass."""
+"""Brings the dependents and hooks of a Component as far as possible in one pass."""
 
 from __future__ import annotations
 
 from collections import Counter
-from collections.abc import Iterator, Mapping, Sequence
+from collections.abc import Callable, Iterator, Mapping, Sequence
+from typing import NamedTuple
 
 from hooks.component.engine.act.apply import Applied, ApplyListener, Writer
+from hooks.component.engine.decide.hook_steps import Event, is_settled, plan_hooks
 from hooks.component.engine.decide.protection import Purpose, Verdict, may_delete, wishes_of
-from hooks.component.engine.decide.steps import Plan, View
+from hooks.component.engine.decide.sharing import is_user
+from hooks.component.engine.decide.steps import Action, Plan, View
 from hooks.component.engine.decide.waves import plan
 from hooks.component.engine.observe.live import find_instance, observe
 from hooks.component.engine.observe.ownership import OwnerId, is_foreign, is_ours, owner_id, owner_of
@@ -26,60 +29,85 @@ from hooks.meta.outcomes import KubeFailure
 from hooks.meta.resources import Resources
 
 WRITES = 5
-"""How often one pass writes the same object."""
+"""How often one pass makes the same write to an object."""
 UNDONE = "is changed after each write: exclude it from the webhook or controller that does this"
 
 
-async def advance(
-    component: Component,
-    dependents: Mapping[Key, Dependent],
-    objects: Objects,
-    kube: Kube,
-    deadline: Deadline,
-    listener: ApplyListener | None = None,
-    readiness: Assess = assess,
-) -> Plan | KubeFailure:
-    """Plans and writes in turn, until all is done or something must be waited for. Returns the last plan.
+class Rollout(NamedTuple):
+    """Plans and writes in turn, until all is done or something must be waited for. Each method returns the last plan.
 
-    So waves whose objects are ready at once need no further hook call. `dependents` is empty in a deletion.
+    So waves and hooks that are ready at once need no further call. `version` is the digest of the Component.
     """
-    cluster = await _cluster(component, objects, kube, deadline)
-    if isinstance(cluster, KubeFailure):
-        return cluster
-    owner, resources = cluster
-    moved = frozenset(key for key, one in dependents.items() if one.moved)
-    dependents = {key: one for key, one in dependents.items() if not one.moved}
-    now = kube.now()  # before the objects are read: one that is missing may exist when they have been read
-    found = await observe(component.status.inventory, dependents, owner, resources, objects, deadline)
-    if isinstance(found, KubeFailure):
-        return found
-    if listener:
-        listener.read(len(found))
-    live: dict[Key, Raw] = found
-    inventory: Sequence[Item] = component.status.inventory
-    create_namespaces = component.spec is not None and (
-        component.spec.missingNamespacesPolicy is not MissingNamespacesPolicy.DO_NOT_CREATE
-    )
-    writer = Writer(objects, resources, owner, create_namespaces, kube, deadline)
-    written: Counter[Key] = Counter()
-    types, wishes = component.additional_types, wishes_of(component)
-    while True:
-        planned = plan(
-            inventory, View(dependents, live, owner, component.deleting, types, now, readiness, wishes, moved)
+
+    objects: Objects
+    kube: Kube
+    deadline: Deadline
+    version: str
+    listener: ApplyListener | None = None
+    readiness: Assess = assess
+
+    async def advance(
+        self, component: Component, dependents: Mapping[Key, Dependent], until: int | None = None
+    ) -> Plan | KubeFailure:
+        """Applies the waves and prunes. `dependents` is empty in a deletion."""
+        moved = frozenset(key for key, one in dependents.items() if one.moved)
+        dependents = {key: one for key, one in dependents.items() if not one.moved}
+
+        def planner(inventory: Sequence[Item], view: View) -> Plan:
+            return plan(inventory, view._replace(moved=moved, until=until))
+
+        return await self._repeat(component, component.status.inventory, dependents, planner)
+
+    async def run_hooks(self, component: Component, event: Event) -> Plan | KubeFailure:
+        """Runs the hooks of an event. The plan's inventory has the records of hooks."""
+        if not event.hooks and all(map(is_settled, component.hooks)):
+            return Plan(component.hooks)
+        hooks = {hook.key: hook for hook in event.hooks}
+        return await self._repeat(
+            component, component.hooks, hooks, lambda records, view: plan_hooks(records, event, view)
         )
-        if planned.faults:
-            foreign = (live[key] for key in dependents if key in live and is_foreign(live[key], owner))
-            return planned._replace(faults=(*await _gone_owner(foreign, owner, kube, deadline), *planned.faults))
-        if not planned.steps:
-            return planned
-        applied = await writer.apply(planned.steps, listener)
-        inventory = [applied.items.get(item.key, item) for item in planned.inventory]
-        live = _updated(live, applied)
-        written.update(step.item.key for step in planned.steps)
-        faults = (*applied.faults, *(f"{key} {UNDONE}" for key, count in written.items() if count > WRITES))
-        if faults or applied.waits:
-            waits = (*planned.waits, *applied.waits)
-            return Plan(tuple(inventory), waits=waits, faults=faults, throttled=writer.throttled)
+
+    async def _repeat(
+        self,
+        component: Component,
+        inventory: Sequence[Item],
+        dependents: Mapping[Key, Dependent],
+        planner: Callable[[Sequence[Item], View], Plan],
+    ) -> Plan | KubeFailure:
+        objects, kube, deadline = self.objects, self.kube, self.deadline
+        cluster = await _cluster(component, objects, kube, deadline)
+        if isinstance(cluster, KubeFailure):
+            return cluster
+        owner, resources = cluster
+        now = kube.now()  # before the objects are read: one that is missing may exist when they have been read
+        live = await observe(inventory, dependents, owner, resources, objects, deadline)
+        if isinstance(live, KubeFailure):
+            return live
+        if self.listener:
+            self.listener.read(len(live))
+        create_namespaces = component.spec is not None and (
+            component.spec.missingNamespacesPolicy is not MissingNamespacesPolicy.DO_NOT_CREATE
+        )
+        writer = Writer(objects, resources, owner, create_namespaces, kube, deadline)
+        written: Counter[tuple[Key, Action]] = Counter()
+        view = View(dependents, live, owner, component.deleting, component.additional_types, now, self.readiness)
+        view = view._replace(wishes=wishes_of(component), version=self.version)
+        while True:
+            planned = planner(inventory, view)
+            if planned.faults:
+                found = (view.live[key] for key in dependents if key in view.live)
+                foreign = (one for one in found if is_foreign(one, owner) and not is_user(one, owner))
+                return planned._replace(faults=(*await _gone_owner(foreign, owner, kube, deadline), *planned.faults))
+            if not planned.steps:
+                return planned
+            applied = await writer.apply(planned.steps, self.listener)
+            inventory = [applied.items.get(item.key, item) for item in planned.inventory]
+            view = view._replace(live=_updated(view.live, applied))
+            written.update((step.item.key, step.action) for step in planned.steps)
+            faults = (*applied.faults, *(f"{key} {UNDONE}" for (key, _), count in written.items() if count > WRITES))
+            if faults or applied.waits:
+                waits, throttled = (*planned.waits, *applied.waits), writer.throttled
+                return Plan(tuple(inventory), waits=waits, faults=faults, throttled=throttled, applied=planned.applied)
 
 
 async def _gone_owner(foreign: Iterator[Raw], owner: OwnerId, kube: Kube, deadline: Deadline) -> tuple[str, ...]:
@@ -149,7 +177,7 @@ async def _served(component: Component, objects: Objects, deadline: Deadline) ->
 
     Kinds come and go with the definitions of a Component, so then the list must always be fresh.
     """
-    inventory = component.status.inventory
+    inventory = (*component.status.inventory, *component.hooks)
     defines = bool(component.additional_types) or any(item.managedTypes for item in inventory)
     resources = await objects.resources(deadline, fresh=defines)
     if defines or isinstance(resources, KubeFailure) or all(resources.find(*item.key[:2]) for item in inventory):

@@ -19,12 +19,19 @@ _CLASSES = (
     ("storage.k8s.io", "StorageClass"),
 )
 _RBAC = "rbac.authorization.k8s.io"
+_BEFORE_PODS = (
+    *(("", kind) for kind in ("ServiceAccount", "ResourceQuota", "LimitRange")),
+    ("networking.k8s.io", "NetworkPolicy"),
+    ("policy", "PodDisruptionBudget"),
+)
 
+# As with Helm. Kubernetes deletes a token whose account is missing, and a new webhook has no server yet.
 _APPLY = {
     NAMESPACE: -4,
-    **dict.fromkeys((_VALIDATING, _MUTATING), -3),
-    **dict.fromkeys((CRD, *_CLASSES, (_RBAC, "ClusterRole"), (_RBAC, "Role")), -2),
-    **dict.fromkeys((("", "ConfigMap"), ("", "Secret"), (_RBAC, "ClusterRoleBinding"), (_RBAC, "RoleBinding")), -1),
+    **dict.fromkeys((CRD, *_CLASSES, *_BEFORE_PODS, (_RBAC, "ClusterRole"), (_RBAC, "Role")), -3),
+    **dict.fromkeys((("", "ConfigMap"), ("", "Secret"), (_RBAC, "ClusterRoleBinding"), (_RBAC, "RoleBinding")), -2),
+    **dict.fromkeys((("", "PersistentVolume"), ("", "PersistentVolumeClaim"), ("", "Service")), -1),
+    **dict.fromkeys((_VALIDATING, _MUTATING), 1),
 }
 _DELETE = {
     **dict.fromkeys((CRD, API_SERVICE), -1),
@@ -70,6 +77,11 @@ def apply_key(dependent: Dependent, managed_types: Sequence[ManagedType]) -> App
     else:
         stage = Stage.LATE if (group, kind) == API_SERVICE else Stage.REGULAR
     return ApplyKey(dependent.apply_order, stage, _APPLY.get((group, kind), 0))
+
+
+def is_due(dependent: Dependent, until: int | None) -> bool:
+    """Says whether the object is in a wave up to this one. Helm creates those in `crds` before any hook."""
+    return until is None or dependent.apply_order <= until or (dependent.shared and dependent.apply_order <= 0)
 
 
 def delete_key(item: Item, managed_types: Sequence[ManagedType]) -> DeleteKey:

@@ -10,11 +10,14 @@ from datetime import datetime
 from enum import Enum, auto
 from typing import NamedTuple
 
+from hooks.component.engine.decide.sharing import users
 from hooks.component.engine.read.annotations import own_delete_policy
 from hooks.component.engine.read.component import Component
 from hooks.component.engine.read.confirmation import confirmed
-from hooks.component.model.kinds import NAMESPACE, RUNS, STATEFUL_SET, WITH_DATA
-from hooks.component.model.names import PRUNE, UPDATE_POLICY
+from hooks.component.engine.read.hook_waves import is_wave_of_hook
+from hooks.component.model.helm import annotations_of
+from hooks.component.model.kinds import CONTAINERS, NAMESPACE, RUNS, STATEFUL_SET, WITH_DATA
+from hooks.component.model.names import HOOK, HOOK_RUN, PRUNE, UPDATE_POLICY
 from hooks.component.model.policies import DeletePolicy, PrunePolicy, UpdatePolicy, kebab, read_policy
 from hooks.component.model.status import Item, Key
 from hooks.meta.objects import Raw
@@ -34,6 +37,8 @@ class Verdict(Enum):
     YES = auto()
     NO = auto()
     AFTER_CONSENT = auto()
+    SHARED = auto()
+    """Another Component still needs the object."""
 
 
 class Wishes(NamedTuple):
@@ -62,9 +67,11 @@ def may_delete(purpose: Purpose, item: Item, live: Raw, wishes: Wishes, manifest
     own = [policy for source in (live, manifest) if source and (policy := own_delete_policy(source))]
     if any(policy.keeps(deleting) for policy in own):
         return Verdict.NO
+    if purpose in (Purpose.PRUNE, Purpose.DELETE) and _made_by_hook(item, live):
+        return Verdict.NO
     says_delete = own_delete_policy(manifest or live) is DeletePolicy.DELETE
     asked = purpose is Purpose.PURGE or (purpose is Purpose.RECREATE and _asks_to_recreate(manifest))
-    if asked and kind in RUNS:  # otherwise `deletePolicy: Orphan` would keep a chart's hooks from running again
+    if asked and kind in RUNS:  # otherwise `deletePolicy: Orphan` would keep it from running again
         return Verdict.YES
     if item.deletePolicy.keeps(deleting) or (wishes.orphan and not says_delete):
         return Verdict.NO
@@ -74,8 +81,30 @@ def may_delete(purpose: Purpose, item: Item, live: Raw, wishes: Wishes, manifest
     precious = kind in WITH_DATA - {STATEFUL_SET} or any(policy is not DeletePolicy.DELETE for policy in own)
     if purpose is Purpose.RECREATE and not asked and precious:
         return Verdict.NO
+    if users(live):
+        return Verdict.SHARED
     needs_consent = purpose is Purpose.PRUNE and wishes.asks_consent and kind in WITH_DATA
     return Verdict.AFTER_CONSENT if needs_consent and consent_for(live) not in wishes.confirmed else Verdict.YES
+
+
+def may_delete_hook(item: Item, live: Raw, wishes: Wishes, finished: bool, manifest: Raw | None = None) -> bool:
+    """Judges the object of a hook that has `finished`, or that is in the way of the next run, as its policy asks.
+
+    A Job or Pod can run again in no other way. An object with data is updated instead, although Helm re-creates it.
+    """
+    kind = item.key[:2]
+    if kind in RUNS:
+        return True
+    own = [own_delete_policy(source) for source in (live, manifest) if source]
+    kept = item.deletePolicy is not DeletePolicy.DELETE or any(one not in (None, DeletePolicy.DELETE) for one in own)
+    if kept or (wishes.orphan and own[-1] is not DeletePolicy.DELETE):
+        return False
+    return kind not in (CONTAINERS if finished else WITH_DATA)
+
+
+def _made_by_hook(item: Item, live: Raw) -> bool:
+    marks = annotations_of(live)
+    return HOOK_RUN in marks or (HOOK in marks and is_wave_of_hook(item))
 
 
 def consent_for(live: Raw) -> str:

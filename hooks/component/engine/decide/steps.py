@@ -16,6 +16,7 @@ from hooks.meta.objects import Raw
 from hooks.meta.outcomes import KubeFailure
 
 NO_WISHES = Wishes()
+TRY_AGAIN = "correct the cause. To run it again without another change, change any annotation of the Component"
 
 
 class Action(Enum):
@@ -23,7 +24,7 @@ class Action(Enum):
     UPDATE = "update"
     DELETE = "delete"
     RELEASE = "remove the finalizer of"
-    DISOWN = "remove the owner label of"
+    MARK = "change the owners of"
 
 
 class Step(NamedTuple):
@@ -35,6 +36,8 @@ class Step(NamedTuple):
     """Steps with the same priority can be made at the same time."""
     dependent: Dependent | None = None
     live: Raw | None = None
+    marks: Raw | None = None
+    """For `MARK`: a merge patch of the metadata."""
 
 
 class View(NamedTuple):
@@ -52,6 +55,10 @@ class View(NamedTuple):
     wishes: Wishes = NO_WISHES
     moved: frozenset[Key] = frozenset()
     """The objects that another Component has now, as the manifests say."""
+    until: int | None = None
+    """The last wave before hooks must run. Below 0, these are the hooks before the objects."""
+    version: str = ""
+    """Digest of the Component. What has failed is tried again when it has changed."""
 
 
 class Plan(NamedTuple):
@@ -72,6 +79,10 @@ class Plan(NamedTuple):
     """The words with which a person can confirm the pruning of objects. Nothing else waits for that."""
     throttled: KubeFailure | None = None
     """The 429 that has ended the writes."""
+    applied: bool = False
+    """All waves up to `View.until` are ready. The pruning may not be over."""
+    held_back: str = ""
+    """Says which objects come only after the waits, and why."""
 
     @property
     def done(self) -> bool:

@@ -6,7 +6,7 @@ from base64 import b32encode
 from hashlib import sha256
 from typing import Any, NamedTuple
 
-from hooks.component.model.names import ADOPTION_POLICY, MOVED, OWNER_ID
+from hooks.component.model.names import ADOPTION_POLICY, MOVED, NAME, OWNER_ID
 from hooks.component.model.policies import AdoptionPolicy
 from hooks.component.model.status import Key
 from hooks.meta.objects import Raw
@@ -70,6 +70,20 @@ def judge(live: Raw, owner: OwnerId, policy: AdoptionPolicy) -> str | None:
             f"or set its annotation {ADOPTION_POLICY} to if-unowned, which overwrites it"
         )
     return None
+
+
+def is_deleting(live: Raw) -> bool:
+    return bool(live["metadata"].get("deletionTimestamp"))
+
+
+def is_held(live: Raw) -> bool:
+    """Says whether the object has the operator's own finalizer."""
+    return NAME in (live["metadata"].get("finalizers") or ())
+
+
+def being_deleted(live: Raw) -> str:
+    found = live["metadata"].get("finalizers") or ()
+    return f"{Key.of(live)} is being deleted" + (f" and waits for its finalizers {', '.join(found)}" if found else "")
 
 
 def _mark(live: Raw, where: str) -> Any:

@@ -5,10 +5,11 @@ from __future__ import annotations
 from collections.abc import Callable
 from datetime import datetime
 
-from hooks.component.engine.observe.kstatus import Assessment, Condition, compute, group_kind, waiting
+from hooks.component.engine.observe.kstatus import CURRENT, Assessment, Condition, compute, group_kind, waiting
 from hooks.component.engine.read.hints import HintFault, Hints, read_hints
-from hooks.component.model.kinds import API_SERVICE, CRD
-from hooks.component.model.names import STATUS_HINT
+from hooks.component.model.kinds import API_SERVICE, CRD, POD
+from hooks.component.model.names import HOOK_RUN, STATUS_HINT
+from hooks.component.model.status import Readiness
 from hooks.meta.conditions import by_type
 from hooks.meta.objects import Raw
 
@@ -27,6 +28,8 @@ def assess(obj: Raw, now: datetime) -> Assessment | HintFault:
     hints = read_hints(text) if isinstance(text, str) else Hints()
     if isinstance(hints, HintFault):
         return hints
+    if group_kind(obj) == POD and HOOK_RUN in _object(_object(obj, "metadata"), "annotations"):
+        return _hook_pod(_object(obj, "status"))
     found = compute(_with_expected(obj, hints), now)
     if not found.ready:
         return found
@@ -38,6 +41,20 @@ def assess(obj: Raw, now: datetime) -> Assessment | HintFault:
         if condition.get("status") != "True":
             return waiting(str(Condition(*(condition.get(field) or "" for field in Condition._fields))))
     return found
+
+
+def undeleted(live: Raw) -> Raw:
+    """Returns the object as it was before its deletion began, which also counts its generation up."""
+    meta = {name: value for name, value in live["metadata"].items() if name not in ("deletionTimestamp", "generation")}
+    return {**live, "metadata": meta}
+
+
+def _hook_pod(status: Raw) -> Assessment:
+    """For kstatus, a Pod is Current while it runs, and after a failure."""
+    phase, why = status.get("phase"), status.get("message") or status.get("reason")
+    if phase == "Failed":
+        return Assessment(Readiness.FAILED, str(why or "its phase is Failed"))
+    return CURRENT if phase == "Succeeded" else waiting(f"its phase is {phase or 'Pending'}")
 
 
 def _with_expected(obj: Raw, hints: Hints) -> Raw:

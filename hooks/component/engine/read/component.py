@@ -7,6 +7,7 @@ from typing import NamedTuple
 
 from pydantic import ValidationError
 
+from hooks.component.engine.read.hook_waves import with_operation
 from hooks.component.engine.read.limits import spec_fault
 from hooks.component.engine.read.sap_status import taken_over
 from hooks.component.model.hiding import Hider
@@ -14,7 +15,7 @@ from hooks.component.model.kinds import selected_types
 from hooks.component.model.names import NAME
 from hooks.component.model.resources import COMPONENT
 from hooks.component.model.spec import ComponentSpec
-from hooks.component.model.status import ComponentStatus, ManagedType, SourceStatus
+from hooks.component.model.status import ComponentStatus, Item, ManagedType, SourceStatus
 from hooks.contract.controller import our_finalizer
 from hooks.meta.objects import Raw
 from hooks.meta.text import some_of
@@ -35,6 +36,11 @@ class Component(NamedTuple):
     """Each step of the pass shows it the secrets that it meets."""
     fault: str = ""
     """What is wrong with the spec. Nothing is applied then, but a deletion goes on."""
+    hooks: tuple[Item, ...] = ()
+    """The records of hooks. `status.inventory` has only the others."""
+
+    def with_inventory(self, inventory: tuple[Item, ...]) -> Component:
+        return self._replace(status=self.status.model_copy(update={"inventory": inventory}))
 
     @property
     def namespace(self) -> str:
@@ -95,17 +101,20 @@ class Unreadable(NamedTuple):
 
 
 def read_component(raw: Raw) -> Component | Unreadable:
-    raw = taken_over(raw)
+    raw = with_operation(taken_over(raw))
     try:
         status = ComponentStatus.model_validate(raw.get("status") or {})
     except ValidationError as error:
         text = f"the status cannot be read ({_fields(error, 'status')}): restore it from a backup, or correct it"
         return Unreadable(raw, text)
+    if hooks := tuple(item for item in status.inventory if item.hook):
+        status = status.model_copy(update={"inventory": tuple(item for item in status.inventory if not item.hook)})
     try:
         spec = ComponentSpec.model_validate(raw.get("spec") or {})
     except ValidationError as error:
-        return Component(raw, None, status, Hider(), f"the spec is not valid: set or correct {_fields(error, 'spec')}")
-    return Component(raw, spec, status, Hider(), spec_fault(spec))
+        fault = f"the spec is not valid: set or correct {_fields(error, 'spec')}"
+        return Component(raw, None, status, Hider(), fault, hooks)
+    return Component(raw, spec, status, Hider(), spec_fault(spec), hooks)
 
 
 def _fields(error: ValidationError, top: str) -> str:

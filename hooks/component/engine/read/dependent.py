@@ -34,3 +34,12 @@ class Dependent(NamedTuple):
     """Our own digest of the manifest, if `digest` is still that of SAP's operator."""
     moved: bool = False
     """The manifest only says that another Component has the object now. It is never applied."""
+    shared: bool = False
+    """A definition from a chart's folder `crds`. If another Component has it, this one only uses it."""
+    held: bool = False
+    """A Job or Pod that gets a finalizer, so that nothing removes it before its result is stored."""
+
+    def annotated(self, annotations: dict[str, str]) -> Dependent:
+        """Returns it with further annotations, which are no part of its digest."""
+        meta = self.body["metadata"]
+        return self._replace(body={**self.body, "metadata": meta | {"annotations": meta["annotations"] | annotations}})

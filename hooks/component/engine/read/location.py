@@ -20,7 +20,8 @@ class Location(NamedTuple):
 def has_moved(component: Component, now: Location) -> bool:
     """Says whether the objects are in another cluster. A new address alone is no move, nor is a rebuilt cluster."""
     status = component.status
-    return bool(status.inventory) and status.cluster not in (None, now.server) and status.clusterID != now.cluster_id
+    has_objects = bool(status.inventory or component.hooks)
+    return has_objects and status.cluster not in (None, now.server) and status.clusterID != now.cluster_id
 
 
 def refuse_move(component: Component, now: Location) -> str | None:

@@ -15,7 +15,7 @@ from hooks.component.engine.read.hints import check_hints
 from hooks.component.engine.read.manifest import Manifest, read_manifest
 from hooks.component.model import names
 from hooks.component.model.faults import Fault, invalid, shown
-from hooks.component.model.kinds import API_SERVICE, CRD, NAMESPACE, manages, selected_types
+from hooks.component.model.kinds import API_SERVICE, CRD, JOB, NAMESPACE, has_time_to_live, manages, selected_types
 from hooks.component.model.policies import (
     AdoptionPolicy,
     DeletePolicy,
@@ -77,12 +77,19 @@ def read_defaults(
     )
 
 
-def read_dependents(objects: Sequence[Raw], defaults: Defaults, resources: Resources) -> tuple[Dependent, ...] | Fault:
-    """Returns the dependents in the order of the manifests, or all faults. The objects can be any JSON."""
+def read_dependents(
+    objects: Sequence[Raw], defaults: Defaults, resources: Resources, others: Sequence[Raw] = ()
+) -> tuple[Dependent, ...] | Fault:
+    """Returns the dependents in the order of the manifests, or all faults. The objects can be any JSON.
+
+    `others` are applied apart from them, and may define their kinds.
+    """
     if len(objects) > MOST:
         return invalid(f"the manifests have {len(objects)} objects: use several Components with at most {MOST} each")
     manifests, faults = _read(objects)
-    kinds = Kinds(resources, [definition for _, definition in manifests if definition], defaults.additional_types)
+    defining, _ = _read([one for one in others if one.get("kind") in (CRD[1], API_SERVICE[1])])
+    definitions = [definition for _, definition in (*defining, *manifests) if definition]
+    kinds = Kinds(resources, definitions, defaults.additional_types)
     dependents: list[Dependent] = []
     valid: list[Dependent] = []
     unavailable: list[str] = []
@@ -174,6 +181,7 @@ def _dependent(
         digest = ""
         read.faults.append("its lists and objects contain each other in too many levels: use fewer levels")
     corrects = read.policy(names.DRIFT, defaults.drift) is DriftPolicy.CORRECT
+    held = key[:2] == JOB and has_time_to_live(body)
     dependent = Dependent(
         key=key,
         version=manifest.version,
@@ -188,8 +196,9 @@ def _dependent(
         purge_order=purge_order,
         reapply_interval=read.interval(names.REAPPLY_INTERVAL, defaults.reapply_interval),
         managed_types=(definition.managed,) if definition else (),
-        corrects_drift=corrects and reconcile is not ReconcilePolicy.ONCE and purge_order is None,
+        corrects_drift=corrects and reconcile is not ReconcilePolicy.ONCE and purge_order is None and not held,
         moved=read.flag(names.MOVED),
+        held=held,
     )
     return dependent, read.faults
 

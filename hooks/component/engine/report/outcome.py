@@ -5,12 +5,13 @@ from __future__ import annotations
 from datetime import datetime
 from typing import NamedTuple
 
+from hooks.component.engine.decide.operation import UNINSTALLED
 from hooks.component.engine.decide.steps import Plan
 from hooks.component.engine.read.component import Component
 from hooks.component.engine.read.location import Location, has_moved, refuse_move
 from hooks.component.model.faults import Cause, Fault
 from hooks.component.model.names import CONFIRM
-from hooks.component.model.status import Item, Key, Reason, SourceStatus, State
+from hooks.component.model.status import Item, Key, Operation, Reason, SourceStatus, State
 from hooks.meta.outcomes import KubeFailure
 from hooks.meta.text import NAMED, sentence
 
@@ -20,6 +21,7 @@ _NAMED_FOR_CONSENT = 10
 """Objects that one message names for a confirmation. So many fit, also with the longest names."""
 RETRY = 10.0
 """Seconds until the next attempt after a fault that can end without a change of the Component."""
+WITHOUT_HOOKS = "To delete the Component without its hooks, set spec.skipHooks to true"
 
 
 class Attempt(NamedTuple):
@@ -39,6 +41,9 @@ class Outcome(NamedTuple):
     """Time of the next pass, if nothing can happen before."""
     inventory: tuple[Item, ...] | None = None
     """The new inventory; None if it stays as it is."""
+    hooks: tuple[Item, ...] | None = None
+    operation: Operation | None = None
+    """The new records of hooks, and the new operation; None if they stay."""
     waits_for_objects: bool = False
     """Objects are applied, but not ready. This is the time that `spec.timeout` limits."""
     attempt: Attempt | None = None
@@ -64,7 +69,10 @@ SUSPENDED = Outcome(State.PENDING, Reason.SUSPENDED, "Nothing is applied while s
 RESTARTING = Outcome(
     State.PROCESSING, Reason.RESTARTING, "The Component or something that it refers to has changed", AT_ONCE
 )
-MOVED = RESTARTING._replace(message="The objects in the previous cluster are left behind", inventory=())
+MOVED = RESTARTING._replace(
+    message="The objects in the previous cluster are left behind", inventory=(), hooks=(), operation=UNINSTALLED
+)
+STORING = Outcome(State.PROCESSING, Reason.PROCESSING, "The list of objects is stored before they are written", AT_ONCE)
 GONE = Outcome(State.DELETING, Reason.DELETION_PROCESSING, "All objects are deleted")
 
 
@@ -139,6 +147,17 @@ def after_removal(plan: Plan) -> Outcome:
     return _unfinished(State.DELETING, Reason.DELETION_PROCESSING, plan)._replace(inventory=plan.inventory)
 
 
+def during_hooks(plan: Plan, deleting: bool = False) -> Outcome:
+    """Returns the outcome of a pass that ended among the hooks of an event."""
+    if not deleting:
+        return _unfinished(State.PROCESSING, Reason.PROCESSING, plan)._replace(hooks=plan.inventory)
+    if plan.faults:
+        outcome = blocked(f"{listed(plan.faults).rstrip('.')}. {WITHOUT_HOOKS}")._replace(throttled=plan.throttled)
+    else:
+        outcome = _unfinished(State.DELETING, Reason.DELETION_PROCESSING, plan._replace(held_back=WITHOUT_HOOKS))
+    return outcome._replace(hooks=plan.inventory)
+
+
 def blocked(text: str) -> Outcome:
     """Returns the outcome of a pass that may not delete anything yet."""
     return Outcome(State.DELETING, Reason.DELETION_BLOCKED, f"Deletion blocked: {text}")
@@ -150,9 +169,10 @@ def _unfinished(state: State, reason: Reason, plan: Plan) -> Outcome:
     if plan.throttled:
         return Outcome(state, reason, sentence(listed(plan.waits)), throttled=plan.throttled)
     if plan.store:
-        return Outcome(state, reason, "The list of objects is stored before they are written", AT_ONCE)
+        return STORING._replace(state=state, reason=reason)
     if plan.waits:
-        return Outcome(state, reason, sentence(listed(plan.waits)), waits_for_objects=True)
+        text = ". ".join(filter(None, (sentence(listed(plan.waits)).rstrip("."), plan.held_back)))
+        return Outcome(state, reason, text, waits_for_objects=True)
     return Outcome(state, reason, "Waiting until the deleted objects are certain to stay away", at=plan.settled_at)
 
 

@@ -10,7 +10,8 @@ from typing import Any
 
 from hooks.component.engine.read.component import Component, Unreadable
 from hooks.component.engine.report.outcome import AT_ONCE, Attempt, Outcome
-from hooks.component.model.status import Item, Reason, State
+from hooks.component.model.spec import Part
+from hooks.component.model.status import Reason, State
 from hooks.contract.replies import SyncReply
 from hooks.meta.conditions import by_type
 from hooks.meta.objects import Raw
@@ -71,16 +72,21 @@ def attempted(before: Raw, attempt: Attempt | None, now: datetime) -> Raw:
 
 
 def _inventory(component: Component | Unreadable, outcome: Outcome) -> Raw:
-    """Returns the new inventory, if it has changed. Records stay as they are stored if they are equal."""
-    if outcome.inventory is None or not isinstance(component, Component):
+    """Returns the inventory and the operation if they have changed. Otherwise they stay as they are stored."""
+    if not isinstance(component, Component):
         return {}
-    if outcome.inventory == component.status.inventory:
-        return {}
-    return {"inventory": [_dumped(item) for item in outcome.inventory] or None}
+    changes: Raw = {}
+    if (operation := outcome.operation) is not None and operation != component.status.operation:
+        changes["operation"] = _dumped(operation) | {"stage": str(operation.stage)}
+    inventory = component.status.inventory if outcome.inventory is None else outcome.inventory
+    hooks = component.hooks if outcome.hooks is None else outcome.hooks
+    if (inventory, hooks) != (component.status.inventory, component.hooks):
+        changes["inventory"] = [_dumped(item) for item in (*inventory, *hooks)] or None
+    return changes
 
 
-def _dumped(item: Item) -> Raw:
-    return item.model_dump(mode="json", exclude_defaults=True)
+def _dumped(part: Part) -> Raw:
+    return part.model_dump(mode="json", exclude_defaults=True)
 
 
 def _processing_since(status: Raw, outcome: Outcome, now: datetime) -> Any:

@@ -38,6 +38,7 @@ _NOTES = b"""{{ $__was := .Release.IsUpgrade }}{{ $_ := set .Release "IsUpgrade"
 """The notes may refuse values, but not an upgrade as such. Some ask for the passwords, lest Helm generate new ones."""
 _MANIFEST = re.compile(r"(charts/\d+/)*templates/(?!tests/)(.*/)?(?!_|NOTES\.txt)[^/]+")
 """The templates that can render an object."""
+_CRDS = re.compile(r"(charts/[^/]+/)*crds/")
 _DRAFT = re.compile(r"https?://json-schema\.org/(draft-0[467]/|draft/20(19-09|20-12)/)?schema#?")
 
 
@@ -71,12 +72,18 @@ def render_chart(
     if job.service:
         files[_FIRST] = b'{{ $_ := set .Release "Service" %b }}' % json.dumps(job.service).encode()
     texts = engine.render({**files, _VERSION_CHECK: _CHECK_VERSION}, values, options, dialect, origin)
+    outputs = {path: text for path, text in texts.items() if not path.endswith("NOTES.txt")}
+    definitions = {f"the output of {origin(path)}": f"{text}\n" for path, text in outputs.items() if _CRDS.match(path)}
     manifests = {
-        f"the output of {origin(path)}": _trimmed(text) if "templates/" in path else f"{text}\n"
-        for path, text in texts.items()
-        if not path.endswith("NOTES.txt")
+        f"the output of {origin(path)}": _trimmed(text) for path, text in outputs.items() if not _CRDS.match(path)
     }
-    return translated(read_objects(manifests), job.release)
+    # Subcharts often bring the same definition, and Helm creates the first.
+    first: dict[tuple[str, str], dict[str, Any]] = {}
+    for one in read_objects(definitions):
+        meta = one.get("metadata")
+        first.setdefault((one["kind"], str(meta.get("name") if isinstance(meta, dict) else None)), one)
+    reads.crds = [name for kind, name in first if kind == "CustomResourceDefinition"]
+    return translated([*first.values(), *read_objects(manifests)])
 
 
 def _trimmed(text: str) -> str:

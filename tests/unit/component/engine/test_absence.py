@@ -6,9 +6,9 @@ import asyncio
 from datetime import timedelta
 from typing import Any
 
-from hooks.component.engine.act.rollout import advance, find_foreign
+from hooks.component.engine.act.rollout import Rollout, find_foreign
 from hooks.component.engine.decide.steps import Plan
-from hooks.component.engine.decide.waves import SETTLED
+from hooks.component.engine.decide.removal import SETTLED
 from hooks.component.engine.observe.ownership import OwnerId, owner_id
 from hooks.component.engine.read.component import Component, read_component
 from hooks.component.model.names import API_VERSION, GROUP, NAME, VERSION
@@ -73,7 +73,7 @@ async def test_a_read_that_began_too_early_proves_nothing() -> None:
         update={"since": cluster.clock.now() - timedelta(seconds=1)}
     )
     objects = Objects(client, cluster.clock, NAME)
-    plan = await advance(deleted(cluster, record), {}, objects, kube, cluster.soon())
+    plan = await Rollout(objects, kube, cluster.soon(), "").advance(deleted(cluster, record), {})
     assert isinstance(plan, Plan)
     assert [item.name for item in plan.inventory] == ["a"]
 
@@ -89,7 +89,7 @@ async def test_objects_of_a_kind_that_is_new_are_found() -> None:
     await create(cluster, "/apis/x.io/v1/namespaces/default/widgets", written(widget, owner))
     since = cluster.clock.now() - SETTLED
     record = stored(widget).model_copy(update={"since": since})
-    plan = await advance(deleted(cluster, record), {}, cluster.objects, kube, cluster.soon())
+    plan = await Rollout(cluster.objects, kube, cluster.soon(), "").advance(deleted(cluster, record), {})
     assert isinstance(plan, Plan)
     assert (await cluster.client.get("/apis/x.io/v1/namespaces/default/widgets")).json()["items"] == []
 

@@ -48,15 +48,15 @@ def test_cs_46_47_instances_and_api_services_are_applied_last_in_their_wave():
     assert [dependent.key.kind for dependent in sorted(found, key=lambda each: apply_key(each, managed))] == [
         "ConfigMap",  # wave -1
         "Namespace",
-        "MutatingWebhookConfiguration",
         "StorageClass",
         "ClusterRole",
         "CustomResourceDefinition",
         "ConfigMap",
         "RoleBinding",
+        "Service",
         "Deployment",
         "Pod",
-        "Service",
+        "MutatingWebhookConfiguration",
         "APIService",
         "Widget",
         "Gadget",

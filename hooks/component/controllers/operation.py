@@ -1,0 +1,166 @@
+"""Takes an installation or upgrade through its stages: the hooks before, the objects, and the hooks after."""
+
+from __future__ import annotations
+
+from hooks.component.controllers.desired import Desired
+from hooks.component.controllers.ports import Ports
+from hooks.component.engine.act.rollout import Rollout
+from hooks.component.engine.decide.hook_steps import Event, is_settled
+from hooks.component.engine.decide.steps import Plan
+from hooks.component.engine.read.component import Component
+from hooks.component.engine.read.digest import digest
+from hooks.component.engine.read.hook_waves import as_hooks
+from hooks.component.engine.read.release import DELETE_EVENTS, HOOK_WAVE
+from hooks.component.engine.report.outcome import STORING, Outcome, Result, after_apply, during_hooks, stopped
+from hooks.component.model.faults import Fault
+from hooks.component.model.names import APPLY_ORDER
+from hooks.component.model.status import HookResult, Operation, OperationStage
+from hooks.meta.outcomes import KubeFailure
+from hooks.meta.text import some_of
+
+
+async def perform(component: Component, desired: Desired, rollout: Rollout, ports: Ports) -> Result:
+    """Goes as far as this pass can. The outcome has the new operation and all records."""
+    operation = await _store_hooks(component, desired, rollout, ports)
+    if not isinstance(operation, Operation):
+        return operation
+    work = _Stages(with_old_hooks(component, desired), desired, operation, rollout)
+    outcome = await work.outcome()
+    if isinstance(outcome, KubeFailure):
+        return outcome
+    component, operation = work.component, work.operation
+    hooks = component.hooks
+    if operation.stage is OperationStage.DONE:
+        hooks = tuple(item for item in hooks if is_settled(item) and (item.kind, item.name) in desired.hook_names)
+        unneeded = operation.storedHooks and not operation.deleteHooksIn
+        if unneeded and await ports.hook_store.clear(component, rollout.deadline) is None:
+            operation = operation.model_copy(update={"storedHooks": None})
+    return outcome._replace(inventory=component.status.inventory, hooks=hooks, operation=operation)
+
+
+async def _store_hooks(
+    component: Component, desired: Desired, rollout: Rollout, ports: Ports
+) -> Operation | Result:
+    """Stores the hooks if there are some for a deletion, or if a lookup could change them. Returns the operation."""
+    operation = desired.operation
+    if desired.from_store:
+        return operation
+    # In their final Namespace, which a later edit of the spec must not change.
+    hooks = list({digest(hook.body): hook.body for some in desired.hooks.values() for hook in some}.values())
+    places = sorted({hook.key.namespace for event in DELETE_EVENTS for hook in desired.hooks.get(event, ())})
+    looks_up = any(question[0] in ("object", "list") for question in desired.rendered.questions)
+    stored: str | Fault | KubeFailure | None = None
+    has_secret = bool(component.status.operation and component.status.operation.storedHooks)
+    if places or (hooks and looks_up):
+        if not has_secret:  # the status names the Secret first, so that a deletion does not miss it
+            return STORING._replace(operation=operation.model_copy(update={"storedHooks": "pending"}))
+        stored = await ports.hook_store.write(component, hooks, rollout.deadline)
+    elif has_secret:
+        stored = await ports.hook_store.clear(component, rollout.deadline)
+    if isinstance(stored, Fault | KubeFailure):
+        return stopped(stored)
+    return operation.model_copy(update={"storedHooks": stored, "deleteHooksIn": tuple(places)})
+
+
+def with_old_hooks(component: Component, desired: Desired) -> Component:
+    """Moves the records that another operator has written for hooks to those of hooks."""
+    last, inventory = component.status.operation, component.status.inventory
+    found = as_hooks(inventory, desired.hook_names, desired.objects, last) if last and desired.hook_names else ()
+    if not found:
+        return component
+    hooks = {item.key: item for item in (*found, *component.hooks)}
+    others = tuple(item for item in inventory if item.key not in {one.key for one in found})
+    return component.with_inventory(others)._replace(hooks=tuple(hooks.values()))
+
+
+def due_hooks(component: Component, desired: Desired) -> list[str]:
+    """Names the hooks that have still to run in the present operation."""
+    operation = desired.operation
+    runs = {item.key: item.hook for item in component.hooks if item.hook and item.hook.operation == operation.revision}
+    moments = {OperationStage.PRE_HOOKS: ("pre", "post"), OperationStage.DONE: ()}.get(operation.stage, ("post",))
+    return [
+        str(hook.key)
+        for event in map(operation.event, moments)
+        for hook in desired.hooks.get(event, ())
+        if not ((run := runs.get(hook.key)) and run.event in ("", event) and run.result is HookResult.SUCCEEDED)
+    ]
+
+
+class _Stages:
+    """`component` and `operation` follow the work. A plan that must be stored ends it, like one that waits."""
+
+    def __init__(self, component: Component, desired: Desired, operation: Operation, rollout: Rollout) -> None:
+        self.component = component
+        self.operation = operation
+        self._desired = desired
+        self._rollout = rollout
+        self._pre, self._post = (self._event(operation.event(moment)) for moment in ("pre", "post"))
+
+    async def outcome(self) -> Result:
+        for stage, work, following in (
+            (OperationStage.PRE_HOOKS, self._before, OperationStage.OBJECTS),
+            (OperationStage.OBJECTS, self._objects, OperationStage.POST_HOOKS),
+            (OperationStage.POST_HOOKS, self._after, OperationStage.POST_HOOKS),
+        ):
+            if self.operation.stage is stage:
+                if unfinished := await work():
+                    return unfinished
+                self.operation = self.operation.at(following)
+        return await self._rest()
+
+    async def _before(self) -> Result | None:
+        """The first plan also finds conflicts with other owners, before any hook has run."""
+        if self._pre.hooks:
+            plan = await self._advance(-HOOK_WAVE - 1)
+            if isinstance(plan, KubeFailure) or not _is_applied(plan):
+                return plan if isinstance(plan, KubeFailure) else after_apply(plan)
+        return await self._run(self._pre)
+
+    async def _objects(self) -> Result | None:
+        if not self._post.hooks:
+            return await self._rest()
+        plan = await self._advance(HOOK_WAVE)
+        if isinstance(plan, KubeFailure) or _is_applied(plan):
+            return plan if isinstance(plan, KubeFailure) else None
+        hooks = some_of([str(hook.key) for hook in self._post.hooks])
+        held_back = (
+            f"Held back until all objects are ready, as {self._post.name} hooks: {hooks}. "
+            f"If an object needs one of them, patch the annotation {APPLY_ORDER} of that hook to 0"
+        )
+        return after_apply(plan._replace(held_back=". ".join(filter(None, (plan.held_back, held_back)))))
+
+    async def _after(self) -> Result | None:
+        unfinished = await self._run(self._post)
+        lasts = isinstance(unfinished, Outcome) and unfinished.after is None and not unfinished.throttled
+        if lasts and not any(hook.key in self._desired.objects for hook in self._post.hooks):
+            await self._advance(HOOK_WAVE)  # a hook that hangs or has failed must not end the repair of drift
+        return unfinished
+
+    async def _rest(self) -> Result:
+        plan = await self._advance(None)
+        if isinstance(plan, KubeFailure):
+            return plan
+        if _is_applied(plan):
+            self.operation = self.operation.at(OperationStage.DONE)
+        return after_apply(plan)
+
+    async def _advance(self, until: int | None) -> Plan | KubeFailure:
+        plan = await self._rollout.advance(self.component, self._desired.objects, until)
+        if isinstance(plan, Plan):
+            self.component = self.component.with_inventory(plan.inventory)
+        return plan
+
+    async def _run(self, event: Event) -> Result | None:
+        plan = await self._rollout.run_hooks(self.component, event)
+        if isinstance(plan, KubeFailure):
+            return plan
+        self.component = self.component._replace(hooks=plan.inventory)
+        return None if plan.done else during_hooks(plan)
+
+    def _event(self, name: str) -> Event:
+        component = self.component
+        return Event(name, self.operation.revision, self._desired.hooks.get(name, ()), component.uid, component.timeout)
+
+
+def _is_applied(plan: Plan) -> bool:
+    return plan.applied and not plan.faults and not plan.throttled

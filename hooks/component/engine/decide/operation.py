@@ -1,0 +1,39 @@
+"""Decides whether the last operation goes on, or an installation or upgrade begins."""
+
+from __future__ import annotations
+
+from hooks.component.model.status import ComponentStatus, Operation, OperationStage, OperationType
+
+UNINSTALLED = Operation(type=OperationType.INSTALL, revision=0)
+"""Stands for no operation, where the status must forget the last one."""
+
+
+def last_operation(status: ComponentStatus) -> Operation | None:
+    return status.operation if status.operation != UNINSTALLED else None
+
+
+def next_operation(status: ComponentStatus) -> Operation:
+    """Returns the operation that begins in the present revision, if the values or the files have changed."""
+    last, revision = last_operation(status), status.revision or 1
+    installed = last is not None and (last.type is not OperationType.INSTALL or last.stage is OperationStage.DONE)
+    return Operation(
+        type=OperationType.UPGRADE if installed else OperationType.INSTALL,
+        revision=revision,
+        startedAt=status.revisedAt,
+    )
+
+
+def expected_inputs(last: Operation, status: ComponentStatus) -> str:
+    """Returns the digest of values and files with which the last operation goes on; empty for any.
+
+    Within one version of the Component it always does, also if another version of the operator makes other digests.
+    """
+    return "" if last.processingDigest == status.processingDigest else last.digest or "unknown"
+
+
+def present_operation(status: ComponentStatus, inputs: str) -> Operation:
+    """Returns the operation of a render whose values and files have this digest."""
+    last = last_operation(status)
+    goes_on = last is not None and expected_inputs(last, status) in ("", inputs)
+    operation = last if last and goes_on else next_operation(status)
+    return operation.model_copy(update={"digest": inputs, "processingDigest": status.processingDigest})

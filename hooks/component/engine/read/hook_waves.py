@@ -1,0 +1,63 @@
+"""Continues from a status without `operation`, in which hooks are waves: that of SAP's operator, or an older own one.
+
+The records of hooks keep the fields that such an operator expects, so that it runs no install hook on the way back.
+"""
+
+from __future__ import annotations
+
+from collections.abc import Container, Iterable
+
+from hooks.component.engine.read.digest import ONCE
+from hooks.component.model.policies import ReconcilePolicy
+from hooks.component.model.status import (
+    HookResult,
+    HookRun,
+    Item,
+    Key,
+    Operation,
+    OperationStage,
+    OperationType,
+    Phase,
+    State,
+)
+from hooks.meta.objects import Raw
+
+_SUCCEEDED = (Phase.READY, Phase.SCHEDULED_FOR_COMPLETION, Phase.COMPLETING, Phase.COMPLETED)
+_OF_HOOKS = (ReconcilePolicy.ONCE, ReconcilePolicy.ON_OBJECT_OR_COMPONENT_CHANGE)
+
+
+def with_operation(component: Raw) -> Raw:
+    """Returns the Component with the operation that its present revision is, if it has applied anything."""
+    status = component.get("status") or {}
+    installed = bool(status.get("appliedGeneration") or status.get("lastAppliedAt"))
+    revision = status.get("revision")
+    if "operation" in status or not isinstance(revision, int) or not (installed or status.get("inventory")):
+        return component
+    done = status.get("state") == State.READY or (installed and revision == 1)
+    operation = {
+        "type": str(OperationType.UPGRADE if installed and revision > 1 else OperationType.INSTALL),
+        "stage": str(OperationStage.DONE if done else OperationStage.PRE_HOOKS),
+        "revision": revision,
+        "startedAt": status.get("revisedAt"),
+        "processingDigest": status.get("processingDigest"),
+    }
+    return {**component, "status": status | {"operation": {name: one for name, one in operation.items() if one}}}
+
+
+def is_wave_of_hook(item: Item) -> bool:
+    """Says whether a record has the policy and the wave that such an operator gives to hooks."""
+    return item.reconcilePolicy in _OF_HOOKS and item.applyOrder != 0
+
+
+def as_hooks(
+    inventory: Iterable[Item], hooks: Container[tuple[str, str]], objects: Container[Key], last: Operation
+) -> list[Item]:
+    """Returns the records that belong to hooks, with their runs. `hooks` has the kind and the name of each."""
+    found = (item for item in inventory if (item.kind, item.name) in hooks and item.key not in objects)
+    return [_as_hook(item, last) for item in found if item.since is None and item.reconcilePolicy in _OF_HOOKS]
+
+
+def _as_hook(item: Item, last: Operation) -> Item:
+    present = item.digest == ONCE or (item.standsFor or item.digest).endswith(last.processingDigest or "-")
+    result = HookResult.SUCCEEDED if item.phase in _SUCCEEDED else None
+    return item.model_copy(update={"hook": HookRun(operation=last.revision if present else 0, result=result)})

@@ -1,0 +1,20 @@
+"""Helm's words for hooks."""
+
+from __future__ import annotations
+
+from hooks.meta.objects import Raw
+
+EVENTS = frozenset(f"{moment}-{what}" for moment in ("pre", "post") for what in ("install", "upgrade", "delete"))
+BEFORE_CREATION, SUCCEEDED, FAILED = "before-hook-creation", "hook-succeeded", "hook-failed"
+
+
+def annotations_of(obj: Raw) -> Raw:
+    """The object can be any JSON that a template has rendered."""
+    meta = obj.get("metadata")
+    found = meta.get("annotations") if isinstance(meta, dict) else None
+    return found if isinstance(found, dict) else {}
+
+
+def words(obj: Raw, annotation: str) -> frozenset[str]:
+    """Reads an annotation that is a list with commas."""
+    return frozenset(word.strip().lower() for word in str(annotations_of(obj).get(annotation) or "").split(",")) - {""}
