@@ -13,16 +13,10 @@ from cryptography import x509
 from hooks.component.model.names import APPLY_ORDER
 from tests.support.component.app import deployment, job, manifest
 from tests.support.component.running import HOOKS, running_components, running_user
+from tests.support.component.runs import helm
 from tests.support.component.scenarios_rendering import capabilities, until_text
 from tests.support.component.user import config_map, secret
 from tests.support.rendering import chart, showing
-
-
-def helm(text: str, **annotations: str) -> str:
-    """Adds Helm's annotations to a manifest."""
-    item = yaml.safe_load(text)
-    item["metadata"]["annotations"] |= {f"helm.sh/{key.replace('_', '-')}": one for key, one in annotations.items()}
-    return yaml.safe_dump(item)
 
 
 def in_wave(kind: str, wave: int) -> dict:

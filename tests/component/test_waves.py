@@ -41,7 +41,10 @@ async def test_cs_43_a_wave_that_never_becomes_ready() -> None:
         await user.until_shown("Processing/Processing", within=0)
         await user.until_shown("Error/Timeout", within=20)
         unready = "Deployment default/web is not ready: 0 of 1 replicas are available"
-        assert await user.message() == f"Not finished within 1m0s. {unready}. Held back until wave 0 is ready: ConfigMap default/later"
+        assert (
+            await user.message()
+            == f"Not finished within 1m0s. {unready}. Held back until wave 0 is ready: ConfigMap default/later"
+        )
         assert await user.get("ConfigMap", "later") is None
         await user.provide(deployment("web", ready_after="0s"), config_map("later", apply_order=1))
         await user.until_ready(revision=2, within=5)

@@ -8,9 +8,9 @@ from datetime import timedelta
 from hypothesis import given, settings
 from hypothesis import strategies as st
 
+from hooks.component.engine.decide.removal import SETTLED
 from hooks.component.engine.decide.steps import Action, Plan, Step, View
 from hooks.component.engine.decide.waves import plan
-from hooks.component.engine.decide.removal import SETTLED
 from hooks.component.engine.observe.ownership import has_owner, is_ours, owner_id
 from hooks.component.engine.read.dependent import Dependent
 from hooks.component.model.names import NAME

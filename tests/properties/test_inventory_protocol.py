@@ -7,8 +7,8 @@ from datetime import timedelta
 
 import pytest
 
-from hooks.component.engine.decide import waves as engine
 from hooks.component.engine.decide import removal
+from hooks.component.engine.decide import waves as engine
 from hooks.component.engine.decide.steps import Plan, View
 from hooks.component.model.status import Item
 from tests.properties.inventory_protocol import LATEST, Rules, decide, search

@@ -20,3 +20,12 @@ spec:
     blueprint: {name: shop}
   valuesFrom:
     - name: shop-values
+  postBuild:
+    patches:
+      - target: {kind: Namespace}
+        patch: |
+          apiVersion: v1
+          kind: Namespace
+          metadata:
+            name: shop
+            annotations: {component-operator.cs.sap.com/apply-order: "-1"}

@@ -38,9 +38,7 @@ async def perform(component: Component, desired: Desired, rollout: Rollout, port
     return outcome._replace(inventory=component.status.inventory, hooks=hooks, operation=operation)
 
 
-async def _store_hooks(
-    component: Component, desired: Desired, rollout: Rollout, ports: Ports
-) -> Operation | Result:
+async def _store_hooks(component: Component, desired: Desired, rollout: Rollout, ports: Ports) -> Operation | Result:
     """Stores the hooks if there are some for a deletion, or if a lookup could change them. Returns the operation."""
     operation = desired.operation
     if desired.from_store:

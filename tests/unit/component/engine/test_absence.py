@@ -7,8 +7,8 @@ from datetime import timedelta
 from typing import Any
 
 from hooks.component.engine.act.rollout import Rollout, find_foreign
-from hooks.component.engine.decide.steps import Plan
 from hooks.component.engine.decide.removal import SETTLED
+from hooks.component.engine.decide.steps import Plan
 from hooks.component.engine.observe.ownership import OwnerId, owner_id
 from hooks.component.engine.read.component import Component, read_component
 from hooks.component.model.names import API_VERSION, GROUP, NAME, VERSION

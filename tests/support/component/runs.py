@@ -1,0 +1,96 @@
+"""Records the runs of Jobs and Pods in the small Kubernetes API, and ends their time to live as Kubernetes does."""
+
+from __future__ import annotations
+
+import asyncio
+from collections.abc import AsyncIterator
+from contextlib import asynccontextmanager
+from typing import Any
+
+import yaml
+
+from hooks.local.kubernetes.registry.store import Change
+from tests.support.component.app import AppUser, job
+from tests.support.component.running import RunningCluster, running_components
+from tests.support.component.user import Object
+
+
+class Runs:
+    """`started` has the name of each created Job or Pod, and `overlaps` those that began while another one ran."""
+
+    def __init__(self, cluster: RunningCluster) -> None:
+        self.cluster = cluster
+        self.started: list[str] = []
+        self.overlaps: list[str] = []
+        self.killed: list[str] = []
+        self._running: set[str] = set()
+        self._timers: set[asyncio.Task[None]] = set()
+        cluster.api._store.observers.insert(0, self._observe)
+
+    def taken(self) -> list[str]:
+        """Returns the runs since the last call."""
+        started, self.started = self.started, []
+        return started
+
+    def close(self) -> None:
+        for timer in self._timers:
+            timer.cancel()
+
+    def _observe(self, table: str, change: Change) -> None:
+        if table not in ("jobs.batch", "pods"):
+            return
+        meta, status = change.new["metadata"], change.new.get("status") or {}
+        if change.old is None:
+            self.started.append(meta["name"])
+            self.overlaps += [meta["name"]] * bool(self._running)
+            self._running.add(meta["uid"])
+        if meta["uid"] not in self._running:
+            return
+        ended = {one["type"] for one in status.get("conditions") or ()} | {status.get("phase")}
+        if not ended.isdisjoint(("Complete", "Failed", "Succeeded")):
+            self._running.remove(meta["uid"])
+            if (seconds := change.new["spec"].get("ttlSecondsAfterFinished")) is not None:
+                self._timers.add(asyncio.ensure_future(self._expire(meta, seconds)))
+        elif change.verb == "DELETED":
+            self._running.remove(meta["uid"])
+            self.killed.append(meta["name"])
+
+    async def _expire(self, meta: Object, seconds: int) -> None:
+        await asyncio.sleep(seconds)
+        path = f"/apis/batch/v1/namespaces/{meta['namespace']}/jobs/{meta['name']}"
+        options = {"propagationPolicy": "Background", "preconditions": {"uid": meta["uid"]}}
+        await self.cluster.client.request("DELETE", path, json=options)
+
+
+@asynccontextmanager
+async def counted() -> AsyncIterator[tuple[AppUser, Runs]]:
+    async with running_components() as cluster:
+        runs = Runs(cluster)
+        try:
+            yield cluster.user(), runs
+        finally:
+            runs.close()
+
+
+def helm(text: str, **annotations: Any) -> str:
+    """Adds Helm's annotations to a manifest."""
+    item = yaml.safe_load(text)
+    given = {f"helm.sh/{key.replace('_', '-')}": str(one) for key, one in annotations.items()}
+    item["metadata"]["annotations"] = item["metadata"].get("annotations", {}) | given
+    return yaml.safe_dump(item)
+
+
+def expiring(text: str, seconds: int | None) -> str:
+    item = yaml.safe_load(text)
+    item["spec"] |= {} if seconds is None else {"ttlSecondsAfterFinished": seconds}
+    return yaml.safe_dump(item)
+
+
+def hook_job(name: str, events: str, policy: str = "", ttl: int | None = None, takes: str = "2s", **more: Any) -> str:
+    """`takes` can also be `failed`, `never`, or a template."""
+    more |= {"hook_delete_policy": policy} if policy else {}
+    return helm(expiring(job(name, ready_after=takes), ttl), hook=events, **more)
+
+
+async def annotate(user: AppUser, text: str = "now") -> None:
+    await user.patch("Component", "app", {"metadata": {"annotations": {"again": text}}})
