@@ -8,7 +8,7 @@ import json
 import pytest
 import yaml
 
-from hooks.component.model.names import APPLY_ORDER, NAME
+from hooks.component.model.names import APPLY_ORDER, RESULT
 from tests.support.component.app import GROUP, deployment, job, manifest, widget
 from tests.support.component.running import BEHIND, HOOKS
 from tests.support.component.runs import annotate, counted, expiring, helm, hook_job
@@ -320,7 +320,7 @@ async def test_a_deletion_leaves_no_running_job_and_no_finalizer() -> None:
             chart(a=expiring(job("a", ready_after="never"), 0)),
         ):
             await user.deploy_files(files)
-            await user.until_live("Job", "a", lambda live: live["metadata"]["finalizers"] == [NAME])
+            await user.until_live("Job", "a", lambda live: live["metadata"]["finalizers"] == [RESULT])
             await user.remove()
         assert runs.killed == ["a", "a"]
 

@@ -11,8 +11,11 @@ VERSION = "v1alpha1"
 API_VERSION = f"{GROUP}/{VERSION}"
 
 NAME = "component-operator.cs.sap.com"
-"""Field manager, source of Events, and the finalizer on definitions, and on Jobs until their result is stored."""
+"""Field manager, source of Events, and the finalizer on CRDs and APIServices that a Component manages."""
 PREFIX = f"{NAME}/"
+RESULT = f"{PREFIX}result"
+"""The finalizer on a Job or Pod until its result is stored. These kinds refuse a finalizer without a slash."""
+FINALIZERS = (NAME, RESULT)
 
 OWNER_ID = f"{PREFIX}owner-id"
 """Label with the hashed ID of the owner, and annotation with the readable one."""

@@ -9,7 +9,7 @@ from difflib import SequenceMatcher
 from typing import Any
 
 from hooks.component.model.hiding import HIDDEN, Hider, is_secret
-from hooks.component.model.names import DIGEST, HOOK_RUN, NAME, OWNER_ID
+from hooks.component.model.names import DIGEST, FINALIZERS, HOOK_RUN, OWNER_ID
 from hooks.meta.objects import Raw
 
 LAST_APPLIED = "kubectl.kubernetes.io/last-applied-configuration"
@@ -23,7 +23,7 @@ _LONGEST = 1000
 def content(obj: Raw) -> Raw:
     """Returns the object without its status and without the bookkeeping of API server, operator and kubectl."""
     meta = {"ownerReferences": obj["metadata"].get("ownerReferences") or None}
-    meta["finalizers"] = [name for name in obj["metadata"].get("finalizers") or () if name != NAME] or None
+    meta["finalizers"] = [name for name in obj["metadata"].get("finalizers") or () if name not in FINALIZERS] or None
     for part in ("labels", "annotations"):
         found = obj["metadata"].get(part) or {}
         meta[part] = {name: value for name, value in found.items() if name not in _MARKS} or None

@@ -16,7 +16,7 @@ from hooks.component.engine.observe.ownership import OwnerId
 from hooks.component.engine.observe.requests import side_by_side
 from hooks.component.engine.read.dependent import Dependent
 from hooks.component.model.kinds import NAMESPACE
-from hooks.component.model.names import DIGEST, NAME, OWNER_ID, UPDATE_POLICY
+from hooks.component.model.names import DIGEST, FINALIZERS, NAME, OWNER_ID, RESULT, UPDATE_POLICY
 from hooks.component.model.policies import DeletePolicy, UpdatePolicy
 from hooks.component.model.resources import NAMESPACES
 from hooks.component.model.status import Item, Key
@@ -214,7 +214,7 @@ class Writer:
             return await self._objects.delete(resource, live, self._deadline)
         change = dict(step.marks or {})
         if step.action is Action.RELEASE:
-            change = {"finalizers": [name for name in meta["finalizers"] if name != NAME] or None}
+            change = {"finalizers": [name for name in meta["finalizers"] if name not in FINALIZERS] or None}
         change["resourceVersion"] = meta["resourceVersion"]
         return await self._objects.patch(resource, live, {"metadata": change}, self._deadline)
 
@@ -244,7 +244,7 @@ class Writer:
             "annotations": {**(meta.get("annotations") or {}), **marks},
         }
         if dependent.managed_types or dependent.held:
-            marked["finalizers"] = [*(meta.get("finalizers") or ()), NAME]
+            marked["finalizers"] = [*(meta.get("finalizers") or ()), RESULT if dependent.held else NAME]
         return {**dependent.body, "metadata": marked}
 
 

@@ -6,7 +6,7 @@ from base64 import b32encode
 from hashlib import sha256
 from typing import Any, NamedTuple
 
-from hooks.component.model.names import ADOPTION_POLICY, MOVED, NAME, OWNER_ID
+from hooks.component.model.names import ADOPTION_POLICY, FINALIZERS, MOVED, OWNER_ID
 from hooks.component.model.policies import AdoptionPolicy
 from hooks.component.model.status import Key
 from hooks.meta.objects import Raw
@@ -78,7 +78,7 @@ def is_deleting(live: Raw) -> bool:
 
 def is_held(live: Raw) -> bool:
     """Says whether the object has the operator's own finalizer."""
-    return NAME in (live["metadata"].get("finalizers") or ())
+    return any(name in FINALIZERS for name in live["metadata"].get("finalizers") or ())
 
 
 def being_deleted(live: Raw) -> str:
