@@ -448,6 +448,41 @@ spec:
                       type: array
                       items:
                         type: string
+                    takeover:
+                      description: Set if the chart was installed before the Component existed.
+                      type: object
+                      properties:
+                        offset:
+                          description: Added to the revision, to continue the numbers of that release.
+                          type: integer
+                          format: int64
+                        values:
+                          description: The passwords that Helm has generated.
+                          type: array
+                          items:
+                            description: A key of a Secret whose value Helm has generated. The chart gets it again, in place
+                              of a new one.
+                            type: object
+                            properties:
+                              replaces:
+                                description: Fingerprint of the value that the operator would generate.
+                                type: string
+                              namespace:
+                                description: Namespace of the Secret.
+                                type: string
+                              name:
+                                description: Name of the Secret.
+                                type: string
+                              key:
+                                description: Key in the Secret.
+                                type: string
+                            required:
+                              - replaces
+                              - namespace
+                              - name
+                              - key
+                      required:
+                        - offset
                   required:
                     - type
                     - revision

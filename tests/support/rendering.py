@@ -8,8 +8,8 @@ from collections.abc import Mapping
 from functools import cache
 from typing import Any
 
-from hooks.component.controllers.desired import build_job
 from hooks.component.controllers.lookups import api_resources
+from hooks.component.controllers.rendering import build_job
 from hooks.component.render import pipeline
 from hooks.component.render.files import named, selected
 from hooks.component.render.helm.engine import Engine

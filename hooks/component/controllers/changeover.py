@@ -12,9 +12,11 @@ from math import ceil
 from cachetools import TTLCache
 
 from hooks.component.clusters.target import Target
-from hooks.component.controllers.desired import Desired, Inputs, desire, fetch
+from hooks.component.controllers.desired import desire
+from hooks.component.controllers.inputs import Inputs, fetch
 from hooks.component.controllers.operation import due_hooks, with_old_hooks
 from hooks.component.controllers.ports import Ports
+from hooks.component.controllers.rendering import Desired
 from hooks.component.controllers.setbacks import LONGEST_WAIT
 from hooks.component.engine.act.forecast import forecast
 from hooks.component.engine.observe.ownership import owner_id

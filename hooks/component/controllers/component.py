@@ -11,9 +11,11 @@ from hooks.component.clusters.target import Target
 from hooks.component.controllers.customize import polls
 from hooks.component.controllers.deletion import delete_component
 from hooks.component.controllers.dependencies import Found, waiting_for
-from hooks.component.controllers.desired import Desired, Inputs, desire, fetch, learn_secrets
+from hooks.component.controllers.desired import desire
+from hooks.component.controllers.inputs import Inputs, fetch, learn_secrets
 from hooks.component.controllers.operation import perform
 from hooks.component.controllers.ports import Ports
+from hooks.component.controllers.rendering import Desired
 from hooks.component.controllers.setbacks import Setbacks
 from hooks.component.engine.act.rollout import Rollout
 from hooks.component.engine.read.component import Component, Unreadable, read_component

@@ -1,126 +1,130 @@
-"""Finds out what a Component asks for: fetches its source, renders it, and validates the objects and hooks."""
+"""Finds the render that a pass may apply: for the right operation, complete, and with the passwords that exist."""
 
 from __future__ import annotations
 
-import asyncio
-from collections.abc import Mapping, Sequence
-from datetime import datetime
+from collections.abc import Awaitable, Callable
 from functools import partial
-from typing import NamedTuple
 
 from hooks.component.clusters.target import Target
 from hooks.component.controllers.doubts import incomplete, of_unknown_seed, overwritten
-from hooks.component.controllers.lookups import Lookups, ReadSeed
+from hooks.component.controllers.inputs import Inputs
+from hooks.component.controllers.lookups import ReadSeed
 from hooks.component.controllers.ports import Ports
+from hooks.component.controllers.rendering import Desired, read_desired
 from hooks.component.controllers.seed import Seed
-from hooks.component.engine.decide.operation import expected_inputs, last_operation, next_operation, present_operation
+from hooks.component.controllers.takeover import continued, find_release, generated_by_helm, is_installed
+from hooks.component.engine.decide.operation import last_operation
+from hooks.component.engine.observe.ownership import owner_id
 from hooks.component.engine.read.component import Component
 from hooks.component.engine.read.dependent import Dependent
-from hooks.component.engine.read.hook_waves import is_wave_of_hook
-from hooks.component.engine.read.limits import size_fault
-from hooks.component.engine.read.release import DELETE_EVENTS, Divided, Hooks, divided, read_hooks, read_objects
-from hooks.component.engine.read.sap_status import continued_digest, continued_source, inherit
-from hooks.component.engine.read.validation import check_against, read_defaults
-from hooks.component.engine.report.outcome import RETRY, Attempt
+from hooks.component.engine.report.outcome import Attempt
 from hooks.component.engine.report.status import attempted
-from hooks.component.model.faults import Fault, invalid, missing
-from hooks.component.model.spec import ComponentSpec, PostBuild
-from hooks.component.model.status import ComponentStatus, Key, Operation, OperationStage, OperationType
-from hooks.component.render.fault import BadInput
-from hooks.component.render.files import entry_folder, selected
-from hooks.component.render.job import Job
-from hooks.component.render.packages import is_packaged
+from hooks.component.model.faults import Fault
+from hooks.component.model.status import Key, Operation, OperationType
+from hooks.component.render.files import below, resolved
 from hooks.component.render.process import Rendered
-from hooks.component.sources.secrets import Secrets, read_secrets
-from hooks.component.sources.source import Source
-from hooks.component.turns import Busy
 from hooks.meta.deadline import Deadline
-from hooks.meta.objects import Raw
 from hooks.meta.outcomes import KubeFailure
-from hooks.meta.times import parse_time
-
-MANY = 500
-"""More objects are validated in a thread, so that other passes go on."""
-
-
-class Inputs(NamedTuple):
-    """What a Component refers to."""
-
-    source: Source
-    secrets: Secrets
-    digest: str
-    """Of the Component and of all that."""
-
-
-class Desired(NamedTuple):
-    """What a Component asks for."""
-
-    rendered: Rendered
-    operation: Operation
-    objects: dict[Key, Dependent]
-    hooks: Hooks
-    """Those that can still run in this operation, and in a deletion."""
-    hook_names: frozenset[tuple[str, str]]
-    """The kind and the name of each hook in the chart."""
-    from_store: bool
-    """The hooks are those of an earlier render."""
-    fingerprint: str | None = None
-    """Of the seed, if the templates use it."""
-
-
-async def fetch(component: Component, target: Target, ports: Ports, deadline: Deadline) -> Inputs | Fault | KubeFailure:
-    """Reads the source and the Secrets, with the operator's own rights."""
-    assert component.spec is not None, "the caller has checked the spec"
-    kept = component.kept_source(ports.clock.now())
-    source = await ports.sources.resolve(
-        component.namespace, component.spec, deadline, kept, component.status.sourceRef
-    )
-    if not isinstance(source, Source):
-        return source
-    secrets = await learn_secrets(component, ports, deadline)
-    if not isinstance(secrets, Secrets):
-        return secrets
-    if component.spec.sourceRef.httpRepository:
-        source = source._replace(status=continued_source(component.status, source.status))
-    references = {"source": source.status.digest or "", **secrets.digests, **target.digests}
-    digest = continued_digest(component.raw, component.status, references)
-    if source.stale and source.stale.outdated and digest != component.status.processingDigest:
-        return missing(source.stale.text)  # the change may be meant for the files that are still to come
-    return Inputs(source, secrets, digest)
-
-
-async def learn_secrets(component: Component, ports: Ports, deadline: Deadline) -> Secrets | Fault | KubeFailure:
-    """Reads the Secrets that the spec names, and shows them to the filter of messages."""
-    if component.spec is None:
-        return invalid(component.fault)
-    secrets = await read_secrets(component.namespace, component.spec, ports.objects, deadline)
-    if isinstance(secrets, Secrets):
-        documents = (content for _, content in secrets.values)
-        component.hider.learn_texts((*documents, *secrets.variables.values(), *secrets.keys.values()))
-    return secrets
 
 
 async def desire(
     component: Component, inputs: Inputs, target: Target, ports: Ports, deadline: Deadline
 ) -> Desired | Fault | KubeFailure:
     """Renders and validates the manifests. Refuses them if they may be incomplete, or would change passwords."""
-    seed = Seed(component, ports, deadline)
-    desired = await _read(component, inputs, target, ports, deadline, seed.read)
+    # Templates see the status with the version that they are rendered for, also in the first pass.
+    before, seed = component.raw["status"], Seed(component, ports, deadline)
+    status = before | attempted(before, Attempt(inputs.digest, inputs.source.status), ports.clock.now())
+
+    async def read(first: Operation | None, seed: ReadSeed) -> Desired | Fault | KubeFailure:
+        """`first` is the operation with which the Component takes over a release."""
+        given = {"operation": first.model_dump(mode="json") | {"processingDigest": inputs.digest}} if first else {}
+        seen = component._replace(raw=component.raw | {"status": status | given})
+        return await read_desired(seen, inputs, target, ports, deadline, seed)
+
+    is_new = last_operation(component.status) is None
+    desired = await (
+        _first(component, status["revision"], partial(read, seed=seed.read), inputs, target, ports, deadline)
+        if is_new
+        else read(None, seed.read)
+    )
     if not isinstance(desired, Desired):
         return desired
     if fault := incomplete(component, desired.rendered, desired.objects, desired.hook_names):
         return fault
     if not uses_seed(desired.rendered):
         return desired
-    unproven = seed.expected is None and ports.knows_key() and of_unknown_seed(component, _kept(desired))
-    if unproven:  # the fields that differ with another seed are the generated ones
-        probe = await _read(component, inputs, target, ports, deadline, _other_seed)
-        if isinstance(probe, KubeFailure):
-            return probe
-        others = _kept(probe) if isinstance(probe, Desired) else {}
-        if refusal := await overwritten(component, unproven, others, target.objects, deadline):
-            return refusal
-    return desired._replace(fingerprint=seed.fingerprint)
+    if seed.expected is None and ports.knows_key() and of_unknown_seed(component, _kept(desired)):
+        desired = await _with_passwords(component, desired, read, seed, target, deadline)
+    return desired._replace(fingerprint=seed.fingerprint) if isinstance(desired, Desired) else desired
+
+
+async def _first(
+    component: Component,
+    revision: int,
+    read: Callable[[Operation | None], Awaitable[Desired | Fault | KubeFailure]],
+    inputs: Inputs,
+    target: Target,
+    ports: Ports,
+    deadline: Deadline,
+) -> Desired | Fault | KubeFailure:
+    """Renders for an installation, unless the chart is installed already."""
+    spec = component.spec
+    assert spec is not None, "the caller has checked the spec"
+    files = below(inputs.source.files, resolved("", (spec.path or "").strip("/")) or "")
+    if "Chart.yaml" not in files:
+        return await read(None)
+    name, namespaces = spec.name or component.name, (spec.namespace or component.namespace, component.namespace)
+    release = await find_release(name, namespaces, files, target.objects, deadline)
+    if isinstance(release, KubeFailure):
+        return release
+    if release and release.installed:
+        desired = await read(continued(release, revision, unchanged=True)) if release.values else None
+        if isinstance(desired, KubeFailure) or (
+            isinstance(desired, Desired) and desired.rendered.values == release.values
+        ):
+            return desired
+        return await read(continued(release, revision, unchanged=False))
+    desired = await read(None)
+    if release or not isinstance(desired, Desired):
+        return desired
+    cluster = await ports.kube.cluster_id(deadline)
+    if isinstance(cluster, KubeFailure):
+        return cluster
+    owner = owner_id(cluster, component.namespace, component.name)
+    installed = await is_installed(desired.objects.values(), name, owner, target.objects, deadline)
+    if isinstance(installed, KubeFailure):
+        return installed
+    return await read(continued(None, revision, unchanged=False)) if installed else desired
+
+
+async def _with_passwords(
+    component: Component,
+    desired: Desired,
+    read: Callable[[Operation | None, ReadSeed], Awaitable[Desired | Fault | KubeFailure]],
+    seed: Seed,
+    target: Target,
+    deadline: Deadline,
+) -> Desired | Fault | KubeFailure:
+    """Keeps the passwords that Helm has generated, and refuses to replace any other generated value."""
+    operation = desired.operation
+    probe = await read(operation, _other_seed)  # the fields that differ with another seed are the generated ones
+    if isinstance(probe, KubeFailure):
+        return probe
+    others = _kept(probe) if isinstance(probe, Desired) else {}
+    if operation.takeover and not operation.takeover.values:
+        key = await seed.read()
+        if isinstance(key, KubeFailure):
+            return key
+        values = await generated_by_helm(_kept(desired).values(), others, key, target.objects, deadline)
+        if isinstance(values, KubeFailure):
+            return values
+        takeover = operation.takeover.model_copy(update={"values": values})
+        again = await read(operation.model_copy(update={"takeover": takeover}), seed.read) if values else desired
+        if not isinstance(again, Desired):
+            return again
+        desired = again
+    unproven = of_unknown_seed(component, _kept(desired))
+    return await overwritten(component, unproven, others, target.objects, deadline) or desired
 
 
 def _kept(desired: Desired) -> dict[Key, Dependent]:
@@ -130,153 +134,9 @@ def _kept(desired: Desired) -> dict[Key, Dependent]:
     return {hook.key: hook for event in events for hook in desired.hooks.get(event, ())} | desired.objects
 
 
-async def _read(
-    component: Component, inputs: Inputs, target: Target, ports: Ports, deadline: Deadline, seed: ReadSeed
-) -> Desired | Fault | KubeFailure:
-    assert component.spec is not None, "the caller has checked the spec"
-    # Templates see the status with the version that they are rendered for, also in the first pass.
-    before = component.raw["status"]
-    status = before | attempted(before, Attempt(inputs.digest, inputs.source.status), ports.clock.now())
-    rendered = await render(
-        component._replace(raw=component.raw | {"status": status}), inputs, target, ports, deadline, seed
-    )
-    if not isinstance(rendered, Rendered):
-        return rendered
-    operation = present_operation(_of_operations(status), rendered.inputs)
-    parts = divided(rendered.objects, chart=rendered.crds is not None)
-    hook_names = frozenset((one["kind"], str(one["metadata"].get("name"))) for one in parts.hooks)
-    stored = await _stored_hooks(component, operation, ports, deadline)
-    if isinstance(stored, KubeFailure):
-        return stored
-    events: tuple[str, ...] = (operation.event("pre"), operation.event("post"), *DELETE_EVENTS)
-    if stored is not None and operation.stage is OperationStage.DONE:
-        events = ()
-    elif operation.stage is OperationStage.DONE:
-        events = DELETE_EVENTS
-    hooks = [] if component.spec.skipHooks else parts.hooks if stored is None else stored
-    validated = await _validate(component, parts._replace(hooks=hooks), events, rendered, inputs, target, deadline)
-    if isinstance(validated, Fault | KubeFailure):
-        return validated
-    return Desired(rendered, operation, *validated, hook_names, from_store=stored is not None)
-
-
-async def _stored_hooks(
-    component: Component, operation: Operation, ports: Ports, deadline: Deadline
-) -> list[Raw] | KubeFailure | None:
-    """Returns the hooks as they were rendered when the operation began, or when a failed one was last tried again."""
-    again = any(
-        item.hook
-        and item.hook.operation == operation.revision
-        and item.failedIn not in (None, operation.processingDigest)
-        for item in component.hooks
-    )
-    if not operation.storedHooks or again or (component.spec and component.spec.skipHooks):
-        return None
-    stored = await ports.hook_store.read(component, operation.storedHooks, deadline)
-    if isinstance(stored, list):
-        component.hider.learn(stored)
-    return stored
-
-
 def uses_seed(rendered: Rendered) -> bool:
     return ("seed",) in rendered.questions
 
 
 async def _other_seed() -> bytes:
     return b"another seed"
-
-
-async def render(
-    component: Component, inputs: Inputs, target: Target, ports: Ports, deadline: Deadline, seed: ReadSeed
-) -> Rendered | Fault | KubeFailure:
-    """Returns the objects of the source, as its templates make them."""
-    source, secrets, _ = inputs
-    raw, now = component.raw, ports.clock.now()
-    lookups = Lookups(raw, source.files, target, ports, deadline, seed, component.hider)
-    try:
-        job = build_job(raw, source.files, secrets, now)
-        async with asyncio.timeout(deadline.remaining(ports.clock.monotonic())):
-            result = await ports.renderer.render(component.uid, job, lookups.ask)
-    except BadInput as fault:
-        return invalid(str(fault))
-    except Busy:
-        return KubeFailure("slow templates of other Components in this Namespace occupy its render workers", RETRY / 2)
-    except TimeoutError:
-        return KubeFailure("the render workers are busy with other Components")
-    if isinstance(result, KubeFailure):
-        return result
-    component.hider.learn(result.objects)
-    component.hider.learn_texts(result.secrets)
-    return invalid(f"cannot render the manifests: {result.fault}") if result.fault else result
-
-
-async def _validate(
-    component: Component,
-    parts: Divided,
-    events: Sequence[str],
-    rendered: Rendered,
-    inputs: Inputs,
-    target: Target,
-    deadline: Deadline,
-) -> tuple[dict[Key, Dependent], Hooks] | Fault | KubeFailure:
-    """Returns the dependents by key, and the hooks of these events."""
-    assert component.spec is not None, "the caller has checked the spec"
-    defaults = read_defaults(component.spec, component.namespace, inputs.digest, component.annotations)
-    if isinstance(defaults, Fault):
-        return defaults
-    fault, inventory = invalid(), component.status.inventory
-    for fresh in (False, True):  # a kind that is unknown may have been installed a moment ago
-        resources = await target.objects.resources(deadline, fresh)
-        if isinstance(resources, KubeFailure):
-            return resources
-        read = partial(read_objects, parts, rendered.crds or (), bool(component.spec.skipCrds), defaults, resources)
-        objects = await asyncio.to_thread(read) if len(parts.objects) > MANY else read()
-        hooks = objects if isinstance(objects, Fault) else read_hooks(parts, events, defaults, resources)
-        if isinstance(hooks, Fault) or isinstance(objects, Fault):
-            fault = hooks if isinstance(hooks, Fault) else fault
-            continue
-        of_hooks = {(one["kind"], str(one["metadata"].get("name"))) for one in parts.hooks}
-        others = [item for item in inventory if not (is_wave_of_hook(item) and (item.kind, item.name) in of_hooks)]
-        steps = {hook.key: hook for some in hooks.values() for hook in some}
-        faulty = check_against(others, objects, component.namespace)
-        faulty = faulty or size_fault(component.raw, (*inventory, *component.hooks), (*objects, *steps.values()))
-        return faulty or (inherit(objects, inventory, inputs.digest), hooks)
-    return fault
-
-
-def _of_operations(status: Raw) -> ComponentStatus:
-    """Reads the fields that decide about operations. The inventory would take much longer."""
-    return ComponentStatus.model_validate({name: value for name, value in status.items() if name != "inventory"})
-
-
-def build_job(component: Raw, files: Mapping[str, str | bytes], secrets: Secrets, now: datetime) -> Job:
-    """Returns the job for a Component with a valid spec. Raises BadInput if `spec.path` is wrong."""
-    meta, status, spec = component["metadata"], component["status"], ComponentSpec.model_validate(component["spec"])
-    folder, post_build = entry_folder(files, spec.path or ""), spec.postBuild or PostBuild()
-    created = parse_time(meta.get("creationTimestamp")) or now
-    changes = post_build.model_dump(mode="json", include={"patches", "images"}, exclude_none=True)
-    known = _of_operations(status)
-    last, following = last_operation(known), next_operation(known)
-    return Job(
-        folder=folder,
-        files=selected(files, folder),
-        name=spec.name or meta["name"],
-        namespace=spec.namespace or meta["namespace"],
-        revision=status.get("revision") or 1,
-        digest=status["processingDigest"],
-        created=created.timestamp(),
-        revised=(following.startedAt or created).timestamp(),
-        now=now.timestamp(),
-        values_from=secrets.values,
-        values=spec.values,
-        keys=secrets.keys if spec.decryption else None,
-        variables=secrets.variables | (post_build.substitute or {}),
-        changes={name: entries for name, entries in changes.items() if entries},
-        answers={},
-        skip_templates=bool(spec.skipTemplates),
-        packaged=is_packaged(spec.sourceRef, files, folder),
-        service=status.get("releaseService") or "",
-        home=meta["namespace"],
-        release=following.release,
-        present=(expected_inputs(last, known), last.release, (last.startedAt or created).timestamp()) if last else None,
-    )

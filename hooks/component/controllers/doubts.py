@@ -97,7 +97,8 @@ async def overwritten(
     if not found or renewal.given(component):
         return None
     return refused(
-        f"newly generated values would overwrite those in {some_of([str(key) for key in found])}. To keep them after a "
+        f"newly generated values would overwrite those in {some_of([str(key) for key in found])}. To keep those of "
+        "a Helm release, pass them to the chart in spec.valuesFrom. To keep them after a "
         f"restore, restore the Secret {KEY_SECRET} too, and set the annotation {CONFIRM} of the Component to "
         f"{RESTORED}<status.keyFingerprint in the backup>. Or, to replace them, {renewal.advice}"
     )

@@ -2,8 +2,8 @@
 
 from __future__ import annotations
 
-from hooks.component.controllers.desired import Desired
 from hooks.component.controllers.ports import Ports
+from hooks.component.controllers.rendering import Desired
 from hooks.component.engine.act.rollout import Rollout
 from hooks.component.engine.decide.hook_steps import Event, is_settled
 from hooks.component.engine.decide.steps import Plan

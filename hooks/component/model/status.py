@@ -207,6 +207,28 @@ class SourceStatus(Part):
     """Digest of the reference to the source."""
 
 
+class KeptValue(Part):
+    """A key of a Secret whose value Helm has generated. The chart gets it again, in place of a new one."""
+
+    replaces: str
+    """Fingerprint of the value that the operator would generate."""
+    namespace: str
+    """Namespace of the Secret."""
+    name: str
+    """Name of the Secret."""
+    key: str
+    """Key in the Secret."""
+
+
+class Takeover(Part):
+    """What continues from a release that existed before the Component."""
+
+    offset: int
+    """Added to the revision, to continue the numbers of that release."""
+    values: tuple[KeptValue, ...] = ()
+    """The passwords that Helm has generated."""
+
+
 class Operation(Part):
     """The last installation, upgrade or deletion."""
 
@@ -226,11 +248,15 @@ class Operation(Part):
     """Digest of the manifests of hooks that are stored in a Secret."""
     deleteHooksIn: tuple[str, ...] = ()
     """The Namespaces of the chart's delete hooks; an empty text for cluster-scoped ones."""
+    takeover: Takeover | None = None
+    """Set if the chart was installed before the Component existed."""
 
     @property
     def release(self) -> int:
         """`.Release.Revision`."""
-        return 1 if self.type is OperationType.INSTALL else self.revision
+        return (
+            1 if self.type is OperationType.INSTALL else self.revision + (self.takeover.offset if self.takeover else 0)
+        )
 
     def event(self, moment: str) -> str:
         """Returns Helm's name for the moment `pre` or `post`."""

@@ -9,7 +9,7 @@ from uuid import UUID
 
 from pydantic import ValidationError
 
-from hooks.component.controllers.desired import build_job
+from hooks.component.controllers.rendering import build_job
 from hooks.component.engine.decide.operation import next_operation
 from hooks.component.engine.decide.order import is_due
 from hooks.component.engine.read.component import Component, read_component

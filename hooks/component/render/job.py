@@ -2,7 +2,10 @@
 
 from __future__ import annotations
 
+import hmac
+import json
 from collections.abc import Callable
+from hashlib import sha256
 from typing import Any, NamedTuple
 
 from hooks.component.render.fault import BadInput
@@ -54,17 +57,29 @@ class Job(NamedTuple):
     home: str = ""
     """The Namespace of the Component, in whose turn the job runs. Its author chooses `namespace`."""
     release: int = 1
-    """`.Release.Revision`; 1 is the installation."""
+    """`.Release.Revision`; 1 is the installation, unless there is a `takeover`."""
     present: tuple[str, int, float] | None = None
     """The digest, `release` and `revised` of the last operation. It goes on if its digest is empty, or is that of the
     values and files. Otherwise the two fields of the job describe the next one."""
     skip_templates: bool = False
     packaged: bool = False
     """The folder is in the archive of a chart, where Helm does not apply `.helmignore`."""
+    takeover: tuple[int, dict[str, tuple[str, str, str]]] | None = None
+    """For a release that was there before: the offset of its revisions, and where the values are that it has generated.
+    That is the Namespace, name and key of a Secret, by the fingerprint of the value that it replaces."""
 
 
 class Unanswered(BadInput):
     """The hooks need the worker for another job. They add the answer, and send this job again."""
+
+
+def values_digest(values: object) -> str:
+    return sha256(json.dumps(values, sort_keys=True).encode()).hexdigest()
+
+
+def value_fingerprint(seed: bytes, value: bytes) -> str:
+    """Identifies a generated value. Without the seed, nobody can try out which one it is."""
+    return hmac.digest(seed, b"value " + value, "sha256").hex()[:24]
 
 
 def group_is_down(group: str) -> BadInput:
@@ -84,7 +99,7 @@ class Reads:
         self.expires: float | None = None
         self.blank = False
         self.unavailable: list[str] = []
-        self.inputs = ""
+        self.inputs = self.values = ""
         self.crds: list[str] | None = None
         self.secrets: list[str] = []
         """For the filter of messages: the values that the hooks cannot find in the result."""

@@ -16,7 +16,7 @@ from hooks.component.render.files import below, not_ignored
 from hooks.component.render.frames import REPLY_BYTES
 from hooks.component.render.helm.charts import CHART, chart_files, render_chart
 from hooks.component.render.helm.engine import Engine
-from hooks.component.render.job import Hooks, Job, Reads
+from hooks.component.render.job import Hooks, Job, Reads, values_digest
 from hooks.component.render.selection import wrong_folder
 from hooks.component.render.sops.leftovers import check_objects, check_values
 from hooks.component.render.substitution import substitute
@@ -40,7 +40,7 @@ def answer(request: bytes, engine: Engine, hooks: Hooks | None = None) -> bytes:
     try:
         objects = _objects(job, reads, engine)
         about = {"blank": reads.blank, "unavailable": reads.unavailable, "inputs": reads.inputs, "crds": reads.crds}
-        whole = reply(objects=objects, **about)
+        whole = reply(objects=objects, values=reads.values, **about)
     except BadInput as fault:
         return reply(fault=text if len(text := str(fault)) <= LONGEST else f"{text[:LONGEST]}…")
     if len(whole) > REPLY_BYTES:
@@ -59,7 +59,7 @@ def _objects(job: Job, reads: Reads, engine: Engine) -> list[dict[str, Any]]:
 
     job, values = job._replace(files=decrypted(job.files)), given_values(job)
     if posixpath.join(job.folder, CHART) in job.files:
-        used = chart_files(job)
+        used, reads.values = chart_files(job), values_digest(values)
         reads.inputs = _digest(job, values, used)
         objects = render_chart(_continued(job, reads.inputs), used, values, reads, engine)
     else:

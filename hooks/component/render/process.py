@@ -56,6 +56,8 @@ class Rendered(NamedTuple):
     """For the filter of messages: decrypted values, and those of Secrets that a failed render has made."""
     inputs: str = ""
     """Digest of the values and of the files that were used."""
+    values: str = ""
+    """Digest of the values of a chart alone."""
     crds: tuple[str, ...] | None = None
     """The names of the definitions in the folders `crds`; None if the source is no chart."""
 
@@ -205,6 +207,7 @@ def read_reply(reply: bytes) -> Rendered | Asked:
             return result._replace(
                 secrets=tuple(map(str, message.get("secrets", ()))),
                 inputs=str(message.get("inputs", "")),
+                values=str(message.get("values", "")),
                 crds=None if crds is None else tuple(map(str, crds)),
             )
     raise ValueError("no reply of a worker")

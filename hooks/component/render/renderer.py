@@ -35,12 +35,12 @@ Ask = Callable[[Question], Awaitable[Answer | KubeFailure]]
 
 
 class _Kept(NamedTuple):
-    version: tuple[str, int]
+    version: tuple[object, ...]
     answers: dict[Question, bytes]
     """The digest of each answer that can change within a version."""
     result: Rendered
 
-    def is_for(self, version: tuple[str, int], now: float) -> bool:
+    def is_for(self, version: tuple[object, ...], now: float) -> bool:
         return self.version == version and (self.result.expires is None or now < self.result.expires)
 
 
@@ -106,7 +106,7 @@ class Renderer:
 
     async def render(self, uid: str, job: Job, ask: Ask) -> Rendered | KubeFailure:
         """Returns the objects of the Component with this UID. Later passes get the same ones: do not modify them."""
-        version, kept = (job.digest, job.revision), self._kept.get(uid)
+        version, kept = (job.digest, job.revision, job.takeover), self._kept.get(uid)
         with closing(_Answers(ask)) as answers:
             if kept and kept.is_for(version, job.now) and await answers.are_still(kept.answers):
                 return kept.result

@@ -1,8 +1,8 @@
 """Takes over the fields that other ways of writing left behind in `managedFields`.
 
-Server-side apply only removes fields that the same manager has applied. So fields of `kubectl edit`, and those that the
-operator wrote with PUT or POST, first become part of the operator's own entry. An annotation with which somebody keeps
-the live object is the exception: no update removes it.
+Server-side apply only removes fields that the same manager has applied. So fields of `kubectl edit`, of Helm and
+Flux, and those that the operator wrote with PUT or POST, first become part of the operator's own entry. An annotation
+with which somebody keeps the live object is the exception: no update removes it.
 
 The same goes for fields that the new manifest displaces (`alternatives`), whoever has them.
 """
@@ -10,6 +10,7 @@ The same goes for fields that the new manifest displaces (`alternatives`), whoev
 from __future__ import annotations
 
 from hooks.component.engine.decide.alternatives import Path, displaced
+from hooks.component.engine.observe.ownership import has_owner
 from hooks.component.engine.read.annotations import own_delete_policy
 from hooks.component.model.names import DELETE_POLICY, NAME, RESOURCE_POLICY
 from hooks.component.model.policies import DeletePolicy, UpdatePolicy
@@ -18,6 +19,9 @@ from hooks.meta.resources import Resources
 
 RECLAIMED = "kubectl"
 """Beginning of the managers whose fields `ssa-override` takes over."""
+HELM = ("helm", "helm-controller")
+FLUX = "kustomize-controller"
+"""These give up their fields when a Component adopts the object, whatever its update policy is."""
 KEEPER = "kept-by-hand"
 """The manager that gets the keeping annotations of an entry that is taken over."""
 REMOVED_VERSION = "invalid group/version"
@@ -88,13 +92,16 @@ def kept_by_hand(live: Raw) -> dict[str, str]:
 def reclaimed(live: Raw, policy: UpdatePolicy) -> list[Raw] | None:
     """Returns the new `managedFields`, or None if nothing must be taken over."""
     entries = live["metadata"].get("managedFields") or ()
-    taken = [entry for entry in entries if _is_taken(entry, policy)]
+    taken = [entry for entry in entries if _is_taken(entry, policy, adopts=not has_owner(live))]
     if not taken:
         return None
     own = next((entry for entry in entries if is_own(entry)), None)
     fields: Raw = (own or {}).get("fieldsV1") or {}
     for entry in taken:
         fields = union(fields, entry.get("fieldsV1") or {})
+    if live.get("kind") == "Secret" and "f:stringData" in fields:  # what an apply has put there is stored in `data`
+        plain = fields["f:stringData"]
+        fields = union({name: below for name, below in fields.items() if below is not plain}, {"f:data": plain})
     merged = {**(own or taken[-1]), "manager": NAME, "operation": "Apply", "fieldsV1": fields}
     others = [entry for entry in entries if entry is not own and entry not in taken]
     if marks := kept_by_hand(live):  # an apply removes no field that another manager shares
@@ -112,11 +119,13 @@ def is_own(entry: Raw) -> bool:
     return entry.get("manager") == NAME and entry.get("operation") == "Apply" and not entry.get("subresource")
 
 
-def _is_taken(entry: Raw, policy: UpdatePolicy) -> bool:
+def _is_taken(entry: Raw, policy: UpdatePolicy, adopts: bool) -> bool:
     manager = str(entry.get("manager", ""))
     if entry.get("subresource") or is_own(entry):
         return False
-    return manager == NAME or (policy is not UpdatePolicy.SSA_MERGE and manager.startswith(RECLAIMED))
+    if manager == NAME or (adopts and manager in (*HELM, FLUX)):
+        return True
+    return policy is not UpdatePolicy.SSA_MERGE and (manager.startswith(RECLAIMED) or manager in HELM)
 
 
 def union(one: Raw, other: Raw) -> Raw:

@@ -20,6 +20,7 @@ def next_operation(status: ComponentStatus) -> Operation:
         type=OperationType.UPGRADE if installed else OperationType.INSTALL,
         revision=revision,
         startedAt=status.revisedAt,
+        takeover=last.takeover if last else None,
     )
 
 

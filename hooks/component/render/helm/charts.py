@@ -52,13 +52,13 @@ def render_chart(
     job: Job, own: Mapping[str, bytes], values: dict[str, Any], reads: Reads, engine: Engine
 ) -> list[dict[str, Any]]:
     """Returns the CRDs and the objects of the templates."""
-    served = api_versions(reads)
+    served, installs = api_versions(reads), job.release == 1 and job.takeover is None
     options = {
         "name": job.name,
         "namespace": job.namespace,
         "revision": job.release,
-        "is_install": job.release == 1,
-        "is_upgrade": job.release > 1,
+        "is_install": installs,
+        "is_upgrade": not installs,
         "kube_version": reads.ask("version")["gitVersion"],
         "api_versions": [*served, *(SERVED + name for name in served)],
     }

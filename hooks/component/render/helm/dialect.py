@@ -128,7 +128,7 @@ class Dialect:
             if name not in repeatable.FUNCTIONS:
                 return _checked(self._functions[name], arguments)
             place, caller, *given = arguments
-            return _checked(self._dice.function(name, place, caller, given), tuple(given))
+            return self._dice.kept(_checked(self._dice.function(name, place, caller, given), tuple(given)))
         except MemoryError:
             raise BadInput(f"{name}: the result is too large") from None
         except Exception as fault:  # noqa: BLE001 - a template can pass anything, and the engine waits for a response

@@ -9,7 +9,7 @@ from __future__ import annotations
 import hmac
 import json
 import string
-from base64 import b64encode
+from base64 import b64decode, b64encode
 from collections import Counter
 from collections.abc import Callable
 from functools import partial
@@ -17,7 +17,7 @@ from typing import Any
 from uuid import UUID
 
 from hooks.component.render.helm.stream import Stream
-from hooks.component.render.job import Job, Reads
+from hooks.component.render.job import Job, Reads, value_fingerprint
 
 _BASE64 = f"{string.ascii_uppercase}{string.ascii_lowercase}{string.digits}+/".encode()
 _BCRYPT = bytes.maketrans(_BASE64, b"./" + _BASE64[:62])
@@ -94,3 +94,13 @@ class Dice:
         from hooks.component.render.helm.certificates import Issuer  # noqa: PLC0415 - as above
 
         return Issuer(stream, self._job, self._reads).functions()[name]
+
+    def kept(self, value: Any) -> Any:
+        """Returns what Helm had generated in place of this value, as long as its Secret has it."""
+        places = self._job.takeover[1] if self._job.takeover and isinstance(value, str) else {}
+        if not places or not (place := places.get(value_fingerprint(self._reads.ask("seed"), value.encode()))):
+            return value
+        namespace, name, key = place
+        secret = self._reads.ask("object", "v1", "Secret", namespace, name, "") or {}
+        found = b64decode((secret.get("data") or {}).get(key, "")).decode(errors="replace")
+        return found if len(found) == len(value) else value  # otherwise the chart now puts something else there

@@ -1,0 +1,167 @@
+"""Finds out whether the chart of a new Component is installed already: by Helm, by Flux, or by an earlier Component.
+
+Its first operation is then an upgrade, so that no install hook runs on a live application.
+"""
+
+from __future__ import annotations
+
+import asyncio
+import json
+import re
+import zlib
+from base64 import b64decode
+from collections.abc import Iterable, Mapping
+from contextlib import suppress
+from datetime import datetime
+from typing import NamedTuple
+
+from hooks.component.engine.observe.ownership import OwnerId, has_owner, is_deleting, is_ours
+from hooks.component.engine.observe.requests import all_of
+from hooks.component.engine.read.annotations import own_delete_policy
+from hooks.component.engine.read.dependent import Dependent
+from hooks.component.model.helm import annotations_of
+from hooks.component.model.kinds import STATEFUL_SET, WITH_DATA
+from hooks.component.model.names import HOOK
+from hooks.component.model.resources import WORKLOADS
+from hooks.component.model.status import KeptValue, Key, Operation, OperationStage, OperationType, Takeover
+from hooks.component.render.job import value_fingerprint, values_digest
+from hooks.component.sources.secrets import SECRET
+from hooks.kube.objects import Objects
+from hooks.meta.deadline import Deadline
+from hooks.meta.objects import Raw
+from hooks.meta.outcomes import KubeFailure
+from hooks.meta.times import parse_time
+
+RELEASE_NAME = "meta.helm.sh/release-name"
+RECORD_BYTES = 64 * 2**20
+"""Of a release's record when it is unpacked."""
+SAMPLES = 3
+"""Objects that are read to see whether a chart without a readable release is installed."""
+_SUCCEEDED = ("deployed", "superseded")
+
+
+class HelmRelease(NamedTuple):
+    """The last revision of a release."""
+
+    revision: int
+    installed: bool
+    """Whether any revision has succeeded, and the release was not uninstalled."""
+    values: str | None = None
+    """Their digest, if this revision has succeeded, and with the chart of the Component."""
+    deployed: datetime | None = None
+
+
+async def find_release(
+    name: str, namespaces: tuple[str, str], files: Mapping[str, str | bytes], objects: Objects, deadline: Deadline
+) -> HelmRelease | KubeFailure | None:
+    """`namespaces` are that of the release, and that of the Component, in which Flux may keep the records."""
+    for namespace in dict.fromkeys(namespaces):
+        found = await objects.list(
+            SECRET, deadline, selector=f"owner=helm,name={name}", namespace=namespace, metadata_only=True
+        )
+        if isinstance(found, KubeFailure) and not found.permanent:
+            return found
+        records = {} if isinstance(found, KubeFailure) else _by_revision(found)
+        if not records:
+            continue
+        revision, states = max(records), {number: one["labels"].get("status") for number, one in records.items()}
+        secret = await objects.get(SECRET, namespace, records[revision]["name"], deadline)
+        if isinstance(secret, KubeFailure) and not secret.permanent:
+            return secret
+        record = await asyncio.to_thread(_unpacked, secret) if isinstance(secret, dict) else {}
+        if record.get("namespace", namespace) != namespaces[0]:
+            continue
+        release = HelmRelease(
+            revision, states[revision] != "uninstalled" and any(one in _SUCCEEDED for one in states.values())
+        )
+        if states[revision] != "deployed" or not _has_chart(record, files):
+            return release
+        deployed = parse_time((record.get("info") or {}).get("last_deployed"))
+        return release._replace(values=values_digest(record.get("config") or {}), deployed=deployed)
+    return None
+
+
+def _by_revision(secrets: Iterable[Raw]) -> dict[int, Raw]:
+    numbered = ((one["metadata"]["labels"].get("version", ""), one["metadata"]) for one in secrets)
+    return {int(text): meta for text, meta in numbered if text.isascii() and text.isdigit() and 0 < int(text) < 10**9}
+
+
+def _unpacked(secret: Raw) -> Raw:
+    """Helm stores JSON, compressed and in base64 once more. What cannot be read only leads to an upgrade."""
+    try:
+        packed = b64decode(b64decode(secret["data"]["release"]))
+        record = json.loads(zlib.decompressobj(wbits=31).decompress(packed, RECORD_BYTES))
+    except (KeyError, ValueError, RecursionError, zlib.error):
+        return {}
+    return record if isinstance(record, dict) and isinstance(record.get("info"), dict) else {}
+
+
+def _has_chart(record: Raw, files: Mapping[str, str | bytes]) -> bool:
+    """Compares the templates, and the version, which stands for the subcharts and defaults that the record lacks."""
+    own = {name: content.encode() if isinstance(content, str) else content for name, content in files.items()}
+    try:
+        chart = record["chart"]
+        theirs = {one["name"]: b64decode(one.get("data") or "") for one in chart.get("templates") or ()}
+        version = re.escape(chart["metadata"]["version"].partition("+")[0]).encode()
+    except (KeyError, TypeError, ValueError, AttributeError):
+        return False
+    templates = {name: content for name, content in own.items() if re.match(r"templates/(?!\.)", name)}
+    return theirs == templates and bool(re.search(rb"\bversion\W+%b(?![\w.-])" % version, own["Chart.yaml"]))
+
+
+def continued(release: HelmRelease | None, revision: int, unchanged: bool) -> Operation:
+    """Returns the first operation. If nothing is to change, it is the release's own last one, and no hook runs."""
+    last = release.revision if release else 1
+    return Operation(
+        type=OperationType.UPGRADE,
+        stage=OperationStage.DONE if unchanged else OperationStage.PRE_HOOKS,
+        revision=revision,
+        startedAt=release.deployed if release and unchanged else None,
+        takeover=Takeover(offset=last + (not unchanged) - revision),
+    )
+
+
+async def is_installed(
+    dependents: Iterable[Dependent], name: str, owner: OwnerId, objects: Objects, deadline: Deadline
+) -> bool | KubeFailure:
+    """Says whether an object of this release exists, other than those that a deletion leaves behind."""
+    workloads = {(one.group, one.kind) for one in WORKLOADS}
+    usual = [
+        one
+        for one in dependents
+        if not one.moved and one.key[:2] not in WITH_DATA - {STATEFUL_SET} and own_delete_policy(one.body) is None
+    ]
+    samples = sorted(usual, key=lambda one: one.key[:2] not in workloads or one.held)[:SAMPLES]
+    found = await _read(samples, objects, deadline)
+    if isinstance(found, KubeFailure):
+        return False if found.permanent else found
+    present = (live for live in found.values() if not is_deleting(live) and HOOK not in annotations_of(live))
+    return any(is_ours(live, owner) or annotations_of(live).get(RELEASE_NAME) == name for live in present)
+
+
+async def generated_by_helm(
+    dependents: Iterable[Dependent], others: Mapping[Key, Dependent], seed: bytes, objects: Objects, deadline: Deadline
+) -> tuple[KeptValue, ...] | KubeFailure:
+    """Finds the keys of Helm's Secrets that would get new random values. `others` were made with another seed."""
+    secrets = [one for one in dependents if one.key[:2] == (SECRET.group, SECRET.kind) and one.key in others]
+    found = await _read(secrets, objects, deadline)
+    if isinstance(found, KubeFailure):
+        return found
+    kept = []
+    for one in secrets:
+        live, other = found.get(one.key), others[one.key].body.get("data") or {}
+        for key, text in (one.body.get("data") or {}).items() if live and not has_owner(live) else ():
+            if text != other.get(key) and ((live or {}).get("data") or {}).get(key, text) != text:
+                with suppress(ValueError, TypeError):  # the API server will name the value that is not base64
+                    replaces = value_fingerprint(seed, b64decode(text))
+                    kept.append(KeptValue(replaces=replaces, namespace=one.key.namespace, name=one.key.name, key=key))
+    return tuple(kept)
+
+
+async def _read(dependents: Iterable[Dependent], objects: Objects, deadline: Deadline) -> dict[Key, Raw] | KubeFailure:
+    resources = await objects.resources(deadline)
+    if isinstance(resources, KubeFailure):
+        return resources
+    served = ((resources.find(*one.key[:2], one.version), one.key) for one in dependents)
+    found = await all_of(objects.get(kind, key.namespace, key.name, deadline) for kind, key in served if kind)
+    return found if isinstance(found, KubeFailure) else {Key.of(live): live for live in found if live}
