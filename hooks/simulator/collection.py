@@ -14,7 +14,7 @@ from starlette.routing import Route
 
 from hooks.simulator import lifecycle, listing, wire
 from hooks.simulator.api import ApiRequest, Handler, endpoint, locate, visible_project
-from hooks.simulator.errors import invalid, not_found, not_settled, wrong_state
+from hooks.simulator.errors import forbidden, invalid, not_found, not_settled, wrong_state
 from hooks.simulator.resource import TRANSITORY, Json, Resource
 from hooks.simulator.rules import Draft, Rules
 from hooks.simulator.validation import Reader, read_name, read_region, read_tags
@@ -43,7 +43,7 @@ class Collection:
         items = self._items(request)
         if self.rules.filters or self.world.quirks.network_filter:
             items = self._matching(items, request.query.get("filter"))
-        return JSONResponse(listing.envelope(items, self.body, request.path, request.query, self.world.quirks))
+        return JSONResponse(listing.envelope(items, self._item, request.path, request.query, self.world.quirks))
 
     def create(self, request: ApiRequest) -> Response:
         parent = self._parent(request)
@@ -51,6 +51,7 @@ class Collection:
             raise not_settled(parent.kind.typology)
         if self.world.quirks.reject_tags and Reader(request.body).inner("metadata").items("tags"):
             raise invalid(("Tag", "tags are not allowed"))
+        self._check_name(parent, request)
         resource = self.make(parent, self._completed(request.body), request.query, request.client)
         thin_create, body = self.world.quirks.thin_create, self.body(resource)
         if thin_create in ("noBody", "204"):
@@ -65,8 +66,9 @@ class Collection:
         resource = locate(self.world, request, self.kind)
         self.world.timeline.read(resource, self.world.now())
         if not self.world.readable(resource) and not self._deleted_but_shown(resource, request):
-            raise not_found()
-        return JSONResponse(self.body(resource))
+            quirk = None if resource.alive else self.world.quirks.deleted_read
+            raise forbidden() if quirk == 403 else wrong_state() if quirk == 400 else not_found()
+        return JSONResponse(self.rules.read(self.world, resource, self.body(resource), listed=False))
 
     def replace(self, request: ApiRequest) -> Response:
         resource = self.find(request)
@@ -86,6 +88,8 @@ class Collection:
         resource, second_delete = locate(self.world, request, self.kind), self.world.quirks.second_delete
         if not resource.alive and second_delete == 400:
             raise wrong_state()
+        if second_delete == 204 and resource.state in ("Deleting", "Deleted"):
+            return Response(status_code=204)
         if not self.world.readable(resource) or (resource.state == "Deleting" and second_delete == 404):
             raise not_found()
         if resource.state in TRANSITORY and not (resource.state == "Deleting" and second_delete == 202):
@@ -131,6 +135,25 @@ class Collection:
             **self.rules.extras(resource),
         }
 
+    def _item(self, resource: Resource) -> Json:
+        """Returns the resource as a list shows it."""
+        body = self.rules.read(self.world, resource, self.body(resource), listed=True)
+        if self.world.quirks.lists_omit_tags:
+            body["metadata"]["tags"] = None
+        return body
+
+    def _check_name(self, parent: Resource | None, request: ApiRequest) -> None:
+        name = wire.dig(request.body, "metadata.name")
+        if isinstance(name, str) and 0 < len(name) < 4:
+            raise invalid(("Name", "length must be at least 4"))
+        if self.world.quirks.unique_names and any(one.name == name for one in self._members(parent, request)):
+            raise invalid(("Name", "already exists"))
+
+    def _members(self, parent: Resource | None, request: ApiRequest) -> list[Resource]:
+        if parent is None:
+            return [project for project in self.world.store.projects() if visible_project(request, project)]
+        return self.world.store.children(parent, self.kind.name)
+
     def _completed(self, body: Any) -> Any:
         """Sets the flags that the request omits, if the quirk `unsafeDefaults` is on."""
         sent = (body.get("properties") or {}) if isinstance(body, dict) else None
@@ -155,14 +178,13 @@ class Collection:
 
     def _items(self, request: ApiRequest) -> list[Resource]:
         parent = self._parent(request)
-        if parent is None:
-            items = [project for project in self.world.store.projects() if visible_project(request, project)]
-        else:
-            items = self.world.store.children(parent, self.kind.name)
-        now = self.world.now()
+        items, now = self._members(parent, request), self.world.now()
         for item in items:
             self.world.timeline.read(item, now)
-        return [item for item in items if self.world.listed(item)]
+        shown = [item for item in items if self.world.listed(item)]
+        if parent is not None and self.world.quirks.deleted_listed:
+            shown += [one for one in self.world.store if one.parent is parent and one.kind is self.kind and one.deleted]
+        return shown
 
     def _matching(self, items: list[Resource], text: str | None) -> list[Resource]:
         if not text:
@@ -173,6 +195,8 @@ class Collection:
     def _deleted_but_shown(self, resource: Resource, request: ApiRequest) -> bool:
         if resource.deleted is None:
             return False
+        if self.world.quirks.deleted_read == "Deleted" and resource.parent is not None:  # a project has no state
+            return True
         flag = request.query.get(self.rules.deleted_flag, "") if self.rules.deleted_flag else ""
         lag = self.world.quirks.deleted_rule_lag if self.kind.name == "SecurityRule" else 0.0
         return flag.lower() == "true" or resource.deleted + timedelta(seconds=lag) > self.world.now()

@@ -113,7 +113,7 @@ class _Exchange:
 def _routable(scope: Scope) -> Scope:
     """Converts cloud paths to lower case for routing and keeps the original. IDs are always lower case."""
     path = scope["path"]
-    routed = path.lower() if path.lower().startswith("/projects") else path
+    routed = path.lower() if path.lower().startswith(("/projects", "/providers")) else path
     return {**scope, "path": routed, "raw_path": routed.encode(), ORIGINAL_PATH: path}
 
 

@@ -17,7 +17,7 @@ Json = dict[str, Any]
 Test = Callable[[Json], bool]
 
 DEFAULT_LIMIT = 100
-MAXIMUM_LIMIT = 1000
+MAXIMUM_LIMIT = 50  # measured on the live cloud; the published limit is 1000
 _CLAUSE = re.compile(r"\s*([A-Za-z][\w.]*):([a-z]+)\((.*)\)\s*", re.DOTALL)
 _ORDER: Mapping[str, Callable[[Any, Any], bool]] = {
     "gt": lambda value, bound: value > bound,

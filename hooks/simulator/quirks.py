@@ -1,4 +1,6 @@
-"""Unusual behaviour of the real cloud that tests can switch on. All quirks are off at first.
+"""What the real cloud may do instead of the default. All quirks are off at first.
+
+The default is what live runs report, or else the most likely reading of the API. Each doubt is a quirk.
 
 Tests set them with `POST quirks`, so their JSON names must not change.
 """
@@ -32,11 +34,11 @@ class Quirks(BaseModel):
     """URIs in responses use other spellings: `elasticIPs`, `blockstorages`, `securitygroups` (api §3.2)."""
     empty_list_is_404: bool = Field(False, alias="emptyListIs404")
     """A list without items returns 404 (api §5.1)."""
-    second_delete: Literal[202, 400, 404] | None = None
+    second_delete: Literal[202, 204, 400, 404] | None = None
     """The response to a DELETE of a resource that is `Deleting`. Off: 400, and 404 once the resource is gone.
-    With 400, the response is also 400 once the resource is gone (api §7.2)."""
+    With 204 or 400, the response is the same once the resource is gone (api §7.2)."""
     page_limit: int | None = Field(None, ge=1)
-    """The maximum page length, even if `limit` is higher."""
+    """The maximum page length, even if `limit` is higher. Off: 50."""
     never_settle: str | None = None
     """Transitions of this CR kind never end. After the quirk is removed, overdue ones end with the next request."""
     reject_tags: bool = False
@@ -49,9 +51,61 @@ class Quirks(BaseModel):
     """Each page after the first starts with the last item of the page before, in place of its own first item. So one
     item is missing and another appears twice, while `total` and the page lengths are correct."""
     strict_names: bool = False
-    """Names must follow the published rule: 4 to 50 letters, digits and hyphens, no hyphen at either end (api §4.1)."""
+    """Names must follow the published rule: 4 to 50 letters, digits and hyphens, no hyphen at either end (api §4.1).
+    Off: a create refuses only fewer than 4 characters."""
     deleted_rule_lag: Seconds = Field(0.0, ge=0)
     """Seconds during which a deleted security rule still returns 200 with the state `Deleted` (api §7.2)."""
     unsafe_defaults: bool = False
     """A flag that a request omits counts as true, whatever it does: `default`, `preset`, and the deletion of the boot
     volume together with its server (api §8.10)."""
+
+    # What a server shows, and what its resources show of it (api §8.9).
+    server_interfaces: Literal["withSubnet", "empty", "null"] | None = None
+    """`networkInterfaces` of a server names the subnets, or is empty or null. Off: interfaces with `subnet: null`."""
+    server_links: Literal["noGroups", "noVolumes", "noAddress", "empty", "null"] | None = None
+    """What `linkedResources` of a server lacks. Off: it has the security groups, the elastic IP and the volumes."""
+    thin_server_list: bool = False
+    """In a list, `networkInterfaces` and `linkedResources` of a server are null, whatever a GET shows."""
+    back_links: Literal["empty", "null"] | None = None
+    """`linkedResources` of subnets, security groups, elastic IPs and volumes. Off: it names their servers."""
+    early_active: bool = False
+    """A new server shows `Active` in the response to its first GET or list, although it is still in creation."""
+    refuse_second_associate: bool = False
+    """Associating a subnet or security group that the server has returns 400. Off: it changes nothing."""
+    plain_user_data: bool = False
+    """cloud-init gets `userData` as it was sent, so text in base64 does not run. Off: both forms run."""
+    trial_account: bool = False
+    """Every flavor but `CSO1A2` is refused, for the field `FlavorId` (api §10.3)."""
+
+    lists_omit_tags: bool = False
+    """The items of a list have no tags; a GET shows them."""
+    unique_names: bool = False
+    """A create returns 400 if the collection has a resource with that name."""
+    deleted_read: Literal[400, 403, "Deleted"] | None = None
+    """The response to a GET of a deleted resource: an error, or 200 with the state `Deleted`. Off: 404."""
+    deleted_listed: bool = False
+    """Lists keep deleted resources, with the state `Deleted`. Projects have no state, and are not kept."""
+
+    first_subnet_default: bool = False
+    """The first subnet of a VPC becomes the default subnet, even if its body says otherwise."""
+    first_group_default: bool = False
+    """The first security group of a VPC becomes the default group, even if its body says otherwise."""
+    last_default_vpc_goes: bool = False
+    """The default VPC can be deleted if it is the last one. Off: never without a new default."""
+    basic_keeps_range: bool = False
+    """A Basic subnet gets the range and the DHCP settings of its request. Off: the platform chooses them (api §8.3)."""
+    put_ignores_dhcp: bool = False
+    """A PUT of a subnet is accepted, but does not change `dhcp`, which the published request lacks (api §8.3)."""
+    portless_rules: Literal["null", "*"] | None = None
+    """The `port` of rules for ANY and ICMP in responses. Off: `*` for ANY, and null for ICMP (api §8.5)."""
+
+    server_takes_volumes: Literal["boot", "all"] | None = None
+    """The volumes that are deleted with their server, whatever the DELETE asks for. Off: none (api §8.10)."""
+    volume_takes_backups: bool = False
+    """The backups of a volume are deleted with it."""
+    volume_links_copies: bool = False
+    """`linkedResources` of a volume also names its snapshots and backups."""
+    incremental_needs_full: bool = False
+    """An `Incremental` backup returns 400 for the field `Type` unless the volume has a complete `Full` one."""
+    retention_limit: int | None = Field(None, ge=1)
+    """The most `retentionDays` of a backup. Off: 3650."""

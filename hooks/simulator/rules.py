@@ -89,6 +89,10 @@ class Rules:
         """Returns members for a response besides metadata, status and properties."""
         return {}
 
+    def read(self, world: World, resource: Resource, body: Json, *, listed: bool) -> Json:
+        """Returns the response to a GET, or the item of a list, if it differs from the usual body."""
+        return body
+
     def put_response(self, body: Json) -> Json:
         """Returns the response to a PUT, if it differs from that to a GET."""
         return body

@@ -1,4 +1,7 @@
-"""Durations of the transitions: `fast`, `realistic`, or read from a file. Aruba publishes no figures (api §7.1)."""
+"""Durations of the transitions: `fast`, `realistic`, or read from a file.
+
+Aruba publishes no figures. Only the creates of subnets and servers were measured on the live cloud (api §7.1).
+"""
 
 from __future__ import annotations
 
@@ -64,14 +67,14 @@ REALISTIC = _table(
     Project=_AT_ONCE,
     KeyPair={"create": 0.5, "delete": 1.0},
     VPC={"create": 5.0, "update": 1.0, "delete": 5.0},
-    Subnet={"create": 5.0, "update": 1.0, "delete": 5.0},
+    Subnet={"create": 150.0, "update": 1.0, "delete": 5.0},
     SecurityGroup={"create": 5.0, "update": 1.0, "delete": 5.0},
     SecurityRule={"create": 2.0, "update": 1.0, "delete": 2.0},
     ElasticIP={"create": 3.0, "update": 1.0, "delete": 3.0},
     BlockStorage={"create": 5.0, "createBootable": 15.0, "update": 3.0, "delete": 5.0},
     Snapshot={"create": 5.0, "update": 1.0, "delete": 5.0},
     Backup={"create": 5.0, "update": 1.0, "delete": 5.0},
-    CloudServer={"create": 30.0, "update": 3.0, "delete": 20.0, "action": 3.0, "attach": 4.0},
+    CloudServer={"create": 67.0, "update": 3.0, "delete": 20.0, "action": 3.0, "attach": 4.0},
 )
 
 _NAMED = MappingProxyType({"fast": FAST, "realistic": REALISTIC})

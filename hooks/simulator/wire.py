@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+from collections.abc import Sequence
 from typing import Any
 
 from hooks.simulator.calls import stamp
@@ -32,6 +33,13 @@ def reference(world: World, resource: Resource) -> Json:
 
 def linked(world: World, resources: list[Resource]) -> list[Json]:
     return [{"uri": uri(world, resource), "strictCorrelation": False} for resource in resources]
+
+
+def users(world: World, resource: Resource, others: Sequence[Resource] = ()) -> list[Json] | None:
+    """Returns `linkedResources` of something that servers use: `others`, and the servers (quirk `backLinks`)."""
+    if world.quirks.back_links == "null":
+        return None
+    return linked(world, [*others, *(() if world.quirks.back_links else resource.links.values())])
 
 
 def location(region: str | None) -> Json | None:

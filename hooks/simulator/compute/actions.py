@@ -61,7 +61,7 @@ def groups(world: World, server: Resource, sent: Reader) -> None:
     to_add = references.in_vpc(world, server.hidden["vpc"], SECURITY_GROUP, sent, "securityGroupsToAssociate")
     to_remove = [_bound_resource(server, SECURITY_GROUP, uri) for uri in sent.uris("securityGroupsToDisassociate")]
     sent.check()
-    _check_one_remains(server, SECURITY_GROUP, to_add, to_remove)
+    _check_change(world, server, SECURITY_GROUP, to_add, to_remove)
     lifecycle.begin(world, server, "Updating", "action", _relink(server, to_add, to_remove))
 
 
@@ -69,7 +69,7 @@ def subnets(world: World, server: Resource, sent: Reader) -> None:
     to_add = references.in_vpc(world, server.hidden["vpc"], SUBNET, sent, "subnetsToAssociate")
     to_remove = [_bound_resource(server, SUBNET, uri) for uri in sent.uris("subnetsToDisassociate")]
     sent.check()
-    _check_one_remains(server, SUBNET, to_add, to_remove)
+    _check_change(world, server, SUBNET, to_add, to_remove)
     relink = _relink(server, to_add, to_remove)
 
     def done(when: datetime) -> None:
@@ -111,8 +111,12 @@ def _bound_resource(server: Resource, kind: Kind, uri: str) -> Resource:
     raise dependency(f"{kind.typology} is not associated")
 
 
-def _check_one_remains(server: Resource, kind: Kind, to_add: list[Resource], to_remove: list[Resource]) -> None:
-    """Raises an error if the server would lose its last subnet or security group."""
+def _check_change(
+    world: World, server: Resource, kind: Kind, to_add: list[Resource], to_remove: list[Resource]
+) -> None:
+    """Raises an error if the server would lose its last subnet or security group, or get one twice."""
+    if world.quirks.refuse_second_associate and set(to_add) & set(server.bound(kind.name)):
+        raise dependency(f"{kind.typology} is already associated")
     if not {*server.bound(kind.name), *to_add} - set(to_remove):
         raise dependency(f"at least one {kind.typology} must remain")
 

@@ -15,6 +15,7 @@ def version_required() -> ApiError:
 
 
 NO_FLAVOR = "Product not found in catalog"
+NOT_FOR_TRIAL = "not available for trial"
 NOT_BOOTABLE = "volume is not bootable"
 OTHER_ZONE = "volume is in another dataCenter"
 OTHER_VPC = "not in this vpc"

@@ -7,18 +7,22 @@ from hooks.simulator.compute.flavors import flavor
 from hooks.simulator.resource import Json, Resource
 from hooks.simulator.world import World
 
+_LINKED = {"SecurityGroup": "noGroups", "ElasticIP": "noAddress", "BlockStorage": "noVolumes"}
+
 
 def key_pair(world: World, resource: Resource) -> Json:
     return {"linkedResources": wire.linked(world, list(resource.links.values()))} | resource.properties
 
 
 def cloud_server(world: World, resource: Resource) -> Json:
-    """`linkedResources` lists security groups, elastic IPs and volumes; subnets are in `networkInterfaces`."""
+    """Shows no subnets by default: Aruba's SDK looks for them in the interfaces, and found none in two live tests.
+
+    Interfaces without a subnet explain that with the smallest departure from the published response.
+    """
     hidden, stored = resource.hidden, dict(resource.properties)
     name = stored.pop("flavorName", None)
-    mixed = [one for kind in ("SecurityGroup", "ElasticIP", "BlockStorage") for one in resource.bound(kind)]
     shown: Json = {
-        "linkedResources": wire.linked(world, mixed),
+        "linkedResources": _links(world, resource),
         "vpc": wire.reference(world, hidden["vpc"]),
         "flavor": flavor(name) if name else None,
         "bootVolume": wire.reference(world, hidden["boot"]),
@@ -29,12 +33,23 @@ def cloud_server(world: World, resource: Resource) -> Json:
     return shown | stored
 
 
-def _interfaces(world: World, server: Resource) -> list[Json]:
+def _links(world: World, server: Resource) -> list[Json] | None:
+    quirk = world.quirks.server_links
+    if quirk == "null":
+        return None
+    kinds = [kind for kind, without in _LINKED.items() if quirk not in (without, "empty")]
+    return wire.linked(world, [one for kind in kinds for one in server.bound(kind)])
+
+
+def _interfaces(world: World, server: Resource) -> list[Json] | None:
     """The first interface also has the elastic IPs."""
+    quirk = world.quirks.server_interfaces
+    if quirk in ("null", "empty"):
+        return None if quirk == "null" else []
     public = [ip.properties["address"] for ip in server.bound("ElasticIP")]
     return [
         {
-            "subnet": wire.uri(world, interface["subnet"]),
+            "subnet": wire.uri(world, interface["subnet"]) if quirk == "withSubnet" else None,
             "macAddress": interface["mac"],
             "ips": [address for address in (interface["ip"], *(() if number else public)) if address],
             "properties": {},

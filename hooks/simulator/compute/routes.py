@@ -8,11 +8,14 @@ from types import MappingProxyType
 from starlette.responses import JSONResponse, Response
 from starlette.routing import Route
 
+from hooks.simulator import listing
 from hooks.simulator.api import ApiRequest, Handler, endpoint
 from hooks.simulator.collection import Collection
 from hooks.simulator.compute import actions
+from hooks.simulator.compute.flavors import FLAVORS, flavor
 from hooks.simulator.compute.keypair import KeyPairRules
 from hooks.simulator.compute.server import CloudServerRules
+from hooks.simulator.resource import Json
 from hooks.simulator.validation import Reader
 from hooks.simulator.world import World
 
@@ -29,6 +32,18 @@ ACTIONS: Mapping[str, actions.Action] = MappingProxyType(
 )
 
 
+def catalog(world: World) -> Route:
+    """Returns the route of the flavor catalog, which belongs to no project (api §10.3)."""
+
+    def browse(request: ApiRequest) -> Response:
+        def show(name: str) -> Json:
+            return {member: value for member, value in flavor(name).items() if member in ("name", "cpu", "ram")}
+
+        return JSONResponse(listing.envelope(sorted(FLAVORS), show, request.path, request.query, world.quirks))
+
+    return endpoint(world, "/providers/aruba.compute/catalog/cloudserverflavors", {"GET": browse})
+
+
 def collections(world: World) -> list[Collection]:
     return [Collection(world, KeyPairRules()), Servers(world, CloudServerRules())]
 
@@ -40,7 +55,7 @@ class Servers(Collection):
         handlers = {name: self._action(action) for name, action in ACTIONS.items()} | {"password": self.password}
         item = f"{self.kind.pattern}/{{cloudserver}}"
         named = [endpoint(self.world, f"{item}/{name.lower()}", {"POST": does}) for name, does in handlers.items()]
-        return [*super().routes(), *named]
+        return [*super().routes(), *named, catalog(self.world)]
 
     def password(self, request: ApiRequest) -> Response:
         """Checks the request only; the simulator does not store passwords."""

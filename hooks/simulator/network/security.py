@@ -37,7 +37,8 @@ class SecurityGroupRules(Rules):
 
     def draft(self, world: World, draft: Draft) -> Json:
         draft.properties.flag("preset")
-        return {"default": draft.properties.flag("default") or False}
+        first = draft.parent is not None and not world.store.children(draft.parent, "SecurityGroup")
+        return {"default": draft.properties.flag("default") or (world.quirks.first_group_default and first)}
 
     def created(self, world: World, resource: Resource, draft: Draft) -> None:
         defaults.clear_other_defaults(world, resource)

@@ -1,4 +1,4 @@
-"""Subnets (api §8.3). An Advanced subnet needs a network; a Basic one can leave the choice to the platform."""
+"""Subnets (api §8.3). An Advanced subnet needs a network; for a Basic one, the platform chooses all settings."""
 
 from __future__ import annotations
 
@@ -24,8 +24,10 @@ class SubnetRules(Rules):
     def draft(self, world: World, draft: Draft) -> Json:
         properties = draft.properties
         kind = properties.choice("type", ("Basic", "Advanced"))
-        default = properties.flag("default") or False
         others = addresses.taken(world.store.children(draft.parent, "Subnet")) if draft.parent else []
+        default = properties.flag("default") or (world.quirks.first_subnet_default and not others)
+        if kind == "Basic" and not world.quirks.basic_keeps_range:
+            properties = Reader(None)
         network = addresses.read_network(properties, others, required=kind == "Advanced")
         dhcp = addresses.read_dhcp(properties, network or addresses.free_network(others))
         draft.check()
@@ -48,7 +50,8 @@ class SubnetRules(Rules):
         if default is not None:
             resource.properties["default"] = default
             defaults.clear_other_defaults(world, resource)
-        if dhcp is not None:
+        chosen = resource.properties["type"] == "Basic" and not world.quirks.basic_keeps_range
+        if dhcp is not None and not chosen and not world.quirks.put_ignores_dhcp:
             resource.properties["dhcp"] = dhcp
 
     def removable(self, world: World, resource: Resource, query: Mapping[str, str]) -> None:

@@ -53,7 +53,7 @@ class VpcRules(Rules):
             defaults.clear_other_defaults(world, resource)
 
     def removable(self, world: World, resource: Resource, query: Mapping[str, str]) -> None:
-        defaults.check_delete(world, resource, query, "newDefaultVpc", last_may_go=False)
+        defaults.check_delete(world, resource, query, "newDefaultVpc", last_may_go=world.quirks.last_default_vpc_goes)
         super().removable(world, resource, query)
 
     def remove(self, world: World, resource: Resource, query: Mapping[str, str]) -> None:

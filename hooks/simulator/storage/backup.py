@@ -19,17 +19,22 @@ LONGEST = 3650
 class BackupRules(CopyRules):
     kind = BACKUP
     source = "sourceVolume"
+    periods = PERIODS | {"Hourly", "Monthly", "Yearly"}  # the words of Aruba's SDK, which live tests use
 
     def draft(self, world: World, draft: Draft) -> Json:
         days = draft.properties.number("retentionDays")
-        if days is not None and not 1 <= days <= LONGEST:
-            draft.properties.note("retentionDays", f"1 to {LONGEST} days are expected")
+        longest = world.quirks.retention_limit or LONGEST
+        if days is not None and not 1 <= days <= longest:
+            draft.properties.note("retentionDays", f"1 to {longest} days are expected")
         properties = {
             "type": draft.properties.choice("type", TYPES, "Full"),
             "retentionDays": days,
-            "billingPeriod": draft.properties.choice("billingPeriod", PERIODS, "Hour"),
+            "billingPeriod": draft.properties.choice("billingPeriod", self.periods, "Hour"),
         }
-        self.volume(world, draft)
+        earlier = responses.copies(world, self.volume(world, draft), "Backup")
+        full = any(one.settled and one.properties["type"] == "Full" for one in earlier)
+        if world.quirks.incremental_needs_full and properties["type"] == "Incremental" and not full:
+            draft.properties.note("type", "invalid")
         return properties
 
     def properties(self, world: World, resource: Resource) -> Json:

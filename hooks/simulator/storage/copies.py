@@ -14,6 +14,7 @@ from hooks.simulator.world import World
 
 class CopyRules(Rules):
     source: ClassVar[str]  # the property that names the volume
+    periods: ClassVar[frozenset[str]] = PERIODS
     regional = True
     deleted_flag = "includeDeleted"
     puts = 202
@@ -32,6 +33,6 @@ class CopyRules(Rules):
         resource.hidden["volume"] = self.volume(world, draft)
 
     def replace(self, world: World, resource: Resource, metadata: Reader, properties: Reader) -> None:
-        period = properties.choice("billingPeriod", PERIODS, resource.properties["billingPeriod"])
+        period = properties.choice("billingPeriod", self.periods, resource.properties["billingPeriod"])
         properties.check()
         resource.properties["billingPeriod"] = period

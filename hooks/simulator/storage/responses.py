@@ -11,7 +11,14 @@ from hooks.simulator.world import World
 
 def volume(world: World, resource: Resource) -> Json:
     """Links to the server that uses the volume."""
-    return {"linkedResources": wire.linked(world, list(resource.links.values()))} | resource.properties
+    others = copies(world, resource, "Snapshot", "Backup") if world.quirks.volume_links_copies else []
+    return {"linkedResources": wire.users(world, resource, others)} | resource.properties
+
+
+def copies(world: World, volume: Resource, *kinds: str) -> list[Resource]:
+    """Returns the existing snapshots or backups of a volume."""
+    found = [one for kind in kinds for one in world.store.children(volume.project, kind)]
+    return [one for one in found if one.hidden.get("volume") is volume]
 
 
 def snapshot(world: World, resource: Resource) -> Json:

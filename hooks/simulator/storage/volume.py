@@ -3,10 +3,12 @@
 from __future__ import annotations
 
 from collections.abc import Mapping
+from datetime import datetime
 
+from hooks.simulator import lifecycle
 from hooks.simulator.errors import not_settled
 from hooks.simulator.project.rules import PROJECT
-from hooks.simulator.resource import Json, Kind, Resource
+from hooks.simulator.resource import Done, Json, Kind, Resource
 from hooks.simulator.rules import Draft, Rules
 from hooks.simulator.storage import responses
 from hooks.simulator.storage.errors import FIXED_TYPE, FIXED_ZONE, SHRINK, has_snapshots
@@ -76,9 +78,15 @@ class VolumeRules(Rules):
 
     def removable(self, world: World, resource: Resource, query: Mapping[str, str]) -> None:
         super().removable(world, resource, query)
-        snapshots = world.store.children(resource.project, "Snapshot")
-        if any(snapshot.hidden["volume"] is resource for snapshot in snapshots):
+        if responses.copies(world, resource, "Snapshot"):
             raise has_snapshots()
+
+    def remove(self, world: World, resource: Resource, query: Mapping[str, str]) -> Done | None:
+        def delete_backups(when: datetime) -> None:
+            for backup in responses.copies(world, resource, "Backup"):
+                lifecycle.delete(world, backup, when)
+
+        return delete_backups if world.quirks.volume_takes_backups else None
 
     def properties(self, world: World, resource: Resource) -> Json:
         return responses.volume(world, resource)

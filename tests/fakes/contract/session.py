@@ -32,7 +32,7 @@ async def build(session: Session) -> dict[str, str]:
         "vpc": vpc,
         "subnet": await session.make(f"{vpc}/subnets", "front", subnet, placed=False),
         "basic": await session.make(f"{vpc}/subnets", "back", {"type": "Basic"}),
-        "group": await session.make(f"{vpc}/securityGroups", "web", {"default": False}),
+        "group": await session.make(f"{vpc}/securityGroups", "web-group", {"default": False}),
         "ip": await session.make(f"{network}/elasticIps", "face", {"billingPlan": {"billingPeriod": "Hour"}}),
         "ip2": await session.make(f"{network}/elasticIps", "mask", {}),
         "key": await session.make(f"{compute}/keyPairs", "key-1", {"value": "ssh-ed25519 AAAA me"}),

@@ -44,10 +44,11 @@ async def test_errors_in_four_shapes(shape: int | None, errors: Any) -> None:
 @pytest.mark.parametrize(
     ("metadata", "error"),
     [
-        ({"name": "x", "tags": ["a" * 31], **PLACE}, ("Tag", "length must be at most 30")),
-        ({"name": "x", "tags": ["a_bc"], **PLACE}, ("Tag", "only letters, digits and hyphens are allowed")),
-        ({"name": "x", "location": {"value": "ITMI"}}, ("Name", "Location Value: ITMI not found.")),
-        ({"name": "x"}, ("Value", "value must not be empty")),
+        ({"name": "disk", "tags": ["a" * 31], **PLACE}, ("Tag", "length must be at most 30")),
+        ({"name": "disk", "tags": ["a_bc"], **PLACE}, ("Tag", "only letters, digits and hyphens are allowed")),
+        ({"name": "disk", "location": {"value": "ITMI"}}, ("Name", "Location Value: ITMI not found.")),
+        ({"name": "disk"}, ("Value", "value must not be empty")),
+        ({"name": "abc", **PLACE}, ("Name", "length must be at least 4")),
         ({**PLACE}, ("Name", "name must not be empty")),
     ],
 )
@@ -161,7 +162,7 @@ async def test_a_dependency_that_is_not_seen_yet() -> None:
     site = await furnished(session)
     await asyncio.sleep(1000)
     await session.admin("POST", "/quirks", {"readLag": 1000})
-    site.made["ip"] = await session.make(f"{site.network}/elasticIps", "new", {})
+    site.made["ip"] = await session.make(f"{site.network}/elasticIps", "fresh", {})
     body = {"metadata": {"name": "web-1", **PLACE}, "properties": site.server()}
     answer = await session.call("POST", f"{site.compute}/cloudServers", body, api_version="1.1")
     assert (answer.status_code, answer.json()["detail"]) == (400, "elasticIp not found")
@@ -275,7 +276,7 @@ async def test_a_deleted_rule_may_be_shown_for_a_while() -> None:
     site = await furnished(session)
     await session.admin("POST", "/quirks", {"deletedRuleLag": 60})
     rule = {"direction": "Egress", "protocol": "ANY", "target": {"kind": "Ip", "value": "0.0.0.0/0"}}
-    uri = await session.make(f"{site['group']}/securityRules", "out", rule, placed=False)
+    uri = await session.make(f"{site['group']}/securityRules", "egress", rule, placed=False)
     await session.call("DELETE", uri)
     await asyncio.sleep(1)
     assert (await session.get(uri))["status"]["state"] == "Deleted"

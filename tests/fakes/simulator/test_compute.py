@@ -48,7 +48,7 @@ async def test_a_server_binds_what_it_is_made_from_at_once() -> None:
     }
     assert server["properties"]["networkInterfaces"] == [
         {
-            "subnet": site["subnet"],
+            "subnet": None,
             "macAddress": "fa:16:3e:00:00:01",
             "ips": ["10.0.1.10", "203.0.113.1"],
             "properties": {},
@@ -119,7 +119,7 @@ async def test_windows_needs_two_cpus_or_more_memory() -> None:
     session = await opened()
     site = await furnished(session)
     windows = BOOT | {"image": "WS22-001_W2K22_1_0"}
-    site.made["boot"] = await session.make(f"{site.storage}/blockStorages", "win", windows)
+    site.made["boot"] = await session.make(f"{site.storage}/blockStorages", "windows", windows)
     assert (await create(session, site, flavorName="CSO1A2")).json()["errors"][0]["field"] == "FlavorName"
     assert (await create(session, site, flavorName="CSO1A4")).status_code == 201
 
@@ -148,7 +148,7 @@ async def test_attaching_a_volume_takes_the_server_through_updating() -> None:
 async def test_a_volume_of_another_zone_cannot_be_attached() -> None:
     session = await opened()
     site = await with_server(session)
-    far = await session.make(f"{site.storage}/blockStorages", "far", DISK | {"dataCenter": "ITBG-2"})
+    far = await session.make(f"{site.storage}/blockStorages", "distant", DISK | {"dataCenter": "ITBG-2"})
     action = f"{site['server']}/attachDetachDataVolumes"
     answer = await session.call("POST", action, {"volumesToAttach": [{"uri": far}]})
     assert answer.json()["errors"] == [{"field": "VolumesToAttach", "message": "volume is in another dataCenter"}]
@@ -176,6 +176,7 @@ async def test_subnets_groups_and_addresses_change_by_actions() -> None:
         answer = await session.call("POST", f"{site['server']}/{action}", body)
         assert answer.status_code == 202, answer.text
         await asyncio.sleep(1)
+    await session.admin("POST", "/quirks", {"serverInterfaces": "withSubnet"})
     server = await session.get(site["server"])
     assert server["properties"]["networkInterfaces"][0]["subnet"] == back
     assert server["properties"]["networkInterfaces"][0]["ips"] == ["192.168.0.10", "203.0.113.2"]

@@ -86,7 +86,7 @@ async def test_a_vpc_is_created_read_and_deleted():
 async def test_case_35_validation_errors_in_every_shape(shape):
     site = await opened()
     await site.admin("POST", "quirks", {"errorShape": shape})
-    failure = await site.send("POST", site.vpcs, {"metadata": {"name": "n", "tags": ["x"], **PLACE}, "properties": {}})
+    failure = await site.send("POST", site.vpcs, {"metadata": {"name": "main", "tags": ["x"], **PLACE}})
     assert (failure.cause, failure.sent, failure.status) == (Cause.SEMANTIC, False, 400)
     assert "Tag: length must be at least 4" in failure.text
     assert failure.trace.startswith("00-")
