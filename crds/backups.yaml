@@ -195,6 +195,12 @@ spec:
                   type: array
                   items:
                     type: string
+                replaces:
+                  description: API paths of earlier resources of this object. They are deleted as soon as the present one
+                    is ready.
+                  type: array
+                  items:
+                    type: string
                 lastHandledReconcileAt:
                   description: Last value of the annotation arubacloud.com/reconcile-at that the operator has handled.
                   type: string
@@ -270,34 +276,44 @@ spec:
                 !has(oldSelf.status) || !has(oldSelf.status.resourceID) || oldSelf.status.resourceID == ''
                 || (has(self.spec) && has(self.spec.region) && has(oldSelf.spec) && has(oldSelf.spec.region) && self.spec.region == oldSelf.spec.region)
                 || (!(has(self.spec) && has(self.spec.region)) && !(has(oldSelf.spec) && has(oldSelf.spec.region)))
-              message: region cannot be changed once the resource exists
+              message: 'region cannot be changed once the resource exists. Create another Backup with a new name, and then
+                delete this one. Do not use --force: it deletes the cloud resource and its data, unless deletion-protection
+                is set'
               reason: FieldValueForbidden
               fieldPath: .spec.region
             - rule: |-
                 !has(oldSelf.status) || !has(oldSelf.status.resourceID) || oldSelf.status.resourceID == ''
                 || (has(self.spec) && has(self.spec.projectReference) && has(oldSelf.spec) && has(oldSelf.spec.projectReference) && self.spec.projectReference == oldSelf.spec.projectReference)
                 || (!(has(self.spec) && has(self.spec.projectReference)) && !(has(oldSelf.spec) && has(oldSelf.spec.projectReference)))
-              message: projectReference cannot be changed once the resource exists, not even to a shorter or longer form
+              message: 'projectReference cannot be changed once the resource exists, not even to a shorter or longer form.
+                Create another Backup with a new name, and then delete this one. Do not use --force: it deletes the cloud
+                resource and its data, unless deletion-protection is set'
               reason: FieldValueForbidden
               fieldPath: .spec.projectReference
             - rule: |-
                 !has(oldSelf.status) || !has(oldSelf.status.resourceID) || oldSelf.status.resourceID == ''
                 || (has(self.spec) && has(self.spec.volumeReference) && has(oldSelf.spec) && has(oldSelf.spec.volumeReference) && self.spec.volumeReference == oldSelf.spec.volumeReference)
                 || (!(has(self.spec) && has(self.spec.volumeReference)) && !(has(oldSelf.spec) && has(oldSelf.spec.volumeReference)))
-              message: volumeReference cannot be changed once the resource exists, not even to a shorter or longer form
+              message: 'volumeReference cannot be changed once the resource exists, not even to a shorter or longer form.
+                Create another Backup with a new name, and then delete this one. Do not use --force: it deletes the cloud
+                resource and its data, unless deletion-protection is set'
               reason: FieldValueForbidden
               fieldPath: .spec.volumeReference
             - rule: |-
                 !has(oldSelf.status) || !has(oldSelf.status.resourceID) || oldSelf.status.resourceID == ''
                 || (has(self.spec) && has(self.spec.type) && has(oldSelf.spec) && has(oldSelf.spec.type) && self.spec.type == oldSelf.spec.type)
                 || (!(has(self.spec) && has(self.spec.type)) && !(has(oldSelf.spec) && has(oldSelf.spec.type)))
-              message: type cannot be changed once the resource exists
+              message: 'type cannot be changed once the resource exists. Create another Backup with a new name, and then
+                delete this one. Do not use --force: it deletes the cloud resource and its data, unless deletion-protection
+                is set'
               reason: FieldValueForbidden
               fieldPath: .spec.type
             - rule: |-
                 !has(oldSelf.status) || !has(oldSelf.status.resourceID) || oldSelf.status.resourceID == ''
                 || (has(self.spec) && has(self.spec.retentionDays) && has(oldSelf.spec) && has(oldSelf.spec.retentionDays) && self.spec.retentionDays == oldSelf.spec.retentionDays)
                 || (!(has(self.spec) && has(self.spec.retentionDays)) && !(has(oldSelf.spec) && has(oldSelf.spec.retentionDays)))
-              message: retentionDays cannot be changed once the resource exists
+              message: 'retentionDays cannot be changed once the resource exists. Create another Backup with a new name,
+                and then delete this one. Do not use --force: it deletes the cloud resource and its data, unless deletion-protection
+                is set'
               reason: FieldValueForbidden
               fieldPath: .spec.retentionDays

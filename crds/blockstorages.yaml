@@ -198,6 +198,12 @@ spec:
                   type: array
                   items:
                     type: string
+                replaces:
+                  description: API paths of earlier resources of this object. They are deleted as soon as the present one
+                    is ready.
+                  type: array
+                  items:
+                    type: string
                 lastHandledReconcileAt:
                   description: Last value of the annotation arubacloud.com/reconcile-at that the operator has handled.
                   type: string
@@ -260,21 +266,27 @@ spec:
                 !has(oldSelf.status) || !has(oldSelf.status.resourceID) || oldSelf.status.resourceID == ''
                 || (has(self.spec) && has(self.spec.region) && has(oldSelf.spec) && has(oldSelf.spec.region) && self.spec.region == oldSelf.spec.region)
                 || (!(has(self.spec) && has(self.spec.region)) && !(has(oldSelf.spec) && has(oldSelf.spec.region)))
-              message: region cannot be changed once the resource exists
+              message: 'region cannot be changed once the resource exists. Create another BlockStorage with a new name,
+                and then delete this one. Do not use --force: it deletes the cloud resource and its data, unless deletion-protection
+                is set'
               reason: FieldValueForbidden
               fieldPath: .spec.region
             - rule: |-
                 !has(oldSelf.status) || !has(oldSelf.status.resourceID) || oldSelf.status.resourceID == ''
                 || (has(self.spec) && has(self.spec.projectReference) && has(oldSelf.spec) && has(oldSelf.spec.projectReference) && self.spec.projectReference == oldSelf.spec.projectReference)
                 || (!(has(self.spec) && has(self.spec.projectReference)) && !(has(oldSelf.spec) && has(oldSelf.spec.projectReference)))
-              message: projectReference cannot be changed once the resource exists, not even to a shorter or longer form
+              message: 'projectReference cannot be changed once the resource exists, not even to a shorter or longer form.
+                Create another BlockStorage with a new name, and then delete this one. Do not use --force: it deletes the
+                cloud resource and its data, unless deletion-protection is set'
               reason: FieldValueForbidden
               fieldPath: .spec.projectReference
             - rule: |-
                 !has(oldSelf.status) || !has(oldSelf.status.resourceID) || oldSelf.status.resourceID == ''
                 || (has(self.spec) && has(self.spec.zone) && has(oldSelf.spec) && has(oldSelf.spec.zone) && self.spec.zone == oldSelf.spec.zone)
                 || (!(has(self.spec) && has(self.spec.zone)) && !(has(oldSelf.spec) && has(oldSelf.spec.zone)))
-              message: zone cannot be changed once the resource exists
+              message: 'zone cannot be changed once the resource exists. Create another BlockStorage with a new name, and
+                then delete this one. Do not use --force: it deletes the cloud resource and its data, unless deletion-protection
+                is set'
               reason: FieldValueForbidden
               fieldPath: .spec.zone
             - rule: |-
@@ -282,27 +294,35 @@ spec:
                 || !(has(oldSelf.spec) && has(oldSelf.spec.sizeGB))
                 || (has(self.spec) && has(self.spec.sizeGB) && self.spec.sizeGB >= oldSelf.spec.sizeGB)
                 || (has(self.spec) && has(self.spec.sizeGB) && has(oldSelf.status.sizeGB) && self.spec.sizeGB >= oldSelf.status.sizeGB)
-              message: sizeGB can only grow once the resource exists
+              message: 'sizeGB can only grow once the resource exists. Create another BlockStorage with a new name, and
+                then delete this one. Do not use --force: it deletes the cloud resource and its data, unless deletion-protection
+                is set'
               reason: FieldValueForbidden
               fieldPath: .spec.sizeGB
             - rule: |-
                 !has(oldSelf.status) || !has(oldSelf.status.resourceID) || oldSelf.status.resourceID == ''
                 || (has(self.spec) && has(self.spec.type) && has(oldSelf.spec) && has(oldSelf.spec.type) && self.spec.type == oldSelf.spec.type)
                 || (!(has(self.spec) && has(self.spec.type)) && !(has(oldSelf.spec) && has(oldSelf.spec.type)))
-              message: type cannot be changed once the resource exists
+              message: 'type cannot be changed once the resource exists. Create another BlockStorage with a new name, and
+                then delete this one. Do not use --force: it deletes the cloud resource and its data, unless deletion-protection
+                is set'
               reason: FieldValueForbidden
               fieldPath: .spec.type
             - rule: |-
                 !has(oldSelf.status) || !has(oldSelf.status.resourceID) || oldSelf.status.resourceID == ''
                 || (has(self.spec) && has(self.spec.bootable) && has(oldSelf.spec) && has(oldSelf.spec.bootable) && self.spec.bootable == oldSelf.spec.bootable)
                 || (!(has(self.spec) && has(self.spec.bootable)) && !(has(oldSelf.spec) && has(oldSelf.spec.bootable)))
-              message: bootable cannot be changed once the resource exists
+              message: 'bootable cannot be changed once the resource exists. Create another BlockStorage with a new name,
+                and then delete this one. Do not use --force: it deletes the cloud resource and its data, unless deletion-protection
+                is set'
               reason: FieldValueForbidden
               fieldPath: .spec.bootable
             - rule: |-
                 !has(oldSelf.status) || !has(oldSelf.status.resourceID) || oldSelf.status.resourceID == ''
                 || (has(self.spec) && has(self.spec.image) && has(oldSelf.spec) && has(oldSelf.spec.image) && self.spec.image == oldSelf.spec.image)
                 || (!(has(self.spec) && has(self.spec.image)) && !(has(oldSelf.spec) && has(oldSelf.spec.image)))
-              message: image cannot be changed once the resource exists
+              message: 'image cannot be changed once the resource exists. Create another BlockStorage with a new name, and
+                then delete this one. Do not use --force: it deletes the cloud resource and its data, unless deletion-protection
+                is set'
               reason: FieldValueForbidden
               fieldPath: .spec.image

@@ -309,6 +309,12 @@ spec:
                   type: array
                   items:
                     type: string
+                replaces:
+                  description: API paths of earlier resources of this object. They are deleted as soon as the present one
+                    is ready.
+                  type: array
+                  items:
+                    type: string
                 lastHandledReconcileAt:
                   description: Last value of the annotation arubacloud.com/reconcile-at that the operator has handled.
                   type: string
@@ -413,69 +419,89 @@ spec:
                 !has(oldSelf.status) || !has(oldSelf.status.resourceID) || oldSelf.status.resourceID == ''
                 || (has(self.spec) && has(self.spec.tags) && has(oldSelf.spec) && has(oldSelf.spec.tags) && self.spec.tags == oldSelf.spec.tags)
                 || (!(has(self.spec) && has(self.spec.tags)) && !(has(oldSelf.spec) && has(oldSelf.spec.tags)))
-              message: tags cannot be changed once the resource exists
+              message: 'tags cannot be changed once the resource exists. Create another CloudServer with a new name, and
+                then delete this one. Do not use --force: it deletes the cloud resource and its data, unless deletion-protection
+                is set'
               reason: FieldValueForbidden
               fieldPath: .spec.tags
             - rule: |-
                 !has(oldSelf.status) || !has(oldSelf.status.resourceID) || oldSelf.status.resourceID == ''
                 || (has(self.spec) && has(self.spec.region) && has(oldSelf.spec) && has(oldSelf.spec.region) && self.spec.region == oldSelf.spec.region)
                 || (!(has(self.spec) && has(self.spec.region)) && !(has(oldSelf.spec) && has(oldSelf.spec.region)))
-              message: region cannot be changed once the resource exists
+              message: 'region cannot be changed once the resource exists. Create another CloudServer with a new name, and
+                then delete this one. Do not use --force: it deletes the cloud resource and its data, unless deletion-protection
+                is set'
               reason: FieldValueForbidden
               fieldPath: .spec.region
             - rule: |-
                 !has(oldSelf.status) || !has(oldSelf.status.resourceID) || oldSelf.status.resourceID == ''
                 || (has(self.spec) && has(self.spec.projectReference) && has(oldSelf.spec) && has(oldSelf.spec.projectReference) && self.spec.projectReference == oldSelf.spec.projectReference)
                 || (!(has(self.spec) && has(self.spec.projectReference)) && !(has(oldSelf.spec) && has(oldSelf.spec.projectReference)))
-              message: projectReference cannot be changed once the resource exists, not even to a shorter or longer form
+              message: 'projectReference cannot be changed once the resource exists, not even to a shorter or longer form.
+                Create another CloudServer with a new name, and then delete this one. Do not use --force: it deletes the
+                cloud resource and its data, unless deletion-protection is set'
               reason: FieldValueForbidden
               fieldPath: .spec.projectReference
             - rule: |-
                 !has(oldSelf.status) || !has(oldSelf.status.resourceID) || oldSelf.status.resourceID == ''
                 || (has(self.spec) && has(self.spec.zone) && has(oldSelf.spec) && has(oldSelf.spec.zone) && self.spec.zone == oldSelf.spec.zone)
                 || (!(has(self.spec) && has(self.spec.zone)) && !(has(oldSelf.spec) && has(oldSelf.spec.zone)))
-              message: zone cannot be changed once the resource exists
+              message: 'zone cannot be changed once the resource exists. Create another CloudServer with a new name, and
+                then delete this one. Do not use --force: it deletes the cloud resource and its data, unless deletion-protection
+                is set'
               reason: FieldValueForbidden
               fieldPath: .spec.zone
             - rule: |-
                 !has(oldSelf.status) || !has(oldSelf.status.resourceID) || oldSelf.status.resourceID == ''
                 || (has(self.spec) && has(self.spec.flavorName) && has(oldSelf.spec) && has(oldSelf.spec.flavorName) && self.spec.flavorName == oldSelf.spec.flavorName)
                 || (!(has(self.spec) && has(self.spec.flavorName)) && !(has(oldSelf.spec) && has(oldSelf.spec.flavorName)))
-              message: flavorName cannot be changed once the resource exists
+              message: 'flavorName cannot be changed once the resource exists. Create another CloudServer with a new name,
+                and then delete this one. Do not use --force: it deletes the cloud resource and its data, unless deletion-protection
+                is set'
               reason: FieldValueForbidden
               fieldPath: .spec.flavorName
             - rule: |-
                 !has(oldSelf.status) || !has(oldSelf.status.resourceID) || oldSelf.status.resourceID == ''
                 || (has(self.spec) && has(self.spec.vpcReference) && has(oldSelf.spec) && has(oldSelf.spec.vpcReference) && self.spec.vpcReference == oldSelf.spec.vpcReference)
                 || (!(has(self.spec) && has(self.spec.vpcReference)) && !(has(oldSelf.spec) && has(oldSelf.spec.vpcReference)))
-              message: vpcReference cannot be changed once the resource exists, not even to a shorter or longer form
+              message: 'vpcReference cannot be changed once the resource exists, not even to a shorter or longer form. Create
+                another CloudServer with a new name, and then delete this one. Do not use --force: it deletes the cloud
+                resource and its data, unless deletion-protection is set'
               reason: FieldValueForbidden
               fieldPath: .spec.vpcReference
             - rule: |-
                 !has(oldSelf.status) || !has(oldSelf.status.resourceID) || oldSelf.status.resourceID == ''
                 || (has(self.spec) && has(self.spec.keyPairReference) && has(oldSelf.spec) && has(oldSelf.spec.keyPairReference) && self.spec.keyPairReference == oldSelf.spec.keyPairReference)
                 || (!(has(self.spec) && has(self.spec.keyPairReference)) && !(has(oldSelf.spec) && has(oldSelf.spec.keyPairReference)))
-              message: keyPairReference cannot be changed once the resource exists, not even to a shorter or longer form
+              message: 'keyPairReference cannot be changed once the resource exists, not even to a shorter or longer form.
+                Create another CloudServer with a new name, and then delete this one. Do not use --force: it deletes the
+                cloud resource and its data, unless deletion-protection is set'
               reason: FieldValueForbidden
               fieldPath: .spec.keyPairReference
             - rule: |-
                 !has(oldSelf.status) || !has(oldSelf.status.resourceID) || oldSelf.status.resourceID == ''
                 || (has(self.spec) && has(self.spec.bootVolumeReference) && has(oldSelf.spec) && has(oldSelf.spec.bootVolumeReference) && self.spec.bootVolumeReference == oldSelf.spec.bootVolumeReference)
                 || (!(has(self.spec) && has(self.spec.bootVolumeReference)) && !(has(oldSelf.spec) && has(oldSelf.spec.bootVolumeReference)))
-              message: bootVolumeReference cannot be changed once the resource exists, not even to a shorter or longer form
+              message: 'bootVolumeReference cannot be changed once the resource exists, not even to a shorter or longer
+                form. Create another CloudServer with a new name, and then delete this one. Do not use --force: it deletes
+                the cloud resource and its data, unless deletion-protection is set'
               reason: FieldValueForbidden
               fieldPath: .spec.bootVolumeReference
             - rule: |-
                 !has(oldSelf.status) || !has(oldSelf.status.resourceID) || oldSelf.status.resourceID == ''
                 || (has(self.spec) && has(self.spec.userData) && has(oldSelf.spec) && has(oldSelf.spec.userData) && self.spec.userData == oldSelf.spec.userData)
                 || (!(has(self.spec) && has(self.spec.userData)) && !(has(oldSelf.spec) && has(oldSelf.spec.userData)))
-              message: userData cannot be changed once the resource exists
+              message: 'userData cannot be changed once the resource exists. Create another CloudServer with a new name,
+                and then delete this one. Do not use --force: it deletes the cloud resource and its data, unless deletion-protection
+                is set'
               reason: FieldValueForbidden
               fieldPath: .spec.userData
             - rule: |-
                 !has(oldSelf.status) || !has(oldSelf.status.resourceID) || oldSelf.status.resourceID == ''
                 || (has(self.spec) && has(self.spec.userDataFrom) && has(self.spec.userDataFrom.secretKeyRef) && has(oldSelf.spec) && has(oldSelf.spec.userDataFrom) && has(oldSelf.spec.userDataFrom.secretKeyRef) && self.spec.userDataFrom.secretKeyRef == oldSelf.spec.userDataFrom.secretKeyRef)
                 || (!(has(self.spec) && has(self.spec.userDataFrom) && has(self.spec.userDataFrom.secretKeyRef)) && !(has(oldSelf.spec) && has(oldSelf.spec.userDataFrom) && has(oldSelf.spec.userDataFrom.secretKeyRef)))
-              message: userDataFrom.secretKeyRef cannot be changed once the resource exists
+              message: 'userDataFrom.secretKeyRef cannot be changed once the resource exists. Create another CloudServer
+                with a new name, and then delete this one. Do not use --force: it deletes the cloud resource and its data,
+                unless deletion-protection is set'
               reason: FieldValueForbidden
               fieldPath: .spec.userDataFrom.secretKeyRef

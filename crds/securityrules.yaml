@@ -117,8 +117,8 @@ spec:
                     - ALL
                 port:
                   description: A port (80), a range (80-90) or ALL. Only for TCP and UDP.
-                  type: string
                   default: ''
+                  x-kubernetes-int-or-string: true
                 direction:
                   description: Ingress for incoming traffic, Egress for outgoing traffic.
                   type: string
@@ -151,6 +151,18 @@ spec:
                           type: string
                       required:
                         - name
+                    elasticIPReference:
+                      description: The ElasticIP whose address is the other side, instead of value. Only for the type Ip.
+                      type: object
+                      properties:
+                        name:
+                          description: Name of the referenced object.
+                          type: string
+                        namespace:
+                          description: Namespace of the referenced object. The default is the Namespace of this object.
+                          type: string
+                      required:
+                        - name
                   required:
                     - type
                 securityGroupReference:
@@ -166,7 +178,7 @@ spec:
                   required:
                     - name
                 vpcReference:
-                  description: The VPC of that SecurityGroup.
+                  description: The VPC of that SecurityGroup, which is also the default.
                   type: object
                   properties:
                     name:
@@ -182,11 +194,12 @@ spec:
                 - direction
                 - target
                 - securityGroupReference
-                - vpcReference
               x-kubernetes-validations:
-                - rule: '!has(self.target) || (has(self.target.securityGroupReference) ? !has(self.target.value) && self.target.type
-                    == ''SecurityGroup'' : has(self.target.value))'
-                  message: set either value or, with the type SecurityGroup, securityGroupReference
+                - rule: '!has(self.target) || (has(self.target.securityGroupReference) ? !has(self.target.value) && !has(self.target.elasticIPReference)
+                    && self.target.type == ''SecurityGroup'' : has(self.target.elasticIPReference) ? !has(self.target.value)
+                    && self.target.type == ''Ip'' : has(self.target.value))'
+                  message: set one of value, securityGroupReference with the type SecurityGroup, and elasticIPReference
+                    with Ip
                   reason: FieldValueForbidden
                   fieldPath: .target
             status:
@@ -259,6 +272,12 @@ spec:
                   type: array
                   items:
                     type: string
+                replaces:
+                  description: API paths of earlier resources of this object. They are deleted as soon as the present one
+                    is ready.
+                  type: array
+                  items:
+                    type: string
                 lastHandledReconcileAt:
                   description: Last value of the annotation arubacloud.com/reconcile-at that the operator has handled.
                   type: string
@@ -274,11 +293,26 @@ spec:
                       type: string
                   required:
                     - name
+                vpcReference:
+                  description: What follows from spec.securityGroupReference, if the spec omits vpcReference.
+                  type: object
+                  properties:
+                    name:
+                      description: Name of the referenced object.
+                      type: string
+                    namespace:
+                      description: Namespace of the referenced object. The default is the Namespace of this object.
+                      type: string
+                  required:
+                    - name
                 projectID:
                   description: ID of the cloud resource that spec.projectReference refers to (Project).
                   type: string
                 targetSecurityGroupID:
                   description: ID of the cloud resource that spec.target.securityGroupReference refers to (SecurityGroup).
+                  type: string
+                targetElasticIPID:
+                  description: ID of the cloud resource that spec.target.elasticIPReference refers to (ElasticIP).
                   type: string
                 securityGroupID:
                   description: ID of the cloud resource that spec.securityGroupReference refers to (SecurityGroup).
@@ -334,71 +368,35 @@ spec:
                 !has(oldSelf.status) || !has(oldSelf.status.resourceID) || oldSelf.status.resourceID == ''
                 || (has(self.spec) && has(self.spec.region) && has(oldSelf.spec) && has(oldSelf.spec.region) && self.spec.region == oldSelf.spec.region)
                 || (!(has(self.spec) && has(self.spec.region)) && !(has(oldSelf.spec) && has(oldSelf.spec.region)))
-              message: region cannot be changed once the resource exists
+              message: 'region cannot be changed once the resource exists. Create another SecurityRule with a new name,
+                and then delete this one. Do not use --force: it deletes the cloud resource and its data, unless deletion-protection
+                is set'
               reason: FieldValueForbidden
               fieldPath: .spec.region
             - rule: |-
                 !has(oldSelf.status) || !has(oldSelf.status.resourceID) || oldSelf.status.resourceID == ''
                 || (has(self.spec) && has(self.spec.projectReference) && has(oldSelf.spec) && has(oldSelf.spec.projectReference) && self.spec.projectReference == oldSelf.spec.projectReference)
                 || (!(has(self.spec) && has(self.spec.projectReference)) && !(has(oldSelf.spec) && has(oldSelf.spec.projectReference)))
-              message: projectReference cannot be changed once the resource exists, not even to a shorter or longer form
+              message: 'projectReference cannot be changed once the resource exists, not even to a shorter or longer form.
+                Create another SecurityRule with a new name, and then delete this one. Do not use --force: it deletes the
+                cloud resource and its data, unless deletion-protection is set'
               reason: FieldValueForbidden
               fieldPath: .spec.projectReference
             - rule: |-
                 !has(oldSelf.status) || !has(oldSelf.status.resourceID) || oldSelf.status.resourceID == ''
-                || (has(self.spec) && has(self.spec.protocol) && has(oldSelf.spec) && has(oldSelf.spec.protocol) && self.spec.protocol == oldSelf.spec.protocol)
-                || (!(has(self.spec) && has(self.spec.protocol)) && !(has(oldSelf.spec) && has(oldSelf.spec.protocol)))
-              message: protocol cannot be changed once the resource exists
-              reason: FieldValueForbidden
-              fieldPath: .spec.protocol
-            - rule: |-
-                !has(oldSelf.status) || !has(oldSelf.status.resourceID) || oldSelf.status.resourceID == ''
-                || (has(self.spec) && has(self.spec.port) && has(oldSelf.spec) && has(oldSelf.spec.port) && self.spec.port == oldSelf.spec.port)
-                || (!(has(self.spec) && has(self.spec.port)) && !(has(oldSelf.spec) && has(oldSelf.spec.port)))
-              message: port cannot be changed once the resource exists
-              reason: FieldValueForbidden
-              fieldPath: .spec.port
-            - rule: |-
-                !has(oldSelf.status) || !has(oldSelf.status.resourceID) || oldSelf.status.resourceID == ''
-                || (has(self.spec) && has(self.spec.direction) && has(oldSelf.spec) && has(oldSelf.spec.direction) && self.spec.direction == oldSelf.spec.direction)
-                || (!(has(self.spec) && has(self.spec.direction)) && !(has(oldSelf.spec) && has(oldSelf.spec.direction)))
-              message: direction cannot be changed once the resource exists
-              reason: FieldValueForbidden
-              fieldPath: .spec.direction
-            - rule: |-
-                !has(oldSelf.status) || !has(oldSelf.status.resourceID) || oldSelf.status.resourceID == ''
-                || (has(self.spec) && has(self.spec.target) && has(self.spec.target.type) && has(oldSelf.spec) && has(oldSelf.spec.target) && has(oldSelf.spec.target.type) && self.spec.target.type == oldSelf.spec.target.type)
-                || (!(has(self.spec) && has(self.spec.target) && has(self.spec.target.type)) && !(has(oldSelf.spec) && has(oldSelf.spec.target) && has(oldSelf.spec.target.type)))
-              message: target.type cannot be changed once the resource exists
-              reason: FieldValueForbidden
-              fieldPath: .spec.target.type
-            - rule: |-
-                !has(oldSelf.status) || !has(oldSelf.status.resourceID) || oldSelf.status.resourceID == ''
-                || (has(self.spec) && has(self.spec.target) && has(self.spec.target.value) && has(oldSelf.spec) && has(oldSelf.spec.target) && has(oldSelf.spec.target.value) && self.spec.target.value == oldSelf.spec.target.value)
-                || (!(has(self.spec) && has(self.spec.target) && has(self.spec.target.value)) && !(has(oldSelf.spec) && has(oldSelf.spec.target) && has(oldSelf.spec.target.value)))
-              message: target.value cannot be changed once the resource exists
-              reason: FieldValueForbidden
-              fieldPath: .spec.target.value
-            - rule: |-
-                !has(oldSelf.status) || !has(oldSelf.status.resourceID) || oldSelf.status.resourceID == ''
-                || (has(self.spec) && has(self.spec.target) && has(self.spec.target.securityGroupReference) && has(oldSelf.spec) && has(oldSelf.spec.target) && has(oldSelf.spec.target.securityGroupReference) && self.spec.target.securityGroupReference == oldSelf.spec.target.securityGroupReference)
-                || (!(has(self.spec) && has(self.spec.target) && has(self.spec.target.securityGroupReference)) && !(has(oldSelf.spec) && has(oldSelf.spec.target) && has(oldSelf.spec.target.securityGroupReference)))
-              message: target.securityGroupReference cannot be changed once the resource exists, not even to a shorter or
-                longer form
-              reason: FieldValueForbidden
-              fieldPath: .spec.target.securityGroupReference
-            - rule: |-
-                !has(oldSelf.status) || !has(oldSelf.status.resourceID) || oldSelf.status.resourceID == ''
                 || (has(self.spec) && has(self.spec.securityGroupReference) && has(oldSelf.spec) && has(oldSelf.spec.securityGroupReference) && self.spec.securityGroupReference == oldSelf.spec.securityGroupReference)
                 || (!(has(self.spec) && has(self.spec.securityGroupReference)) && !(has(oldSelf.spec) && has(oldSelf.spec.securityGroupReference)))
-              message: securityGroupReference cannot be changed once the resource exists, not even to a shorter or longer
-                form
+              message: 'securityGroupReference cannot be changed once the resource exists, not even to a shorter or longer
+                form. Create another SecurityRule with a new name, and then delete this one. Do not use --force: it deletes
+                the cloud resource and its data, unless deletion-protection is set'
               reason: FieldValueForbidden
               fieldPath: .spec.securityGroupReference
             - rule: |-
                 !has(oldSelf.status) || !has(oldSelf.status.resourceID) || oldSelf.status.resourceID == ''
                 || (has(self.spec) && has(self.spec.vpcReference) && has(oldSelf.spec) && has(oldSelf.spec.vpcReference) && self.spec.vpcReference == oldSelf.spec.vpcReference)
                 || (!(has(self.spec) && has(self.spec.vpcReference)) && !(has(oldSelf.spec) && has(oldSelf.spec.vpcReference)))
-              message: vpcReference cannot be changed once the resource exists, not even to a shorter or longer form
+              message: 'vpcReference cannot be changed once the resource exists, not even to a shorter or longer form. Create
+                another SecurityRule with a new name, and then delete this one. Do not use --force: it deletes the cloud
+                resource and its data, unless deletion-protection is set'
               reason: FieldValueForbidden
               fieldPath: .spec.vpcReference

@@ -203,6 +203,12 @@ spec:
                   type: array
                   items:
                     type: string
+                replaces:
+                  description: API paths of earlier resources of this object. They are deleted as soon as the present one
+                    is ready.
+                  type: array
+                  items:
+                    type: string
                 lastHandledReconcileAt:
                   description: Last value of the annotation arubacloud.com/reconcile-at that the operator has handled.
                   type: string
@@ -275,34 +281,44 @@ spec:
                 !has(oldSelf.status) || !has(oldSelf.status.resourceID) || oldSelf.status.resourceID == ''
                 || (has(self.spec) && has(self.spec.region) && has(oldSelf.spec) && has(oldSelf.spec.region) && self.spec.region == oldSelf.spec.region)
                 || (!(has(self.spec) && has(self.spec.region)) && !(has(oldSelf.spec) && has(oldSelf.spec.region)))
-              message: region cannot be changed once the resource exists
+              message: 'region cannot be changed once the resource exists. Create another Subnet with a new name, and then
+                delete this one. Do not use --force: it deletes the cloud resource and its data, unless deletion-protection
+                is set'
               reason: FieldValueForbidden
               fieldPath: .spec.region
             - rule: |-
                 !has(oldSelf.status) || !has(oldSelf.status.resourceID) || oldSelf.status.resourceID == ''
                 || (has(self.spec) && has(self.spec.projectReference) && has(oldSelf.spec) && has(oldSelf.spec.projectReference) && self.spec.projectReference == oldSelf.spec.projectReference)
                 || (!(has(self.spec) && has(self.spec.projectReference)) && !(has(oldSelf.spec) && has(oldSelf.spec.projectReference)))
-              message: projectReference cannot be changed once the resource exists, not even to a shorter or longer form
+              message: 'projectReference cannot be changed once the resource exists, not even to a shorter or longer form.
+                Create another Subnet with a new name, and then delete this one. Do not use --force: it deletes the cloud
+                resource and its data, unless deletion-protection is set'
               reason: FieldValueForbidden
               fieldPath: .spec.projectReference
             - rule: |-
                 !has(oldSelf.status) || !has(oldSelf.status.resourceID) || oldSelf.status.resourceID == ''
                 || (has(self.spec) && has(self.spec.type) && has(oldSelf.spec) && has(oldSelf.spec.type) && self.spec.type == oldSelf.spec.type)
                 || (!(has(self.spec) && has(self.spec.type)) && !(has(oldSelf.spec) && has(oldSelf.spec.type)))
-              message: type cannot be changed once the resource exists
+              message: 'type cannot be changed once the resource exists. Create another Subnet with a new name, and then
+                delete this one. Do not use --force: it deletes the cloud resource and its data, unless deletion-protection
+                is set'
               reason: FieldValueForbidden
               fieldPath: .spec.type
             - rule: |-
                 !has(oldSelf.status) || !has(oldSelf.status.resourceID) || oldSelf.status.resourceID == ''
                 || (has(self.spec) && has(self.spec.cidr) && has(oldSelf.spec) && has(oldSelf.spec.cidr) && self.spec.cidr == oldSelf.spec.cidr)
                 || (!(has(self.spec) && has(self.spec.cidr)) && !(has(oldSelf.spec) && has(oldSelf.spec.cidr)))
-              message: cidr cannot be changed once the resource exists
+              message: 'cidr cannot be changed once the resource exists. Create another Subnet with a new name, and then
+                delete this one. Do not use --force: it deletes the cloud resource and its data, unless deletion-protection
+                is set'
               reason: FieldValueForbidden
               fieldPath: .spec.cidr
             - rule: |-
                 !has(oldSelf.status) || !has(oldSelf.status.resourceID) || oldSelf.status.resourceID == ''
                 || (has(self.spec) && has(self.spec.vpcReference) && has(oldSelf.spec) && has(oldSelf.spec.vpcReference) && self.spec.vpcReference == oldSelf.spec.vpcReference)
                 || (!(has(self.spec) && has(self.spec.vpcReference)) && !(has(oldSelf.spec) && has(oldSelf.spec.vpcReference)))
-              message: vpcReference cannot be changed once the resource exists, not even to a shorter or longer form
+              message: 'vpcReference cannot be changed once the resource exists, not even to a shorter or longer form. Create
+                another Subnet with a new name, and then delete this one. Do not use --force: it deletes the cloud resource
+                and its data, unless deletion-protection is set'
               reason: FieldValueForbidden
               fieldPath: .spec.vpcReference

@@ -5,7 +5,7 @@ from __future__ import annotations
 from collections.abc import Iterable, Iterator, Mapping
 from typing import Any
 
-from hooks.manifests.schema import Schema
+from hooks.manifests.schema import INT_OR_STRING, Schema
 from hooks.manifests.served import Served
 from hooks.manifests.text import to_yaml
 
@@ -59,6 +59,8 @@ def type_of(node: Schema) -> str:
         return f"list of {type_of(node['items'])}s"
     if "additionalProperties" in node:
         return f"map of {type_of(node['additionalProperties'])}s"
+    if node.get(INT_OR_STRING):
+        return "integer or string"
     return str(node.get("format", node.get("type", "any")))
 
 

@@ -15,12 +15,13 @@ Schema = dict[str, Any]
 INT32_MAX = 2**31 - 1
 RULES = "x-kubernetes-validations"
 ANY = "x-kubernetes-preserve-unknown-fields"
-"""Marks a field that takes any JSON. Only such a field needs no type."""
+"""Marks a field that takes any JSON. Such a field needs no type."""
+INT_OR_STRING = "x-kubernetes-int-or-string"
 _DROPPED = frozenset({"title", "$defs", "$ref", "anyOf", "const"})
 _KEPT = (
     "description type nullable format enum default pattern minLength maxLength minimum exclusiveMinimum maximum"
     " exclusiveMaximum multipleOf minItems maxItems uniqueItems items properties additionalProperties required"
-    f" {ANY} {RULES}"
+    f" {ANY} {INT_OR_STRING} {RULES}"
 ).split()
 
 
@@ -60,7 +61,7 @@ def _converted(node: Schema, defs: Schema) -> Schema:
     node = _flat(node, defs)
     unknown = set(node) - _DROPPED - set(_KEPT)
     unknown |= {word for word in ("items", "additionalProperties") if isinstance(node.get(word), bool)}
-    if unknown or not ("type" in node or node.get(ANY)):
+    if unknown or not ("type" in node or node.get(ANY) or node.get(INT_OR_STRING)):
         raise ValueError(
             f"a CRD does not support {', '.join(sorted(unknown)) or 'a value without a single type'}: {node}"
         )

@@ -14,7 +14,8 @@ from typing import Any, NamedTuple
 
 from hooks.aruba.engine.decide.step import Step, classify, decide
 from hooks.aruba.engine.observe.dependents import Dependents
-from hooks.aruba.engine.observe.diff import Diff
+from hooks.aruba.engine.observe.diff import Diff, compare
+from hooks.aruba.engine.observe.replacement import requested, with_replacement
 from hooks.aruba.engine.observe.resource import observe
 from hooks.aruba.engine.read.context import build_context
 from hooks.aruba.engine.read.metadata import Claim
@@ -22,6 +23,8 @@ from hooks.aruba.engine.read.policies import EngineSettings
 from hooks.aruba.engine.read.status import History
 from hooks.aruba.kinds import discover
 from hooks.aruba.model.annotations import (
+    REPLACED,
+    REQUESTED,
     CreateMark,
     Place,
     mark_attempt,
@@ -37,17 +40,39 @@ from hooks.meta.deadline import Deadline
 from hooks.meta.objects import ObjectMeta
 from hooks.meta.times import format_time
 from tests.properties import create_protocol as model
-from tests.properties.create_protocol import INTENT, Obj, Rules, World, answer, listed, patch, replace_call
+from tests.properties.create_protocol import (
+    INTENT,
+    Obj,
+    Rules,
+    World,
+    amend,
+    answer,
+    listed,
+    patch,
+    replace_call,
+    write,
+)
 from tests.support.time import EPOCH
 
 TICK = timedelta(seconds=15)
 UID = "0b6f6d0e-2f0a-4a58-9f27-3e3f1b1f0001"
 CATALOG = discover()
-KIND = CATALOG["VPC"]
+KIND, RULE = CATALOG["VPC"], CATALOG["SecurityRule"]
+RULES = RULE.collection.at({"project": "project-1", "vpc": "vpc-1", "securitygroup": "group-1"})
 PROJECT = {
     "metadata": {"name": "p", "namespace": "n", "uid": "p-uid"},
     "spec": {},
     "status": {"phase": "Active", "resourceID": "project-1"},
+}
+IN_PROJECT = {"projectReference": {"name": "p", "namespace": "n"}}
+IN_VPC = IN_PROJECT | {"vpcReference": {"name": "p", "namespace": "n"}}
+RELATED = {
+    f"{kind}.arubacloud.com/v1alpha1": {"n/p": PROJECT | {"spec": spec, "status": {"phase": "Active", **ids}}}
+    for kind, spec, ids in (
+        ("Project", {}, {"resourceID": "project-1"}),
+        ("VPC", IN_PROJECT, {"resourceID": "vpc-1", "projectID": "project-1"}),
+        ("SecurityGroup", IN_VPC, {"resourceID": "group-1", "projectID": "project-1", "vpcID": "vpc-1"}),
+    )
 }
 
 
@@ -58,6 +83,12 @@ class Ruling(NamedTuple):
     seen: int | None
     memory: History
     mark: CreateMark
+    replaces: bool = False
+    known: int | None = None
+    """The recorded resource, unless it is replaced."""
+    left: tuple[int, ...] = ()
+    proven: tuple[int, ...] = ()
+    """The replaced resources that must be deleted, and those of them that the status gets."""
 
 
 class Seen(NamedTuple):
@@ -66,6 +97,7 @@ class Seen(NamedTuple):
     rid: int
     lands: int
     tagged: bool
+    spec: int = 0
 
 
 def at_tick(tick: int) -> datetime:
@@ -108,7 +140,11 @@ def _row(seen: Seen) -> Live:
     created = format_time(at_tick(seen.lands))
     tags = [owner_tag(UID)] if seen.tagged else []
     metadata = {"id": str(seen.rid), "name": "net-x", "tags": tags, "creationDate": created}
-    return Live({"metadata": metadata, "status": {"state": "Active"}, "properties": {}})
+    return Live({"metadata": metadata, "status": {"state": "Active"}, "properties": _rule(seen.spec)})
+
+
+def _rule(spec: int) -> dict[str, Any]:
+    return {"protocol": "TCP", "port": str(80 + spec)}
 
 
 def _run(coroutine: Coroutine[Any, Any, Any]) -> Any:
@@ -127,7 +163,7 @@ def _parent(obj: Obj) -> Parent:
     annotations: dict[str, str | None] = {}
     plain = ObjectMeta.model_validate(meta)
     if obj.mark is not None:
-        path = KIND.collection.at({"project": "project-1"})
+        path = RULES if obj.spec else KIND.collection.at({"project": "project-1"})
         tried = (
             mark_attempt(plain, at_tick(obj.mark), Place("", path, "account"))
             if obj.mark != INTENT
@@ -137,23 +173,39 @@ def _parent(obj: Obj) -> Parent:
         annotations |= tried | (mark_refused(plain, refused_at) if obj.refused else {})
     if obj.created is not None:
         annotations |= mark_created(plain, str(obj.created))
+    if obj.old or obj.gone:
+        annotations[REPLACED] = " ".join([*map(str, obj.gone), *(f"{RULES}/{one}" for one in obj.old), UID])
+    if obj.sent is not None:
+        annotations[REQUESTED] = f"{_requested(obj.sent)} {UID}"
     meta["annotations"] = annotations
     meta["labels"] = {}
     return Parent.model_validate(
         {
             "apiVersion": "arubacloud.com/v1alpha1",
-            "kind": "VPC",
+            "kind": str(RULE if obj.spec else KIND),
             "metadata": meta,
-            "spec": {"projectReference": {"name": "p", "namespace": "n"}},
+            "spec": _rule_spec(obj.spec) if obj.spec else IN_PROJECT,
             "status": _status(obj),
         }
     )
 
 
+def _rule_spec(spec: int) -> dict[str, Any]:
+    rest = {"direction": "Egress", "target": {"type": "Ip", "value": "0.0.0.0/0"}}
+    return IN_VPC | _rule(spec) | rest | {"securityGroupReference": {"name": "p", "namespace": "n"}}
+
+
+@cache
+def _requested(spec: int) -> str:
+    parent = _parent(Obj(0, None, False, "Pending", None, spec=1)).model_copy(update={"spec": _rule_spec(spec)})
+    call = SyncCall(parent=parent, related=RELATED, finalizing=False)
+    return requested(build_context(RULE, CATALOG, call, EngineSettings(), EPOCH))
+
+
 def _status(obj: Obj) -> dict[str, Any]:
     creating = {"Creating": ("True", "ShallSynchronize"), "Created": ("True", "Synchronizing")}
     status: dict[str, Any] = {"phase": "Creating" if obj.phase == "Created" else obj.phase, "conditions": []}
-    if obj.phase == "Active":
+    if obj.phase in ("Active", "Updating"):
         status["conditions"] = [
             {"type": "Creating", "status": "False", "reason": "Synchronized"},
             {"type": "Active", "status": "True", "reason": "Synchronized"},
@@ -162,7 +214,9 @@ def _status(obj: Obj) -> dict[str, Any]:
         value, reason = creating[obj.phase]
         status["conditions"] = [{"type": "Creating", "status": value, "reason": reason}]
     if obj.phase != "Pending":
-        status["projectID"] = "project-1"
+        status |= {"projectID": "project-1", "vpcID": "vpc-1", "securityGroupID": "group-1"}
+    if obj.noted:
+        status["replaces"] = [f"{RULES}/{one}" for one in obj.noted]
     if obj.rid is not None:
         status["resourceID"] = str(obj.rid)
     return status
@@ -171,17 +225,19 @@ def _status(obj: Obj) -> dict[str, Any]:
 @cache
 def ruling(obj: Obj, now: int, found: frozenset[Seen], at: int) -> tuple[Ruling, int | None]:
     """Returns the engine's decision for one view, and the earliest tick for its listing, if it needed one."""
-    call = SyncCall(
-        parent=_parent(obj), related={"Project.arubacloud.com/v1alpha1": {"n/p": PROJECT}}, finalizing=obj.deleting
-    )
-    known = build_context(KIND, CATALOG, call, EngineSettings(), at_tick(now))
+    call = SyncCall(parent=_parent(obj), related=RELATED, finalizing=obj.deleting)
+    known = build_context(RULE if obj.spec else KIND, CATALOG, call, EngineSettings(), at_tick(now))
     known = replace(known, claim=Claim({}, {}))
     cloud = OneListing(found, at)
     observed = _run(observe(known, cloud, Deadline(1e9)))
-    step = decide(classify(known, observed, Diff(), (), Dependents()))
+    diff = with_replacement(known, compare(known, observed.ready), observed.ready) if obj.spec else Diff()
+    step = decide(classify(known, observed, diff, (), Dependents()))
     seen = int(observed.live.id) if observed.live is not None else None
     asked = None if cloud.asked is None else -((EPOCH - cloud.asked) // TICK)
-    return Ruling(step, seen, known.history, known.mark), asked
+    left = tuple(int(one.id) for one in known.left_over)
+    proven = tuple(int(one.id) for one in known.left_over if one.proven)
+    rid = None if obj.rid is None or known.previous.is_replaced(str(obj.rid)) else obj.rid
+    return Ruling(step, seen, known.history, known.mark, bool(diff.replaced), rid, left, proven), asked
 
 
 def by_engine(w: World, i: int, rules: Rules) -> Iterator[World]:
@@ -190,7 +246,7 @@ def by_engine(w: World, i: int, rules: Rules) -> Iterator[World]:
     _, asked = ruling(view, w.now, frozenset(), w.now)
     for at in {w.now} if asked is None else {w.now, min(w.now, max(0, asked))}:
         shown = ((k, w.cloud[k]) for k in listed(w) if w.cloud[k].shows <= at)
-        found = frozenset(Seen(k, resource.lands, resource.whose != "other") for k, resource in shown)
+        found = frozenset(Seen(k, resource.lands, resource.whose != "other", resource.spec) for k, resource in shown)
         yield from effect(w, i, rules, ruling(view, w.now, found, at)[0])
 
 
@@ -204,23 +260,40 @@ def effect(w: World, i: int, rules: Rules, said: Ruling) -> Iterator[World]:
         yield replace_call(w, i, w.calls[i]._replace(pc="fence"))
     elif step is Step.DELETE:
         cloud = tuple(r._replace(dead=True) if k == said.seen else r for k, r in enumerate(w.cloud))
-        yield from answer(w._replace(cloud=cloud), i, v.phase, v.rid)
+        yield from answer(w._replace(cloud=cloud), i, v.phase, said.known, said.proven)
     elif step is Step.RECORD_INTENT:
-        first = v.rid is not None or v.created is not None or said.mark is CreateMark.MISSING
-        after = patch(w, i, INTENT, rules) if first else w
-        yield from answer(after, i, "Creating", None) if after else (hung_up,)
+        first = said.replaces or said.known is not None or v.created is not None or said.mark is CreateMark.MISSING
+        after, old = patch(w, i, INTENT, rules) if first else w, (said.seen,) * said.replaces
+        after = amend(after, old=said.left + old) if after and old else after
+        yield from answer(after, i, "Creating", None, said.proven + old) if after else (hung_up,)
+    elif step is Step.RETIRE:
+        yield from _retire(w, i, said)
     elif step is Step.DONE and v.deleting:
         yield hung_up._replace(obj=None)
     elif step is Step.DONE:
-        yield from answer(w, i, "Active", said.seen)
+        yield from answer(w, i, "Active", said.seen, said.proven)
     elif step is Step.BLOCKED or (
-        step is Step.WAIT and v.rid is None and said.mark is CreateMark.RECENT and not v.deleting
+        step is Step.WAIT and said.known is None and said.mark is CreateMark.RECENT and not v.deleting
     ):
         yield hung_up
     elif step is Step.WAIT:
-        yield from answer(w, i, v.phase, v.rid)
+        yield from answer(w, i, v.phase, said.known, said.proven)
     else:
         raise AssertionError(f"{step} has no place in this world")
+
+
+def _retire(w: World, i: int, said: Ruling) -> Iterator[World]:
+    """Deletes the oldest replaced resource, or records that it is gone."""
+    v, old = w.calls[i].view, said.left[0]
+    if not w.cloud[old].dead:
+        w = w._replace(cloud=tuple(r._replace(dead=True) if k == old else r for k, r in enumerate(w.cloud)))
+    elif w.obj is not None and w.obj.rv == v.rv:
+        w = write(w, w.obj._replace(old=said.left[1:], gone=(*v.gone, old)))
+    else:
+        yield replace_call(w, i, None)
+        return
+    phase, rid = (v.phase, said.known) if v.deleting else ("Updating", said.seen)
+    yield from answer(w, i, phase, rid, said.proven)
 
 
 __all__ = ["by_engine", "model"]

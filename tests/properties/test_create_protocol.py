@@ -7,7 +7,7 @@ from types import FunctionType
 
 import pytest
 
-from hooks.aruba.engine.decide.step import Situation, decide
+from hooks.aruba.engine.decide.step import Replacement, Situation, Step, decide
 from hooks.aruba.engine.observe import resource
 from hooks.aruba.engine.observe.observation import ResourceState
 from hooks.aruba.engine.observe.resource_owner import Whose
@@ -94,6 +94,40 @@ def test_without_a_protection_of_the_lookup_the_search_finds_a_fault(
     ruling.cache_clear()
     try:
         _, verdict, _ = search(Rules(), LIMIT, by_engine, start)
+    finally:
+        ruling.cache_clear()
+    assert verdict is not None
+
+
+@pytest.mark.usefixtures("small")
+@pytest.mark.parametrize("start", range(len(model.REPLACING)))
+def test_the_engine_replaces_a_rule_without_a_gap_a_duplicate_or_a_leftover(start: int) -> None:
+    states, verdict, path = search(Rules(), LIMIT, by_engine, model.REPLACING[start])
+    assert verdict is None, path
+    assert states > 1000
+
+
+@pytest.mark.usefixtures("small")
+@pytest.mark.parametrize(
+    ("protection", "start"), [("new one first", 1), ("old one is deleted", 2), ("status first", 0)]
+)
+def test_without_a_protection_of_the_replacement_the_search_finds_a_fault(
+    protection: str, start: int, monkeypatch: pytest.MonkeyPatch
+) -> None:
+    def weakened(s: Situation):
+        if s.replacement is Replacement.LEFT_OVER and protection == "new one first":
+            return Step.RETIRE
+        if s.replacement is Replacement.LEFT_OVER and protection == "old one is deleted":
+            s = s._replace(replacement=Replacement.NONE)
+        if s.history is History.NEW and protection == "status first":
+            s = s._replace(history=History.INTENT_RECORDED)
+        return decide(s)
+
+    monkeypatch.setattr("tests.properties.engine_in_model.decide", weakened)
+    monkeypatch.setattr(model, "CALLS", 4)
+    ruling.cache_clear()
+    try:
+        _, verdict, _ = search(Rules(), LIMIT, by_engine, model.REPLACING[start])
     finally:
         ruling.cache_clear()
     assert verdict is not None

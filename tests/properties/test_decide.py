@@ -8,7 +8,7 @@ from itertools import product
 
 import pytest
 
-from hooks.aruba.engine.decide.step import ReferenceState, Situation, Step, decide
+from hooks.aruba.engine.decide.step import ReferenceState, Replacement, Situation, Step, decide
 from hooks.aruba.engine.observe.dependents import DependentState
 from hooks.aruba.engine.observe.diff import DiffKind
 from hooks.aruba.engine.observe.observation import ResourceState
@@ -38,7 +38,15 @@ def table() -> Table:
 def test_every_situation_has_a_step_and_every_step_a_situation(table: Table) -> None:
     everything = 4 * 2 * 3 * 12 * 5 * 4 * 5 * 7 * 2 * 2 * 2
     assert sum(map(len, table.values())) == everything
-    assert set(table) == set(Step) - {Step.DRY_RUN, Step.SUSPEND}
+    assert set(table) == set(Step) - {Step.DRY_RUN, Step.SUSPEND, Step.RETIRE}
+
+
+def test_a_replaced_resource_goes_after_its_successor_is_ready_and_before_the_object(table: Table) -> None:
+    for s in (s._replace(replacement=Replacement.LEFT_OVER) for some in table.values() for s in some[::7]):
+        step = decide(s)
+        assert step is not Step.DONE
+        assert step is not Step.RELEASE or s.goal is not Goal.DELETE or s.history is History.DELETED
+        assert step is not Step.RETIRE or s.goal is Goal.DELETE or s.resource is ResourceState.READY
 
 
 def test_create_needs_a_wanted_object_ready_references_and_proven_absence(table: Table) -> None:

@@ -16,5 +16,3 @@ spec:
     value: 10.20.0.0/16
   securityGroupReference:
     name: shop-web
-  vpcReference:
-    name: shop-net

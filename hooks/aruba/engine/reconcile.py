@@ -13,6 +13,7 @@ from hooks.aruba.engine.observe.deletion_guard import awaited_dependents, find_d
 from hooks.aruba.engine.observe.dependents import Dependents
 from hooks.aruba.engine.observe.detach_guard import keep_protected
 from hooks.aruba.engine.observe.diff import compare
+from hooks.aruba.engine.observe.replacement import with_replacement
 from hooks.aruba.engine.observe.resource import observe
 from hooks.aruba.engine.observe.resource_owner import find_owners
 from hooks.aruba.engine.observe.usual_times import UsualTimes
@@ -101,7 +102,8 @@ async def _pass(
     dependents = awaited or await find_dependents(ctx, observation, ports.kube, deadline)
     owners = await find_owners(ctx, observation, ports.kube, deadline)
 
-    diff = await keep_protected(ctx, compare(ctx, observation.ready), ports.kube, deadline)
+    diff = with_replacement(ctx, compare(ctx, observation.ready), observation.ready)
+    diff = await keep_protected(ctx, diff, ports.kube, deadline)
 
     assessment = assess(ctx, observation, diff, dependents, owners)
     step = apply_mode(assessment.decided_step, ctx)

@@ -3,17 +3,32 @@
 from __future__ import annotations
 
 import re
+from collections.abc import Mapping
 from ipaddress import ip_network
 from typing import Annotated, Any, Literal
 
-from hooks.aruba.model.kind import Check, Collection, Kind, Names, Pointer, Put, Translation
+from pydantic import BeforeValidator, WithJsonSchema
+
+from hooks.aruba.model.kind import Check, Collection, Kind, Names, Pointer, Put, Replace, Translation
 from hooks.aruba.model.live import Live, last_segment
-from hooks.aruba.model.marks import At, Column, Supplies, To
+from hooks.aruba.model.marks import At, Column, Inherited, Supplies, To
 from hooks.aruba.model.schema import CommonStatus, InVpcSpec, Ref, Schema
 from hooks.meta.objects import Raw
 
 PORTLESS = frozenset({"ANY", "ICMP"})
 PORTS = re.compile(r"(\d{1,5})(?:-(\d{1,5}))?")
+
+
+Port = Annotated[
+    str,
+    BeforeValidator(lambda value: str(value) if type(value) is int else value),
+    WithJsonSchema({"x-kubernetes-int-or-string": True}),
+]
+
+
+def one_address(status: Mapping[str, Any]) -> str | None:
+    """Returns the range that has only the address of an ElasticIP."""
+    return f"{status['address']}/32" if status.get("address") else None
 
 
 class Target(Schema):
@@ -27,6 +42,8 @@ class Target(Schema):
         Ref | None, To("SecurityGroup"), Supplies("target.value"), Column("Target group", priority=1)
     ] = None
     """The SecurityGroup whose members are the other side, instead of value. Only for the type SecurityGroup."""
+    elasticIPReference: Annotated[Ref | None, To("ElasticIP"), Supplies("target.value", one_address)] = None
+    """The ElasticIP whose address is the other side, instead of value. Only for the type Ip."""
 
 
 class SecurityRuleSpec(InVpcSpec):
@@ -34,7 +51,7 @@ class SecurityRuleSpec(InVpcSpec):
 
     protocol: Annotated[Literal["TCP", "UDP", "ICMP", "ALL"], At("protocol"), Column("Protocol", priority=1)]
     """Protocol of the traffic. ALL means any protocol."""
-    port: Annotated[str, At("port"), Column("Port")] = ""
+    port: Annotated[Port, At("port"), Column("Port")] = ""
     """A port (80), a range (80-90) or ALL. Only for TCP and UDP."""
     direction: Annotated[Literal["Ingress", "Egress"], At("direction"), Column("Direction", priority=1)]
     """Ingress for incoming traffic, Egress for outgoing traffic."""
@@ -42,8 +59,8 @@ class SecurityRuleSpec(InVpcSpec):
     """The other side of the traffic."""
     securityGroupReference: Annotated[Ref, To("SecurityGroup")]
     """The SecurityGroup that this rule belongs to."""
-    vpcReference: Annotated[Ref, To("VPC")]
-    """The VPC of that SecurityGroup."""
+    vpcReference: Annotated[Ref | None, To("VPC"), Inherited("securityGroupReference")] = None
+    """The VPC of that SecurityGroup, which is also the default."""
 
 
 class SecurityRuleStatus(CommonStatus):
@@ -73,11 +90,19 @@ def target_fits(spec: SecurityRuleSpec) -> str | None:
         group = spec.target.securityGroupReference
         named = spec.target.value is not None or (group is not None and group.name)
         return None if named else "spec.target.securityGroupReference needs a name"
+    if spec.target.elasticIPReference is not None and spec.target.value is None:
+        return None if spec.target.elasticIPReference.name else "spec.target.elasticIPReference needs a name"
     try:
         ip_network(spec.target.value or "", strict=False)
     except ValueError:
         return f"spec.target.value {spec.target.value!r} is not an address range such as 0.0.0.0/0"
     return None
+
+
+def unremovable(live: Live) -> str | None:
+    """Some preset rules go only with their group (api §8.5)."""
+    private = (live.body.get("data") or {}).get("private") or {}
+    return "The cloud never deletes this preset rule: add another rule" if private.get("unremovable") else None
 
 
 def target_group(spec: SecurityRuleSpec) -> str | None:
@@ -144,6 +169,13 @@ SECURITY_RULE = Kind(
     located=False,
     # The API refuses a PUT with a location and ignores the properties (api §8.5).
     changes=(Put(("tags",), metadata=("name", "tags")),),
+    replace=Replace(
+        (
+            *("protocol", "port", "direction"),
+            *("target.type", "target.value", "target.securityGroupReference", "target.elasticIPReference"),
+        ),
+        unremovable,
+    ),
     checks=(Check(("protocol", "port"), port_fits), Check(("target.type", "target.value"), target_fits)),
     pointers=(
         Pointer(target_group, "/projects/{project}/providers/Aruba.Network/vpcs/{vpc}/securityGroups", "target.value"),
@@ -152,9 +184,11 @@ SECURITY_RULE = Kind(
         (
             (
                 "!has(self.target) || (has(self.target.securityGroupReference)"
-                " ? !has(self.target.value) && self.target.type == 'SecurityGroup' : has(self.target.value))"
+                " ? !has(self.target.value) && !has(self.target.elasticIPReference)"
+                " && self.target.type == 'SecurityGroup' : has(self.target.elasticIPReference)"
+                " ? !has(self.target.value) && self.target.type == 'Ip' : has(self.target.value))"
             ),
-            "set either value or, with the type SecurityGroup, securityGroupReference",
+            "set one of value, securityGroupReference with the type SecurityGroup, and elasticIPReference with Ip",
             ".target",
         ),
     ),

@@ -29,6 +29,7 @@ class Freedom(StrEnum):
 
     FREE = "yes"
     GROWS = "can only increase once the resource exists"
+    REPLACES = "yes, which replaces the resource"
     BOUND = "only until the resource exists"
     NEVER = "no"
 
@@ -39,6 +40,8 @@ def freedom(kind: Kind, field: FieldSpec) -> Freedom:
         return Freedom.NEVER
     if field.grows:
         return Freedom.GROWS
+    if field.name in kind.replace.fields:
+        return Freedom.REPLACES
     if field.name in kind.mutable or field.late or not (field.compared or field.to or field.confidential):
         return Freedom.FREE
     return Freedom.BOUND
@@ -57,15 +60,23 @@ def own_rules(kind: Kind) -> list[Rule]:
 def _rule(kind: Kind, freedom: Freedom, name: str) -> Rule | None:
     if freedom is Freedom.BOUND:
         form = ", not even to a shorter or longer form" if kind.by_name[name].to else ""
-        text = f"{name} cannot be changed once the resource exists{form}"
+        text = f"{name} cannot be changed once the resource exists{form}. {_next_step(kind)}"
         return _worded(_any(UNBORN, *_same(name)), text, f".spec.{name}")
     if freedom is Freedom.GROWS:
         return _worded(
             _any(UNBORN, *_grown(name), *_refused(kind, name)),
-            f"{name} can only grow once the resource exists",
+            f"{name} can only grow once the resource exists. {_next_step(kind)}",
             f".spec.{name}",
         )
     return None
+
+
+def _next_step(kind: Kind) -> str:
+    """kubectl, Flux and Argo CD offer to force a refused change, which deletes the object first."""
+    return (
+        f"Create another {kind} with a new name, and then delete this one. "
+        "Do not use --force: it deletes the cloud resource and its data, unless deletion-protection is set"
+    )
 
 
 def _worded(rule: str, message: str, path: str) -> Rule:

@@ -46,6 +46,8 @@ RESOURCE_NAME = "arubacloud.com/resource-name"
 RESOURCE_ID = "arubacloud.com/resource-id"
 RESOURCE_ACCOUNT = "arubacloud.com/resource-account"
 CREATED_ID = "arubacloud.com/created-id"
+REQUESTED = "arubacloud.com/requested"
+REPLACED = "arubacloud.com/replaced"
 OWNER_TAG = "arubacloud.com/owner-tag"
 INSTALLATION = "arubacloud.com/installation"
 ADOPTION_POLICY = "arubacloud.com/adoption-policy"
@@ -64,6 +66,8 @@ WRITTEN = (
     OWNER_REFERENCES,
     CREATE_PENDING,
     CREATED_ID,
+    REQUESTED,
+    REPLACED,
     OWNER_TAG,
     RESOURCE_TENANT,
     RESOURCE_PATH,
@@ -232,9 +236,7 @@ def created_id(meta: ObjectMeta) -> str:
 def recorded_path(meta: ObjectMeta, collection: Collection) -> str:
     """Returns the path in the annotation `resource-path`. One that is not of this kind counts as missing."""
     recorded = recorded_value(meta, RESOURCE_PATH) or ""
-    ids = collection.ids(recorded)
-    valid = len(ids) == len(collection.placeholders) and all(map(is_id, ids.values()))
-    return recorded if valid and collection.path.format_map(ids) == recorded else ""
+    return recorded if collection.has(recorded) else ""
 
 
 def is_copy(meta: ObjectMeta) -> bool:

@@ -11,7 +11,7 @@ from typing import Any, NamedTuple
 from hooks.aruba.model.fields import FieldSpec, spec_fields
 from hooks.aruba.model.live import Live
 from hooks.aruba.model.marks import UsedBy
-from hooks.aruba.model.paths import segment
+from hooks.aruba.model.paths import is_id, segment
 from hooks.aruba.model.schema import CommonSpec, CommonStatus
 from hooks.aruba.model.states import States
 from hooks.meta.objects import Raw
@@ -49,6 +49,12 @@ class Collection(NamedTuple):
         """Returns the IDs in a path by placeholder, or an empty dict if the path does not match."""
         found = _pattern(self.path).fullmatch(path)
         return found.groupdict() if found else {}
+
+    def has(self, path: str) -> bool:
+        """Whether the path is one of this collection, with valid IDs."""
+        ids = self.ids(path)
+        valid = len(ids) == len(self.placeholders) and all(map(is_id, ids.values()))
+        return valid and self.path.format_map(ids) == path
 
     @property
     def name(self) -> str:
@@ -88,6 +94,16 @@ class Action(NamedTuple):
 
 
 Change = Put | Action
+
+
+class Replace(NamedTuple):
+    """No request changes `fields`, so an edit creates a new resource, and then deletes the old one (protocol §16).
+
+    Only for resources without data, that nothing refers to. `obstacle` says why a resource cannot be deleted, or None.
+    """
+
+    fields: tuple[str, ...]
+    obstacle: Callable[[Live], str | None] = lambda _: None
 
 
 def rule(test: Callable[..., Any]) -> str:
@@ -182,6 +198,7 @@ class Kind:
     """Whether a resource that was deleted in the cloud is created again by default. False if data would be missing."""
     cel: tuple[tuple[str, str, str], ...] = ()
     """Additional CEL rules for `spec`: rule, message, field path."""
+    replace: Replace = Replace(())  # noqa: RUF009 - a tuple cannot change
 
     def __post_init__(self) -> None:
         kinds = {f.to.kind.lower() for f in self.fields if f.to is not None and not f.many}

@@ -64,3 +64,10 @@ def named_references(
 def omitted(kind: Kind, spec: Mapping[str, Any]) -> list[FieldSpec]:
     """Returns the inherited references that a spec does not have."""
     return [field for field in kind.references if field.inherited is not None and spec.get(field.name) is None]
+
+
+def source_of(kind: Kind, field: FieldSpec, spec: Mapping[str, Any]) -> str:
+    """Returns the reference whose object supplies an inherited one. If the spec omits that too, it is the next."""
+    while field.inherited is not None and spec.get(field.name) is None:
+        field = kind.by_name[field.inherited.source]
+    return field.name

@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from collections.abc import Callable
+from collections.abc import Callable, Mapping
 from typing import Any, NamedTuple
 
 from hooks.aruba.model.live import Live
@@ -43,9 +43,10 @@ class Inherited(NamedTuple):
 
 
 class Supplies(NamedTuple):
-    """The API path of the referenced resource becomes the value of this other field."""
+    """The referenced object gives the value of this other field: its API path, or what `read` finds in its status."""
 
     field: str
+    read: Callable[[Mapping[str, Any]], str | None] | None = None
 
 
 class Confidential(NamedTuple):

@@ -131,6 +131,8 @@ class CommonStatus(Schema):
     """Installation of the operator that manages the object, like the annotation arubacloud.com/installation."""
     namesakes: list[str] | None = None
     """Resources with the same name in the same collection that belong to other objects: ID, and the object if known."""
+    replaces: list[str] | None = None
+    """API paths of earlier resources of this object. They are deleted as soon as the present one is ready."""
     lastHandledReconcileAt: str | None = None
     """Last value of the annotation arubacloud.com/reconcile-at that the operator has handled."""
     conditions: list[ConditionSchema] | None = None

@@ -155,6 +155,12 @@ spec:
                   type: array
                   items:
                     type: string
+                replaces:
+                  description: API paths of earlier resources of this object. They are deleted as soon as the present one
+                    is ready.
+                  type: array
+                  items:
+                    type: string
                 lastHandledReconcileAt:
                   description: Last value of the annotation arubacloud.com/reconcile-at that the operator has handled.
                   type: string

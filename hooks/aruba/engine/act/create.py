@@ -6,14 +6,18 @@ from datetime import datetime, timedelta
 
 from hooks.aruba.engine.act import confidential, requests
 from hooks.aruba.engine.act.outcome import Done, Outcome, patch
+from hooks.aruba.engine.act.retire import free_name
 from hooks.aruba.engine.decide.assessment import Assessment
 from hooks.aruba.engine.observe.preflight import held_by_other
+from hooks.aruba.engine.observe.replacement import requested
+from hooks.aruba.engine.observe.resource_owner import claimed_by_other
 from hooks.aruba.engine.read.status import Origin
 from hooks.aruba.model.annotations import (
     CREATED_ID,
     MAX_SKEW,
     NOTHING_PENDING,
     OWNER_TAG,
+    REQUESTED,
     RESOURCE_ID,
     RESOURCE_PATH,
     Place,
@@ -27,6 +31,7 @@ from hooks.aruba.model.annotations import (
 from hooks.aruba.model.failure import Failure
 from hooks.aruba.model.live import Live
 from hooks.aruba.model.ports import Ports
+from hooks.aruba.model.replaced import Replaced, mark_replaced
 from hooks.meta.deadline import Deadline
 from hooks.meta.objects import Raw
 from hooks.meta.outcomes import Patched, Stale
@@ -34,8 +39,12 @@ from hooks.runtime.live import SchemaChanged, patch_if_fresh
 
 
 async def record_intent(ctx: Assessment, ports: Ports, deadline: Deadline) -> Outcome | SchemaChanged:
-    """Writes on the object that a resource is about to be created, and removes the records of one that is gone."""
+    """Writes on the object that a resource is about to be created, and removes the records of the last one."""
     intent = mark_intent(ctx.parent.metadata, ctx.tenant, str(ctx.installation))
+    if ctx.diff.replaced and (old := ctx.observation.live) is not None:
+        if held := await claimed_by_other(ctx, old, ports.kube, deadline):
+            return held
+        intent |= mark_replaced(ctx.parent.metadata, ctx.previous.replaced, Replaced(old.id.lower(), ctx.path or ""))
     if ctx.previous.resource_id:
         forgotten = [CREATED_ID, OWNER_TAG, RESOURCE_PATH]
         if ctx.origin in (Origin.ADOPTED, Origin.GO_OPERATOR):
@@ -70,7 +79,8 @@ async def create(ctx: Assessment, ports: Ports, deadline: Deadline) -> Outcome:
     if isinstance(account, Failure):
         return account
     fenced_at, stamped = ports.clock.monotonic(), ports.clock.now()
-    fence = await patch(ctx, ports, deadline, mark_attempt(meta, stamped, Place(ctx.tenant, path, account)))
+    sent = {REQUESTED: f"{requested(ctx)} {meta.uid}"} if ctx.kind.replace.fields else {}
+    fence = await patch(ctx, ports, deadline, mark_attempt(meta, stamped, Place(ctx.tenant, path, account)) | sent)
     if not isinstance(fence, Patched):
         return fence
     if _clock_was_wrong(stamped, fenced_at, ports):
@@ -81,7 +91,8 @@ async def create(ctx: Assessment, ports: Ports, deadline: Deadline) -> Outcome:
         return Stale("the object changed, or the fence took too long: nothing was sent")
     response = await ports.cloud.write(ctx.tenant, call, deadline, leave_by)
     if isinstance(response, Failure):
-        return await _failed(ctx, ports, deadline, fence, confidential.without_quotes(response, values.values()))
+        failure = await _failed(ctx, ports, deadline, fence, confidential.without_quotes(response, values.values()))
+        return await free_name(ctx, failure, ports, deadline) if ctx.left_over else failure
     if not response.id or ctx.owner_tag not in response.tags:
         return Done(Live({}))  # the reply names no resource, or another one: later lookups search for the tag
     # If this patch fails, the status has the ID, and a later pass writes the annotation.

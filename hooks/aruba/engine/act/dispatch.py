@@ -9,6 +9,7 @@ from hooks.aruba.engine.act.adopt import adopt
 from hooks.aruba.engine.act.create import create, record_intent, restore_lost_mark
 from hooks.aruba.engine.act.delete import already_released, delete, delete_children, has_go_finalizer, release
 from hooks.aruba.engine.act.outcome import Done, Outcome
+from hooks.aruba.engine.act.retire import retire
 from hooks.aruba.engine.act.stale import before_reply, before_write
 from hooks.aruba.engine.act.update import update
 from hooks.aruba.engine.decide.assessment import Assessment
@@ -61,7 +62,7 @@ async def _claim(ctx: Assessment, ports: Ports, deadline: Deadline) -> Outcome |
     return await patch_if_fresh(ports.kube, ctx.kind.names.plural, ctx.parent, deadline, *ctx.claim)
 
 
-_CLOUD_WRITES = MappingProxyType({Step.CREATE: create, Step.UPDATE: update, Step.DELETE: delete})
+_CLOUD_WRITES = MappingProxyType({Step.CREATE: create, Step.UPDATE: update, Step.RETIRE: retire, Step.DELETE: delete})
 _KUBERNETES_WRITES = MappingProxyType(
     {
         Step.CLAIM: _claim,

@@ -57,7 +57,7 @@ async def before_write(step: Step, ctx: Assessment, kube: KubePort, deadline: De
 def _follows_policies(step: Step, ctx: Assessment) -> bool:
     """Whether the step changes the cloud, or which resource the object has. A deletion has read its policies live."""
     forgets_resource = step is Step.RECORD_INTENT and bool(ctx.previous.resource_id)
-    return ctx.goal is Goal.KEEP and (step in (Step.CREATE, Step.UPDATE, Step.ADOPT) or forgets_resource)
+    return ctx.goal is Goal.KEEP and (step in (Step.CREATE, Step.UPDATE, Step.RETIRE, Step.ADOPT) or forgets_resource)
 
 
 def _references_in_use(step: Step, ctx: Assessment) -> list[OtherObject]:

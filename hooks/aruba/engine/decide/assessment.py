@@ -53,7 +53,7 @@ class Assessment(Context):
     @property
     def needs_intent(self) -> bool:
         """Whether the metadata must change to record the intent. Otherwise only the status lacks it."""
-        return bool(self.previous.resource_id) or self.mark is CreateMark.MISSING
+        return bool(self.previous.resource_id or self.diff.replaced) or self.mark is CreateMark.MISSING
 
     @property
     def resending(self) -> bool:

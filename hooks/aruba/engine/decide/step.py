@@ -15,7 +15,7 @@ from hooks.aruba.engine.observe.diff import Diff, DiffKind, PendingChange
 from hooks.aruba.engine.observe.observation import Observation, ResourceState
 from hooks.aruba.engine.read.context import Context, Goal
 from hooks.aruba.engine.read.status import History
-from hooks.aruba.engine.read.validation import Violation, check_values
+from hooks.aruba.engine.read.validation import Violation, check_create, check_values
 from hooks.aruba.model.annotations import CreateMark
 from hooks.aruba.model.phases import Phase
 
@@ -29,6 +29,15 @@ class ReferenceState(Enum):
     """Some referenced object is not Active yet."""
     INVALID = auto()
     """The spec breaks a rule, alone or together with a referenced object."""
+
+
+class Replacement(Enum):
+    """An edit that needs a new resource."""
+
+    NONE = auto()
+    DUE = auto()
+    LEFT_OVER = auto()
+    """A replaced resource must still be deleted."""
 
 
 class Step(Enum):
@@ -45,6 +54,8 @@ class Step(Enum):
     ADOPT = auto()
     UPDATE = auto()
     """Send one change."""
+    RETIRE = auto()
+    """Delete a resource that was replaced, or see whether it is gone."""
     DONE = auto()
     """The cloud has what the spec asks for, or the resource is gone."""
     DELETE_CHILDREN = auto()
@@ -77,6 +88,7 @@ class Situation(NamedTuple):
     """The phase has lasted longer than its timeout."""
     recreates_lost: bool
     """A resource that was deleted in the cloud is created again."""
+    replacement: Replacement = Replacement.NONE
 
 
 PRESENT = frozenset(
@@ -120,6 +132,10 @@ def _keep_existing(s: Situation) -> Step:
     """Only a resource that is ready can be changed."""
     if s.resource is not ResourceState.READY:
         return Step.WAIT
+    if s.replacement is Replacement.DUE:
+        return Step.RECORD_INTENT
+    if s.replacement is Replacement.LEFT_OVER:
+        return Step.RETIRE if s.due else Step.WAIT
     if s.diff not in (DiffKind.PENDING, DiffKind.BOTH):
         return Step.DONE
     return Step.UPDATE if s.due else Step.WAIT
@@ -152,6 +168,12 @@ def _delete(s: Situation) -> Step:
         return Step.WAIT
     if s.dependents is DependentState.CHILDREN:
         return Step.DELETE_CHILDREN
+    if s.replacement is Replacement.LEFT_OVER:
+        return Step.RETIRE if s.due else Step.WAIT
+    return _delete_resource(s)
+
+
+def _delete_resource(s: Situation) -> Step:
     if s.resource is ResourceState.ADOPTABLE:
         return Step.ADOPT
     if s.resource is ResourceState.NOT_OURS:
@@ -195,7 +217,7 @@ def _absence_counts(s: Situation) -> bool:
 
 
 REACHES_CLOUD = frozenset(
-    {Step.RECORD_INTENT, Step.CREATE, Step.UPDATE, Step.DELETE, Step.DELETE_CHILDREN, Step.RESTORE_MARK}
+    {Step.RECORD_INTENT, Step.CREATE, Step.UPDATE, Step.RETIRE, Step.DELETE, Step.DELETE_CHILDREN, Step.RESTORE_MARK}
 )
 """Steps that change the cloud, or that lead to a change: deleted children have resources too."""
 
@@ -221,7 +243,9 @@ def find_violations(ctx: Context, observation: Observation, diff: Diff) -> tuple
     found = ctx.violations
     if ctx.create_violations and observation.state not in (*PRESENT, ResourceState.ADOPTABLE):
         found += ctx.create_violations
-    if diff.changes:
+    if diff.replaced:
+        found += check_create(ctx.kind, ctx.parent, ctx.references)
+    elif diff.changes:
         found += check_values(ctx.kind, ctx.references, diff.changes[0].fields)
     return found
 
@@ -268,7 +292,14 @@ def classify(
         diff=diff.kind,
         dependents=dependents.state,
         history=ctx.history,
-        due=_due(ctx, observation, diff.changes),
+        due=ctx.retry_due if ctx.left_over else _due(ctx, observation, diff.changes),
         overdue=ctx.overdue,
         recreates_lost=ctx.recreates_lost,
+        replacement=_replacement(ctx, diff),
     )
+
+
+def _replacement(ctx: Context, diff: Diff) -> Replacement:
+    if diff.replaced and ctx.goal is Goal.KEEP:
+        return Replacement.DUE
+    return Replacement.LEFT_OVER if ctx.left_over else Replacement.NONE

@@ -85,6 +85,10 @@ class Diff(NamedTuple):
     """Why resources stay attached that the spec no longer names, one clause each."""
     failure: KubeFailure | None = None
     """Why it is unknown which resources are protected: no change may be sent yet."""
+    replaced: tuple[str, ...] = ()
+    """The edited fields for which the resource gets a successor."""
+    irreplaceable: str = ""
+    """Why it gets none, although its kind would allow that."""
 
     @property
     def kind(self) -> DiffKind:

@@ -184,7 +184,7 @@ def _namesakes(ctx: Context, rows: tuple[Live, ...] | None) -> tuple[Live, ...] 
     """Keeps the namesakes that other objects created and that are not being deleted."""
     if rows is None:
         return None
-    created = (row for row in rows if any(map(is_owner_tag, row.tags)))
+    created = (row for row in rows if any(map(is_owner_tag, row.tags)) and not ctx.previous.is_replaced(row.id))
     return tuple(row for row in created if state_of(ctx, row) not in (StateClass.DELETING, StateClass.GONE))
 
 
@@ -235,7 +235,8 @@ async def _by_tag(ctx: Context, path: str, cloud: CloudPort, deadline: Deadline)
 
 def _from_namesakes(ctx: Context, rows: list[Live]) -> Observation | None:
     """Considers resources of the same name: before the first attempt, or if the Go operator may have created one."""
-    namesakes = [row for row in rows if row.name == resource_name(ctx.parent.metadata)]
+    name = resource_name(ctx.parent.metadata)
+    namesakes = [row for row in rows if row.name == name and not ctx.previous.is_replaced(row.id)]
     if _left_by_go_operator(ctx):
         untagged = [row for row in namesakes if not any(map(is_owner_tag, row.tags))]
         return judge_namesakes(ctx, untagged, by_go_operator=True) if untagged else None

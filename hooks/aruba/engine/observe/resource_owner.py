@@ -50,6 +50,8 @@ def whose(ctx: Context, live: Live) -> Whose:
     """Decides about a resource of this object's kind, in the place where its resource was or would be created."""
     if live.id.lower() == ctx.previous.resource_id.lower():
         return _recorded(ctx, live)
+    if ctx.previous.is_replaced(live.id):
+        return Whose.OTHERS
     tags = [tag for tag in live.tags if is_owner_tag(tag)]
     same_name = live.name == resource_name(ctx.parent.metadata)
     if ctx.owner_tag not in tags:

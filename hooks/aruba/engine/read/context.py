@@ -47,6 +47,7 @@ from hooks.aruba.model.catalog import Catalog
 from hooks.aruba.model.fields import value_at
 from hooks.aruba.model.installation import Installation
 from hooks.aruba.model.kind import Kind
+from hooks.aruba.model.replaced import Replaced
 from hooks.contract.requests import Parent, Related, SyncCall
 from hooks.meta.objects import Raw
 from hooks.meta.outcomes import KubeFailure
@@ -176,8 +177,15 @@ class Context:
 
     @property
     def named_id(self) -> str:
-        """The ID in the annotation resource-id."""
-        return named_resource_id(self.parent.metadata)
+        """The ID in the annotation resource-id. A manifest in Git may still name a resource that was replaced."""
+        named = named_resource_id(self.parent.metadata)
+        return "" if self.previous.is_replaced(named) else named
+
+    @property
+    def left_over(self) -> tuple[Replaced, ...]:
+        """The replaced resources that must still be deleted."""
+        existing = (one for one in self.previous.replaced if one.collection)
+        return tuple(one for one in existing if self.kind.replace.fields and self.kind.collection.has(one.collection))
 
     @property
     def adopts_id(self) -> str:
@@ -217,7 +225,7 @@ def build_context(
     relatives = Relatives(itself, tenant, settings, tenancy.Namespace(_namespace(call, cluster)).grants)
     users = shown_users(relatives, catalog, call.related)
     broken = tenancy.check_tenancy(kind, parent, references, tenant, settings, cluster.namespaces)
-    exists = previous.resource_id or named_resource_id(meta)
+    exists = previous.resource_id or (named_resource_id(meta) and not previous.is_replaced(named_resource_id(meta)))
     # With the policy same-tenant, `check_tenancy` already reports a reference to another tenant.
     shared = [name for name in SAME_VALUES if name != "tenant" or settings.references != tenancy.SAME_TENANT]
     return Context(

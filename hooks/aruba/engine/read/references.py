@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+from collections.abc import Iterator
 from contextlib import suppress
 from types import MappingProxyType
 from typing import NamedTuple
@@ -14,7 +15,7 @@ from hooks.aruba.model.catalog import Catalog
 from hooks.aruba.model.fields import FieldSpec, set_at, value_at
 from hooks.aruba.model.installation import Installation
 from hooks.aruba.model.kind import Kind
-from hooks.aruba.model.long_form import LONGEST_LIST, Named, long_form, named_references, omitted
+from hooks.aruba.model.long_form import LONGEST_LIST, Named, long_form, named_references, omitted, source_of
 from hooks.aruba.model.phases import GROUP, VERSION, Phase
 from hooks.aruba.model.schema import CommonSpec
 from hooks.contract.requests import Parent, Related
@@ -101,7 +102,7 @@ def in_long_form(kind: Kind, catalog: Catalog, parent: Parent, shown: Related) -
     spec = long_form(kind, parent.spec, namespace, status)
     for field in omitted(kind, spec if status.get("resourceID") else parent.spec):
         for source, ref in named_references(kind, parent.spec, namespace):
-            if field.inherited is not None and source.name == field.inherited.source and source.to is not None:
+            if source.name == source_of(kind, field, parent.spec) and source.to is not None:
                 other = _find(catalog[source.to.kind], source, ref, shown, Installation())
                 spec[field.name] = other.spec.get(field.name) or spec.get(field.name)
     return parent if spec == parent.spec else parent.model_copy(update={"spec": spec})
@@ -119,21 +120,33 @@ def resolve_references(
     spec, fault = _read_spec(kind, _with_paths(kind, parent.spec, objects))
     waiting = [reference for reference in objects if reference.problem]
     without_id = [reference for reference in waiting if not reference.id and reference.field in kind.mutable]
+    needed = [reference for reference in waiting if not kind.by_name[reference.field].late]
+    unsupplied = tuple(_unsupplied(kind, spec, objects))
     return References(
         spec,
         fault,
         objects,
-        waits=_problems([reference for reference in waiting if not kind.by_name[reference.field].late]),
-        update_waits=_problems(without_id),
+        waits=tuple(dict.fromkeys((*_problems(needed), *unsupplied))),
+        update_waits=_problems(without_id) + unsupplied,
     )
 
 
+def _unsupplied(kind: Kind, spec: CommonSpec | None, objects: tuple[OtherObject, ...]) -> Iterator[str]:
+    """Yields why a reference does not give its value yet."""
+    for reference in objects:
+        supplies = kind.by_name[reference.field].supplies
+        if supplies is not None and spec is not None and value_at(spec, supplies.field) is None:
+            yield reference.problem or f"{reference} does not show the value for spec.{supplies.field} yet"
+
+
 def _with_paths(kind: Kind, spec: Raw, objects: tuple[OtherObject, ...]) -> Raw:
-    """Returns the spec with the API paths that references supply."""
+    """Returns the spec with the values that references supply."""
     spec = dict(spec)
     for reference in objects:
         supplies = kind.by_name[reference.field].supplies
-        if supplies is not None and reference.id:
+        if supplies is not None and supplies.read is not None:
+            set_at(spec, supplies.field, supplies.read(reference.status) if reference.id else None)
+        elif supplies is not None and reference.id:
             with suppress(ValueError):  # its status does not have the IDs of its parents yet
                 set_at(spec, supplies.field, reference_uri(reference))
     return spec

@@ -21,6 +21,7 @@ from hooks.aruba.model.annotations import (
 )
 from hooks.aruba.model.kind import Kind
 from hooks.aruba.model.phases import Phase, Reason
+from hooks.aruba.model.replaced import Replaced, read_replaced
 from hooks.contract.requests import Parent
 from hooks.meta.conditions import by_type
 from hooks.meta.objects import ObjectMeta, Raw
@@ -100,6 +101,11 @@ class PreviousStatus(NamedTuple):
     namesakes: tuple[str, ...]
     cloud_state: str
     conditions: Mapping[str, Mapping[str, Any]]
+    replaced: tuple[Replaced, ...] = ()
+    """Earlier resources of this object, also those that are gone."""
+
+    def is_replaced(self, resource_id: str) -> bool:
+        return any(one.id == resource_id.lower() for one in self.replaced)
 
     @property
     def intent_recorded(self) -> bool:
@@ -147,6 +153,9 @@ class PreviousStatus(NamedTuple):
 def read_status(parent: Parent) -> PreviousStatus:
     """Reads a status. A value that is missing or has the wrong type counts as empty."""
     raw = parent.status or {}
+    replaced = read_replaced(parent.metadata, raw)
+    if replaced and any(one.id == str(raw.get("resourceID")).lower() for one in replaced):
+        raw = _before_the_intent(raw)
     text = {key: str(raw.get(key) or "") for key in _TEXT_FIELDS}
     return PreviousStatus(
         raw=raw,
@@ -165,7 +174,15 @@ def read_status(parent: Parent) -> PreviousStatus:
         namesakes=_texts(raw.get("namesakes")),
         cloud_state=text["cloudState"],
         conditions=by_type(raw.get("conditions")),
+        replaced=replaced,
     )
+
+
+def _before_the_intent(raw: Raw) -> Raw:
+    """The reply that began a replacement was lost. The status must record it, before a request may follow."""
+    conditions = [one for name, one in by_type(raw.get("conditions")).items() if name != Phase.CREATING]
+    forgotten = ("resourceID", "origin", "cloudState", "appliedSpec", "lastChange")
+    return {name: value for name, value in raw.items() if name not in forgotten} | {"conditions": conditions}
 
 
 def reconcile_requested(parent: Parent) -> bool:
@@ -193,9 +210,10 @@ def origin_of(previous: PreviousStatus, meta: ObjectMeta, pending: CreateAttempt
         return Origin.CREATED
     if previous.origin == ADOPTED and previous.resource_id:
         return Origin.ADOPTED
-    if pending.at is not None or not (previous.resource_id or named_resource_id(meta)):
+    named = named_resource_id(meta) and not previous.is_replaced(named_resource_id(meta))
+    if pending.at is not None or not (previous.resource_id or named):
         return Origin.CREATED
-    if named_resource_id(meta) and previous.origin != CREATED:
+    if named and previous.origin != CREATED:
         return Origin.ADOPTED
     return Origin.UNPROVEN
 

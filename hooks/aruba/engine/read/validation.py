@@ -10,6 +10,7 @@ from hooks.aruba.engine.read.references import References
 from hooks.aruba.model.annotations import is_owner_tag, resource_name
 from hooks.aruba.model.fields import FieldSpec, value_at
 from hooks.aruba.model.kind import Kind, rule
+from hooks.aruba.model.long_form import omitted
 from hooks.aruba.model.naming import NAME_PATTERN, NAME_RULE, TAG_PATTERN, TAG_RULE
 from hooks.contract.requests import Parent
 from hooks.meta.objects import Raw
@@ -60,7 +61,9 @@ def _missing_references(kind: Kind, spec: Raw, references: References) -> Iterat
         complete = [item for item in items if isinstance(item, dict) and item.get("name")]
         optional = field.optional
         if field.inherited is not None:  # it is unknown only until its source exists
-            optional = value is None and all(source.raw is None for source in references.of(field.inherited.source))
+            sources = references.of(field.inherited.source)
+            undecided = (field.name in [f.name for f in omitted(one.kind, one.spec)] for one in references.objects)
+            optional = value is None and (all(one.raw is None for one in sources) or any(undecided))
         if optional or (items and len(complete) == len(items)):
             continue
         if field.many:

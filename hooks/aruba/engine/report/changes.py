@@ -5,13 +5,13 @@ from __future__ import annotations
 from collections.abc import Iterable, Iterator
 from typing import Any
 
-from hooks.aruba.engine.act.outcome import Outcome
+from hooks.aruba.engine.act.outcome import Done, Outcome
 from hooks.aruba.engine.decide.assessment import Assessment
 from hooks.aruba.engine.observe.diff import ImmutableField, actual_values, desired_values
 from hooks.aruba.engine.read.status import Origin
-from hooks.aruba.engine.report.progress import Progress
+from hooks.aruba.engine.report.progress import Progress, next_poll
 from hooks.aruba.engine.report.wording import show_value
-from hooks.aruba.model.annotations import DRIFT_POLICY, RESOURCE_ID, RESOURCE_NAME, named_resource_id
+from hooks.aruba.model.annotations import DRIFT_POLICY, RESOURCE_ID, RESOURCE_NAME
 from hooks.aruba.model.phases import Phase, Reason
 from hooks.meta.text import one_line, sentence
 from hooks.runtime import requeue
@@ -31,6 +31,15 @@ def updating(ctx: Assessment, outcome: Outcome) -> Progress:
         requeue_after=requeue.USUAL_FIRST_POLL,
         backoff=max(requeue.CHANGE_VISIBLE_AFTER, min(elapsed / 2, 5 * requeue.CHANGE_VISIBLE_AFTER)),
     )
+
+
+def retiring(ctx: Assessment, outcome: Outcome) -> Progress:
+    """The new resource is ready, but the old one still has its effect."""
+    text = f"Waiting until the cloud has deleted the replaced resource {ctx.left_over[0].id}"
+    begins = ctx.previous.phase not in (Phase.UPDATING, Phase.FAILED)
+    sent = isinstance(outcome, Done) and outcome.live is not None
+    after = requeue.USUAL_FIRST_POLL if begins or sent else next_poll(ctx)
+    return Progress(Phase.UPDATING, Reason.SYNCHRONIZING, text, "Updating", restart_clock=begins, requeue_after=after)
 
 
 def up_to_date(ctx: Assessment, outcome: Outcome) -> Progress:
@@ -56,7 +65,9 @@ def _immutable(ctx: Assessment) -> str:
     fields = ctx.diff.immutable
     values = _values((field.field, _named(ctx, field), field.actual) for field in fields)
     way_out = "Restore the old value in the spec, or delete the object and create it again"
-    if all(ctx.kind.by_name[field.field].to is not None for field in fields):
+    if ctx.diff.irreplaceable:
+        way_out = f"{ctx.diff.irreplaceable}, or restore the old value"
+    elif all(ctx.kind.by_name[field.field].to is not None for field in fields):
         way_out = (
             f"This {ctx.kind} keeps the resource that it was created with. Refer to that one again, or delete this "
             f"object and create it again to use the new one"
@@ -116,7 +127,7 @@ def _unmanaged(ctx: Assessment) -> Iterator[str]:
 def _misnamed(ctx: Assessment) -> Iterator[str]:
     """Reports annotations that name another resource, or another name, than the resource has."""
     meta, resource_id, live = ctx.parent.metadata, ctx.previous.resource_id, ctx.observation.live
-    named, name = named_resource_id(meta), meta.annotations.get(RESOURCE_NAME, "")
+    named, name = ctx.named_id, meta.annotations.get(RESOURCE_NAME, "")
     if named and named.lower() != resource_id.lower():
         yield f"the annotation {RESOURCE_ID} is {named[:64]}, but the resource is {resource_id}: correct or remove it"
     if name and live is not None and live.name and name != live.name:

@@ -40,6 +40,9 @@ def _includes(earlier: str, text: str) -> bool:
 def about_to_create(ctx: Assessment, outcome: Outcome) -> Progress:
     lost = ctx.previous.resource_id
     text = f"The resource {lost} was deleted in the cloud; the operator creates a new one" if lost else "Creating"
+    live = ctx.observation.live
+    if old := (live.id if live and ctx.diff.replaced else next((one.id for one in ctx.left_over), "")):
+        text = f"Creating a new resource for the edited spec. The present one, {old}, stays until that is ready"
     return Progress(Phase.CREATING, Reason.SHALL_SYNCHRONIZE, text, "Creating", restart_clock=True, requeue_after=1.0)
 
 

@@ -49,6 +49,9 @@ def report_deleting(step: Step, ctx: Assessment, outcome: Outcome) -> Progress |
         return _request_failed(ctx, outcome)
     if step is Step.ADOPT:
         return _found(ctx, outcome)
+    if step is Step.RETIRE:
+        text = f"Waiting until the cloud has deleted the replaced resource {ctx.left_over[0].id}"
+        return _deleting(ctx, Reason.SHALL_SYNCHRONIZE, text, "Deleting", after=requeue.USUAL_FIRST_POLL)
     if step is Step.DONE or (isinstance(outcome, Done) and outcome.gone):
         return _deleted(ctx)
     if step is Step.DELETE:

@@ -64,6 +64,8 @@ def _done(step: Step, ctx: Assessment, outcome: Outcome) -> Iterator[Event]:
             yield Event(True, "DriftCorrected", f"Somebody changed {fields} in the cloud; correcting it: {sent}")
         else:
             yield Event(False, "Changing", f"Sent the request to {sent}")
+    elif step is Step.RETIRE and outcome.live is not None:
+        yield Event(False, "Replaced", f"Sent the request to delete the replaced resource {outcome.live.id}")
     elif step is Step.DELETE:
         yield Event(False, "Deleting", f"Sent the request to delete {ctx.resource_path.rsplit('/', 1)[-1]}")
     elif step is Step.DELETE_CHILDREN and (children := ctx.dependents.next_children()):

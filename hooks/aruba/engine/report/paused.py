@@ -53,7 +53,9 @@ def dry_run(ctx: Assessment) -> Progress:
     text = f"{describe_step(ctx)}. The operator sends nothing while {why}"
     if ctx.goal is not Goal.KEEP:
         return _deletion_waits(ctx, text, "Observing")
-    exists = bool(ctx.previous.resource_id) and ctx.decided_step in (Step.UPDATE, Step.DONE)
+    exists = bool(ctx.previous.resource_id) and (
+        ctx.decided_step in (Step.UPDATE, Step.RETIRE, Step.DONE) or bool(ctx.diff.replaced)
+    )
     phase = Phase.ACTIVE if exists else Phase.PENDING
     return Progress(phase, Reason.SYNCHRONIZED, text, "Observing", requeue_after=requeue.MAX_WAIT)
 
@@ -85,9 +87,17 @@ def describe_step(ctx: Assessment) -> str:
         return f"Would send {requests.delete_request(ctx.kind, ctx.resource_path).target}"
     if step is Step.ADOPT and live is not None:
         return f"Would adopt {live.id}, which has the same name"
-    if step is Step.RECORD_INTENT:
-        return f"The resource {ctx.previous.resource_id} was deleted in the cloud: would create a new one"
+    if step in (Step.RECORD_INTENT, Step.RETIRE):
+        return _describe_succession(ctx)
     if step is Step.DELETE_CHILDREN:
         children = ", ".join(map(str, ctx.dependents.next_children()[:NAMED]))
         return f"Would first delete {children or 'its children'}"
     return "Would look for the result of an earlier create request"
+
+
+def _describe_succession(ctx: Assessment) -> str:
+    if ctx.decided_step is Step.RETIRE:
+        return f"Would delete the replaced resource {ctx.left_over[0].id}"
+    if ctx.diff.replaced:
+        return f"Would replace the resource to change {', '.join(f'spec.{name}' for name in ctx.diff.replaced)}"
+    return f"The resource {ctx.previous.resource_id} was deleted in the cloud: would create a new one"

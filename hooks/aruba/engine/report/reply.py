@@ -11,7 +11,7 @@ from hooks.aruba.engine.observe.dependents import DependentState
 from hooks.aruba.engine.observe.observation import ResourceState
 from hooks.aruba.engine.read.context import Goal
 from hooks.aruba.engine.read.status import History
-from hooks.aruba.engine.report.changes import up_to_date, updating
+from hooks.aruba.engine.report.changes import retiring, up_to_date, updating
 from hooks.aruba.engine.report.conditions import resumed_status, suspended_status
 from hooks.aruba.engine.report.creating import (
     about_to_create,
@@ -120,6 +120,7 @@ def _report_wanted(step: Step, ctx: Assessment, outcome: Outcome) -> Progress | 
         Step.CREATE: created,
         Step.ADOPT: adopted,
         Step.UPDATE: updating,
+        Step.RETIRE: retiring,
         Step.DONE: up_to_date,
     }
     return reports[step](ctx, outcome)

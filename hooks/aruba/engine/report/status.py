@@ -38,7 +38,7 @@ _AFTER_A_CHANGE = (Phase.UPDATING, Phase.WAITING, Phase.FAILED)
 
 def compose_status(step: Step, ctx: Assessment, outcome: Outcome, progress: Progress, ended: datetime) -> Raw:
     """Returns the whole status. Fields of the previous one that nothing here sets stay."""
-    if isinstance(outcome, KubeFailure):
+    if isinstance(outcome, KubeFailure) or (step is Step.RECORD_INTENT and isinstance(outcome, Failure)):
         step = Step.WAIT  # the step was not carried out
     live = None if ctx.situation.resource in OTHERS else ctx.observation.live
     change = _last_change(step, ctx, outcome)
@@ -47,6 +47,7 @@ def compose_status(step: Step, ctx: Assessment, outcome: Outcome, progress: Prog
     status.update(_inherited(ctx))
     status.update(_digests(step, ctx, progress, change))
     status["defaultedFields"] = list(ctx.defaulted_fields)
+    status["replaces"] = _replaces(step, ctx, outcome)
     status.update(_resource(step, ctx, outcome, progress, live))
     status.update(_times(ctx, progress, ended, changed=change is not None))
     status["phase"] = str(progress.phase)
@@ -76,6 +77,13 @@ def outline(status: Raw) -> tuple[Any, ...]:
     return status.get("phase"), [tuple(item.get(part) for part in parts) for item in status.get("conditions", ())]
 
 
+def _replaces(step: Step, ctx: Assessment, outcome: Outcome) -> list[str]:
+    """What only the annotation says stays out, since the status counts as a proof."""
+    paths = [one.path for one in ctx.left_over if one.proven]
+    begun = step is Step.RECORD_INTENT and ctx.diff.replaced and isinstance(outcome, Done)
+    return [*paths, f"{ctx.path}/{old.id.lower()}"] if begun and (old := ctx.observation.live) else paths
+
+
 def _last_change(step: Step, ctx: Assessment, outcome: Outcome) -> str | None:
     """Returns the digest of the change that this pass sent, the IDs to attach, and what became of it."""
     if step is not Step.UPDATE or not isinstance(outcome, (Done, Failure)):
@@ -101,7 +109,7 @@ def _applied_spec(step: Step, ctx: Assessment) -> str:
     """
     first = ctx.origin is Origin.GO_OPERATOR and not ctx.previous.applied_spec
     wrong_source = any(ctx.kind.by_name[one.field].source for one in ctx.diff.immutable)
-    unapplied = wrong_source or ctx.diff.protected or (ctx.diff.drift and not first)
+    unapplied = wrong_source or ctx.diff.irreplaceable or ctx.diff.protected or (ctx.diff.drift and not first)
     if step is not Step.DONE or ctx.goal is not Goal.KEEP or unapplied:
         return ""
     differs = ctx.diff.immutable or ctx.diff.drift

@@ -1,0 +1,51 @@
+"""Finds out whether an edit that no request can send replaces the resource (protocol §16)."""
+
+from __future__ import annotations
+
+from hooks.aruba.engine.observe.diff import Diff, actual_values, desired_values, digest
+from hooks.aruba.engine.read.context import Context
+from hooks.aruba.engine.read.policies import keeps_resource
+from hooks.aruba.engine.read.status import Origin
+from hooks.aruba.model.annotations import DELETE_POLICY, REQUESTED, recorded_value
+from hooks.aruba.model.live import Live
+
+
+def requested(ctx: Context) -> str:
+    """Returns the digest of the values that only a create can send."""
+    desired = desired_values(ctx.kind, ctx.references)
+    return digest({name: desired[name] for name in ctx.kind.replace.fields if name in desired})
+
+
+def with_replacement(ctx: Context, diff: Diff, live: Live | None) -> Diff:
+    """Turns differences in replaceable fields into a replacement, if they come from an edit."""
+    fields = ctx.kind.replace.fields
+    if not fields or live is None or ctx.references.spec is None:
+        return diff
+    others = tuple(one for one in diff.immutable if one.field not in fields)
+    references, edited = ctx.references, _edited(ctx, diff, live)
+    if references.update_waits or (edited and references.waits):
+        return diff._replace(immutable=others, waits=(*diff.waits, *references.waits))
+    if not edited or others:
+        return diff
+    obstacle = ctx.kind.replace.obstacle(live)
+    if obstacle is None and keeps_resource(ctx.policies, ctx.origin):
+        obstacle = f"The operator may not delete it: set the annotation {DELETE_POLICY}: delete to have it replaced"
+    return diff._replace(irreplaceable=obstacle) if obstacle else diff._replace(immutable=(), replaced=edited)
+
+
+def _edited(ctx: Context, diff: Diff, live: Live) -> tuple[str, ...]:
+    """Returns the fields that need a new resource.
+
+    If the cloud shows other values than it was sent, a successor would too. And what was different before the last
+    edit, or since the time of the Go operator, is only reported.
+    """
+    fields = ctx.kind.replace.fields
+    differing = tuple(one.field for one in diff.immutable if one.field in fields)
+    sent = recorded_value(ctx.parent.metadata, REQUESTED) if ctx.origin is Origin.CREATED else None
+    if sent is None:
+        applied = ctx.previous.applied_spec
+        return () if (applied == diff.digest if applied else ctx.origin is Origin.GO_OPERATOR) else differing
+    if sent == requested(ctx):
+        return ()
+    desired, actual = desired_values(ctx.kind, ctx.references), actual_values(ctx.kind, live)
+    return differing or tuple(name for name in fields if desired.get(name) is not None and actual.get(name) is None)

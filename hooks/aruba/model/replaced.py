@@ -1,0 +1,71 @@
+"""The records of resources that an edit has replaced, or is replacing (protocol §16).
+
+The annotation `replaced` has one word for each: its path while it exists, with `@` and the time after its DELETE, and
+only its ID when it is gone. That ID stays, because a late listing or an old status may still show the resource.
+"""
+
+from __future__ import annotations
+
+from collections.abc import Iterable
+from datetime import datetime
+from typing import NamedTuple
+
+from hooks.aruba.model.annotations import REPLACED, recorded_value
+from hooks.aruba.model.paths import is_id
+from hooks.meta.objects import ObjectMeta, Raw
+from hooks.meta.times import format_time, parse_time
+
+REMEMBERED = 8
+"""IDs of resources that are gone."""
+MOST = 50
+"""Words that are read. A person can write the annotation too."""
+
+
+class Replaced(NamedTuple):
+    id: str
+    collection: str = ""
+    """Empty once the resource is gone."""
+    deleted_at: datetime | None = None
+    proven: bool = False
+    """The status, which only the operator writes, also says that it was this object's resource."""
+
+    @property
+    def path(self) -> str:
+        return f"{self.collection}/{self.id}"
+
+    def __str__(self) -> str:
+        if not self.collection:
+            return self.id
+        return self.path + (f"@{format_time(self.deleted_at)}" if self.deleted_at else "")
+
+
+def read_replaced(meta: ObjectMeta, status: Raw) -> tuple[Replaced, ...]:
+    """Combines the annotation with `status.replaces`, since either can be lost or old."""
+    listed, words = status.get("replaces"), (recorded_value(meta, REPLACED) or "").split()
+    if not listed and not words:
+        return ()
+    proven = {one.id: one._replace(proven=True) for one in _parsed(listed if isinstance(listed, list) else ())}
+    found = dict(proven)
+    for one in _parsed(words):
+        known = proven.get(one.id)
+        was_ours = one.path == known.path if known else one.id == str(status.get("resourceID")).lower()
+        found[one.id] = one._replace(proven=was_ours)
+    return tuple(found.values())
+
+
+def _parsed(words: Iterable[object]) -> list[Replaced]:
+    found = []
+    for word in list(words)[-MOST:]:
+        path, _, time = str(word).partition("@")
+        collection, _, resource_id = path.rpartition("/")
+        if is_id(resource_id):
+            found.append(Replaced(resource_id.lower(), collection, parse_time(time)))
+    return found
+
+
+def mark_replaced(meta: ObjectMeta, records: Iterable[Replaced], changed: Replaced) -> dict[str, str | None]:
+    """Returns the annotation with one new or changed record."""
+    merged = {one.id: one for one in (*records, changed)}.values()
+    gone = [one for one in merged if not one.collection][-REMEMBERED:]
+    words = " ".join(map(str, (*gone, *(one for one in merged if one.collection))))
+    return {REPLACED: f"{words} {meta.uid}"}
