@@ -25,7 +25,7 @@ from tests.support.edits import (
     uris,
     values,
 )
-from tests.support.fixed_fields import fixed_of, other
+from tests.support.fixed_fields import other, refused_of
 from tests.support.history import recording, walk
 from tests.support.kinds import shown
 from tests.support.running_system import running_system
@@ -188,7 +188,7 @@ async def test_case_69_the_api_server_rejects_an_edit_of_an_immutable_field(kind
         await system.apply(*kinds.needs(kind), kinds.subject(kind))
         await system.until(system.all_active)
         before, since = await shown(system, kind), await last_call(system)
-        edits = [(field, other(kind, field)) for field in fixed_of(kind)]
+        edits = [(field, other(kind, field)) for field in refused_of(kind)]
         edits += [(f, None) for f, _ in edits if kinds.KINDS[kind].by_name[f].optional and present(kind, f) is not None]
         edits += {"Project": [("tenant", "ARU-000002")], "BlockStorage": [("sizeGB", 39)]}.get(kind, [])
         for field, value in edits:

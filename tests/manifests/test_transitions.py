@@ -54,6 +54,8 @@ def another(crd: dict[str, Any], made: dict[str, Any], path: str) -> Any:
     node, now = part(crd, "spec"), made["spec"]
     for step in path.split("."):
         node, now = node["properties"][step], (now or {}).get(step)
+    if "type" not in node:  # an integer or a string
+        return 7
     if node["type"] == "boolean":
         return not now
     if node["type"] == "array" and "properties" in node["items"]:
@@ -67,10 +69,11 @@ def test_the_immutable_fields_have_a_rule_with_a_message(crd_of, kind):
         rule["fieldPath"].removeprefix(".spec."): rule
         for rule in schema_of(crd_of[kind]).get("x-kubernetes-validations", [])
     }
-    assert set(rules) - {"sizeGB"} == set(data(kind).fixed)
+    assert set(rules) - {"sizeGB"} == set(data(kind).fixed) - set(CATALOG[kind].replace.fields)
     for name, rule in rules.items():
         end = "can only grow" if name == "sizeGB" else "cannot be changed"
         assert rule["message"].startswith(f"{name} {end} once the resource exists")
+        assert "Do not use --force" in rule["message"]
         assert rule["reason"] == "FieldValueForbidden"
 
 
@@ -78,7 +81,7 @@ def test_the_immutable_fields_have_a_rule_with_a_message(crd_of, kind):
 def test_the_rules_refuse_only_edits_of_immutable_fields(crd_of, kind, subtests):
     for field in CATALOG[kind].fields:
         with subtests.test(field.name):
-            if freedom(CATALOG[kind], field) is Freedom.FREE:
+            if freedom(CATALOG[kind], field) in (Freedom.FREE, Freedom.REPLACES):
                 can_always_change(crd_of[kind], kind, field.name)
             elif freedom(CATALOG[kind], field) is Freedom.BOUND:
                 can_change_only_before_the_resource_exists(crd_of[kind], kind, field.name)

@@ -99,7 +99,14 @@ def test_without_a_protection_of_the_lookup_the_search_finds_a_fault(
     assert verdict is not None
 
 
-@pytest.mark.usefixtures("small")
+@pytest.fixture
+def brief(monkeypatch: pytest.MonkeyPatch) -> None:
+    """The searches above cover what happens after the window."""
+    monkeypatch.setattr(model, "CALLS", 3)
+    monkeypatch.setattr(model, "HORIZON", model.WINDOW + 1)
+
+
+@pytest.mark.usefixtures("brief")
 @pytest.mark.parametrize("start", range(len(model.REPLACING)))
 def test_the_engine_replaces_a_rule_without_a_gap_a_duplicate_or_a_leftover(start: int) -> None:
     states, verdict, path = search(Rules(), LIMIT, by_engine, model.REPLACING[start])
@@ -107,7 +114,7 @@ def test_the_engine_replaces_a_rule_without_a_gap_a_duplicate_or_a_leftover(star
     assert states > 1000
 
 
-@pytest.mark.usefixtures("small")
+@pytest.mark.usefixtures("brief")
 @pytest.mark.parametrize(
     ("protection", "start"), [("new one first", 1), ("old one is deleted", 2), ("status first", 0)]
 )
@@ -124,7 +131,6 @@ def test_without_a_protection_of_the_replacement_the_search_finds_a_fault(
         return decide(s)
 
     monkeypatch.setattr("tests.properties.engine_in_model.decide", weakened)
-    monkeypatch.setattr(model, "CALLS", 4)
     ruling.cache_clear()
     try:
         _, verdict, _ = search(Rules(), LIMIT, by_engine, model.REPLACING[start])

@@ -31,6 +31,11 @@ def fixed_of(kind: str) -> list[str]:
     return [field for of, field in FIXED if of == kind]
 
 
+def refused_of(kind: str) -> list[str]:
+    """Returns those whose edit is refused. An edit of the others replaces the resource."""
+    return [field for field in fixed_of(kind) if field not in kinds.KINDS[kind].replace.fields]
+
+
 def other(kind: str, field: str) -> Any:
     """Returns another value that the schema accepts. References stay within the tenant."""
     wrong, good = data(kind).fixed[field]

@@ -31,7 +31,7 @@ from tests.support.edits import (
     up_to_date,
     values,
 )
-from tests.support.fixed_fields import FIXED, extras, fixed_of, other, resource_of
+from tests.support.fixed_fields import FIXED, extras, fixed_of, other, refused_of, resource_of
 from tests.support.kinds import shown
 from tests.support.manifests import TARGETS, name_of, ref
 from tests.support.running_system import running_system
@@ -133,7 +133,7 @@ async def test_case_69_an_edit_of_an_immutable_field_gets_through(kind: str) -> 
     async with unguarded(kind, fixed_of(kind)) as (system, made):
         count = len(await system.resources(everything=True))
         # The source of a copy is compared only until it matched once; afterwards only the schema guards it.
-        for turn, field in enumerate(name for name in fixed_of(kind) if not kinds.KINDS[kind].by_name[name].source):
+        for turn, field in enumerate(name for name in refused_of(kind) if not kinds.KINDS[kind].by_name[name].source):
             since, before, more = await last_call(system), present(kind, field), beside(kind, turn)
             await everywhere(system, kind, field, other(kind, field), more)
             await system.until(lambda: tells(system, kind, REFUSED), within=30)

@@ -24,6 +24,7 @@ DATA = KindData(
         "target.type": Fixed(by_rule("SecurityGroup", "TargetMustExist")),
         "target.value": Fixed(by_rule("no-range", "TargetFits"), "10.1.0.0/16"),
         "target.securityGroupReference": Fixed(),
+        "target.elasticIPReference": Fixed(),
     },
     edits={"tags": TAGS},
     spelled={

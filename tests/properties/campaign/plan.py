@@ -11,13 +11,13 @@ from typing import NamedTuple
 from hooks.clock import seeded
 
 SETS = {
-    "project": 380,  # a Project
+    "project": 340,  # a Project
     "key": 160,  # ... with a KeyPair
     "address": 160,  # ... with an ElasticIP
     "volume": 160,  # ... with a BlockStorage
     "vpc": 80,  # ... with a VPC
     "subnet": 25,  # ... and a Subnet
-    "rules": 12,  # ... or a SecurityGroup and a SecurityRule
+    "rules": 52,  # ... or a SecurityGroup and a SecurityRule
     "network": 4,  # ... or all three
     "no-server": 3,  # every kind but the server
     "server": 8,  # every kind
@@ -44,7 +44,15 @@ FAULTS = {
     "lists_fail": 2,
 }
 """The disturbances of `Chaos`, with their weights."""
-EXTRAS = {"lag": 0.5, "replace": 0.5, "delete": 0.5, "second_cluster": 0.06, "deleted_in_use": 0.5, "regret": 0.05}
+EXTRAS = {
+    "lag": 0.5,
+    "replace": 0.5,
+    "delete": 0.5,
+    "second_cluster": 0.06,
+    "deleted_in_use": 0.5,
+    "regret": 0.05,
+    "edit_rule": 0.8,
+}
 """What else a seed may contain, with its probability: a cloud that shows changes late, and actions of the user."""
 
 

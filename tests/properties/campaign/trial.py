@@ -69,7 +69,8 @@ async def _live(
     copies = set(chaos.copies)
     result.problems += await _abandoned(system, copies)
     await _within(system, lambda: _whole(system, user, copies), result, "not all Active")
-    _judge(result, await system.resources(everything=True), chaos, copies)
+    await _judge(result, system, chaos, copies)
+    result.problems += [] if result.problems else await _wrong_ports(system, user, copies)
     if result.problems:
         _judge_writes(result, await system.writes(), copies)
         return
@@ -87,7 +88,7 @@ async def _live(
     copies |= chaos.copies
     result.problems += [f"a copy was deleted: {one}" for one in await chaos.missing_copies()]
     await _within(system, user.all_gone, result, "not all gone")
-    _judge(result, await system.resources(everything=True), chaos, copies)
+    await _judge(result, system, chaos, copies)
     result.problems += [f"left over {row['kind']} {row['id']}" for row in await system.resources()]
     _judge_writes(result, await system.writes(), copies)
 
@@ -180,7 +181,7 @@ async def _protected_just_in_time(system: System, chaos: Chaos, user: User, resu
 
 
 def _judge_writes(result: Result, writes: list[Object], copies: set[str]) -> None:
-    """Adds the requests that no operator may send. The user never edits a spec, so nothing may be detached."""
+    """Adds the requests that no operator may send. The user edits no server, so nothing may be detached."""
     for call in writes:
         request, body = f"{call['method']} {call['path']}", call["requestBody"] or {}
         if copies & set(call["path"].split("/")):
@@ -189,10 +190,21 @@ def _judge_writes(result: Result, writes: list[Object], copies: set[str]) -> Non
             result.problems.append(f"detached from its server: {request} {body}")
 
 
-def _judge(result: Result, rows: list[Object], chaos: Chaos, copies: set[str]) -> None:
-    """Adds problems that the cloud's own records show."""
-    made = [row for row in rows if row["id"] not in copies]
-    result.problems += [f"twins {a['kind']} {a['id']} {b['id']}" for a, b in twins(made)]
+def _port(system: System, row: Object) -> str | None:
+    return system.simulator.world.store.find(row["id"]).properties.get("port")
+
+
+async def _wrong_ports(system: System, user: User, copies: set[str]) -> list[str]:
+    wanted = sorted(item["spec"]["port"] for item in user.wanted if item["kind"] == "SecurityRule")
+    found = sorted(_port(system, row) for row in await system.resources("SecurityRule") if row["id"] not in copies)
+    return [] if found == wanted else [f"the rules have the ports {found} instead of {wanted}"]
+
+
+async def _judge(result: Result, system: System, chaos: Chaos, copies: set[str]) -> None:
+    """Adds problems that the cloud's own records show. An edited rule exists beside its predecessor for a moment."""
+    made = [row for row in await system.resources(everything=True) if row["id"] not in copies]
+    doubled = ((a, b) for a, b in twins(made) if _port(system, a) == _port(system, b))
+    result.problems += [f"twins {a['kind']} {a['id']} {b['id']}" for a, b in doubled]
     unknown = (row for row in made if not owner_tags(row) and row["id"] not in chaos.untagged)
     result.problems += [f"untagged {row['kind']} {row['id']}" for row in unknown]
 

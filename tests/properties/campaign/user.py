@@ -6,6 +6,7 @@ import asyncio
 import re
 from collections.abc import AsyncIterator, Callable
 from contextlib import asynccontextmanager
+from itertools import count
 from typing import Any
 
 from hooks.aruba.model.annotations import DELETE_POLICY, PROTECTION, RECONCILE_AT, RESOURCE_ID
@@ -39,6 +40,7 @@ class User:
         self._leaves = leaves
         self._copies = copies
         self._asked_at: dict[str, float] = {}
+        self._ports = count(1000)
         self._chance = chance
         self._note = note
 
@@ -49,17 +51,29 @@ class User:
             await asyncio.sleep(self._chance.uniform(0.01, longest_pause))
             await self._create(item)
 
-    async def meddle(self, seconds: float, count: int, traffic: Traffic, may: tuple[str, ...]) -> None:
-        """Replaces random objects, or deletes them for a while. Often does so at a write of the operator."""
-        for _ in range(count):
-            pause, moment = self._chance.uniform(0.0, 2 * seconds / count), self._chance.choice(MOMENTS)
+    async def meddle(self, seconds: float, times: int, traffic: Traffic, may: tuple[str, ...]) -> None:
+        """Replaces random objects, deletes them for a while, or edits rules. Often at a write of the operator."""
+        for _ in range(times):
+            pause, moment = self._chance.uniform(0.0, 2 * seconds / times), self._chance.choice(MOMENTS)
             await (traffic.next(moment, pause) if self._chance.random() < 0.5 else asyncio.sleep(pause))
             item = self._chance.choice(self.wanted)
             spare = item["kind"] in self._leaves or len(self.wanted) == 1
-            if "delete" in may and spare and self._chance.random() < 0.5:
+            rules = [one for one in self.wanted if one["kind"] == "SecurityRule" and "edit_rule" in may]
+            if rules and self._chance.random() < 0.6:
+                await self._edit(self._chance.choice(rules))
+            elif "delete" in may and spare and self._chance.random() < 0.5:
                 await self._delete(item)
             elif "replace" in may:
                 await self._replace(item)
+
+    async def _edit(self, rule: Object) -> None:
+        """Gives the rule a port that it never had."""
+        rule["spec"]["port"] = str(next(self._ports))
+        self._note(f"{name_of(rule)} gets the port {rule['spec']['port']}")
+        url, headers = f"{self._system.path(rule)}/{name_of(rule)}", {"Content-Type": "application/merge-patch+json"}
+        change = {"spec": {"port": rule["spec"]["port"]}}
+        status = await self._patiently(lambda: self._system.kube.patch(url, json=change, headers=headers))
+        assert status in (200, 404), status
 
     async def complete(self) -> bool:
         """Checks that all wanted objects exist and are Active. Missing ones are applied again."""
