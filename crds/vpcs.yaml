@@ -138,6 +138,11 @@ spec:
                   description: Digest of the last change sent, the IDs to attach, and whether the API accepted it. Removed
                     once it is done.
                   type: string
+                waitingChanges:
+                  description: Earlier changes that are not done, like lastChange, each with the time of its next attempt.
+                  type: array
+                  items:
+                    type: string
                 appliedSpec:
                   description: Digest of the spec that the cloud resource last matched. If the spec is still the same, a
                     difference is drift.

@@ -131,7 +131,7 @@ class Collection:
         return {
             "metadata": wire.metadata(self.world, resource, owned=self.rules.owned),
             "status": wire.status(resource),
-            "properties": self.rules.properties(self.world, resource),
+            "properties": self.rules.properties(self.world, resource) | resource.masks,
             **self.rules.extras(resource),
         }
 

@@ -78,6 +78,7 @@ class Resource:
     links: dict[str, Resource] = field(default_factory=dict)
     overrides: Json = field(default_factory=dict)
     hidden: Json = field(default_factory=dict)
+    masks: Json = field(default_factory=dict)  # what responses show in place of these properties
 
     @property
     def project(self) -> Resource:

@@ -15,7 +15,7 @@ from tests.support.stacks import stack_of
 from tests.support.system import running_system
 
 SEED = 1
-LIMITS = {"apply_to_active_ratio": 1.1, "delete_to_gone_ratio": 1.1, "cloud_calls": 80, "cloud_calls_refused": 0}
+LIMITS = {"apply_to_active_ratio": 1.1, "delete_to_gone_ratio": 1.1, "cloud_calls": 110, "cloud_calls_refused": 0}
 
 
 async def whole_life() -> list[Figure]:

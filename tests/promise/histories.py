@@ -33,7 +33,7 @@ async def whole_life() -> History:
     """Runs the nine published kinds at the platform's pace and deletes them through their Project."""
     async with running_system(timings=REALISTIC) as system, recording(system) as history:
         await system.apply(*reversed(stack_of("full")))
-        await system.until(system.all_active, every=1)
+        await system.until(system.all_active, within=300, every=1)
         history.marks["active"] = system.clock.now()
         await asyncio.sleep(REST)
         history.marks["delete"] = system.clock.now()

@@ -21,7 +21,7 @@ def order(seed: int) -> Random:
     return seeded(seed)
 
 
-async def apply_all(system: System, items: list[Object], chance: Random, within: float = 180.0) -> float:
+async def apply_all(system: System, items: list[Object], chance: Random, within: float = 300.0) -> float:
     """Applies the objects in random order. Returns the seconds until all are Active and Ready."""
     shuffled = [*items]
     chance.shuffle(shuffled)

@@ -70,7 +70,7 @@ class System:
         self.vault = vault
         self.seed = seed
         self.simulator = Simulator(self.clock, seed=seed, timings=timings)
-        self.simulator.world.set_quirks(Quirks(unsafe_defaults=True, server_interfaces="withSubnet"))
+        self.simulator.world.set_quirks(Quirks(unsafe_defaults=True))
         self.kubernetes = kubernetes or KubernetesApi(self.clock, seeded(seed))
         self.net = Loopback({CLOUD: self.simulator.app, BEHIND: self.simulator.app, KUBE: self.kubernetes.app})
         self.kube = LeanClient(transport=self.net, base_url=f"http://{KUBE}", timeout=30)

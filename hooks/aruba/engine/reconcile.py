@@ -9,6 +9,7 @@ from hooks.aruba.engine.act.stale import at_rest, same_policies
 from hooks.aruba.engine.decide.assessment import assess
 from hooks.aruba.engine.decide.standing import asker
 from hooks.aruba.engine.decide.step import Step, apply_mode
+from hooks.aruba.engine.observe.attachments import with_attachments
 from hooks.aruba.engine.observe.deletion_guard import awaited_dependents, find_dependents, just_deleted
 from hooks.aruba.engine.observe.dependents import Dependents
 from hooks.aruba.engine.observe.detach_guard import keep_protected
@@ -16,6 +17,7 @@ from hooks.aruba.engine.observe.diff import compare
 from hooks.aruba.engine.observe.replacement import with_replacement
 from hooks.aruba.engine.observe.resource import observe
 from hooks.aruba.engine.observe.resource_owner import find_owners
+from hooks.aruba.engine.observe.turns import in_turn
 from hooks.aruba.engine.observe.usual_times import UsualTimes
 from hooks.aruba.engine.read.cluster import read_cluster, read_deletion
 from hooks.aruba.engine.read.context import Context, build_context
@@ -96,14 +98,15 @@ async def _pass(
     ctx.keeps_changing = ctx.previous.phase == Phase.ACTIVE and memory.replies.keeps_changing(call.parent)
 
     ports.cloud.begin_pass(asker(ctx))
-    observation = await observe(ctx, ports.cloud, deadline.within(ports.clock.monotonic(), LOOKUP_TIME))
+    lookup = deadline.within(ports.clock.monotonic(), LOOKUP_TIME)
+    observation = await with_attachments(ctx, await observe(ctx, ports.cloud, lookup), ports.cloud, lookup)
     if observation.failure is not None and observation.failure.cause is Cause.BUSY:
         return retry_cloud(observation.failure, 2)
     dependents = awaited or await find_dependents(ctx, observation, ports.kube, deadline)
     owners = await find_owners(ctx, observation, ports.kube, deadline)
 
     diff = with_replacement(ctx, compare(ctx, observation.ready), observation.ready)
-    diff = await keep_protected(ctx, diff, ports.kube, deadline)
+    diff = in_turn(ctx, await keep_protected(ctx, diff, ports.kube, deadline))
 
     assessment = assess(ctx, observation, diff, dependents, owners)
     step = apply_mode(assessment.decided_step, ctx)

@@ -16,6 +16,7 @@ from pydantic import ValidationError
 from hooks.aruba.engine.observe.diff import Diff, compare
 from hooks.aruba.engine.read.context import build_context
 from hooks.aruba.engine.read.policies import EngineSettings
+from hooks.aruba.importing.attachments import with_attachments
 from hooks.aruba.importing.drafts import Draft, Place, draft_all, manifest
 from hooks.aruba.importing.found import Found, Key
 from hooks.aruba.importing.remarks import remarks
@@ -64,7 +65,8 @@ def select(
 
     `objects` are those of the cluster. Their resources get no manifest, and references lead to them.
     """
-    managed = by_resource(objects)
+    managed, found = by_resource(objects), with_attachments(found)
+    only = [one for one in found if one.key in {other.key for other in only}]
     needed = with_targets(only or found, found, managed)
     usable = [one for one in found if one.key in managed or not _unsuitable(one, place)]
     drafts = draft_all(usable, objects, place.namespace)

@@ -14,42 +14,45 @@ from hooks.aruba.model.schema import CommonStatus, InVpcSpec, Ref, Schema, Secre
 
 
 def interfaces(live: Live) -> Ids | None:
-    """Returns the IDs of the subnets, which the API returns inside the network interfaces (api §4.4)."""
+    """Returns the IDs of the subnets, if every network interface names its own (api §8.9).
+
+    This and the next functions never return an empty set: the cloud may just not show that kind of attachment.
+    """
+    subnets = [card.get("subnet") for card in _cards(live)]
+    ids = frozenset(last_segment(one.get("uri") if isinstance(one, dict) else one) for one in subnets)
+    return ids if ids and "" not in ids else None
+
+
+def _cards(live: Live) -> list[dict[str, Any]]:
     cards = live.get("networkInterfaces")
-    if not isinstance(cards, list):
-        return None
-    return frozenset(last_segment(card["subnet"]) for card in cards if isinstance(card, dict) and card.get("subnet"))
+    return [card for card in cards if isinstance(card, dict)] if isinstance(cards, list) else []
 
 
 def security_groups(live: Live) -> Ids | None:
     """Returns the IDs of the security groups, which the API returns in `linkedResources` (api §8.9)."""
-    return live.linked("securityGroups")
+    return live.linked("securityGroups") or None
 
 
 def elastic_ip(live: Live) -> Ids | None:
     """Returns the ID of the elastic IP, which the API returns in `linkedResources`, too."""
-    return live.linked("elasticIps")
+    return live.linked("elasticIps") or None
 
 
 def data_volumes(live: Live) -> Ids | None:
     """Returns the IDs of the linked volumes without the boot volume. The API also calls them `volumes` (api §3.2)."""
-    linked = live.linked("blockStorages")
-    if linked is None:
-        return None
-    return (linked | (live.linked("volumes") or frozenset())) - {last_segment(live.get("bootVolume.uri"))}
+    boot = last_segment(live.get("bootVolume.uri"))
+    linked = (live.linked("blockStorages") or frozenset()) | (live.linked("volumes") or frozenset())
+    return (linked - {boot} or None) if boot else None
 
 
 def flavor(live: Live) -> object:
-    return live.get("flavor.name")
+    return live.get("flavor.name") or None
 
 
 def shown_addresses(live: Live) -> str | None:
     """Returns the private addresses of all interfaces in one line."""
-    found = []
-    for card in live.get("networkInterfaces") or ():
-        ips = card.get("ips") if isinstance(card, dict) else None
-        found += [ip for ip in ips or () if isinstance(ip, str)]
-    return ", ".join(found) or None
+    lists = [card["ips"] for card in _cards(live) if isinstance(card.get("ips"), list)]
+    return ", ".join(ip for ips in lists for ip in ips if ip and isinstance(ip, str)) or None
 
 
 class UserDataSource(Schema):

@@ -62,6 +62,7 @@ RECONCILE_AT = "arubacloud.com/reconcile-at"
 TIMEOUT = "arubacloud.com/timeout"
 UNDELETE = "arubacloud.com/undelete"
 USED_BY = "arubacloud.com/used-by"
+ATTACHMENTS = "arubacloud.com/attachments"
 WRITTEN = (
     OWNER_REFERENCES,
     CREATE_PENDING,
@@ -75,6 +76,7 @@ WRITTEN = (
     INSTALLATION,
     ADOPTING,
     USED_BY,
+    ATTACHMENTS,
 )
 """The annotations that only the operator writes. `release` removes them."""
 KNOWN = (

@@ -11,6 +11,7 @@ from pydantic.fields import FieldInfo
 
 from hooks.aruba.model.live import Live, last_segment
 from hooks.aruba.model.marks import (
+    Added,
     At,
     AtMeta,
     CaseInsensitive,
@@ -48,6 +49,7 @@ class FieldSpec(NamedTuple):
     inherited: Inherited | None = None
     supplies: Supplies | None = None
     confidential: Confidential | None = None
+    added: bool = False
 
     @property
     def late(self) -> bool:
@@ -71,13 +73,16 @@ class FieldSpec(NamedTuple):
 
     def read(self, live: Live) -> Any:
         """Returns the value of this field in the cloud, or None if the API does not return it."""
+        if self.name in live.known:
+            return live.known[self.name]
         if self.seen is not None:
-            return self.seen.read(live)
+            seen = self.seen.read(live)
+            return None if self.word and seen == "" else seen
         if self.at_meta is not None:
-            return live.meta(self.at_meta.path)
+            return live.meta(self.at_meta.path) or None
         value = live.get(self.at.path) if self.at is not None else None
         if self.to is None or value is None:
-            return value
+            return None if value in ("", [], {}) else value
         uri = value.get("uri") if isinstance(value, dict) else value
         return last_segment(uri) or None
 
@@ -120,6 +125,7 @@ def spec_fields(model: type[BaseModel], prefix: str = "") -> Iterator[FieldSpec]
             inherited=_mark(info, Inherited),
             supplies=_mark(info, Supplies),
             confidential=confidential,
+            added=_mark(info, Added) is not None,
         )
 
 

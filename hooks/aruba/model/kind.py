@@ -234,6 +234,11 @@ class Kind:
         return frozenset(name for change in self.changes for name in change.fields)
 
     @cached_property
+    def attachments(self) -> tuple[FieldSpec, ...]:
+        """The references that actions change."""
+        return tuple(self.by_name[change.field] for change in self.changes if isinstance(change, Action))
+
+    @cached_property
     def status_marks(self) -> tuple[tuple[str, object], ...]:
         """The marks of the status fields, each with the name of its field."""
         return tuple((name, mark) for name, info in self.status.model_fields.items() for mark in info.metadata)

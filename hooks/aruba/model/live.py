@@ -3,9 +3,11 @@
 from __future__ import annotations
 
 from collections.abc import Mapping
+from types import MappingProxyType
 from typing import Any, NamedTuple
 
 Ids = frozenset[str]
+COPIES = ("snapshots", "backups", "restores")
 
 
 def last_segment(uri: object) -> str:
@@ -26,6 +28,10 @@ class Live(NamedTuple):
     """One resource, from a GET or from a listing."""
 
     body: Mapping[str, Any]
+    known: Mapping[str, Any] = MappingProxyType({})
+    """Values of spec fields that the response does not show, from other sources."""
+    assumed: frozenset[str] = frozenset()
+    """The fields among them that nothing in the cloud confirms."""
 
     @property
     def id(self) -> str:
@@ -76,10 +82,21 @@ class Live(NamedTuple):
 
 
 def linked(live: Live) -> list[str]:
-    """Returns the sorted URIs of the resources that this one is bound to (api §4.4)."""
+    """Returns the sorted URIs of the resources that this one is bound to (api §4.4). Copies do not occupy it."""
     links = live.get("linkedResources")
     uris = [link.get("uri") for link in links if isinstance(link, Mapping)] if isinstance(links, list) else []
-    return sorted(uri for uri in uris if isinstance(uri, str) and uri.count("/") > 1)
+    paths = [uri for uri in uris if isinstance(uri, str) and uri.rstrip("/").count("/") > 1]
+    return sorted(uri for uri in paths if uri.rstrip("/").rsplit("/", 2)[-2].lower() not in COPIES)
+
+
+def users(live: Live) -> Ids:
+    """Returns the IDs of the resources that this one is bound to. An empty set may mean "not shown"."""
+    return frozenset(map(last_segment, linked(live)))
+
+
+def in_use(live: Live) -> bool | None:
+    """Returns what the state of a volume or an address says about its use, or None if it says nothing (api §6)."""
+    return {"used": True, "inuse": True, "notused": False}.get(live.state.lower())
 
 
 def holders(live: Live) -> list[str]:

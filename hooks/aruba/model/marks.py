@@ -66,6 +66,10 @@ class Column(NamedTuple):
     type: str = "string"
 
 
+class Added(NamedTuple):
+    """Stored objects may be older than this field. While it is unset, their drift is still told from an edit."""
+
+
 class Grows(NamedTuple):
     """The value can be increased, but not decreased."""
 

@@ -121,6 +121,8 @@ class CommonStatus(Schema):
     """During a deletion: when the operator first found both the resource and its project missing in the cloud."""
     lastChange: str | None = None
     """Digest of the last change sent, the IDs to attach, and whether the API accepted it. Removed once it is done."""
+    waitingChanges: list[str] | None = None
+    """Earlier changes that are not done, like lastChange, each with the time of its next attempt."""
     appliedSpec: str | None = None
     """Digest of the spec that the cloud resource last matched. If the spec is still the same, a difference is drift."""
     defaultedFields: list[str] | None = None

@@ -20,6 +20,8 @@ class Call(NamedTuple):
     body: dict[str, Any] | None = None
     version: str = "1.0"
     query: Mapping[str, str] = MappingProxyType({})
+    effect: tuple[str, Any, Any] | None = None
+    """For a plan: the field that an action changes, with its old and its new value."""
 
     @property
     def target(self) -> str:

@@ -13,8 +13,7 @@ from typing import Any, Protocol
 from hooks.aruba.model.asker import Asker
 from hooks.aruba.model.catalog import Catalog
 from hooks.aruba.model.failure import CONCERNS_ALL, Cause, Failure
-from hooks.aruba.model.kind import Action, Kind
-from hooks.aruba.model.live import Live, last_segment
+from hooks.aruba.model.live import Live
 from hooks.aruba.model.states import States
 from hooks.aruba.model.wire import Call, Listing, ProjectVisibility, Reading
 from hooks.meta.deadline import Deadline
@@ -117,11 +116,10 @@ class Resources:
         rows = await self._known(tenant, path)
         if isinstance(rows, Failure) or name.lower() not in rows:
             return Failure(Cause.GONE, f"{call.path} does not exist", 404)
-        kind = self._kinds[path.rpartition("/")[2]]
         if call.method == "DELETE":
             self._items[tenant, path, name.lower()] = None
             return rows.pop(name.lower())
-        self.last_change = rows[name.lower()], _changed(kind, rows[name.lower()], call)
+        self.last_change = _changed(rows[name.lower()], call)
         rows[name.lower()] = self.last_change[1]
         return rows[name.lower()]
 
@@ -176,22 +174,12 @@ def _uri(link: Any) -> bool:
     return isinstance(link, dict) and isinstance(link.get("uri"), str)
 
 
-def _changed(kind: Kind, live: Live, call: Call) -> Live:
+def _changed(live: Live, call: Call) -> tuple[Live, Live]:
+    """Returns the resource before and after a PUT or an action."""
+    if call.effect is not None:
+        name, old, new = call.effect
+        return live._replace(known={**live.known, name: old}), live._replace(known={**live.known, name: new})
     body = call.body or {}
-    if call.method == "PUT":
-        properties = {**(live.body.get("properties") or {}), **body.get("properties", {})}
-        metadata = {**(live.body.get("metadata") or {}), **body.get("metadata", {})}
-        return Live({**live.body, "metadata": metadata, "properties": properties})
-    word = call.path.rpartition("/")[2]
-    action = next(one for one in kind.changes if isinstance(one, Action) and one.name == word)
-    return Live({**live.body, "properties": _moved(live, body.get(action.add, []), body.get(action.remove, []))})
-
-
-def _moved(live: Live, add: list[Raw], remove: list[Raw]) -> Raw:
-    """Applies an action to the linked resources and, for subnets, to the network interfaces."""
-    properties = dict(live.body.get("properties") or {})
-    gone = {last_segment(link["uri"]) for link in remove}
-    links = [link for link in properties.get("linkedResources") or [] if last_segment(link.get("uri")) not in gone]
-    cards = [card for card in properties.get("networkInterfaces") or [] if last_segment(card.get("subnet")) not in gone]
-    cards += [{"subnet": link["uri"]} for link in add if "/subnets/" in link["uri"].lower()]
-    return {**properties, "linkedResources": [*links, *add], "networkInterfaces": cards}
+    properties = {**(live.body.get("properties") or {}), **body.get("properties", {})}
+    metadata = {**(live.body.get("metadata") or {}), **body.get("metadata", {})}
+    return live, Live({**live.body, "metadata": metadata, "properties": properties})

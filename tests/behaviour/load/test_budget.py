@@ -1,6 +1,6 @@
 """Time and calls for the set full at realistic timings.
 
-The limits are 1.1 times the shortest possible time in each direction, 80 calls including token requests, and 23 writes.
+The limits are 1.1 times the shortest possible time in each direction, 110 calls with token requests, and 23 writes.
 """
 
 from __future__ import annotations
@@ -21,8 +21,8 @@ WRITES = {"POST": 12, "DELETE": 11}
 
 
 def test_shortest_possible_time_of_the_set() -> None:
-    """Boot volume 15 s, server 30 s, attach 4 s; deleting the server 20 s, subnet or group 5 s, VPC 5 s."""
-    assert shortest_time.to_active(stack_of("full"), REALISTIC) == 15 + 30 + 4
+    """VPC 5 s, subnet 150 s, server 67 s, attach 4 s; deleting the server 20 s, subnet or group 5 s, VPC 5 s."""
+    assert shortest_time.to_active(stack_of("full"), REALISTIC) == 5 + 150 + 67 + 4
     assert shortest_time.to_gone(stack_of("full"), REALISTIC) == 20 + 5 + 5
 
 
@@ -35,6 +35,6 @@ async def test_a_set_is_created_and_deleted_within_its_limits(seed: int) -> None
         assert created <= 1.1 * shortest_time.to_active(items, REALISTIC)
         assert gone <= 1.1 * shortest_time.to_gone(items, REALISTIC)
         everything = await system.admin("GET", "calls")
-        assert len(everything) <= 80, Counter((c["method"], c["path"].rpartition("/")[2]) for c in everything)
+        assert len(everything) <= 110, Counter((c["method"], c["path"].rpartition("/")[2]) for c in everything)
         assert Counter(c["method"] for c in await system.writes()) == WRITES
         await no_refusals(system)

@@ -8,6 +8,7 @@ from hooks.aruba.engine.act import confidential, requests
 from hooks.aruba.engine.act.outcome import Done, Outcome, patch
 from hooks.aruba.engine.act.retire import free_name
 from hooks.aruba.engine.decide.assessment import Assessment
+from hooks.aruba.engine.observe.diff import as_set
 from hooks.aruba.engine.observe.preflight import held_by_other
 from hooks.aruba.engine.observe.replacement import requested
 from hooks.aruba.engine.observe.resource_owner import claimed_by_other
@@ -32,6 +33,7 @@ from hooks.aruba.model.failure import Failure
 from hooks.aruba.model.live import Live
 from hooks.aruba.model.ports import Ports
 from hooks.aruba.model.replaced import Replaced, mark_replaced
+from hooks.aruba.model.sent import Sent, mark_sent
 from hooks.meta.deadline import Deadline
 from hooks.meta.objects import Raw
 from hooks.meta.outcomes import Patched, Stale
@@ -79,7 +81,8 @@ async def create(ctx: Assessment, ports: Ports, deadline: Deadline) -> Outcome:
     if isinstance(account, Failure):
         return account
     fenced_at, stamped = ports.clock.monotonic(), ports.clock.now()
-    sent = {REQUESTED: f"{requested(ctx)} {meta.uid}"} if ctx.kind.replace.fields else {}
+    sent = mark_sent(meta, _attached_at_once(ctx))
+    sent |= {REQUESTED: f"{requested(ctx)} {meta.uid}"} if ctx.kind.replace.fields else {}
     fence = await patch(ctx, ports, deadline, mark_attempt(meta, stamped, Place(ctx.tenant, path, account)) | sent)
     if not isinstance(fence, Patched):
         return fence
@@ -98,6 +101,12 @@ async def create(ctx: Assessment, ports: Ports, deadline: Deadline) -> Outcome:
     # If this patch fails, the status has the ID, and a later pass writes the annotation.
     await patch(ctx, ports, deadline, mark_created(meta, response.id), version=_version(fence))
     return Done(response, account=account)
+
+
+def _attached_at_once(ctx: Assessment) -> dict[str, Sent]:
+    """Returns what the create attaches: the spec may be another one by the time the resource is found."""
+    ids = {f.name: frozenset() if f.late else as_set(ctx.references.ids(f)) for f in ctx.kind.attachments}
+    return {name: Sent(some, some) for name, some in ids.items()}
 
 
 async def _failed(ctx: Assessment, ports: Ports, deadline: Deadline, fence: Patched, failure: Failure) -> Failure:

@@ -6,8 +6,11 @@ from base64 import b64encode
 from collections.abc import Mapping
 from typing import Any
 
+from pydantic import BaseModel
+
 from hooks.aruba.engine.decide.assessment import Assessment
-from hooks.aruba.engine.observe.diff import PendingChange
+from hooks.aruba.engine.observe.attachments import collection_of
+from hooks.aruba.engine.observe.diff import PendingChange, as_set
 from hooks.aruba.engine.read.references import References, reference_uri
 from hooks.aruba.model.annotations import is_owner_tag, resource_name, tag_of
 from hooks.aruba.model.fields import FieldSpec, set_at, value_at
@@ -43,7 +46,7 @@ def create_request(
 def change_request(ctx: Assessment, pending: PendingChange, live: Live) -> Call:
     """Returns the request for a change; `live` is the resource as it is now."""
     if isinstance(pending.change, Action):
-        return _action(ctx, pending, pending.change)
+        return _action(ctx, pending, pending.change, live)
     return _put(ctx, pending, pending.change, live)
 
 
@@ -51,37 +54,37 @@ def delete_request(kind: Kind, resource_path: str) -> Call:
     return Call("DELETE", resource_path, query=kind.delete_query)
 
 
-def _action(ctx: Assessment, pending: PendingChange, action: Action) -> Call:
+def _action(ctx: Assessment, pending: PendingChange, action: Action, live: Live) -> Call:
     """Returns the POST that attaches and detaches.
 
     What is detached may have no object any more, so its path is built from the IDs in the status.
     """
     field = ctx.kind.by_name[action.field]
-    assert field.to is not None, "an action changes references"
     uris = {r.id.lower(): reference_uri(r) for r in ctx.references.of(action.field) if r.id}
-    single = [f for f in ctx.kind.references if f.to is not None and not f.many]
-    parents = {f.to.kind.lower(): ctx.previous.id_of(f.id_field) for f in single if f.to is not None}
-    collection = ctx.catalog[field.to.kind].collection
     add = [{"uri": uris[one]} for one in sorted(pending.add) if one in uris]
-    remove = [{"uri": f"{collection.at(parents)}/{one}"} for one in sorted(pending.remove)]
-    return Call("POST", f"{ctx.resource_path}/{action.name}", {action.add: add, action.remove: remove})
+    remove = [{"uri": f"{collection_of(ctx, field)}/{one}"} for one in sorted(pending.remove)]
+    before = as_set(field.read(live))
+    effect = (field.name, before, (before | pending.add) - pending.remove)
+    return Call("POST", f"{ctx.resource_path}/{action.name}", {action.add: add, action.remove: remove}, effect=effect)
 
 
 def _put(ctx: Assessment, pending: PendingChange, put: Put, live: Live) -> Call:
     """Returns the PUT with the values that the cloud has, and the changed ones over them.
 
     The API resets a missing member to its default. So a member that the response lacks gets its value from the
-    creation, and one that the spec leaves unset keeps the cloud's.
+    creation, and one that the spec leaves unset keeps the cloud's. A default of the schema for a field that cannot
+    change may never have been sent, such as the zone of an adopted volume.
     """
     kind = ctx.kind
     body: Raw = {"metadata": _put_metadata(ctx, put, live)}
     if put.body:
-        shown = {name: kind.fixed.get(name) if live.get(name) is None else live.get(name) for name in put.body}
+        shown = {name: kind.fixed.get(name) if live.get(name) in (None, "") else live.get(name) for name in put.body}
         properties: Raw = {name: value for name, value in shown.items() if value is not None}
         for field in kind.fields:
             if field.at is None or field.to is not None or field.at.path.split(".")[0] not in put.body:
                 continue
-            changed = field.name in pending.fields or live.get(field.at.path) is None
+            lacking = live.get(field.at.path) in (None, "") and (field.name in kind.mutable or field.default is None)
+            changed = field.name in pending.fields or lacking
             # An old resource has old words, such as `hourly`, which the API no longer accepts. `read` replaces them.
             value = _value(field, ctx.references) if changed else field.read(live)
             if value is not None:
@@ -113,7 +116,9 @@ def _value(field: FieldSpec, references: References) -> Any:
     """Returns the value of a field as a request contains it: a reference becomes a URI."""
     if field.to is None:
         value = value_at(references.spec, field.name) if references.spec is not None else None
-        return list(value) if isinstance(value, tuple) else value
+        if isinstance(value, tuple):
+            return [one.model_dump() if isinstance(one, BaseModel) else one for one in value]
+        return None if field.word and value == "" else value
     uris = [{"uri": reference_uri(reference)} for reference in references.of(field.name) if reference.id]
     if field.many:
         return uris

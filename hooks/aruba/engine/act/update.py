@@ -5,13 +5,14 @@ from __future__ import annotations
 from datetime import timedelta
 
 from hooks.aruba.engine.act import requests
+from hooks.aruba.engine.act.attach import attach
 from hooks.aruba.engine.act.outcome import Done, Outcome
 from hooks.aruba.engine.decide.assessment import Assessment
 from hooks.aruba.engine.observe.observation import MaxAge, state_of
 from hooks.aruba.engine.observe.preflight import held_by_other
 from hooks.aruba.engine.observe.resource_owner import Whose, claimed_by_other, whose
 from hooks.aruba.model.failure import Cause, Failure
-from hooks.aruba.model.kind import Put
+from hooks.aruba.model.kind import Action, Put
 from hooks.aruba.model.ports import Ports
 from hooks.aruba.model.states import StateClass
 from hooks.meta.deadline import Deadline
@@ -22,14 +23,16 @@ async def update(ctx: Assessment, ports: Ports, deadline: Deadline) -> Outcome:
     """Sends the first pending change.
 
     It needs a recent reading, because the resource may be another object's by now. That of a PUT must be new: the
-    request also contains values that others set.
+    request also contains values that others set. So must that of a new server, which may have shown Active too early,
+    and that of an action whose result only the server's next change of state can tell.
     """
     shown, pending = ctx.observation.live, ctx.diff.changes[0]
     assert shown is not None, "decide changes only a resource that is ready"
     path, _, resource_id = ctx.resource_path.rpartition("/")
     is_put = isinstance(pending.change, Put)
-    since = ports.clock.now() - (timedelta() if is_put else MaxAge.BEFORE_ACTION)
-    now = await ports.cloud.get_resource(ctx.tenant, path, resource_id, since, deadline, proof=is_put)
+    new = is_put or not ctx.previous.was_active or pending.fields[0] in shown.assumed
+    since = ports.clock.now() - (timedelta() if new else MaxAge.BEFORE_ACTION)
+    now = await ports.cloud.get_resource(ctx.tenant, path, resource_id, since, deadline, proof=new)
     if isinstance(now, Failure):
         return now
     live = now.live or shown
@@ -41,5 +44,7 @@ async def update(ctx: Assessment, ports: Ports, deadline: Deadline) -> Outcome:
     held = held or await held_by_other(ctx, pending.add, ports, deadline)
     if held is not None:
         return held
+    if isinstance(pending.change, Action):
+        return await attach(ctx, pending, live, ports, deadline)
     response = await ports.cloud.write(ctx.tenant, requests.change_request(ctx, pending, live), deadline)
     return response if isinstance(response, Failure) else Done(response)

@@ -58,8 +58,10 @@ class Assessment(Context):
     @property
     def resending(self) -> bool:
         """Whether the next change is one that the cloud already accepted but does not show."""
-        changes = self.diff.changes
-        return self.previous.change_accepted and bool(changes) and changes[0].digest == self.previous.last_change
+        previous, digest = self.previous, self.diff.changes[0].digest if self.diff.changes else None
+        if digest in previous.waiting_changes:
+            return previous.waiting_changes[digest].accepted
+        return previous.change_accepted and digest == previous.last_change
 
     @property
     def waits_to_attach(self) -> tuple[str, ...]:

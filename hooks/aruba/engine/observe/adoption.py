@@ -20,6 +20,11 @@ from hooks.aruba.model.states import StateClass
 from hooks.meta.deadline import Deadline
 
 
+def _may_have_owner(live: Live) -> bool:
+    """A row without any tags may come from a list that shows none."""
+    return not live.tags or any(map(is_owner_tag, live.tags))
+
+
 async def find_named(ctx: Context, path: str, resource_id: str, cloud: CloudPort, deadline: Deadline) -> Observation:
     """Looks up the resource that the annotation resource-id names.
 
@@ -29,7 +34,7 @@ async def find_named(ctx: Context, path: str, resource_id: str, cloud: CloudPort
         return _no_such_resource(ctx, resource_id, path)
     since = ctx.now - MaxAge.TO_ADOPT
     seen = await cloud.get_resource(ctx.tenant, path, resource_id, since, deadline, proof=False)
-    if not isinstance(seen, Failure) and (seen.live is None or any(map(is_owner_tag, seen.live.tags))):
+    if not isinstance(seen, Failure) and (seen.live is None or _may_have_owner(seen.live)):
         since = ctx.now - MaxAge.TO_CONFIRM
         seen = await cloud.get_resource(ctx.tenant, path, resource_id, since, deadline, proof=True)
     if isinstance(seen, Failure):

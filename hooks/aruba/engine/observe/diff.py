@@ -1,7 +1,7 @@
 """Compares the spec with the cloud resource: what a request can change, what none can, and what only drifted.
 
-A field that the spec leaves unset is never a difference, and neither is a value that the cloud does not return. Lists
-compare as sets, names from the platform without regard to case, references by ID (protocol §14).
+A field that the spec leaves unset is never a difference. A value that the cloud does not return is sent after an edit.
+Lists compare as sets, names from the platform without regard to case, references by ID (protocol §14).
 """
 
 from __future__ import annotations
@@ -18,8 +18,9 @@ from hooks.aruba.engine.read.status import Origin
 from hooks.aruba.engine.read.validation import Violation
 from hooks.aruba.model.annotations import is_owner_tag
 from hooks.aruba.model.fields import FieldSpec, value_at
-from hooks.aruba.model.kind import Action, Change, Kind
+from hooks.aruba.model.kind import Action, Change, Kind, Put
 from hooks.aruba.model.live import Live, last_segment
+from hooks.aruba.model.sent import read_sent
 from hooks.meta.outcomes import KubeFailure
 
 Values = Mapping[str, Any]
@@ -105,7 +106,8 @@ def compare(ctx: Context, live: Live | None) -> Diff:
     desired, actual = desired_values(kind, references), actual_values(kind, live)
     differing = [f for f in kind.fields if f.compared and differs(kind, f, desired[f.name], actual[f.name])]
     known = all(reference.id for reference in references.objects)
-    asked = digest(desired) if known else ""
+    asked = spec_digest(kind, desired) if known else ""
+    differing += _unconfirmed(ctx, desired, actual, asked)
     moved, wrong_parents = tuple(_moved_references(ctx)), tuple(_wrong_parents(ctx, live))
     if not differing:
         return Diff(immutable=moved, wrong_parents=wrong_parents, digest=asked)
@@ -128,6 +130,24 @@ def compare(ctx: Context, live: Live | None) -> Diff:
         waits=tuple(_waits(ctx, differing, actual)),
         digest=asked,
     )
+
+
+def _unconfirmed(ctx: Context, desired: Values, actual: Values, asked: str) -> Iterator[FieldSpec]:
+    """Finds the values that the cloud does not show and that may have been edited since they were last sent."""
+    previous = ctx.previous
+    if previous.applied_spec:
+        edited = asked != previous.applied_spec if asked else ctx.edited
+    else:
+        edited = ctx.origin is Origin.CREATED and ctx.parent.metadata.generation > 1
+    for put in ctx.kind.changes if edited or previous.last_change else ():
+        if isinstance(put, Put) and not (previous.change_accepted and previous.last_change == _of(put, desired)):
+            names = [name for name in put.fields if actual[name] is None and desired[name] is not None]
+            yield from (ctx.kind.by_name[name] for name in names)
+
+
+def _of(change: Change, desired: Values) -> str:
+    """Returns the digest of a request that sets values."""
+    return digest({name: desired[name] for name in change.fields})
 
 
 def _made_from(ctx: Context, field: FieldSpec) -> bool:
@@ -180,7 +200,7 @@ def _changeable(kind: Kind, field: FieldSpec, desired: Values, actual: Values) -
     """Whether a request can settle the difference in this field."""
     if field.name not in kind.mutable:
         return False
-    return not (field.grows and desired[field.name] < actual[field.name])
+    return not (field.grows and desired[field.name] < (actual[field.name] or 0))
 
 
 def _pending(
@@ -197,19 +217,26 @@ def _pending(
         return
     names = tuple(f.name for f in fields)
     if not isinstance(change, Action):
-        yield PendingChange(change, names, digest({name: desired[name] for name in change.fields}))
+        yield PendingChange(change, names, _of(change, desired))
         return
     field = fields[0]
     references = ctx.references.of(field.name)
     wanted, attached = as_set(desired[field.name]), as_set(actual[field.name])
     known = all(reference.id for reference in references)
-    ours = ctx.previous.ids_of(field.id_field) | ctx.previous.attaching if known else frozenset()
+    ours = own_ids(ctx, field) if known else frozenset()
     ready = frozenset(reference.id.lower() for reference in references if reference.ready)
     add, remove = (wanted - attached) & ready, (attached & ours) - wanted
     if not field.many and not wanted <= attached | add:
         return  # the server keeps its address until the new one is ready
     if add or remove:
         yield PendingChange(change, names, digest([change.name, add, remove]), add, remove)
+
+
+def own_ids(ctx: Context, field: FieldSpec) -> frozenset[str]:
+    """Returns the IDs that the operator attached for this field, or may have."""
+    sent = read_sent(ctx.parent.metadata).get(field.name)
+    ids = ctx.previous.ids_of(field.id_field)
+    return ids | (ctx.previous.attaching if sent is None else sent.before | sent.after)
 
 
 def _waits(ctx: Context, differing: list[FieldSpec], actual: Values) -> Iterator[str]:
@@ -223,10 +250,9 @@ def _waits(ctx: Context, differing: list[FieldSpec], actual: Values) -> Iterator
 
 def _unmanaged(ctx: Context, differing: list[FieldSpec], desired: Values, actual: Values) -> Iterator[UnmanagedLink]:
     """Finds what somebody else attached: it is reported and left alone."""
-    actions = {name for change in ctx.kind.changes if isinstance(change, Action) for name in change.fields}
     for field in differing:
-        if field.name in actions:
-            ours = as_set(desired[field.name]) | ctx.previous.ids_of(field.id_field) | ctx.previous.attaching
+        if field in ctx.kind.attachments:
+            ours = as_set(desired[field.name]) | own_ids(ctx, field)
             if more := as_set(actual[field.name]) - ours:
                 yield UnmanagedLink(field.name, more)
 
@@ -249,11 +275,16 @@ def differs(kind: Kind, field: FieldSpec, desired: Any, actual: Any) -> bool:
         return False
     if field.to is not None:
         return (desired is not None or field.seen is not None) and as_set(desired) != as_set(actual)
-    if desired is None:
+    if desired is None or (field.word and desired == ""):
         return False
     if field.name == "tags" and field.name not in kind.mutable:
         return not desired <= actual  # the API cannot remove additional tags of this kind, and they do no harm
     return bool(_normalized(field, desired) != _normalized(field, actual))
+
+
+def spec_digest(kind: Kind, desired: Values) -> str:
+    """Returns the digest for `status.appliedSpec`. A field that a release added counts only once it is set."""
+    return digest({name: value for name, value in desired.items() if value is not None or not kind.by_name[name].added})
 
 
 def digest(values: Any) -> str:

@@ -14,7 +14,7 @@ from hooks.aruba.engine.read.references import reference_uri
 from hooks.aruba.engine.read.validation import Violation
 from hooks.aruba.model.failure import Cause, Failure
 from hooks.aruba.model.kind import Holder, Pointer, rule
-from hooks.aruba.model.live import Live, last_segment, linked
+from hooks.aruba.model.live import Live, in_use, last_segment, linked
 from hooks.aruba.model.ports import CloudPort, Ports
 from hooks.aruba.model.states import StateClass
 from hooks.meta.deadline import Deadline
@@ -80,14 +80,13 @@ async def _check_holder(ctx: Context, reference: OtherObject, ports: Ports, dead
     seen = await ports.cloud.get_resource(ctx.tenant, path, resource_id, ports.clock.now() - age, deadline, proof=False)
     if isinstance(seen, Failure) or seen.live is None:
         return None  # the request itself will show what is wrong
-    # A snapshot, for example, is linked to its volume but does not occupy it.
-    harmless = {holder.collection.rpartition("/")[2].lower() for holder in reference.kind.held_by}
     for holder in linked(seen.live):
-        collection, _, holder_id = holder.rstrip("/").rpartition("/")
-        other = holder_id.lower() != ctx.previous.resource_id.lower()
-        if other and collection.rpartition("/")[2].lower() not in harmless:
+        if last_segment(holder) != ctx.previous.resource_id.lower():
             text = f"{reference} is in use by {await _describe_holder(ctx, holder, ports, deadline)}"
             return Failure(Cause.HELD, text, title="In use", detail=text, sent=False)
+    if in_use(seen.live) and not linked(seen.live):
+        text = f"{reference} is in use by a resource that the cloud does not name"
+        return Failure(Cause.HELD, text, title="In use", detail=text, sent=False)
     return None
 
 

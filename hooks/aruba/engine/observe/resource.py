@@ -25,6 +25,8 @@ from hooks.aruba.model.annotations import (
 )
 from hooks.aruba.model.failure import CONCERNS_ALL, Failure
 from hooks.aruba.model.live import Live
+from hooks.aruba.model.paths import is_id
+from hooks.aruba.model.phases import Phase
 from hooks.aruba.model.ports import CloudPort
 from hooks.aruba.model.states import StateClass
 from hooks.aruba.model.wire import Listing, Reading
@@ -128,6 +130,8 @@ async def _by_id(ctx: Context, path: str, cloud: CloudPort, deadline: Deadline) 
     # An unexpected 404 needs a recent lookup, as recent as that of the project which confirms it.
     since = since if deletion_accepted(ctx) else max(since, ctx.now - MaxAge.TO_CONFIRM)
     proven = await cloud.get_resource(ctx.tenant, path, resource_id, since, deadline, proof=True)
+    if isinstance(proven, Failure) and proven.status in (400, 403) and deleting:
+        proven = await _unlisted(ctx, path, since, cloud, deadline) or proven
     if isinstance(proven, Failure):
         return Observation(ResourceState.UNREACHABLE, failure=proven)
     if proven.live is None:
@@ -140,6 +144,15 @@ async def _by_id(ctx: Context, path: str, cloud: CloudPort, deadline: Deadline) 
     return found._replace(state=ResourceState.DELETING) if deleting and _not_visible_yet(ctx, found) else found
 
 
+async def _unlisted(ctx: Context, path: str, since: datetime, cloud: CloudPort, deadline: Deadline) -> Reading | None:
+    """After an accepted DELETE, a complete list counts in place of a GET that the cloud refuses (api §7.2)."""
+    listing = await cloud.list_resources(ctx.tenant, path, since, deadline, proof=True)
+    if isinstance(listing, Failure) or not listing.complete:
+        return None
+    rows = (row for row in listing.rows if row.id.lower() == ctx.previous.resource_id.lower())
+    return None if any(state_of(ctx, row) is not StateClass.GONE for row in rows) else Reading(None, listing.started)
+
+
 async def _shown(ctx: Context, path: str, since: datetime, cloud: CloudPort, deadline: Deadline) -> Reading | Failure:
     """Finds the resource in any recent reading. One that it does not find may still exist."""
     resource_id = ctx.previous.resource_id
@@ -148,10 +161,39 @@ async def _shown(ctx: Context, path: str, since: datetime, cloud: CloudPort, dea
         shown = await cloud.get_resource(ctx.tenant, path, resource_id, ctx.now, deadline, proof=False)
     if isinstance(shown, Reading) and _shows_past_user(ctx, shown.live):
         shown = await cloud.get_resource(ctx.tenant, path, resource_id, ctx.now - TOGETHER, deadline, proof=False)
+    if isinstance(shown, Reading) and _may_be_abridged(ctx, shown):
+        shown = await cloud.get_resource(ctx.tenant, path, resource_id, since, deadline, proof=True)
     if isinstance(shown, Failure) or shown.live is None or ctx.goal is not Goal.DELETE:
         return shown
     live = await _in_inventory(ctx, path, shown.live, cloud, deadline)
     return live if isinstance(live, Failure) else shown._replace(live=live)
+
+
+def _may_be_abridged(ctx: Context, shown: Reading) -> bool:
+    """Whether the row of a list lacks what a GET may show: tags that it should have, or all of a server's network."""
+    live = shown.live
+    if live is None or shown.namesakes is None or ctx.goal is not Goal.KEEP:
+        return False
+    if not live.tags and (ctx.origin is Origin.CREATED or ctx.parent.spec.get("tags")):
+        return True
+    changed = ctx.previous.phase != Phase.ACTIVE and state_of(ctx, live) is StateClass.READY
+    return changed and bool(ctx.kind.attachments) and all(field.read(live) is None for field in ctx.kind.attachments)
+
+
+async def _with_tags(
+    ctx: Context, path: str, listing: Listing | Failure, cloud: CloudPort, deadline: Deadline
+) -> Listing | Failure:
+    """Reads the namesakes that have no tags in the list, which may just not show them."""
+    if isinstance(listing, Failure) or ctx.mark is CreateMark.INTENT:
+        return listing
+    rows, name = list(listing.rows), resource_name(ctx.parent.metadata)
+    for at, row in enumerate(rows):
+        if row.name == name and not row.tags and is_id(row.id) and state_of(ctx, row) is not StateClass.GONE:
+            read = await cloud.get_resource(ctx.tenant, path, row.id, listing.started, deadline, proof=True)
+            if isinstance(read, Failure):
+                return read
+            rows[at] = read.live or row
+    return listing._replace(rows=tuple(rows))
 
 
 async def _in_inventory(
@@ -213,6 +255,7 @@ async def _by_tag(ctx: Context, path: str, cloud: CloudPort, deadline: Deadline)
     if isinstance(listing, Listing) and not listing.rows and tried:
         since = max(since, ctx.now - MaxAge.TO_CONFIRM)
         listing = await cloud.list_resources(ctx.tenant, path, since, deadline, proof=proof)
+    listing = await _with_tags(ctx, path, listing, cloud, deadline)
     if isinstance(listing, Failure) and only_looks:
         return Observation(ResourceState.NOT_CHECKED)
     if isinstance(listing, Failure):

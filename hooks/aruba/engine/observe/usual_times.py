@@ -78,12 +78,11 @@ class UsualTimes:
             job.at_least = (requeue.poll_times(job.start, ctx.now, first=0.0)[1] - job.start).total_seconds()
 
     def _estimate(self, kind: str, work: str) -> float:
-        """Returns the usual time. A first job is like most others; what is slow to create is slow to delete."""
+        """Returns the usual time. A first job is like most others."""
         known = {key: median_low(times) for key, times in self._samples.items()}
         if (kind, work) in known:
             return known[kind, work]
-        like_most = min(median_low(known.values()), LONGEST_GUESS) if known else 0.0
-        return max(like_most, known.get((kind, "create"), 0.0) * DECAY) if work == "delete" else like_most
+        return min(median_low(known.values()), LONGEST_GUESS) if known else 0.0
 
 
 def _requested(previous: PreviousStatus) -> str:

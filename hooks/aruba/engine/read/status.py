@@ -74,6 +74,13 @@ _TEXT_FIELDS = (
 )
 
 
+class WaitingChange(NamedTuple):
+    """A change that gave way to another one."""
+
+    accepted: bool
+    due: datetime | None
+
+
 class PreviousStatus(NamedTuple):
     """The recorded status, with missing and invalid values as empty ones."""
 
@@ -131,6 +138,12 @@ class PreviousStatus(NamedTuple):
     def deletion_sent(self) -> bool:
         """Whether it is too late for a policy or a dependent to stop the deletion."""
         return self.delete_accepted or self.phase == Phase.DELETED
+
+    @property
+    def waiting_changes(self) -> dict[str, WaitingChange]:
+        """The changes that were sent before the last one and are not done, by digest."""
+        entries = [text.split() for text in _texts(self.raw.get("waitingChanges"))]
+        return {words[0]: WaitingChange(words[1] == ACCEPTED, parse_time(words[2])) for words in entries if words[2:]}
 
     def condition(self, name: str) -> Mapping[str, Any]:
         return self.conditions.get(name, {})

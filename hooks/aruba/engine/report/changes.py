@@ -13,6 +13,7 @@ from hooks.aruba.engine.report.progress import Progress, next_poll
 from hooks.aruba.engine.report.wording import show_value
 from hooks.aruba.model.annotations import DRIFT_POLICY, RESOURCE_ID, RESOURCE_NAME
 from hooks.aruba.model.phases import Phase, Reason
+from hooks.aruba.model.sent import read_sent
 from hooks.meta.text import one_line, sentence
 from hooks.runtime import requeue
 
@@ -57,7 +58,7 @@ def up_to_date(ctx: Assessment, outcome: Outcome) -> Progress:
         if ctx.previous.was_active:
             return _active(ctx, text, "WaitingForReferences", "False")
         return Progress(Phase.WAITING, Reason.SYNCHRONIZING, text, "WaitingForReferences")
-    notes = [*_defaulted(ctx), *_unmanaged(ctx), *_misnamed(ctx), *_namesakes(ctx)]
+    notes = [*_defaulted(ctx), *_unmanaged(ctx), *_assumed(ctx), *_misnamed(ctx), *_namesakes(ctx)]
     return _active(ctx, sentence("; ".join(notes)), "Available", "True")
 
 
@@ -122,6 +123,14 @@ def _unmanaged(ctx: Assessment) -> Iterator[str]:
             f"the cloud also has {ids} at spec.{link.field}, which the operator did not attach: "
             f"add it to the spec, or detach it in the cloud"
         )
+
+
+def _assumed(ctx: Assessment) -> Iterator[str]:
+    """Reports attachments that neither the cloud nor a request of the operator confirms."""
+    live, sent = ctx.observation.live, read_sent(ctx.parent.metadata)
+    names = [f.name for f in ctx.kind.attachments if not f.optional and live is not None and f.name in live.assumed]
+    if unproven := [f"spec.{name}" for name in names if name not in sent]:
+        yield f"the cloud does not show {' and '.join(unproven)}: check in the console that the spec is right"
 
 
 def _misnamed(ctx: Assessment) -> Iterator[str]:

@@ -4,16 +4,17 @@ from __future__ import annotations
 
 import re
 
+from hooks.aruba.engine.act.attach import ABOUT_THE_REQUEST
 from hooks.aruba.engine.decide import failures
 from hooks.aruba.engine.decide.assessment import Assessment
 from hooks.aruba.engine.decide.step import PRESENT
-from hooks.aruba.engine.observe.diff import desired_values, digest
+from hooks.aruba.engine.observe.diff import desired_values, spec_digest
 from hooks.aruba.engine.observe.observation import ResourceState
 from hooks.aruba.engine.read.status import History
 from hooks.aruba.engine.read.validation import validation_message
 from hooks.aruba.engine.report.creating import CREATE_FAILED, in_progress, repeated_later
 from hooks.aruba.engine.report.progress import Progress, next_poll, retry_cloud, unchanged
-from hooks.aruba.engine.report.wording import seen_at
+from hooks.aruba.engine.report.wording import seen_at, show_value
 from hooks.aruba.model.annotations import (
     ADOPTION_POLICY,
     ON_EXTERNAL_DELETE,
@@ -46,6 +47,8 @@ def request_failed(ctx: Assessment, failure: Failure) -> Progress | RetryLater:
     creating = not ctx.previous.resource_id
     if creating and failure.cause is Cause.SEMANTIC and _ABOUT_TAGS.search(failure.text):
         rule = rule._replace(advice=_tag_advice(ctx))
+    if advice := _assumption(ctx, failure):
+        rule = rule._replace(advice=advice)
     text = rule.after(f"{CREATE_FAILED if creating else 'Change failed: '}{failure.text}")
     unknown = creating and failure.sent
     if failure.cause is Cause.SEMANTIC and not unknown:  # an existing resource stays, so that dependents can continue
@@ -73,6 +76,17 @@ def request_failed(ctx: Assessment, failure: Failure) -> Progress | RetryLater:
         requeue_after=min(wait + 0.1, requeue.MAX_WAIT),
         backoff=None if unknown else wait,
         says_retry=True,
+    )
+
+
+def _assumption(ctx: Assessment, failure: Failure) -> str:
+    """Explains the refusal of an action that rests on what the operator assumes to be attached."""
+    live, name = ctx.observation.live, ctx.diff.changes[0].fields[0] if ctx.diff.changes else ""
+    if live is None or name not in live.assumed or failure.cause not in ABOUT_THE_REQUEST:
+        return ""
+    return (
+        f"The cloud does not show spec.{name}, so the operator assumes {show_value(live.known[name])}: "
+        "if the console shows others, restore these there"
     )
 
 
@@ -131,7 +145,7 @@ def _was_applied(ctx: Assessment) -> bool:
     """Whether the cloud matched the present spec at the last lookup."""
     if ctx.references.spec is None or not ctx.previous.applied_spec:
         return not ctx.previous.applied_spec
-    return digest(desired_values(ctx.kind, ctx.references)) == ctx.previous.applied_spec
+    return spec_digest(ctx.kind, desired_values(ctx.kind, ctx.references)) == ctx.previous.applied_spec
 
 
 def current_phase(ctx: Assessment) -> Phase:

@@ -96,9 +96,18 @@ def _last_change(step: Step, ctx: Assessment, outcome: Outcome) -> str | None:
 def _digests(step: Step, ctx: Assessment, progress: Progress, change: str | None) -> Raw:
     """Returns the digests of the last change, until it is visible, and of the spec that the cloud last matched."""
     if step is Step.RECORD_INTENT:
-        return {"lastChange": None, "appliedSpec": None}
+        return {"lastChange": None, "waitingChanges": None, "appliedSpec": None}
     last = change or (None if progress.phase is Phase.ACTIVE else ctx.previous.raw.get("lastChange"))
-    return {"lastChange": last, "appliedSpec": _applied_spec(step, ctx) or ctx.previous.applied_spec}
+    digests = {"lastChange": last, "appliedSpec": _applied_spec(step, ctx) or ctx.previous.applied_spec}
+    return {**digests, "waitingChanges": _waiting_changes(ctx)} if change or step is Step.DONE else digests
+
+
+def _waiting_changes(ctx: Assessment) -> list[str]:
+    """Returns the changes that were tried and now give way to the one that this pass sent."""
+    previous = ctx.previous
+    tried = {**previous.waiting_changes, previous.last_change: (previous.change_accepted, previous.next_attempt)}
+    waiting = [(change.digest, *tried[change.digest]) for change in ctx.diff.changes[1:] if change.digest in tried]
+    return [f"{one} {ACCEPTED if taken else REJECTED} {format_precise(due or ctx.now)}" for one, taken, due in waiting]
 
 
 def _applied_spec(step: Step, ctx: Assessment) -> str:
@@ -198,6 +207,8 @@ def _shown(ctx: Assessment, live: Live) -> Raw:
             attached = [user for user in ctx.users if is_attached(ctx.kind, user, live.id)]
             users = some_of([f"{user.namespace}/{user.name}" for user in attached])
             fields[name] = _plain(users or mark.read(live))
+        if isinstance(mark, (Seen, At)) and fields[name] in (None, "") and live.id == ctx.previous.id_of("resourceID"):
+            del fields[name]  # a list may show less than a GET did
     return fields
 
 
@@ -224,8 +235,9 @@ def _references(ctx: Assessment, live: Live) -> Raw:
             continue
         desired, actual = ctx.references.ids(field), field.read(live) if field.at or field.seen else None
         recorded = ctx.previous.ids_of(field.id_field)
-        if not ctx.previous.confirmed and ctx.attempt.at is not None and isinstance(actual, frozenset):
-            recorded |= actual  # the POST attached them, whatever the spec says by now
+        shown = isinstance(actual, frozenset) and field.name not in live.assumed
+        if not ctx.previous.confirmed and ctx.attempt.at is not None and shown:
+            recorded |= as_set(actual)  # the POST attached them, whatever the spec says by now
         recorded |= ctx.previous.attaching & as_set(actual)
         fields[field.id_field] = _id_value(field.many, desired, actual, recorded)
     if "bootVolumeID" in fields:

@@ -52,7 +52,7 @@ def found(kind: str, resource_id: str, properties: Object | None = None, **more:
     """Returns a resource. `more` can replace `state`, `name`, `tags`, `region` (None omits it), `path` and `data`."""
     region = more.get("region", "ITBG-Bergamo")
     metadata: Object = {"id": resource_id, "name": more.get("name", f"{kind.lower()}-{resource_id}")}
-    metadata |= {"tags": more.get("tags"), "project": {"id": "p1"}, "managedBy": more.get("managed")}
+    metadata |= {"tags": more.get("tags", []), "project": {"id": "p1"}, "managedBy": more.get("managed")}
     if region is not None and kind != "Project":
         metadata["location"] = {"value": region}
     body = {"metadata": metadata, "properties": deepcopy(properties or {}), "data": more.get("data")}

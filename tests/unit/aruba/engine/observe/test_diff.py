@@ -14,7 +14,7 @@ import pytest
 from hooks.aruba.engine.observe.diff import Diff, DiffKind, ImmutableField, UnmanagedLink, compare, digest
 from hooks.aruba.engine.read.validation import Violation
 from hooks.aruba.model.live import Live
-from tests.unit.aruba.engine.scene import Scene, absent, live, ref, scene, shown, unready
+from tests.unit.aruba.engine.scene import CATALOG, Scene, absent, live, ref, scene, shown, unready
 
 ROOT = Path(__file__).parents[5]
 NETWORK = "/projects/prj-a-id/providers/Aruba.Network"
@@ -151,7 +151,9 @@ def shown_server(subnets: list[str], *uris: str) -> Live:
     group = f"{NETWORK}/vpcs/net-a-id/securityGroups/shop-web-id"
     links = [{"uri": uri} for uri in (group, *uris)]
     boot = {"uri": f"{STORAGE}/shop-web1-boot-id"}
-    return live({"networkInterfaces": cards, "linkedResources": links, "bootVolume": boot})
+    shown = live({"networkInterfaces": cards, "linkedResources": links, "bootVolume": boot})
+    unused = (field.name for field in CATALOG["CloudServer"].attachments if field.read(shown) is None)
+    return shown._replace(known=dict.fromkeys(unused, frozenset()))  # as the other resources would tell
 
 
 FRONT = "shop-front-id"

@@ -92,18 +92,18 @@ ADDRESS = "/projects/P/providers/Aruba.Network/elasticIps/"
 
 @pytest.mark.parametrize(
     ("links", "expected"),
-    [([], NOBODY), ([ADDRESS + "E1"], {"e1"}), ([ADDRESS + "E1/", ADDRESS + "E2"], {"e1", "e2"})],
+    [([ADDRESS + "E1"], {"e1"}), ([ADDRESS + "E1/", ADDRESS + "E2"], {"e1", "e2"})],
 )
 def test_a_single_reference_is_read_from_the_links(links: list[str], expected: Any) -> None:
-    """If the list of links has no such link, the reference is known to be empty."""
     has = actual_values(CATALOG["CloudServer"], linked(*links))["elasticIPReference"]
     assert has is not None
     assert as_set(has) == expected
     assert differs(CATALOG["CloudServer"], field("CloudServer", "elasticIPReference"), "addr-id", has)
 
 
-def test_without_a_list_of_links_the_references_are_not_compared() -> None:
-    has = actual_values(CATALOG["CloudServer"], live())
+@pytest.mark.parametrize("shown", [None, [], [None], [{}], [{"subnet": None, "uri": None}], [{"subnet": ""}], "", 0])
+def test_references_that_the_server_does_not_show_are_unknown(shown: Any) -> None:
+    has = actual_values(CATALOG["CloudServer"], live({"networkInterfaces": shown, "linkedResources": shown}))
     assert [has[name] for name in ("elasticIPReference", "securityGroupReferences", "subnetReferences")] == [None] * 3
 
 

@@ -1,0 +1,65 @@
+"""The annotation `attachments`: what the operator's requests attached to a server, which the cloud may not show.
+
+It is written before a request and corrected after it, so that neither a kill nor a lost reply loses an edit. The author
+of an object can write it too, so it proves nothing to other objects and never names what to attach.
+"""
+
+from __future__ import annotations
+
+import json
+from collections.abc import Mapping
+from contextlib import suppress
+from typing import Any, NamedTuple
+
+from hooks.aruba.model.annotations import ATTACHMENTS, recorded_value
+from hooks.aruba.model.live import Ids, Live, dig
+from hooks.aruba.model.long_form import LONGEST_LIST
+from hooks.aruba.model.paths import is_id
+from hooks.meta.objects import ObjectMeta
+
+
+class Sent(NamedTuple):
+    """The IDs of one field without and with the last request. They are the same once its result is known."""
+
+    before: Ids
+    after: Ids
+    stamp: str = ""
+    """When the resource had last changed before that request."""
+
+    @property
+    def unsure(self) -> bool:
+        return self.before != self.after
+
+    def may_have_run(self, live: Live) -> bool:
+        """Whether the resource has changed since the request was announced, or does not tell."""
+        return not self.stamp or self.stamp != stamp_of(live)
+
+
+def stamp_of(live: Live) -> str:
+    """Returns the time at which the resource entered its state, which every action changes (api §4.3)."""
+    return str(dig(live.body, "status.creationDate") or "")[:40]
+
+
+def read_sent(meta: ObjectMeta) -> dict[str, Sent]:
+    """Reads the annotation, by field. An invalid value counts as missing."""
+    with suppress(ValueError, TypeError, AttributeError, RecursionError):
+        return {name: _entry(one) for name, one in json.loads(recorded_value(meta, ATTACHMENTS) or "{}").items()}
+    return {}
+
+
+def _entry(value: Any) -> Sent:
+    before, after, stamp = (value, value, "") if isinstance(value, list) else map(value.get, Sent._fields)
+    return Sent(_ids(before), _ids(after), str(stamp))
+
+
+def _ids(value: Any) -> Ids:
+    if not isinstance(value, list) or len(value) > 2 * LONGEST_LIST or not all(map(is_id, value)):
+        raise ValueError("not a list of IDs")
+    return frozenset(one.lower() for one in value)
+
+
+def mark_sent(meta: ObjectMeta, fields: Mapping[str, Sent]) -> dict[str, str | None]:
+    """Returns the annotation for these fields, or nothing if there are none."""
+    plain = {name: one._asdict() if one.unsure else one.after for name, one in fields.items()}
+    text = json.dumps(plain, default=sorted, sort_keys=True, separators=(",", ":"))
+    return {ATTACHMENTS: f"{text} {meta.uid}"} if fields else {}

@@ -1,0 +1,250 @@
+"""The life of a stack on a cloud that shows less than the simulator does by default (api §14)."""
+
+from __future__ import annotations
+
+import asyncio
+from typing import Any
+
+import pytest
+
+from hooks.aruba.model.annotations import ATTACHMENTS
+from hooks.simulator.quirks import Quirks
+from tests.support.apply_and_delete import all_settled, ended
+from tests.support.checks import condition, no_refusals, settled
+from tests.support.edits import ACTIONS, spares
+from tests.support.importing import check_adoption, imported
+from tests.support.manifests import ref
+from tests.support.stacks import stack_of
+from tests.support.system import BEHIND, CLOUD, System, running_system
+
+Object = dict[str, Any]
+SERVER, SOON = "CloudServer", {"ARUBA_LISTING_AGE": "20s"}
+BLIND = {"serverInterfaces": "null", "serverLinks": "null", "backLinks": "null"}
+"""Neither side shows the other."""
+SHAPES: list[Object] = [
+    {},
+    *({"serverInterfaces": shape} for shape in ("withSubnet", "empty", "null")),
+    *({"serverLinks": shape} for shape in ("noGroups", "noVolumes", "noAddress", "empty", "null")),
+    {"thinServerList": True, "serverInterfaces": "withSubnet"},
+    {"listsOmitTags": True},
+]
+OTHERS: list[Object] = [
+    {"backLinks": "empty"},
+    {"thinServerList": True, "serverInterfaces": "withSubnet", "backLinks": "empty", "refuseSecondAssociate": True},
+    {"earlyActive": True, "plainUserData": True, "uniqueNames": True, "strictNames": True, "portlessRules": "null"},
+    {"deletedRead": 400, "secondDelete": 204, "basicKeepsRange": True, "putIgnoresDhcp": True, "portlessRules": "*"},
+    {"deletedRead": 403, "volumeLinksCopies": True, "incrementalNeedsFull": True, "retentionLimit": 7},
+    {"deletedRead": "Deleted", "deletedListed": True, "deletedRuleLag": 3.0, "volumeTakesBackups": True},
+    {"firstVpcDefault": True, "lastDefaultVpcGoes": True, "firstSubnetDefault": True, "firstGroupDefault": True},
+    {"serverTakesVolumes": "all", "trialAccount": True},
+    {"listLag": 5.0, "networkFilter": True, "thinCreate": "noBody", "uriCasing": True, "errorShape": 3},
+    {"emptyListIs404": True, "pageLimit": 2},
+]
+ELSEWHERE = {"never_settle", "reject_tags", "project_preset", "skip_on_paging", "read_lag", "unsafe_defaults"}
+"""Quirks that are always on, or that cause refusals. They have tests of their own."""
+EDIT = {
+    "subnetReferences": [ref("next")],
+    "securityGroupReferences": [ref("next")],
+    "elasticIPReference": ref("next"),
+    "dataVolumeReferences": [ref("next")],
+}
+FIRST = {"Subnet": {"shop"}, "SecurityGroup": {"shop"}, "ElasticIP": {"shop"}, "BlockStorage": {"shop", "shop-data"}}
+EDITED = {"Subnet": {"next"}, "SecurityGroup": {"next"}, "ElasticIP": {"next"}, "BlockStorage": {"shop", "next"}}
+GROUPS = ACTIONS["securityGroupReferences"].name
+
+
+def named(quirks: Object) -> str:
+    return "-".join(f"{name}={value}" for name, value in quirks.items()) or "default"
+
+
+async def start(system: System, quirks: Object, wait: bool = True) -> None:
+    await system.quirks(**quirks)
+    *items, server = stack_of("full")
+    server["spec"]["flavorName"] = "CSO1A2"
+    more = [item for field in EDIT for item in spares(SERVER, field) if item["metadata"]["name"] == "next"]
+    await system.apply(*items, *more, server)
+    if wait:
+        await system.until(lambda: all_settled(system), within=300)
+
+
+def attached(system: System) -> dict[str, set[str]]:
+    """Returns the names of what the server really has, whatever the responses show."""
+    [server] = [one for one in system.simulator.world.store if one.kind.name == SERVER and one.alive]
+    return {kind: {one.name for one in server.bound(kind)} for kind in FIRST}
+
+
+async def edit(system: System, **spec: Any) -> None:
+    await system.patch(SERVER, "shop", {"spec": spec})
+
+
+async def server(system: System) -> Object:
+    return await system.get(SERVER, "shop") or {}
+
+
+async def sent(system: System, since: int = 0) -> list[str]:
+    return [f"{call['method']} {call['path'].rpartition('/')[2]}" for call in await system.writes(since)]
+
+
+async def last_call(system: System) -> int:
+    return int((await system.calls())[-1]["n"])
+
+
+def test_every_quirk_has_a_life() -> None:
+    used = {name for quirks in (*SHAPES, *OTHERS) for name in Quirks.model_validate(quirks).model_fields_set}
+    assert used | ELSEWHERE == set(Quirks.model_fields)
+
+
+@pytest.mark.parametrize("quirks", [pytest.param(BLIND, marks=pytest.mark.quick), *SHAPES, *OTHERS], ids=named)
+async def test_every_edit_reaches_the_cloud_once(quirks: Object) -> None:
+    async with running_system() as system:
+        await start(system, quirks)
+        assert attached(system) == FIRST
+        status = await system.status(SERVER, "shop")
+        assert status["publicIP"] == (await system.status("ElasticIP", "shop"))["address"]
+        assert ("addresses" in status) == (quirks.get("serverInterfaces") not in ("empty", "null"))
+        assert "message" not in status
+        since = await last_call(system)
+        await edit(system, **EDIT)
+        await system.patch("BlockStorage", "shop", {"spec": {"sizeGB": 50}})
+        await system.until(lambda: all_settled(system))
+        assert attached(system) == EDITED
+        await asyncio.sleep(330)
+        assert await all_settled(system), await system.told()
+        volume = (await system.status("BlockStorage", "shop"))["resourceID"]
+        assert sorted(await sent(system, since)) == sorted(
+            [f"PUT {volume}", *(f"POST {action.name}" for action in ACTIONS.values())]
+        )
+        await no_refusals(system)
+        await system.delete("Project", "shop")
+        await ended(system, within=400)
+
+
+@pytest.mark.parametrize("quirks", SHAPES, ids=named)
+async def test_import_finds_what_the_server_does_not_show(quirks: Object) -> None:
+    async with running_system() as lost:
+        await start(lost, quirks)
+    async with running_system(seed=1) as system:
+        system.net.hosts |= {CLOUD: lost.simulator.app, BEHIND: lost.simulator.app}
+        made, items = await imported(system, (await system.resources("Project"))[0]["id"], take_over=True)
+        assert made.left == ()
+        [spec] = [item["spec"] for item in items if item["kind"] == SERVER]
+        names = [one["name"] for field in EDIT for one in (spec[field] if field[-1] == "s" else [spec[field]])]
+        assert names == ["shop", "shop", "shop", "shop-data"]
+        await check_adoption(system, items)
+
+
+async def test_a_server_that_nothing_shows_is_imported_if_its_vpc_leaves_no_choice() -> None:
+    async with running_system() as lost:
+        await lost.quirks(**BLIND)
+        await lost.apply(*stack_of("server"))
+        await lost.until(lost.all_active)
+    async with running_system(seed=1) as system:
+        system.net.hosts |= {CLOUD: lost.simulator.app, BEHIND: lost.simulator.app}
+        made, items = await imported(system, (await system.resources("Project"))[0]["id"], take_over=True)
+        assert made.left == ()
+        await check_adoption(system, items)
+
+
+@pytest.mark.parametrize("taken_back", [False, True])
+@pytest.mark.parametrize(
+    "fault", [{"drop": "before"}, {"drop": "after"}, {"status": 400, "body": {"title": "No"}, "work": True}], ids=str
+)
+async def test_a_lost_request_or_reply_neither_loses_an_edit_nor_repeats_it_for_ever(
+    fault: Object, taken_back: bool
+) -> None:
+    async with running_system() as system:
+        await start(system, BLIND | {"refuseSecondAssociate": True})
+        await system.faults({"match": {"path": GROUPS}, "times": 1, "then": fault})
+        await edit(system, securityGroupReferences=[ref("next")])
+        await system.until(lambda: system.calls(path=GROUPS), every=0.01)
+        if taken_back:
+            await edit(system, securityGroupReferences=[ref("shop")])
+        await asyncio.sleep(400)
+        assert await all_settled(system), await system.told()
+        assert attached(system)["SecurityGroup"] == {"shop" if taken_back else "next"}
+        assert len(await system.calls(path=GROUPS)) <= 2
+
+
+async def test_an_edit_during_the_creation_is_sent_although_the_reply_was_lost() -> None:
+    async with running_system() as system:
+        await system.faults({"match": {"method": "POST", "path": "cloudServers$"}, "then": {"drop": "after"}})
+        await start(system, BLIND, wait=False)
+        await system.until(lambda: system.resources(SERVER), every=0.01)
+        await edit(system, **EDIT)
+        await system.until(lambda: all_settled(system))
+        assert attached(system) == EDITED
+
+
+@pytest.mark.parametrize("record", [None, "{", '{"subnetReferences":["../x"]}'])
+async def test_without_a_record_the_status_counts_and_nothing_is_sent(record: str | None) -> None:
+    """Servers of earlier releases have none, and `kubectl replace` removes it."""
+    async with running_system() as system:
+        await start(system, BLIND)
+        since, uid = await last_call(system), (await server(system))["metadata"]["uid"]
+        await system.patch(SERVER, "shop", {"metadata": {"annotations": {ATTACHMENTS: record and f"{record} {uid}"}}})
+        await asyncio.sleep(60)
+        assert (settled(await server(system)), await sent(system, since)) == (True, [])
+        assert "cloud does not show spec.subnetReferences" in (await server(system))["status"]["message"]
+        await edit(system, **EDIT)
+        await system.until(lambda: all_settled(system))
+        assert attached(system) == EDITED
+
+
+@pytest.mark.parametrize(
+    "fault",
+    [
+        {"status": 202},
+        {"status": 503},
+        {"status": 400, "body": {"title": "Invalid", "errors": [{"field": "Subnets", "message": "not allowed"}]}},
+    ],
+    ids=["no-effect", "outage", "refused"],
+)
+async def test_actions_that_never_settle_block_no_other(fault: Object) -> None:
+    async with running_system() as system:
+        await start(system, {})
+        await system.faults({"match": {"path": "Disassociate(Subnets|SecurityGroups)"}, "then": fault})
+        await edit(system, **EDIT)
+        await asyncio.sleep(900)
+        assert attached(system) == EDITED | {"Subnet": {"shop"}, "SecurityGroup": {"shop"}}
+        assert condition(await server(system), "Ready")["status"] == "False"
+        assert len(await system.calls(path=GROUPS)) <= (45 if fault["status"] == 503 else 10)
+        await system.admin("DELETE", "faults")
+        await system.until(lambda: all_settled(system), within=7500, every=10)
+        assert attached(system) == EDITED
+
+
+async def test_a_volume_of_an_unnamed_server_is_not_taken_for_attached() -> None:
+    async with running_system() as system:
+        await start(system, BLIND)
+        volume, since = (await system.status("BlockStorage", "next"))["resourceID"], await last_call(system)
+        await system.admin("POST", f"resources/{volume}", {"state": "Used"})
+        await edit(system, dataVolumeReferences=[ref("shop-data"), ref("next")])
+        await asyncio.sleep(60)
+        assert condition(await server(system), "Ready")["reason"] == "DependencyInUse"
+        assert await sent(system, since) == []
+
+
+@pytest.mark.parametrize("hidden", [None, ""])
+@pytest.mark.parametrize(
+    ("kind", "member", "spec"),
+    [
+        ("BlockStorage", "billingPeriod", {"tags": ["other"]}),
+        ("ElasticIP", "billingPlan", {"billingPeriod": "Month"}),
+        ("Subnet", "dhcp", {"dhcp": {"enabled": False}}),
+    ],
+)
+async def test_an_edit_of_a_value_that_the_cloud_does_not_show_is_sent_once(
+    kind: str, member: str, spec: Object, hidden: Any
+) -> None:
+    async with running_system(environ=SOON) as system:
+        await system.apply(*stack_of({"BlockStorage": "volume", "ElasticIP": "address", "Subnet": "subnet"}[kind]))
+        await system.until(lambda: all_settled(system))
+        resource = system.simulator.world.store.find((await system.status(kind, "shop"))["resourceID"])
+        assert resource is not None
+        resource.masks = {member: hidden}
+        await asyncio.sleep(60)
+        since = await last_call(system)
+        await system.patch(kind, "shop", {"spec": spec})
+        await asyncio.sleep(400)
+        assert await all_settled(system), await system.told()
+        assert await sent(system, since) == [f"PUT {resource.id}"]
