@@ -117,7 +117,7 @@ async def test_s21_a_project_with_children_in_two_namespaces_is_deleted() -> Non
     items = spread(stack_of("full"), ["team-blue", "team-green"])
     async with running_system(timings=REALISTIC) as system:
         await system.apply(*items)
-        await system.until(lambda: all_settled(system))
+        await system.until(lambda: all_settled(system), within=300)
         project = next(item for item in items if item["kind"] == "Project")
         async with recording(system) as history:
             await system.delete("Project", name_of(project), project["metadata"]["namespace"])

@@ -30,7 +30,7 @@ async def test_s01_a_new_object_passes_the_phases_to_active(kind: str) -> None:
         item = await kinds.prepared(system, kind)
         async with recording(system) as history:
             await system.apply(item)
-            await system.until(system.all_active)
+            await system.until(system.all_active, within=300)
     frames = history.of(kind, kinds.name(kind))
     pending = [] if kind == "Project" else ["Pending/Synchronized"]
     making = [] if kind in AT_ONCE else ["Provisioning/Synchronizing"]

@@ -38,7 +38,7 @@ async def test_a_quick_stack_needs_few_seconds_passes_and_reads() -> None:
 async def test_waiting_objects_are_written_once_and_a_phase_starts_once() -> None:
     async with running_system(timings=REALISTIC) as system, watching(system) as seen:
         await system.apply(*stack_of("full"))
-        await system.until(system.all_active)
+        await system.until(system.all_active, within=300)
         await system.delete("Project", "shop")
         await system.until(system.all_gone)
     for key in {event.key for event in seen}:

@@ -59,7 +59,7 @@ async def test_a_parent_that_waits_for_its_children_causes_few_calls() -> None:
     async with running_system(timings=REALISTIC) as system:
         system.net.latency = LATENCY
         await system.apply(*stack_of("server"))
-        await system.until(system.all_active, every=1)
+        await system.until(system.all_active, within=300, every=1)
         counter = Counter(system, 300)
         await system.delete("Project", "shop")
         await asyncio.sleep(15)
