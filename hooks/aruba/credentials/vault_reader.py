@@ -24,6 +24,9 @@ REFUSED_PAUSE = (10.0, 300.0)
 """First and longest pause in seconds after a refused login. Each attempt may use up the `secret_id`."""
 NEW_LOGIN_AFTER = 300.0
 """If a read is denied, a valid token is replaced only if its login is older than this, in seconds."""
+SPREADS_WITHIN = 10.0
+"""Seconds in which a standby node may not know a new token yet. That is an outage, and no withdrawn access."""
+UNKNOWN_TOKEN = "it does not know the token that it has just issued"  # noqa: S105 - a message
 DOWN_PAUSE = 3.0
 """Seconds before the next attempt if Vault does not respond, or if a file cannot be read."""
 
@@ -77,6 +80,8 @@ class VaultReader:
         self._clock = clock
         self._lock = threading.Lock()
         self._login: _Login | None = None
+        self._proven = ""
+        """The last token with which a read has worked."""
         self._error: Refused | Down | None = None
         self._error_access: Access | None = None
         self._next_login = clock.monotonic()
@@ -110,15 +115,27 @@ class VaultReader:
         """
         login = self._valid_login(access, "")
         try:
-            return self._vault.read(access, login.lease.token, tenant)
+            return self._read_with(login, tenant)
         except Denied as denied:
-            recent = self._clock.monotonic() - login.since < NEW_LOGIN_AFTER
-            if recent and self._vault.valid(access, login.lease.token):
+            age = self._clock.monotonic() - login.since
+            if age < NEW_LOGIN_AFTER and self._vault.valid(access, login.lease.token):
                 raise
+            if age < SPREADS_WITHIN and access.auth != "token" and login.lease.token != self._proven:
+                raise Down(UNKNOWN_TOKEN) from None
             other = self._valid_login(access, login.lease.token)
             if other.lease.token == login.lease.token:
                 raise self._same_token(denied, access, login.lease.token) from None
-            return self._vault.read(access, other.lease.token, tenant)
+        try:
+            return self._read_with(other, tenant)
+        except Denied:
+            if self._vault.valid(access, other.lease.token):
+                raise
+            raise Down(UNKNOWN_TOKEN) from None
+
+    def _read_with(self, login: _Login, tenant: str) -> tuple[str, str]:
+        found = self._vault.read(login.access, login.lease.token, tenant)
+        self._proven = login.lease.token
+        return found
 
     def _same_token(self, denied: Denied, access: Access, token: str) -> Denied | Refused:
         """Returns why the token in `vault-token-file` was denied: it has no permission, or it is invalid."""

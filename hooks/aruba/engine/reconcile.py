@@ -102,7 +102,7 @@ async def _pass(
     observation = await with_attachments(ctx, await observe(ctx, ports.cloud, lookup), ports.cloud, lookup)
     if observation.failure is not None and observation.failure.cause is Cause.BUSY:
         return retry_cloud(observation.failure, 2)
-    dependents = awaited or await find_dependents(ctx, observation, ports.kube, deadline)
+    dependents = awaited or await find_dependents(ctx, observation, ports, deadline)
     owners = await find_owners(ctx, observation, ports.kube, deadline)
 
     diff = with_replacement(ctx, compare(ctx, observation.ready), observation.ready)

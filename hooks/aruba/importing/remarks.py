@@ -5,7 +5,6 @@ from __future__ import annotations
 from collections.abc import Iterator, Mapping
 
 from hooks.aruba.importing.found import Found, Key
-from hooks.aruba.model.live import dig
 from hooks.aruba.model.states import StateClass, classify_state
 from hooks.meta.text import one_line
 
@@ -39,7 +38,7 @@ def _owner(one: Found, known: Mapping[Key, Found]) -> Found | None:
 
 
 def _condition(one: Found) -> Iterator[str]:
-    if dig(one.live.body, "data.private.unremovable") is True:
+    if one.live.unremovable:
         yield "the cloud does not allow its deletion"
     if one.owner_tags:
         yield f"another object created it (tag {', '.join(one.owner_tags)}); make sure that object no longer exists"

@@ -99,12 +99,6 @@ def target_fits(spec: SecurityRuleSpec) -> str | None:
     return None
 
 
-def unremovable(live: Live) -> str | None:
-    """Some preset rules go only with their group (api §8.5)."""
-    private = (live.body.get("data") or {}).get("private") or {}
-    return "The cloud never deletes this preset rule: add another rule" if private.get("unremovable") else None
-
-
 def target_group(spec: SecurityRuleSpec) -> str | None:
     """Returns the API path of the security group in `target`."""
     return spec.target.value if spec.target.type == "SecurityGroup" else None
@@ -173,8 +167,7 @@ SECURITY_RULE = Kind(
         (
             *("protocol", "port", "direction"),
             *("target.type", "target.value", "target.securityGroupReference", "target.elasticIPReference"),
-        ),
-        unremovable,
+        )
     ),
     checks=(Check(("protocol", "port"), port_fits), Check(("target.type", "target.value"), target_fits)),
     pointers=(

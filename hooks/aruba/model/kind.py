@@ -99,11 +99,10 @@ Change = Put | Action
 class Replace(NamedTuple):
     """No request changes `fields`, so an edit creates a new resource, and then deletes the old one (protocol §16).
 
-    Only for resources without data, that nothing refers to. `obstacle` says why a resource cannot be deleted, or None.
+    Only for resources without data, that nothing refers to.
     """
 
     fields: tuple[str, ...]
-    obstacle: Callable[[Live], str | None] = lambda _: None
 
 
 def rule(test: Callable[..., Any]) -> str:

@@ -43,6 +43,11 @@ class Live(NamedTuple):
         return str(self._part("metadata").get("name") or "")
 
     @property
+    def unremovable(self) -> bool:
+        """Whether the cloud deletes it only together with its owner, like some preset rules (api §8.5)."""
+        return dig(self.body, "data.private.unremovable") is True
+
+    @property
     def tags(self) -> tuple[str, ...]:
         tags = self._part("metadata").get("tags")
         return tuple(str(tag) for tag in tags) if isinstance(tags, list) else ()

@@ -13,6 +13,7 @@ from typing import Any, Protocol
 from hooks.aruba.model.asker import Asker
 from hooks.aruba.model.catalog import Catalog
 from hooks.aruba.model.failure import CONCERNS_ALL, Cause, Failure
+from hooks.aruba.model.kind import Kind
 from hooks.aruba.model.live import Live
 from hooks.aruba.model.states import States
 from hooks.aruba.model.wire import Call, Listing, ProjectVisibility, Reading
@@ -43,6 +44,8 @@ class Resources:
 
     def __init__(self, catalog: Catalog, reader: Callable[[str], Reader], clock: Clock) -> None:
         self._kinds = {kind.collection.name: kind for kind in catalog}
+        self._catalog = catalog
+        self._deleted: set[str] = set()
         self._reader = reader
         self._clock = clock
         self._rows: dict[_Place, dict[str, Live]] = {}
@@ -117,11 +120,27 @@ class Resources:
         if isinstance(rows, Failure) or name.lower() not in rows:
             return Failure(Cause.GONE, f"{call.path} does not exist", 404)
         if call.method == "DELETE":
-            self._items[tenant, path, name.lower()] = None
-            return rows.pop(name.lower())
+            return await self._delete(tenant, self._kinds[path.rpartition("/")[2]], path, name.lower())
         self.last_change = _changed(rows[name.lower()], call)
         rows[name.lower()] = self.last_change[1]
         return rows[name.lower()]
+
+    async def _delete(self, tenant: str, kind: Kind, path: str, resource_id: str) -> Live | Failure:
+        """Refuses as the cloud does while the resource contains others."""
+        for name in (
+            [kind.inventory] if kind.inventory else [one.collection.name for one in self._catalog.children(kind)]
+        ):
+            inside = await self._known(tenant, f"{path}/{self._rows[tenant, path][resource_id].id}/{name}")
+            rows = () if isinstance(inside, Failure) else inside.values()
+            if any(not row.unremovable and row.state.lower() not in ("deleting", "deleted") for row in rows):
+                self.sent.pop()
+                return Failure(Cause.SEMANTIC, "the cloud would refuse, because it is not empty", 400, sent=False)
+        self._items[tenant, path, resource_id] = None
+        self._deleted.add(resource_id)
+        gone = self._rows[tenant, path][resource_id]
+        for listed in self._rows.values():  # an inventory has it too
+            listed.pop(resource_id, None)
+        return gone
 
     async def _make(self, tenant: str, call: Call) -> Live | Failure:
         rows = await self._known(tenant, call.path)
@@ -147,7 +166,7 @@ class Resources:
             if isinstance(found, Failure):
                 self._failed[place] = found
             else:
-                self._rows[place] = {row.id.lower(): row for row in found.rows}
+                self._rows[place] = {row.id.lower(): row for row in found.rows if row.id.lower() not in self._deleted}
         return self._failed.get(place) or self._rows[place]
 
     async def _one(self, tenant: str, path: str, resource_id: str) -> Live | Failure | None:

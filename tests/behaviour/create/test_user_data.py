@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+import asyncio
 import json
 from base64 import b64encode
 
@@ -69,3 +70,25 @@ async def test_only_a_secret_of_the_type_in_the_own_namespace_is_used() -> None:
         await system.until(system.all_active)
         assert sent == [ENCODED]
         await nothing_shown(system)
+
+
+async def test_no_server_starts_with_an_empty_secret_or_without_a_named_volume() -> None:
+    async with running_system() as system:
+        sent = listen(system)
+        await secret(system, "default", SECRET_TYPE)
+        path, merge = "/api/v1/namespaces/default/secrets/init", {"Content-Type": "application/merge-patch+json"}
+        await system.kube.patch(path, json={"data": {"text": "Cg=="}}, headers=merge)
+        spec = {
+            "userDataFrom": {"secretKeyRef": {"name": "init", "key": "text"}},
+            "dataVolumeReferences": [{"name": "no"}],
+        }
+        await system.apply(*kinds.needs("CloudServer"), kinds.subject("CloudServer", **spec))
+        await asyncio.sleep(60)
+        waiting = await until_ready(system, "CloudServer", "WaitingForReferences")
+        assert "BlockStorage default/no does not exist" in waiting["status"]["message"]
+        await system.patch("CloudServer", kinds.name("CloudServer"), {"spec": {"dataVolumeReferences": None}})
+        assert (
+            "whose key is empty"
+            in (await until_ready(system, "CloudServer", "DependencyNotReady"))["status"]["message"]
+        )
+        assert sent == []

@@ -8,12 +8,15 @@ from pathlib import Path
 import pytest
 import yaml
 
+from tests.behaviour.adopt.test_restored import annotate_namespace
 from tests.kinds.samples import sample, with_needs
 from tests.support import kinds
 from tests.support.apply_and_delete import all_settled
 from tests.support.checks import condition
 from tests.support.manifests import make, ref
-from tests.support.system import System, running_system
+from tests.support.second_cluster import apply_backup, second_cluster
+from tests.support.stacks import stack_of
+from tests.support.system import STACK, System, running_system
 
 pytestmark = pytest.mark.kinds("Snapshot", "Backup")
 
@@ -145,3 +148,104 @@ async def test_copies_keep_their_project_without_the_object_of_their_volume() ->
         await system.delete(*SNAPSHOT)
         await asyncio.sleep(60)
         assert {row["kind"] for row in await system.resources()} == {"Project", "BlockStorage", "Backup"}
+
+
+async def in_console(system: System, kind: str, name: str, **properties: object) -> str:
+    new = {"kind": kind, "name": name, "properties": properties}
+    row = await system.admin("POST", "resources", new | {"projectId": (await system.status(*PROJECT))["resourceID"]})
+    return str(row["id"])
+
+
+@pytest.mark.quick
+async def test_a_restore_makes_no_new_copy_under_an_old_name() -> None:
+    async with running_system() as first:
+        await up(first)
+        saved = await first.objects()
+        async with second_cluster(first) as second:
+            for key in (SNAPSHOT, BACKUP):
+                await lose(first, key)
+            await apply_backup(saved, second)
+            await annotate_namespace(second, adoption_policy="always")
+            for key in (SNAPSHOT, BACKUP):
+                assert "it would have today's data" in await told(second, key, "ExternallyDeleted")
+                assert await first.resources(key[0]) == []
+            await annotate(second, BACKUP, "on-external-delete", "recreate")
+            await second.until(lambda: first.resources("Backup"))
+
+
+@pytest.mark.quick
+async def test_a_copy_of_another_volume_is_not_adopted_by_its_name() -> None:
+    async with running_system() as system:
+        await up(system)
+        (volume,) = await system.resources("BlockStorage")
+        theirs = await in_console(system, "Backup", "nightly", sourceVolume={"uri": volume["uri"]})
+        spec = sample("Backup")["spec"] | {"volumeReference": ref("other")}
+        nightly = make("Backup", "nightly", spec, adoption_policy="if-unowned", delete_policy="delete")
+        await system.apply(sample("BlockStorage", name="other"), nightly)
+        message = await told(system, ("Backup", "nightly"), "AlreadyExists")
+        assert "is not known to be a copy of this volume" in message
+        assert "resource-id" not in message
+        await system.delete("Backup", "nightly")
+        await asyncio.sleep(60)
+        assert theirs in [row["id"] for row in await system.resources("Backup")]
+
+
+@pytest.mark.quick
+async def test_a_copy_in_another_namespace_holds_the_deletion_of_its_project() -> None:
+    async with running_system() as system:
+        vault = make("Backup", "vault", sample("Backup")["spec"], "safe")
+        await system.apply(*with_needs("BlockStorage", name=VOLUME[1]), vault)
+        await system.until(lambda: all_settled(system))
+        await system.delete(*PROJECT)
+        assert "Backup safe/vault is a copy in another Namespace" in await told(system, PROJECT, "DeletionBlocked")
+        await asyncio.sleep(60)
+        assert await kinds.deletes(system) == []
+        await system.delete("Backup", "vault", "safe")
+        await system.until(system.all_gone)
+
+
+@pytest.mark.quick
+async def test_a_project_keeps_its_copies_while_their_volume_cannot_go() -> None:
+    async with running_system() as system:
+        await up(system)
+        await annotate(system, BACKUP, "deletion-protection", None)
+        (volume,) = await system.resources("BlockStorage")
+        stranger = await in_console(system, "Snapshot", "console", volume={"uri": volume["uri"]})
+        await system.delete(*PROJECT)
+        assert f"snapshots/{stranger} without an object" in await told(system, PROJECT, "DeletionBlocked")
+        await asyncio.sleep(60)
+        assert await kinds.deletes(system) == []
+        await system.admin("DELETE", f"resources/{stranger}")
+        await system.until(system.all_gone, within=400)
+
+
+async def test_copies_stay_while_a_server_cannot_be_deleted() -> None:
+    async with running_system(kinds=(*STACK, "Backup")) as system:
+        await system.apply(*stack_of("server"), make("Backup", "boot", {"volumeReference": ref("shop")}))
+        await system.until(lambda: all_settled(system))
+        await system.faults({"match": {"method": "DELETE", "path": "cloudServers"}, "then": {"status": 503}})
+        await system.delete("Project", "shop")
+        await asyncio.sleep(120)
+        assert await system.resources("Backup")
+        await system.admin("DELETE", "faults")
+        await system.until(system.all_gone, within=600)
+
+
+async def test_a_project_with_a_kept_backup_offers_to_stay() -> None:
+    async with running_system() as system:
+        await up(system)
+        await annotate(system, BACKUP, "delete-policy", "orphan")
+        await annotate(system, BACKUP, "deletion-protection", None)
+        for key in (BACKUP, SNAPSHOT, VOLUME, PROJECT):  # as the deletion of their Namespace does
+            await system.delete(*key)
+        assert "delete-policy: orphan on this object" in await told(system, PROJECT, "DeleteRefused")
+
+
+async def test_a_backup_of_a_volume_in_deletion_says_that_none_is_made() -> None:
+    async with running_system() as system:
+        await up(system)
+        await system.delete(*VOLUME)
+        await system.apply(make("Backup", "last", sample("Backup")["spec"]))
+        message = await told(system, ("Backup", "last"), "WaitingForReferences")
+        assert message.startswith("No copy will be made")
+        assert message.endswith("undelete blockstorage shop-web1-data -n default")

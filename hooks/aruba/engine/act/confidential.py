@@ -32,6 +32,9 @@ async def read_values(ctx: Context, kube: KubePort, deadline: Deadline) -> dict[
             if not isinstance(value, bytes):
                 text = f"spec.{field.name} names the Secret {namespace}/{given.name}, {_fault(given, value)}"
                 return Failure(Cause.NOT_READY, text, title="Secret unavailable", detail=text, sent=False)
+            if not value.strip():  # the server would start without it, and it cannot be added later
+                text = f"spec.{field.name} names the Secret {namespace}/{given.name}, whose key is empty: fill it"
+                return Failure(Cause.NOT_READY, text, title="Secret empty", detail=text, sent=False)
             found[field.confidential.path] = value
         elif given:
             found[field.confidential.path] = given.encode()

@@ -16,6 +16,7 @@ from hooks.aruba.engine.read.context import Goal
 from hooks.aruba.engine.read.others import OtherObject
 from hooks.aruba.model.annotations import DELETE_POLICY, CreateMark, go_finalizer
 from hooks.aruba.model.failure import Cause, Failure
+from hooks.aruba.model.kind import Put
 from hooks.aruba.model.live import Live
 from hooks.aruba.model.phases import GROUP
 from hooks.aruba.model.ports import Ports
@@ -27,6 +28,7 @@ from hooks.meta.text import some_of
 from hooks.runtime.ports import KubePort
 
 REFUSALS = frozenset({Cause.NOT_READY, Cause.SEMANTIC, Cause.CONFLICT})
+KEEP = f"Or set {DELETE_POLICY}: orphan on this object, which keeps its resource"
 AT_ONCE = 10
 """Children that one pass writes side by side."""
 TIME_TO_REPORT = 5.0
@@ -72,6 +74,8 @@ async def _inherit_orphan(child: OtherObject, kube: KubePort, deadline: Deadline
 async def delete(ctx: Assessment, ports: Ports, deadline: Deadline) -> Outcome:
     """Sends the DELETE, unless another object has the resource or another resource still needs it."""
     assert ctx.observation.live is not None, "decide deletes only a resource that was seen"
+    if ctx.observation.live.unremovable:
+        return await _with_its_owner(ctx, ports, deadline)
     blocked = await claimed_by_other(ctx, ctx.observation.live, ports.kube, deadline)
     blocked = blocked or await blocked_by(ctx, ctx.resource_path, ports, deadline)
     if blocked is not None:
@@ -85,7 +89,46 @@ async def delete(ctx: Assessment, ports: Ports, deadline: Deadline) -> Outcome:
         return await _check_404(ctx, ports, deadline)
     if response.cause not in REFUSALS:
         return response
-    return await _check_refusal(ctx, ports, deadline) or await _explain_refusal(response, ctx, ports, deadline)
+    settled = await _check_refusal(ctx, ports, deadline) or await _give_up_default(response, ctx, ports, deadline)
+    return settled or await _explain_refusal(response, ctx, ports, deadline)
+
+
+async def _owner_goes(ctx: Assessment, kube: KubePort, deadline: Deadline) -> bool | KubeFailure:
+    """Whether the object of the resource around this one is gone or being deleted, by a fresh read."""
+    owner = next(iter(ctx.references.of(ctx.kind.owner.name)), None) if ctx.kind.owner else None
+    raw = owner and await kube.get_object(owner.kind.names.plural, owner.namespace, owner.name, deadline)
+    return raw if isinstance(raw, KubeFailure) else not raw or bool(raw["metadata"].get("deletionTimestamp"))
+
+
+async def _with_its_owner(ctx: Assessment, ports: Ports, deadline: Deadline) -> Outcome:
+    """A preset that the cloud never deletes alone counts as gone as soon as its owner is being deleted."""
+    goes = await _owner_goes(ctx, ports.kube, deadline)
+    if goes is not False:
+        return Done(gone=True) if goes is True else goes
+    owner = ctx.kind.owner.to.kind if ctx.kind.owner and ctx.kind.owner.to else "owner"
+    text = f"the cloud deletes this preset only together with its {owner}. {KEEP}"
+    return Failure(Cause.SEMANTIC, text, title="Preset", detail=text, sent=False)
+
+
+async def _give_up_default(refusal: Failure, ctx: Assessment, ports: Ports, deadline: Deadline) -> Failure | None:
+    """The cloud keeps a default VPC, subnet or group (api §9.3). Without the flag, the next DELETE can succeed.
+
+    Only if what is around it goes too: a project that stays is not left without its default.
+    """
+    put = next((one for one in ctx.kind.changes if isinstance(one, Put) and "default" in one.body), None)
+    if put is None or ctx.kind.owner is None or "default" not in refusal.text.lower():
+        return None
+    advised = refusal._replace(text=f"{refusal.text}. Make another one the default. {KEEP}")
+    if await _owner_goes(ctx, ports.kube, deadline) is not True:
+        return advised
+    path, _, resource_id = ctx.resource_path.rpartition("/")
+    seen = await ports.cloud.get_resource(ctx.tenant, path, resource_id, ports.clock.now(), deadline, proof=True)
+    if isinstance(seen, Failure) or seen.live is None or seen.live.get("default") is not True:
+        return None
+    call = requests.flag_request(ctx, put, seen.live, "default", value=False)
+    if isinstance(await ports.cloud.write(ctx.tenant, call, deadline), Failure):
+        return advised
+    return refusal._replace(cause=Cause.NOT_READY, text=f"it was the default {ctx.kind}, and is not any more")
 
 
 async def _check_404(ctx: Assessment, ports: Ports, deadline: Deadline) -> Done | Failure:
@@ -121,7 +164,7 @@ async def _explain_refusal(refusal: Failure, ctx: Assessment, ports: Ports, dead
         return refusal
     named = [f"{row.meta('category.typology.name') or 'resource'} {row.name!r} ({row.id})" for row in inside]
     way_out = "Delete these resources in the cloud, because no Kubernetes object manages them"
-    text = f"{refusal.text}. {way_out}: {some_of(named)}"
+    text = f"{refusal.text}. {way_out}: {some_of(named)}. {KEEP} with them"
     return refusal._replace(cause=Cause.SEMANTIC, text=text)
 
 
@@ -132,7 +175,8 @@ async def _contents(ctx: Assessment, ports: Ports, deadline: Deadline) -> AsyncI
         path, now = f"{ctx.resource_path}/{name}", ports.clock.now()
         listing = await ports.cloud.list_resources(ctx.tenant, path, now, deadline, proof=False)
         for row in () if isinstance(listing, Failure) else listing.rows:
-            if classify_state(States.SHOWN, row.state) not in (StateClass.DELETING, StateClass.GONE):
+            going = classify_state(States.SHOWN, row.state) in (StateClass.DELETING, StateClass.GONE)
+            if not going and not row.unremovable:
                 yield row
 
 

@@ -50,6 +50,17 @@ def change_request(ctx: Assessment, pending: PendingChange, live: Live) -> Call:
     return _put(ctx, pending, pending.change, live)
 
 
+def flag_request(ctx: Assessment, put: Put, live: Live, flag: str, value: bool) -> Call:
+    """Returns the PUT that changes one flag which no field of the spec has, and nothing else."""
+    metadata = {"name": live.name, "tags": list(live.tags)}
+    location = {"location": {"value": live.meta("location.value")}} if ctx.kind.located else {}
+    shown = {name: live.get(name) for name in put.body if live.get(name) is not None}
+    fixed = {name: ctx.kind.fixed[name] for name in put.body if name in ctx.kind.fixed}
+    return Call(
+        "PUT", ctx.resource_path, {"metadata": metadata | location, "properties": fixed | shown | {flag: value}}
+    )
+
+
 def delete_request(kind: Kind, resource_path: str) -> Call:
     return Call("DELETE", resource_path, query=kind.delete_query)
 

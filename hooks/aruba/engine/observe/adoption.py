@@ -11,7 +11,7 @@ from hooks.aruba.engine.observe.observation import MaxAge, Observation, Resource
 from hooks.aruba.engine.observe.resource_owner import others_tag
 from hooks.aruba.engine.read.context import Context, Goal
 from hooks.aruba.engine.read.validation import Violation
-from hooks.aruba.model.annotations import RESOURCE_ID, is_owner_tag
+from hooks.aruba.model.annotations import RESOURCE_ID, is_owner_tag, proven_tag
 from hooks.aruba.model.failure import Failure
 from hooks.aruba.model.live import Live
 from hooks.aruba.model.paths import is_id
@@ -58,6 +58,14 @@ def _no_such_resource(ctx: Context, resource_id: str, path: str) -> Observation:
     return Observation(ResourceState.NOT_OURS, violation=Violation("ResourceMustExist", text))
 
 
+def of_another_source(ctx: Context, live: Live) -> bool:
+    """Whether a copy is, or may be, of another volume than the spec names. The object's own tag outweighs that."""
+    source = ctx.kind.source
+    if source is None or proven_tag(ctx.parent.metadata, live.tags):
+        return False
+    return str(source.read(live)).lower() != ctx.references.ids(source)
+
+
 def judge_namesakes(ctx: Context, rows: list[Live], by_go_operator: bool = False) -> Observation:
     """Decides what resources of the same name mean for an object that has none yet.
 
@@ -67,6 +75,9 @@ def judge_namesakes(ctx: Context, rows: list[Live], by_go_operator: bool = False
     staying = [row for row in rows if state_of(ctx, row) is not StateClass.DELETING]
     if not staying:
         return Observation(ResourceState.DELETING)
+    if all(of_another_source(ctx, row) for row in staying):
+        return Observation(ResourceState.NOT_OURS, staying[0])
+    staying = [row for row in staying if not of_another_source(ctx, row)]
     policy = "if-unowned" if by_go_operator else ctx.policies.adoption
     free = [row for row in staying if policy == "always" or not others_tag(ctx, row)]
     if policy not in ("if-unowned", "always") or not free:

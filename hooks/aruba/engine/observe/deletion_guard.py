@@ -4,6 +4,7 @@ from __future__ import annotations
 
 from collections.abc import Iterable, Mapping
 
+from hooks.aruba.engine.observe.copy_guard import why_sources_stay
 from hooks.aruba.engine.observe.dependents import Dependents, list_dependents, shown_dependents
 from hooks.aruba.engine.observe.observation import Observation, ResourceState
 from hooks.aruba.engine.read.context import Context, Goal
@@ -12,6 +13,7 @@ from hooks.aruba.engine.read.policies import Policies, keeps_resource, namespace
 from hooks.aruba.engine.read.status import History, origin_of, read_status
 from hooks.aruba.model.annotations import DELETE_POLICY, OWNER_LABEL, PROTECTION, USED_BY, create_attempt
 from hooks.aruba.model.phases import API_VERSION
+from hooks.aruba.model.ports import Ports
 from hooks.contract.requests import Parent, Related
 from hooks.meta.deadline import Deadline
 from hooks.meta.outcomes import KubeFailure
@@ -24,9 +26,9 @@ OWNERS_PER_LIST = 40
 """How many owners one label selector names, since it is part of a URL."""
 
 
-async def find_dependents(ctx: Context, observation: Observation, kube: KubePort, deadline: Deadline) -> Dependents:
+async def find_dependents(ctx: Context, observation: Observation, ports: Ports, deadline: Deadline) -> Dependents:
     """Returns what must be deleted first, and what forbids the deletion; nothing once the cloud accepted a DELETE."""
-    deletes = ctx.goal is Goal.DELETE and observation.state is not ResourceState.NOT_OURS
+    deletes, kube = ctx.goal is Goal.DELETE and observation.state is not ResourceState.NOT_OURS, ports.kube
     if ctx.tenant_violations and ctx.goal is Goal.DELETE and observation.state is not ResourceState.GONE:
         return Dependents(blockers=tuple(violation.text for violation in ctx.tenant_violations))
     ending = ctx.goal in (Goal.DELETE, Goal.ORPHAN) and ctx.history is not History.DELETED
@@ -46,6 +48,7 @@ async def find_dependents(ctx: Context, observation: Observation, kube: KubePort
     if started or not found.children:
         return found
     blockers = await _subtree_blockers(ctx, found.children, deletes, kube, deadline)
+    blockers = blockers or await why_sources_stay(ctx, found.children, ports.cloud, deadline)
     return found._replace(failure=blockers) if isinstance(blockers, KubeFailure) else found._replace(blockers=blockers)
 
 
@@ -161,9 +164,12 @@ def _blocks(ctx: Context, other: OtherObject, namespaces: Mapping[str, Mapping[s
         return f"{other} is protected{policies.fault_of(PROTECTION)}: {UNPROTECT}"
     parent = _as_parent(other)
     previous, attempt = read_status(parent), create_attempt(parent.metadata)
-    if not deletes or other.deleting or not (previous.resource_id or attempt.at):
+    if other.deleting or not (previous.resource_id or attempt.at):
         return ""
-    if not keeps_resource(policies, origin_of(previous, parent.metadata, attempt, other.kind.names.singular)):
+    kept = keeps_resource(policies, origin_of(previous, parent.metadata, attempt, other.kind.names.singular))
+    if not kept and other.kind.source is not None and other.namespace != ctx.parent.metadata.namespace:
+        return f"{other} is a copy in another Namespace: delete it first, if you no longer need its data"
+    if not (deletes and kept):
         return ""
     why = f"{DELETE_POLICY} is orphan" if policies.deletion == "orphan" else "it was adopted"
     why += policies.fault_of(DELETE_POLICY)

@@ -56,9 +56,15 @@ class Dependents(NamedTuple):
         return DependentState.IN_USE if self.users else DependentState.NONE
 
     def next_children(self) -> tuple[OtherObject, ...]:
-        """Returns the children to delete now: a child waits while a sibling of another kind may use it."""
+        """Returns the children to delete now: a child waits while a sibling of another kind may use it.
+
+        Copies wait for the servers too: if one of them cannot be deleted, its volumes stay, and need their copies.
+        """
         kinds = {child.kind.names.kind: child.kind for child in self.children}
         used = {name for name in kinds if any(refers(kind, name) for other, kind in kinds.items() if other != name)}
+        others = [kind for kind in kinds.values() if kind.source is None]
+        sources = {name: kind.source.to.kind for name, kind in kinds.items() if kind.source and kind.source.to}
+        used |= {name for name, source in sources.items() if any(refers(kind, source) for kind in others)}
         return tuple(c for c in self.children if not c.deleting and c.kind.names.kind not in used and _has_finalizer(c))
 
 

@@ -12,6 +12,7 @@ from hooks.aruba.engine.read.context import Context
 from hooks.aruba.engine.read.others import OtherObject
 from hooks.aruba.engine.read.references import reference_uri
 from hooks.aruba.engine.read.validation import Violation
+from hooks.aruba.model.annotations import ON_EXTERNAL_DELETE, is_copy
 from hooks.aruba.model.failure import Cause, Failure
 from hooks.aruba.model.kind import Holder, Pointer, rule
 from hooks.aruba.model.live import Live, in_use, last_segment, linked
@@ -20,6 +21,12 @@ from hooks.aruba.model.states import StateClass
 from hooks.meta.deadline import Deadline
 from hooks.meta.text import some_of
 
+LOST_COPY = (
+    "The annotations of this manifest show an earlier resource, which the cloud no longer has. The operator does not "
+    f"create a new one, because it would have today's data: set the annotation {ON_EXTERNAL_DELETE}: recreate, or "
+    "delete the object"
+)
+
 
 async def check_neighbours(
     ctx: Context, path: str, rows: Iterable[Live], cloud: CloudPort, deadline: Deadline
@@ -27,6 +34,8 @@ async def check_neighbours(
     """Before the first create: checks the other resources of the collection, and resources that the spec names."""
     if not ctx.may_create or ctx.references.spec is None:
         return None
+    if ctx.kind.source is not None and is_copy(ctx.parent.metadata) and not ctx.recreates_lost:
+        return Observation(ResourceState.NOT_OURS, violation=Violation("CopyMustExist", LOST_COPY, "ExternallyDeleted"))
     staying = [row for row in rows if state_of(ctx, row) not in (StateClass.DELETING, StateClass.GONE)]
     for sibling in ctx.kind.siblings:
         for row in staying:

@@ -27,8 +27,8 @@ def with_replacement(ctx: Context, diff: Diff, live: Live | None) -> Diff:
         return diff._replace(immutable=others, waits=(*diff.waits, *references.waits))
     if not edited or others:
         return diff
-    obstacle = ctx.kind.replace.obstacle(live)
-    if obstacle is None and keeps_resource(ctx.policies, ctx.origin):
+    obstacle = "The cloud never deletes this preset: add another object" if live.unremovable else ""
+    if not obstacle and keeps_resource(ctx.policies, ctx.origin):
         obstacle = f"The operator may not delete it: set the annotation {DELETE_POLICY}: delete to have it replaced"
     return diff._replace(irreplaceable=obstacle) if obstacle else diff._replace(immutable=(), replaced=edited)
 

@@ -120,7 +120,7 @@ def resolve_references(
     spec, fault = _read_spec(kind, _with_paths(kind, parent.spec, objects))
     waiting = [reference for reference in objects if reference.problem]
     without_id = [reference for reference in waiting if not reference.id and reference.field in kind.mutable]
-    needed = [reference for reference in waiting if not kind.by_name[reference.field].late]
+    needed = [reference for reference in waiting if reference.raw is None or not kind.by_name[reference.field].late]
     unsupplied = tuple(_unsupplied(kind, spec, objects))
     return References(
         spec,

@@ -8,14 +8,17 @@ from typing import Any
 from hooks.aruba.engine.act.outcome import Done, Outcome
 from hooks.aruba.engine.decide.assessment import Assessment
 from hooks.aruba.engine.observe.diff import ImmutableField, actual_values, desired_values
+from hooks.aruba.engine.read.policies import keeps_resource
 from hooks.aruba.engine.read.status import Origin
 from hooks.aruba.engine.report.progress import Progress, next_poll
 from hooks.aruba.engine.report.wording import show_value
-from hooks.aruba.model.annotations import DRIFT_POLICY, RESOURCE_ID, RESOURCE_NAME
+from hooks.aruba.model.annotations import DELETE_POLICY, DRIFT_POLICY, RESOURCE_ID, RESOURCE_NAME
 from hooks.aruba.model.phases import Phase, Reason
 from hooks.aruba.model.sent import read_sent
 from hooks.meta.text import one_line, sentence
 from hooks.runtime import requeue
+
+ORPHAN = f"you set {DELETE_POLICY}: orphan"
 
 
 def updating(ctx: Assessment, outcome: Outcome) -> Progress:
@@ -68,6 +71,8 @@ def _immutable(ctx: Assessment) -> str:
     way_out = "Restore the old value in the spec, or delete the object and create it again"
     if ctx.diff.irreplaceable:
         way_out = f"{ctx.diff.irreplaceable}, or restore the old value"
+    elif ctx.origin is Origin.ADOPTED and not keeps_resource(ctx.policies, ctx.origin):
+        way_out = f"Set the cloud's value in the spec. Deleting this object deletes the resource, unless {ORPHAN}"
     elif all(ctx.kind.by_name[field.field].to is not None for field in fields):
         way_out = (
             f"This {ctx.kind} keeps the resource that it was created with. Refer to that one again, or delete this "

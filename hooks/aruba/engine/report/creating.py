@@ -26,6 +26,12 @@ LATER = "The operator looks for the resource. If there is none, it sends another
 def waiting_for_references(ctx: Assessment) -> Progress:
     reason = "DependencyFailed" if ctx.references.failed else "WaitingForReferences"
     text = ctx.references.waiting_for(ctx.references.waits)
+    source = next(iter(ctx.references.of(ctx.kind.source.name)), None) if ctx.kind.source else None
+    if source is not None and source.deleting:
+        text = (
+            f"No copy will be made, because {source} is being deleted. To keep the volume, leave its protection on, "
+            f"and run: kubectl aruba undelete {source.kind.names.singular} {source.name} -n {source.namespace}"
+        )
     since = parse_time(ctx.previous.condition(Phase.PENDING).get("lastTransitionTime"))
     if since is not None and ctx.now - since < QUIET and _includes(earlier_message(ctx), text):
         text = earlier_message(ctx)

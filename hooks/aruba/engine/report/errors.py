@@ -8,6 +8,7 @@ from hooks.aruba.engine.act.attach import ABOUT_THE_REQUEST
 from hooks.aruba.engine.decide import failures
 from hooks.aruba.engine.decide.assessment import Assessment
 from hooks.aruba.engine.decide.step import PRESENT
+from hooks.aruba.engine.observe.adoption import of_another_source
 from hooks.aruba.engine.observe.diff import desired_values, spec_digest
 from hooks.aruba.engine.observe.observation import ResourceState
 from hooks.aruba.engine.read.status import History
@@ -180,6 +181,9 @@ def blocked(ctx: Assessment) -> Progress:
         error = validation_message(ctx.diff.wrong_parents)
         text = f"{error}. Nothing was sent to the cloud. Check the resource there, and the references in the spec"
         return Progress(Phase.FAILED, Reason.POST_FAILED, text, "PostValidationFailed", stalled=True, error=error)
+    if (lost := ctx.observation.violation) is not None and lost.reason == "ExternallyDeleted":
+        wait = requeue.MAX_WAIT
+        return Progress(Phase.FAILED, Reason.SYNCHRONIZED, lost.text, lost.reason, stalled=True, requeue_after=wait)
     if ctx.observation.violation is not None:
         return _invalid(ctx, validation_message((ctx.observation.violation,)), ctx.observation.violation.reason)
     if ctx.situation.resource in (ResourceState.AMBIGUOUS, ResourceState.NOT_OURS) and ctx.observation.live is not None:
@@ -262,6 +266,8 @@ def _already_exists(ctx: Assessment, live: Live) -> str:
     rename = f"choose another metadata.name, or set the annotation {RESOURCE_NAME}"
     if ctx.owner:
         return f"{exists} and belongs to {ctx.owner}. Nothing was changed: {rename}"
+    if of_another_source(ctx, live):
+        return f"{exists}, but is not known to be a copy of this volume. Nothing was changed: {rename}"
     if is_copy(ctx.parent.metadata):
         return (
             f"{exists}. Nothing was changed. This manifest comes from another object, for example from a backup: if "

@@ -1,0 +1,51 @@
+"""A project in which the platform has made a default VPC, with rules that it never deletes alone."""
+
+from __future__ import annotations
+
+import asyncio
+from typing import Any
+
+import pytest
+
+from hooks.aruba.model.annotations import DELETE_POLICY
+from tests.support import kinds
+from tests.support.apply_and_delete import all_settled
+from tests.support.checks import condition
+from tests.support.importing import imported
+from tests.support.system import System, running_system
+
+
+async def with_presets(system: System) -> list[dict[str, Any]]:
+    """Imports such a project, and allows the deletion of everything."""
+    await system.quirks(projectPreset=True)
+    project = await kinds.active(system, "Project")
+    await system.patch("Project", "shop", {"metadata": {"annotations": {DELETE_POLICY: "orphan"}}})
+    await system.delete("Project", "shop")
+    await system.until(system.all_gone)
+    _, items = await imported(system, project, take_over=True)
+    for item in items:
+        item["metadata"]["annotations"][DELETE_POLICY] = "delete"
+    await system.apply(*items)
+    await system.until(lambda: all_settled(system))
+    return items
+
+
+@pytest.mark.quick
+async def test_an_imported_project_can_be_deleted() -> None:
+    async with running_system() as system:
+        await with_presets(system)
+        await system.delete("Project", "shop", "adopted")
+        await system.until(system.all_gone, within=300)
+        assert await system.resources() == []
+
+
+async def test_a_preset_rule_alone_names_the_way_out() -> None:
+    async with running_system() as system:
+        rules = [item for item in await with_presets(system) if item["kind"] == "SecurityRule"]
+        [name] = [item["metadata"]["name"] for item in rules if item["spec"]["direction"] == "Egress"]
+        await system.delete("SecurityRule", name, "adopted")
+        await asyncio.sleep(60)
+        message = condition(await system.get("SecurityRule", name, "adopted"), "Ready")["message"]
+        assert "only together with its SecurityGroup" in message
+        assert f"{DELETE_POLICY}: orphan" in message
+        assert await kinds.deletes(system) == []
