@@ -97,7 +97,8 @@ spec:
                   required:
                     - name
                 zone:
-                  description: Data center of the volume, for example ITBG-1.
+                  description: Data center of the volume, for example ITBG-1. With "", it has none, and a server of any
+                    zone can use it.
                   type: string
                   default: ITBG-1
                 sizeGB:
@@ -113,6 +114,7 @@ spec:
                   enum:
                     - Hour
                     - Month
+                    - Year
                   default: Hour
                 type:
                   description: Type of the disk. By default the platform chooses it.

@@ -102,6 +102,7 @@ spec:
                   enum:
                     - Hour
                     - Month
+                    - Year
                   default: Hour
               required:
                 - projectReference

@@ -38,7 +38,7 @@ spec:
           priority: 1
         - name: CIDR
           type: string
-          jsonPath: .spec.cidr
+          jsonPath: .status.cidr
         - name: Gateway
           type: string
           jsonPath: .status.gateway
@@ -97,25 +97,71 @@ spec:
                   required:
                     - name
                 type:
-                  description: 'Basic: the platform chooses the settings. Advanced: the settings in this spec apply.'
+                  description: 'Basic: the platform chooses range and DHCP. Advanced: this spec does. The default is Advanced
+                    if cidr is set.'
                   type: string
                   enum:
                     - Advanced
                     - Basic
                 cidr:
-                  description: Private IPv4 address range, for example 10.20.1.0/24. If the platform chooses another one
-                    for a Basic subnet, the message says so.
+                  description: Private IPv4 address range of an Advanced subnet, for example 10.20.1.0/24. See status.cidr
+                    for a Basic one.
                   type: string
                   pattern: ^([0-9]{1,3}\.){3}[0-9]{1,3}\/[0-9]{1,2}$
                 dhcp:
-                  description: DHCP settings.
+                  description: DHCP settings of an Advanced subnet.
                   type: object
                   properties:
                     enabled:
-                      description: Whether servers get their addresses by DHCP.
+                      description: Whether servers get their addresses by DHCP. A new subnet has it by default.
                       type: boolean
-                  required:
-                    - enabled
+                    range:
+                      description: The addresses to assign. By default the platform chooses them.
+                      type: object
+                      properties:
+                        start:
+                          description: First address, inside spec.cidr.
+                          type: string
+                          pattern: ^([0-9]{1,3}\.){3}[0-9]{1,3}$
+                          maxLength: 15
+                        count:
+                          description: Number of addresses.
+                          type: integer
+                          format: int32
+                          minimum: 1
+                          maximum: 16777216
+                      required:
+                        - start
+                        - count
+                    routes:
+                      description: Additional routes for the servers.
+                      type: array
+                      maxItems: 32
+                      items:
+                        description: A route that DHCP announces.
+                        type: object
+                        properties:
+                          address:
+                            description: Destination, for example 10.20.1.128/25.
+                            type: string
+                            pattern: ^([0-9]{1,3}\.){3}[0-9]{1,3}\/[0-9]{1,2}$
+                            maxLength: 18
+                          gateway:
+                            description: Address of the next hop.
+                            type: string
+                            pattern: ^([0-9]{1,3}\.){3}[0-9]{1,3}$
+                            maxLength: 15
+                        required:
+                          - address
+                          - gateway
+                    dns:
+                      description: Addresses of the name servers.
+                      type: array
+                      maxItems: 32
+                      items:
+                        type: string
+                        pattern: ^([0-9]{1,3}\.){3}[0-9]{1,3}$
+                        maxLength: 15
                 vpcReference:
                   description: The VPC that this subnet belongs to.
                   type: object
@@ -129,9 +175,6 @@ spec:
                   required:
                     - name
               required:
-                - type
-                - cidr
-                - dhcp
                 - vpcReference
             status:
               description: Observed state of a Subnet.
@@ -216,6 +259,9 @@ spec:
                     type: string
                 lastHandledReconcileAt:
                   description: Last value of the annotation arubacloud.com/reconcile-at that the operator has handled.
+                  type: string
+                cidr:
+                  description: Address range of the subnet in the cloud.
                   type: string
                 gateway:
                   description: Gateway address, chosen by the platform.
@@ -313,11 +359,48 @@ spec:
                 !has(oldSelf.status) || !has(oldSelf.status.resourceID) || oldSelf.status.resourceID == ''
                 || (has(self.spec) && has(self.spec.cidr) && has(oldSelf.spec) && has(oldSelf.spec.cidr) && self.spec.cidr == oldSelf.spec.cidr)
                 || (!(has(self.spec) && has(self.spec.cidr)) && !(has(oldSelf.spec) && has(oldSelf.spec.cidr)))
+                || (has(oldSelf.spec.type) && oldSelf.spec.type == 'Basic')
               message: 'cidr cannot be changed once the resource exists. Create another Subnet with a new name, and then
                 delete this one. Do not use --force: it deletes the cloud resource and its data, unless deletion-protection
                 is set'
               reason: FieldValueForbidden
               fieldPath: .spec.cidr
+            - rule: |-
+                !has(oldSelf.status) || !has(oldSelf.status.resourceID) || oldSelf.status.resourceID == ''
+                || (has(self.spec) && has(self.spec.dhcp) && has(self.spec.dhcp.range) && has(self.spec.dhcp.range.start) && has(oldSelf.spec) && has(oldSelf.spec.dhcp) && has(oldSelf.spec.dhcp.range) && has(oldSelf.spec.dhcp.range.start) && self.spec.dhcp.range.start == oldSelf.spec.dhcp.range.start)
+                || (!(has(self.spec) && has(self.spec.dhcp) && has(self.spec.dhcp.range) && has(self.spec.dhcp.range.start)) && !(has(oldSelf.spec) && has(oldSelf.spec.dhcp) && has(oldSelf.spec.dhcp.range) && has(oldSelf.spec.dhcp.range.start)))
+              message: 'dhcp.range.start cannot be changed once the resource exists. Create another Subnet with a new name,
+                and then delete this one. Do not use --force: it deletes the cloud resource and its data, unless deletion-protection
+                is set'
+              reason: FieldValueForbidden
+              fieldPath: .spec.dhcp.range.start
+            - rule: |-
+                !has(oldSelf.status) || !has(oldSelf.status.resourceID) || oldSelf.status.resourceID == ''
+                || (has(self.spec) && has(self.spec.dhcp) && has(self.spec.dhcp.range) && has(self.spec.dhcp.range.count) && has(oldSelf.spec) && has(oldSelf.spec.dhcp) && has(oldSelf.spec.dhcp.range) && has(oldSelf.spec.dhcp.range.count) && self.spec.dhcp.range.count == oldSelf.spec.dhcp.range.count)
+                || (!(has(self.spec) && has(self.spec.dhcp) && has(self.spec.dhcp.range) && has(self.spec.dhcp.range.count)) && !(has(oldSelf.spec) && has(oldSelf.spec.dhcp) && has(oldSelf.spec.dhcp.range) && has(oldSelf.spec.dhcp.range.count)))
+              message: 'dhcp.range.count cannot be changed once the resource exists. Create another Subnet with a new name,
+                and then delete this one. Do not use --force: it deletes the cloud resource and its data, unless deletion-protection
+                is set'
+              reason: FieldValueForbidden
+              fieldPath: .spec.dhcp.range.count
+            - rule: |-
+                !has(oldSelf.status) || !has(oldSelf.status.resourceID) || oldSelf.status.resourceID == ''
+                || (has(self.spec) && has(self.spec.dhcp) && has(self.spec.dhcp.routes) && has(oldSelf.spec) && has(oldSelf.spec.dhcp) && has(oldSelf.spec.dhcp.routes) && self.spec.dhcp.routes == oldSelf.spec.dhcp.routes)
+                || (!(has(self.spec) && has(self.spec.dhcp) && has(self.spec.dhcp.routes)) && !(has(oldSelf.spec) && has(oldSelf.spec.dhcp) && has(oldSelf.spec.dhcp.routes)))
+              message: 'dhcp.routes cannot be changed once the resource exists. Create another Subnet with a new name, and
+                then delete this one. Do not use --force: it deletes the cloud resource and its data, unless deletion-protection
+                is set'
+              reason: FieldValueForbidden
+              fieldPath: .spec.dhcp.routes
+            - rule: |-
+                !has(oldSelf.status) || !has(oldSelf.status.resourceID) || oldSelf.status.resourceID == ''
+                || (has(self.spec) && has(self.spec.dhcp) && has(self.spec.dhcp.dns) && has(oldSelf.spec) && has(oldSelf.spec.dhcp) && has(oldSelf.spec.dhcp.dns) && self.spec.dhcp.dns == oldSelf.spec.dhcp.dns)
+                || (!(has(self.spec) && has(self.spec.dhcp) && has(self.spec.dhcp.dns)) && !(has(oldSelf.spec) && has(oldSelf.spec.dhcp) && has(oldSelf.spec.dhcp.dns)))
+              message: 'dhcp.dns cannot be changed once the resource exists. Create another Subnet with a new name, and
+                then delete this one. Do not use --force: it deletes the cloud resource and its data, unless deletion-protection
+                is set'
+              reason: FieldValueForbidden
+              fieldPath: .spec.dhcp.dns
             - rule: |-
                 !has(oldSelf.status) || !has(oldSelf.status.resourceID) || oldSelf.status.resourceID == ''
                 || (has(self.spec) && has(self.spec.vpcReference) && has(oldSelf.spec) && has(oldSelf.spec.vpcReference) && self.spec.vpcReference == oldSelf.spec.vpcReference)

@@ -26,7 +26,7 @@ OPTIONAL = [
     (kind, field.name)
     for kind in kinds.ALL
     for field in kinds.KINDS[kind].fields
-    if field.optional and field.compared and field.name != "target.value"  # only a reference replaces it
+    if field.optional and field.compared and "." not in field.name  # the tests remove whole members of a spec
 ]
 """Every field of every kind that a manifest can omit, and that the operator compares with the cloud."""
 ELSEWHERE = {"metadata": {"location": {"value": "ITMI-Milan"}}}
@@ -42,7 +42,9 @@ def resource(system: System, resource_id: str) -> Object:
     system.simulator.world.settle()
     one = system.simulator.world.store.find(resource_id)
     assert one is not None
-    return deepcopy({"tags": one.tags, "links": sorted(one.links), **one.overrides, **one.properties})
+    return deepcopy(
+        {"tags": one.tags, "state": one.state, "links": sorted(one.links), **one.overrides, **one.properties}
+    )
 
 
 async def adopted(system: System, kind: str, field: str) -> str:
@@ -96,8 +98,8 @@ async def omitted(kind: str, field: str) -> None:
 
 def member_of(kind: str, field: str) -> str:
     """Returns the member of `resource` that holds this field."""
-    if field in TARGETS:
-        return "links"
+    if field in TARGETS or field == "powerState":
+        return "links" if field in TARGETS else "state"
     at = kinds.KINDS[kind].by_name[field].at
     return at.path.split(".")[0] if at is not None else "location" if field == "region" else field
 

@@ -72,8 +72,8 @@ async def test_case_15_another_spelling_is_no_drift(kind: str) -> None:
             assert seen_by in status["message"]
 
 
-NONE = ("description", "folderId")
-"""Null means that there is no description, or that the project is in no folder."""
+NONE = ("description", "folderId", "dataCenter")
+"""Null means that there is no description, that the project is in no folder, or that the volume has no zone."""
 
 
 def unsaid(kind: str) -> list[Object]:

@@ -66,6 +66,9 @@ async def right_call(system: System, kind: str, field: str, before: Any, call: O
     """Checks that the request changes the field from `before` to the value in the spec, and nothing else."""
     item = await system.get(kind, kinds.name(kind)) or {}
     made = item["status"]["resourceID"]
+    if field == "powerState":
+        assert (call["path"].rsplit("/", 2)[1:], call["status"]) == ([made, f"power{item['spec'][field].lower()}"], 202)
+        return
     if field not in ACTIONS:
         assert (call["method"], call["path"].rsplit("/", 1)[1], call["status"] < 300) == ("PUT", made, True)
         assert without_owner_tag(call["requestBody"]) == put_body(kind, item["spec"])

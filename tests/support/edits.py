@@ -76,7 +76,7 @@ def spares(kind: str, *fields: str) -> list[Object]:
         "elasticIPReference": [make("ElasticIP", "next", kinds.subject("ElasticIP")["spec"])],
         "dataVolumeReferences": [make("BlockStorage", name, _disk()) for name in ("next", "third")],
     }
-    return [item for field in fields if kind == "CloudServer" for item in found[field]]
+    return [item for field in fields if kind == "CloudServer" for item in found.get(field, ())]
 
 
 async def ready(system: System, kind: str, *fields: str) -> Object:
@@ -129,6 +129,8 @@ def cloud_has(system: System, kind: str, resource_id: str, field: str) -> Any:
     assert one is not None
     if field == "tags":
         return sorted(tag for tag in one.tags or () if not OWNER_TAG.fullmatch(tag))
+    if field == "powerState":
+        return {"Active": "On", "Stopped": "Off"}[one.state]
     if field in TARGETS:
         held = one.bound(TARGETS[field])
         return sorted(other.uri for other in held if other is not one.hidden["boot"])

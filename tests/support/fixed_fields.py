@@ -22,6 +22,7 @@ FIXED = [
     for field in kinds.KINDS[kind].fields
     if field.name not in kinds.KINDS[kind].mutable
     and field.name != IGNORED
+    and not field.name.startswith("dhcp.")  # they must fit the range, and have tests of their own
     and not (field.supplies or field.confidential)
 ]
 """Every field of every kind that the cloud shows and that no request can change."""

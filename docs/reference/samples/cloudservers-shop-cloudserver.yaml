@@ -22,6 +22,7 @@ spec:
     name: shop-web1-boot
   dataVolumeReferences:
     - name: shop-web1-data
+  powerState: 'On'
   userData: |
     #cloud-config
     packages: [nginx]

@@ -10,6 +10,14 @@ spec:
   cidr: 10.20.1.0/24
   dhcp:
     enabled: true
+    range:
+      start: 10.20.1.10
+      count: 100
+    routes:
+      - address: 10.20.1.128/25
+        gateway: 10.20.1.2
+    dns:
+      - 10.20.1.53
   tags:
     - shop
   vpcReference:

@@ -93,9 +93,13 @@ class TokenEndpoint:
         return _with_times(value, body.get("expires_in"), self._clock.monotonic())
 
     def _to_failure(self, answer: Answer) -> Failure:
-        """Classifies an error response. Only 400, 401 and 403 mean that the credential is wrong."""
+        """Classifies an error response. Only 400, 401 and 403 blame the credential, and never in an HTML page."""
         failure = classify(answer.status, answer.headers, answer.body, self._clock.now())
         failure = without(failure, self._credential.forms)
+        if answer.status in (400, 401, 403) and answer.body.lstrip().startswith(b"<"):
+            text = f"a gateway or firewall in front of {self.host} refuses the request: check proxy and network"
+            failure = failure._replace(cause=Cause.TECHNICAL, sent=False)
+            return failure._replace(text=self.unusable(one_line(f"{text} ({failure.text})")).text)
         if answer.status in (400, 401, 403):
             text = f"{self.host} refuses the API key: check client-id and client-secret ({failure.text})"
             return failure._replace(cause=Cause.CREDENTIALS, text=one_line(text), sent=False)

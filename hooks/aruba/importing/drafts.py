@@ -70,6 +70,8 @@ def draft_all(found: Sequence[Found], objects: Sequence[Raw], namespace: str) ->
 def _values(one: Found, allowed: tuple[str, ...], paths: Mapping[str, str]) -> dict[str, Any]:
     """Reads the values of a resource. Paths of other resources get the operator's spelling."""
     result = values(one.kind, one.live, allowed)
+    if "zone" in one.kind.by_name:  # otherwise the schema's default would name a zone that the resource may not have
+        result.setdefault("zone", "")
     for pointer in one.kind.pointers:
         path = result.get(pointer.field)
         if isinstance(path, str) and "/" in path and last_segment(path) in paths:
@@ -92,7 +94,7 @@ def _fill(draft: Draft, other: Draft, *, spelling: bool) -> None:
     for name in AGREED:
         theirs, own = other.values.get(name), draft.values.get(name)
         same = spelling and str(own).casefold() == str(theirs).casefold()
-        if theirs is not None and name in draft.found.kind.by_name and (own is None or same):
+        if theirs and name in draft.found.kind.by_name and (own is None or same):
             draft.values[name] = theirs
 
 

@@ -12,7 +12,7 @@ from typing import Any
 from hooks.aruba.engine.observe import diff
 from hooks.aruba.importing.found import Found, Key
 from hooks.aruba.model.annotations import is_owner_tag
-from hooks.aruba.model.fields import FieldSpec
+from hooks.aruba.model.fields import FieldSpec, plain
 from hooks.aruba.model.kind import Kind
 from hooks.aruba.model.live import Live
 
@@ -31,8 +31,11 @@ def values(kind: Kind, live: Live, allowed: tuple[str, ...]) -> dict[str, Any]:
         if field.name == "tags":
             result["tags"] = [tag for tag in dict.fromkeys(live.tags) if not is_owner_tag(tag)]
         else:
-            result[field.name] = _spec_value(kind, field, raw, actual[field.name], allowed)
-    return {name: value for name, value in result.items() if value not in ([], "")}
+            result[field.name] = plain(_spec_value(kind, field, raw, actual[field.name], allowed))
+    result = {name: value for name, value in result.items() if value not in ([], "")}
+    if result.get("powerState") == "On":  # the usual state needs no opinion, which would undo a stop in the console
+        del result["powerState"]
+    return result
 
 
 def allowed_values(kind: Kind) -> tuple[str, ...]:

@@ -6,7 +6,7 @@ from typing import Annotated, Any, Literal
 
 from pydantic import Field
 
-from hooks.aruba.model.kind import Collection, Kind, Names, Put
+from hooks.aruba.model.kind import Collection, Kind, Names, Put, Refusal
 from hooks.aruba.model.live import Live, dig
 from hooks.aruba.model.marks import At, Column, Seen, Source, To
 from hooks.aruba.model.schema import CommonStatus, OfVolumeSpec, Ref
@@ -37,6 +37,12 @@ class BackupStatus(CommonStatus):
     """Time when the retention ends, if the cloud tells it."""
 
 
+def full_backup_first(spec: BackupSpec) -> str | None:
+    if spec.type != "Incremental":
+        return None
+    return "spec.type Incremental probably needs a complete Full backup of this volume: create one, or wait for it"
+
+
 BACKUP = Kind(
     names=Names("Backup", "backups", "bkp", "arubkp"),
     spec=BackupSpec,
@@ -44,6 +50,7 @@ BACKUP = Kind(
     collection=Collection("/projects/{project}/providers/Aruba.Storage/backups"),
     changes=(Put(("tags",), body=("billingPeriod",)),),
     fixed={"billingPeriod": "Hour"},
+    refusals=(Refusal(r"\btype: invalid", full_backup_first, temporary=True),),
     recreate=False,
     sample={
         "volumeReference": {"name": "shop-web1-data", "namespace": "default"},

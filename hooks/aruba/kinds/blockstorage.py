@@ -6,7 +6,7 @@ from typing import Annotated, Any, Literal
 
 from pydantic import Field
 
-from hooks.aruba.kinds.elasticip import OLD_PERIODS, holder
+from hooks.aruba.kinds.elasticip import OLD_PERIODS, Period, holder
 from hooks.aruba.model.kind import Check, Collection, Holder, Kind, Names, Put
 from hooks.aruba.model.live import Live
 from hooks.aruba.model.marks import At, CaseInsensitive, Column, Grows, Seen, UsedBy
@@ -23,10 +23,10 @@ class BlockStorageSpec(RegionalSpec):
     """A block storage volume."""
 
     zone: Annotated[str, At("dataCenter"), CaseInsensitive()] = "ITBG-1"
-    """Data center of the volume, for example ITBG-1."""
+    """Data center of the volume, for example ITBG-1. With "", it has none, and a server of any zone can use it."""
     sizeGB: Annotated[int, At("sizeGb"), Grows(), Field(ge=1, le=16384), Column("Size", type="integer")] = 20
     """Size in GB. It can be increased later, but not decreased."""
-    billingPeriod: Annotated[Literal["Hour", "Month"], At("billingPeriod"), Seen(billing_period)] = "Hour"
+    billingPeriod: Annotated[Period, At("billingPeriod"), Seen(billing_period)] = "Hour"
     """Billing period of the volume. The API accepts only Hour."""
     type: Annotated[Literal["Standard", "Performance"] | None, At("type")] = None
     """Type of the disk. By default the platform chooses it."""
@@ -55,7 +55,7 @@ def image_when_bootable(spec: BlockStorageSpec) -> str | None:
 
 
 def hourly_only(spec: BlockStorageSpec) -> str | None:
-    """The schema also allows `Month`, like that of the Go operator, but the API does not (api §8.8)."""
+    """The schema also allows the periods that existing volumes may have, but the API does not (api §8.8)."""
     if spec.billingPeriod == "Hour":
         return None
     return f"spec.billingPeriod {spec.billingPeriod} is not possible for a volume: the cloud accepts only Hour"

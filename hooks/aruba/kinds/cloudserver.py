@@ -3,14 +3,16 @@
 from __future__ import annotations
 
 from collections.abc import Mapping
-from typing import Annotated, Any
+from typing import Annotated, Any, Literal
 
 from pydantic import Field
 
-from hooks.aruba.model.kind import Action, Check, Collection, Kind, Names, ReferenceCheck
+from hooks.aruba.model.kind import Action, Check, Collection, Kind, Names, ReferenceCheck, Refusal, Switch
 from hooks.aruba.model.live import Ids, Live, last_segment
-from hooks.aruba.model.marks import At, CaseInsensitive, Column, Confidential, Exclusive, Of, Seen, To
+from hooks.aruba.model.marks import Added, At, CaseInsensitive, Column, Confidential, Exclusive, Follows, Of, Seen, To
 from hooks.aruba.model.schema import CommonStatus, InVpcSpec, Ref, Schema, SecretKey
+
+POWER = {"active": "On", "running": "On", "stopped": "Off", "poweredoff": "Off", "shutdown": "Off"}
 
 
 def interfaces(live: Live) -> Ids | None:
@@ -49,6 +51,10 @@ def flavor(live: Live) -> object:
     return live.get("flavor.name") or None
 
 
+def power(live: Live) -> str | None:
+    return POWER.get(live.state.lower())
+
+
 def shown_addresses(live: Live) -> str | None:
     """Returns the private addresses of all interfaces in one line."""
     lists = [card["ips"] for card in _cards(live) if isinstance(card.get("ips"), list)]
@@ -65,8 +71,8 @@ class UserDataSource(Schema):
 class CloudServerSpec(InVpcSpec):
     """A virtual server."""
 
-    zone: Annotated[str, At("dataCenter"), CaseInsensitive()] = "ITBG-1"
-    """Data center of the server, for example ITBG-1."""
+    zone: Annotated[str, At("dataCenter"), CaseInsensitive(), Follows("bootVolumeReference")] = "ITBG-1"
+    """Data center of the server, for example ITBG-1. With "", it is that of the boot volume."""
     flavorName: Annotated[str, At("flavorName"), Seen(flavor), CaseInsensitive(), Column("Flavor")]
     """Flavor of the server, for example CSO2A4 with 2 CPUs and 4 GB of memory."""
     vpcReference: Annotated[Ref, To("VPC"), At("vpc")]
@@ -77,14 +83,16 @@ class CloudServerSpec(InVpcSpec):
         tuple[Ref, ...], To("SecurityGroup"), At("securityGroups"), Seen(security_groups), Field(min_length=1)
     ]
     """The security groups that apply to the server."""
-    keyPairReference: Annotated[Ref, To("KeyPair"), At("keyPair")]
-    """The SSH key for logging in to the server."""
+    keyPairReference: Annotated[Ref | None, To("KeyPair"), At("keyPair")] = None
+    """The SSH key for logging in to the server. Without it, the user data must set up a login."""
     bootVolumeReference: Annotated[Ref, To("BlockStorage"), At("bootVolume"), Exclusive()]
     """The bootable volume from which the server starts."""
     dataVolumeReferences: Annotated[tuple[Ref, ...] | None, To("BlockStorage"), Seen(data_volumes), Exclusive()] = None
     """Additional volumes. They are attached when the server is active."""
     elasticIPReference: Annotated[Ref | None, To("ElasticIP"), At("elasticIp"), Seen(elastic_ip), Exclusive()] = None
     """The public address of the server."""
+    powerState: Annotated[Literal["On", "Off"] | None, Seen(power), Added()] = None
+    """Keeps the server "On" or "Off"; YAML needs the quotes. If it is omitted, the operator never switches it."""
     userData: Annotated[str | None, Confidential("userData"), Field(repr=False)] = None
     """Plain text for cloud-init at the first start. If it contains secrets, use userDataFrom."""
     userDataFrom: UserDataSource | None = None
@@ -114,6 +122,14 @@ def boot_volume_must_be_bootable(volume: Mapping[str, Any]) -> str | None:
     return None if volume.get("bootable") else "is not bootable: it needs spec.bootable: true and spec.image"
 
 
+def flavor_of_account(spec: CloudServerSpec) -> str:
+    """The cloud names the flavor by an ID that users never see (api §10.3)."""
+    return (
+        f"This account may not use spec.flavorName {spec.flavorName}: choose another one, "
+        "such as CSO1A2 for a trial account, or ask Aruba to enable it"
+    )
+
+
 CLOUD_SERVER = Kind(
     names=Names("CloudServer", "cloudservers", "cs", "arucs"),
     spec=CloudServerSpec,
@@ -133,9 +149,11 @@ CLOUD_SERVER = Kind(
             "associateDisassociateElasticIPs", "elasticIPReference", "elasticIPsToAssociate", "elasticIPsToDisassociate"
         ),
         Action("attachDetachDataVolumes", "dataVolumeReferences", "volumesToAttach", "volumesToDetach"),
+        Switch("powerState", {"On": "poweron", "Off": "poweroff"}),
     ),
     checks=(Check(("bootVolumeReference", "dataVolumeReferences"), boot_volume_is_no_data_volume),),
     reference_checks=(ReferenceCheck("bootVolumeReference", boot_volume_must_be_bootable),),
+    refusals=(Refusal(r"\bFlavorId:", flavor_of_account),),
     recreate=False,
     cel=(("!has(self.userData) || !has(self.userDataFrom)", "set either userData or userDataFrom", ".userDataFrom"),),
     sample={
@@ -159,6 +177,7 @@ CLOUD_SERVER = Kind(
         "keyPairReference": {"name": "ops-laptop", "namespace": "default"},
         "bootVolumeReference": {"name": "shop-web1-boot", "namespace": "default"},
         "dataVolumeReferences": [{"name": "shop-web1-data", "namespace": "default"}],
+        "powerState": "On",
         "userData": "#cloud-config\npackages: [nginx]\n",
         "elasticIPReference": {"name": "shop-front-ip", "namespace": "default"},
         "projectReference": {"name": "shop-prod", "namespace": "default"},

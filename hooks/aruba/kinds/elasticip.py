@@ -9,6 +9,7 @@ from hooks.aruba.model.live import Live, holders
 from hooks.aruba.model.marks import At, Column, Seen, UsedBy
 from hooks.aruba.model.schema import CommonStatus, RegionalSpec
 
+Period = Literal["Hour", "Month", "Year"]
 OLD_PERIODS = {"hourly": "Hour", "monthly": "Month", "yearly": "Year"}
 
 
@@ -26,7 +27,7 @@ def holder(live: Live) -> str | None:
 class ElasticIPSpec(RegionalSpec):
     """A public IPv4 address."""
 
-    billingPeriod: Annotated[Literal["Hour", "Month"], At("billingPlan.billingPeriod"), Seen(billing_period)] = "Hour"
+    billingPeriod: Annotated[Period, At("billingPlan.billingPeriod"), Seen(billing_period)] = "Hour"
     """Billing period of the address."""
 
 

@@ -2,37 +2,82 @@
 
 from __future__ import annotations
 
-from ipaddress import IPv4Network, ip_network
-from typing import Annotated, Literal
+from contextlib import suppress
+from ipaddress import IPv4Address, IPv4Network, ip_network
+from typing import Annotated, Any, Literal
 
 from pydantic import Field
 
-from hooks.aruba.model.kind import Check, Collection, Kind, Names, Put, Sibling
+from hooks.aruba.model.kind import Check, Collection, Kind, Names, Put, Sibling, Translation
 from hooks.aruba.model.live import Live
-from hooks.aruba.model.marks import At, Column, To
+from hooks.aruba.model.marks import Added, At, Column, Seen, To
 from hooks.aruba.model.schema import CommonStatus, InVpcSpec, Ref, Schema
+from hooks.meta.objects import Raw
 
 PRIVATE = tuple(IPv4Network(text) for text in ("10.0.0.0/8", "172.16.0.0/12", "192.168.0.0/16"))
+OCTETS = r"^([0-9]{1,3}\.){3}[0-9]{1,3}"
+Address = Annotated[str, Field(pattern=OCTETS + "$", max_length=15)]
+CIDR = OCTETS + r"\/[0-9]{1,2}$"
+
+
+class Range(Schema):
+    """The addresses that DHCP assigns."""
+
+    start: Annotated[Address, At("dhcp.range.start"), Added()]
+    """First address, inside spec.cidr."""
+    count: Annotated[int, At("dhcp.range.count"), Added(), Field(ge=1, le=2**24)]
+    """Number of addresses."""
+
+
+class Route(Schema):
+    """A route that DHCP announces."""
+
+    address: Annotated[str, Field(pattern=CIDR, max_length=18)]
+    """Destination, for example 10.20.1.128/25."""
+    gateway: Address
+    """Address of the next hop."""
+
+    def __str__(self) -> str:
+        return f"{self.address} via {self.gateway}"
+
+
+def shown_routes(live: Live) -> list[Route] | None:
+    shown = live.get("dhcp.routes")
+    try:
+        return [Route.model_validate(one) for one in shown] or None
+    except (TypeError, ValueError):
+        return None
+
+
+def name_servers(live: Live) -> list[str] | None:
+    shown = live.get("dhcp.dns")
+    return [one for one in shown if one and isinstance(one, str)] or None if isinstance(shown, list) else None
 
 
 class Dhcp(Schema):
     """Address assignment in a subnet."""
 
-    enabled: Annotated[bool, At("dhcp.enabled")]
-    """Whether servers get their addresses by DHCP."""
+    enabled: Annotated[bool | None, At("dhcp.enabled")] = None
+    """Whether servers get their addresses by DHCP. A new subnet has it by default."""
+    range: Range | None = None
+    """The addresses to assign. By default the platform chooses them."""
+    routes: Annotated[
+        tuple[Route, ...] | None, At("dhcp.routes"), Seen(shown_routes), Added(), Field(max_length=32)
+    ] = None
+    """Additional routes for the servers."""
+    dns: Annotated[tuple[Address, ...] | None, At("dhcp.dns"), Seen(name_servers), Added(), Field(max_length=32)] = None
+    """Addresses of the name servers."""
 
 
 class SubnetSpec(InVpcSpec):
     """A subnet of a VPC."""
 
-    type: Annotated[Literal["Advanced", "Basic"], At("type")]
-    """Basic: the platform chooses the settings. Advanced: the settings in this spec apply."""
-    cidr: Annotated[
-        str, At("network.address"), Field(pattern=r"^([0-9]{1,3}\.){3}[0-9]{1,3}\/[0-9]{1,2}$"), Column("CIDR")
-    ]
-    """Private IPv4 address range, for example 10.20.1.0/24. If the platform chooses another one for a Basic subnet, the message says so."""  # noqa: E501 - one text, shown whole by kubectl explain
-    dhcp: Dhcp
-    """DHCP settings."""
+    type: Annotated[Literal["Advanced", "Basic"] | None, At("type")] = None
+    """Basic: the platform chooses range and DHCP. Advanced: this spec does. The default is Advanced if cidr is set."""
+    cidr: Annotated[str | None, At("network.address"), Field(pattern=CIDR)] = None
+    """Private IPv4 address range of an Advanced subnet, for example 10.20.1.0/24. See status.cidr for a Basic one."""
+    dhcp: Dhcp | None = None
+    """DHCP settings of an Advanced subnet."""
     vpcReference: Annotated[Ref, To("VPC")]
     """The VPC that this subnet belongs to."""
 
@@ -40,12 +85,18 @@ class SubnetSpec(InVpcSpec):
 class SubnetStatus(CommonStatus):
     """Observed state of a Subnet."""
 
+    cidr: Annotated[str | None, At("network.address"), Column("CIDR")] = None
+    """Address range of the subnet in the cloud."""
     gateway: Annotated[str | None, At("network.gateway"), Column("Gateway", priority=1)] = None
     """Gateway address, chosen by the platform."""
 
 
 def cidr_must_be_valid(spec: SubnetSpec) -> str | None:
     """The cloud accepts only RFC 1918 ranges without host bits (api §8.3). The schema checks only the format."""
+    if spec.cidr is None:
+        return (
+            "spec.cidr is needed for spec.type Advanced, for example 10.20.1.0/24" if spec.type == "Advanced" else None
+        )
     try:
         network = ip_network(spec.cidr)
     except ValueError as error:
@@ -55,8 +106,51 @@ def cidr_must_be_valid(spec: SubnetSpec) -> str | None:
     return f"spec.cidr {spec.cidr} is not inside 10.0.0.0/8, 172.16.0.0/12 or 192.168.0.0/16"
 
 
+def dhcp_must_fit(spec: SubnetSpec) -> str | None:
+    """These settings cannot be corrected later, and the platform ignores them in a Basic subnet."""
+    dhcp = spec.dhcp or Dhcp()
+    given = [f"spec.dhcp.{name}" for name in ("range", "routes", "dns") if getattr(dhcp, name)]
+    if given and (spec.type == "Basic" or spec.cidr is None):
+        return f"{given[0]} needs an Advanced subnet: set spec.cidr, and spec.type to Advanced"
+    if dhcp.range is None or spec.cidr is None or cidr_must_be_valid(spec):
+        return None
+    with suppress(ValueError):
+        first = IPv4Address(dhcp.range.start)
+        if all(one in IPv4Network(spec.cidr) for one in (first, first + dhcp.range.count - 1)):
+            return None
+    return f"spec.dhcp.range, {dhcp.range.count} addresses from {dhcp.range.start}, is not inside spec.cidr {spec.cidr}"
+
+
+def with_defaults(properties: Raw) -> Raw:
+    """Adds to a create what follows from the range. An existing subnet keeps what its spec leaves unset."""
+    if properties.get("type", "Advanced" if "network" in properties else "Basic") == "Basic":
+        return {"type": "Basic", **properties}
+    return {"type": "Advanced", **properties, "dhcp": {"enabled": True, **properties.get("dhcp", {})}}
+
+
+def is_advanced(live: Live) -> bool:
+    return str(live.get("type")).lower() == "advanced"
+
+
+def without_chosen(live: Live) -> Live:
+    """Hides the settings that the platform may have chosen, whatever the request said, so that none is compared."""
+    return live if is_advanced(live) else Live({**live.body, "properties": {"type": live.get("type")}})
+
+
+def ignored_settings(spec: SubnetSpec, live: Live) -> str | None:
+    asked: dict[str, Any] = {"cidr": spec.cidr, "dhcp.enabled": spec.dhcp.enabled if spec.dhcp else None}
+    shown = {"cidr": live.get("network.address"), "dhcp.enabled": live.get("dhcp.enabled")}
+    names = [name for name in asked if None not in (asked[name], shown[name]) and shown[name] not in ("", asked[name])]
+    if not names or is_advanced(live):
+        return None
+    values = ", ".join(f"spec.{name} is {asked[name]}, the cloud has {shown[name]}".lower() for name in names)
+    return f"the platform chooses the settings of a Basic subnet: {values}. To choose them, create an Advanced subnet"
+
+
 def cidr_must_not_overlap(spec: SubnetSpec, other: Live) -> str | None:
     """Subnets of a VPC must not overlap. The cloud checks this only during the create."""
+    if spec.cidr is None or spec.type == "Basic":
+        return None
     try:
         theirs = ip_network(str(other.get("network.address")))
     except ValueError:
@@ -75,12 +169,13 @@ SUBNET = Kind(
     fixed={"default": False},
     # The PUT contains the complete dhcp, so that ranges, routes and name servers from the console stay.
     changes=(Put(("tags", "dhcp.enabled"), body=("type", "default", "network", "dhcp"), metadata=("name", "tags")),),
-    checks=(Check(("cidr",), cidr_must_be_valid),),
+    checks=(Check(("cidr",), cidr_must_be_valid), Check(("dhcp.range.start",), dhcp_must_fit)),
+    translation=Translation(with_defaults, without_chosen, dict),
+    notes=(ignored_settings,),
+    free_when={"cidr": "(has(oldSelf.spec.type) && oldSelf.spec.type == 'Basic')"},
     siblings=(Sibling(cidr_must_not_overlap),),
     sample={
-        "type": "Advanced",
         "cidr": "10.20.1.0/24",
-        "dhcp": {"enabled": True},
         "vpcReference": {"name": "shop-net", "namespace": "default"},
         "projectReference": {"name": "shop-prod", "namespace": "default"},
     },
@@ -89,7 +184,12 @@ SUBNET = Kind(
         "region": "ITBG-Bergamo",
         "type": "Advanced",
         "cidr": "10.20.1.0/24",
-        "dhcp": {"enabled": True},
+        "dhcp": {
+            "enabled": True,
+            "range": {"start": "10.20.1.10", "count": 100},
+            "routes": [{"address": "10.20.1.128/25", "gateway": "10.20.1.2"}],
+            "dns": ["10.20.1.53"],
+        },
         "tags": ["shop"],
         "vpcReference": {"name": "shop-net", "namespace": "default"},
         "projectReference": {"name": "shop-prod", "namespace": "default"},

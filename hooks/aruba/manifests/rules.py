@@ -61,7 +61,7 @@ def _rule(kind: Kind, freedom: Freedom, name: str) -> Rule | None:
     if freedom is Freedom.BOUND:
         form = ", not even to a shorter or longer form" if kind.by_name[name].to else ""
         text = f"{name} cannot be changed once the resource exists{form}. {_next_step(kind)}"
-        return _worded(_any(UNBORN, *_same(name)), text, f".spec.{name}")
+        return _worded(_any(UNBORN, *_same(name), *filter(None, [kind.free_when.get(name)])), text, f".spec.{name}")
     if freedom is Freedom.GROWS:
         return _worded(
             _any(UNBORN, *_grown(name), *_refused(kind, name)),

@@ -17,6 +17,7 @@ from hooks.aruba.model.marks import (
     CaseInsensitive,
     Confidential,
     Exclusive,
+    Follows,
     Grows,
     Ignored,
     Inherited,
@@ -50,6 +51,7 @@ class FieldSpec(NamedTuple):
     supplies: Supplies | None = None
     confidential: Confidential | None = None
     added: bool = False
+    follows: Follows | None = None
 
     @property
     def late(self) -> bool:
@@ -106,7 +108,8 @@ def spec_fields(model: type[BaseModel], prefix: str = "") -> Iterator[FieldSpec]
         inner, optional = _unwrap(info.annotation)
         to, confidential = _mark(info, To), _mark(info, Confidential)
         if to is None and confidential is None and isinstance(inner, type) and issubclass(inner, BaseModel):
-            yield from spec_fields(inner, f"{prefix}{name}.")
+            nested = spec_fields(inner, f"{prefix}{name}.")
+            yield from (one._replace(optional=one.optional or optional) for one in nested)
             continue
         yield FieldSpec(
             name=prefix + name,
@@ -125,6 +128,7 @@ def spec_fields(model: type[BaseModel], prefix: str = "") -> Iterator[FieldSpec]
             inherited=_mark(info, Inherited),
             supplies=_mark(info, Supplies),
             confidential=confidential,
+            follows=_mark(info, Follows),
             added=_mark(info, Added) is not None,
         )
 
@@ -137,6 +141,13 @@ def value_at(spec: BaseModel, name: str) -> Any:
         if value is None:
             return None
     return value
+
+
+def plain(value: Any) -> Any:
+    """Returns the value of a field as JSON has it."""
+    if isinstance(value, (tuple, list)):
+        return [plain(one) for one in value]
+    return value.model_dump() if isinstance(value, BaseModel) else value
 
 
 def raw_at(raw: Any, name: str) -> Any:

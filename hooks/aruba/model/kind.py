@@ -93,7 +93,18 @@ class Action(NamedTuple):
         return (self.field,)
 
 
-Change = Put | Action
+class Switch(NamedTuple):
+    """Changes `field` with a POST to `<resource>/<name>` that has no body. `names` has the name for each value."""
+
+    field: str
+    names: Mapping[str, str]
+
+    @property
+    def fields(self) -> tuple[str, ...]:
+        return (self.field,)
+
+
+Change = Put | Action | Switch
 
 
 class Replace(NamedTuple):
@@ -115,6 +126,17 @@ class Check(NamedTuple):
 
     fields: tuple[str, ...]
     test: Callable[[Any], str | None]
+
+
+class Refusal(NamedTuple):
+    """Advice for a create that the cloud calls invalid with a text that `pattern` finds.
+
+    `advice` receives the spec, and returns None if it does not apply. `temporary`: the same spec may succeed soon.
+    """
+
+    pattern: str
+    advice: Callable[[Any], str | None]
+    temporary: bool = False
 
 
 class ReferenceCheck(NamedTuple):
@@ -198,6 +220,12 @@ class Kind:
     cel: tuple[tuple[str, str, str], ...] = ()
     """Additional CEL rules for `spec`: rule, message, field path."""
     replace: Replace = Replace(())  # noqa: RUF009 - a tuple cannot change
+
+    free_when: Mapping[str, str] = field(default_factory=dict)
+    """By field: a CEL condition under which the API server allows an edit that no request can make."""
+    notes: tuple[Callable[[Any, Live], str | None], ...] = ()
+    """Warnings about a resource that is ready. Each receives the spec and the resource."""
+    refusals: tuple[Refusal, ...] = ()
 
     def __post_init__(self) -> None:
         kinds = {f.to.kind.lower() for f in self.fields if f.to is not None and not f.many}

@@ -42,6 +42,12 @@ class Inherited(NamedTuple):
     source: str
 
 
+class Follows(NamedTuple):
+    """If this field is an empty text, the create takes that of the object that the reference `source` names."""
+
+    source: str
+
+
 class Supplies(NamedTuple):
     """The referenced object gives the value of this other field: its API path, or what `read` finds in its status."""
 

@@ -44,11 +44,12 @@ DATA = KindData(
         "securityGroupReferences": ([SHOP, NEXT], [NEXT]),
         "elasticIPReference": (NEXT, None, SHOP),
         "dataVolumeReferences": ([NEXT, THIRD], [THIRD]),
+        "powerState": ("Off", "On"),
     },
     spelled={"properties": {"dataCenter": "itbg-1"}, **LOWER_CASE_REGION},
     drift=({"properties": {"dataCenter": "ITBG-2"}}, "spec.zone"),
     recreated=False,
-    unset={"zone": {"properties": {"dataCenter": "ITBG-3"}}},
+    unset={"zone": {"properties": {"dataCenter": "ITBG-3"}}, "powerState": {"state": "Stopped"}},
     shown=("dataCenter", "flavor", "vpc", "keyPair", "bootVolume", "networkInterfaces", "linkedResources"),
     columns=(
         ("Flavor", ".spec.flavorName", 0),

@@ -33,6 +33,10 @@ DATA = KindData(
         "dhcp": {**DHCP, "enabled": spec.get("dhcp", {}).get("enabled")},
     },
     console={"default": True, "dhcp": {"enabled": True, **DHCP}},
+    unset={
+        "type": {"properties": {"type": "Basic"}},
+        "cidr": {"properties": {"network": {"address": "192.168.0.0/23"}}},
+    },
     in_path=("projectReference", "vpcReference"),
-    columns=(("CIDR", ".spec.cidr", 0), ("Gateway", ".status.gateway", 1)),
+    columns=(("CIDR", ".status.cidr", 0), ("Gateway", ".status.gateway", 1)),
 )

@@ -52,8 +52,27 @@ EXTRAS = {
     "deleted_in_use": 0.5,
     "regret": 0.05,
     "edit_rule": 0.8,
+    "edit_server": 0.8,
 }
 """What else a seed may contain, with its probability: a cloud that shows changes late, and actions of the user."""
+SHAPES: dict[str, tuple[object, ...]] = {
+    "serverInterfaces": ("withSubnet", "empty", "null"),
+    "serverLinks": ("noGroups", "noVolumes", "noAddress", "empty", "null"),
+    "backLinks": ("empty", "null"),
+    "deletedRead": ("Deleted",),
+    "portlessRules": ("null", "*"),
+    "pageLimit": (1, 2),
+    **dict.fromkeys(("thinServerList", "earlyActive", "refuseSecondAssociate", "listsOmitTags"), (True,)),
+    **dict.fromkeys(("deletedListed", "firstSubnetDefault", "firstGroupDefault", "volumeLinksCopies"), (True,)),
+}
+"""Quirks that the cloud of a seed may have from start to end. `Chaos` sets those that come and go."""
+
+
+def shape_of(seed: int) -> dict[str, object]:
+    """Returns the lasting quirks. Each of the first three is on in two of three seeds, each other in one of four."""
+    chance = seeded(seed + 2**33)
+    shares = {name: 2 / 3 if number < 3 else 1 / 4 for number, name in enumerate(SHAPES)}
+    return {name: chance.choice(values) for name, values in SHAPES.items() if chance.random() < shares[name]}
 
 
 class Plan(NamedTuple):

@@ -14,12 +14,13 @@ from hooks.aruba.model.annotations import owner_tag
 from hooks.clock import Random, seeded
 from hooks.simulator import FAST, token_path
 from tests.properties.campaign.chaos import Chaos, Lagging
-from tests.properties.campaign.plan import Plan, plan_of
+from tests.properties.campaign.plan import Plan, plan_of, shape_of
 from tests.properties.campaign.replicas import Replicas
 from tests.properties.campaign.result import Result
 from tests.properties.campaign.traffic import Traffic
-from tests.properties.campaign.user import USED, User
+from tests.properties.campaign.user import SWAPPED, USED, User
 from tests.support.checks import owner_tags, twins
+from tests.support.edits import spares
 from tests.support.second_cluster import restore_database, second_cluster
 from tests.support.stacks import stack_of
 from tests.support.system import CLOUD, System, running_system
@@ -59,6 +60,10 @@ async def _live(
 
     chance = seeded(result.seed)
     wanted = [_renewable(item) for item in stack_of(plan.objects)]
+    if "edit_server" in plan.extras and wanted[-1]["kind"] == "CloudServer":
+        wanted[-1:-1] = map(_renewable, spares("CloudServer", *SWAPPED))
+    note(f"lasting quirks {shape_of(result.seed)}")
+    await system.quirks(**shape_of(result.seed))
     leaves = _leaves(wanted)
     chaos = Chaos(system, replicas, delivery, chance, plan=plan, traffic=traffic, prey=leaves, note=note)
     user = User(system, wanted, leaves, chaos.copies, chance, note)
@@ -71,6 +76,7 @@ async def _live(
     await _within(system, lambda: _whole(system, user, copies), result, "not all Active")
     await _judge(result, system, chaos, copies)
     result.problems += [] if result.problems else await _wrong_ports(system, user, copies)
+    result.problems += [] if result.problems else _wrong_networks(system, user, copies)
     if result.problems:
         _judge_writes(result, await system.writes(), copies)
         return
@@ -181,12 +187,12 @@ async def _protected_just_in_time(system: System, chaos: Chaos, user: User, resu
 
 
 def _judge_writes(result: Result, writes: list[Object], copies: set[str]) -> None:
-    """Adds the requests that no operator may send. The user edits no server, so nothing may be detached."""
+    """Adds the requests that no operator may send. The user never takes a volume or an address away."""
     for call in writes:
         request, body = f"{call['method']} {call['path']}", call["requestBody"] or {}
         if copies & set(call["path"].split("/")):
             result.problems.append(f"a copy in the console got {request}")
-        if any(value for name, value in body.items() if name.endswith(("ToDetach", "ToDisassociate"))):
+        if any(value for name, value in body.items() if name.endswith(("ToDetach", "IPsToDisassociate"))):
             result.problems.append(f"detached from its server: {request} {body}")
 
 
@@ -198,6 +204,17 @@ async def _wrong_ports(system: System, user: User, copies: set[str]) -> list[str
     wanted = sorted(item["spec"]["port"] for item in user.wanted if item["kind"] == "SecurityRule")
     found = sorted(_port(system, row) for row in await system.resources("SecurityRule") if row["id"] not in copies)
     return [] if found == wanted else [f"the rules have the ports {found} instead of {wanted}"]
+
+
+def _wrong_networks(system: System, user: User, copies: set[str]) -> list[str]:
+    servers = [one for one in system.simulator.world.store if one.kind.name == "CloudServer" and one.alive]
+    found = [
+        (field, [other.name for other in server.bound(kind)], [one["name"] for one in user.wanted[-1]["spec"][field]])
+        for server in servers
+        for field, kind in SWAPPED.items()
+        if server.id not in copies
+    ]
+    return [f"the server has {has} for {field} {wanted}" for field, has, wanted in found if has != wanted]
 
 
 async def _judge(result: Result, system: System, chaos: Chaos, copies: set[str]) -> None:

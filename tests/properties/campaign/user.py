@@ -21,6 +21,8 @@ Object = dict[str, Any]
 LONGEST_RETRY = 360.0
 """Seconds after which the operator has tried again, whatever had failed."""
 USED = ("BlockStorage", "ElasticIP", "KeyPair", "Subnet")
+SWAPPED = {"subnetReferences": "Subnet", "securityGroupReferences": "SecurityGroup"}
+"""The fields of a server in which the user swaps `shop` and `next`."""
 
 
 class User:
@@ -52,14 +54,16 @@ class User:
             await self._create(item)
 
     async def meddle(self, seconds: float, times: int, traffic: Traffic, may: tuple[str, ...]) -> None:
-        """Replaces random objects, deletes them for a while, or edits rules. Often at a write of the operator."""
+        """Replaces random objects, deletes them for a while, or edits some. Often at a write of the operator."""
         for _ in range(times):
             pause, moment = self._chance.uniform(0.0, 2 * seconds / times), self._chance.choice(MOMENTS)
             await (traffic.next(moment, pause) if self._chance.random() < 0.5 else asyncio.sleep(pause))
             item = self._chance.choice(self.wanted)
             spare = item["kind"] in self._leaves or len(self.wanted) == 1
             rules = [one for one in self.wanted if one["kind"] == "SecurityRule" and "edit_rule" in may]
-            if rules and self._chance.random() < 0.6:
+            if "edit_server" in may and self.wanted[-1]["kind"] == "CloudServer" and self._chance.random() < 0.5:
+                await self._swap(self.wanted[-1], self._chance.choice(list(SWAPPED)))
+            elif rules and self._chance.random() < 0.6:
                 await self._edit(self._chance.choice(rules))
             elif "delete" in may and spare and self._chance.random() < 0.5:
                 await self._delete(item)
@@ -70,8 +74,17 @@ class User:
         """Gives the rule a port that it never had."""
         rule["spec"]["port"] = str(next(self._ports))
         self._note(f"{name_of(rule)} gets the port {rule['spec']['port']}")
-        url, headers = f"{self._system.path(rule)}/{name_of(rule)}", {"Content-Type": "application/merge-patch+json"}
-        change = {"spec": {"port": rule["spec"]["port"]}}
+        await self._send(rule, "port")
+
+    async def _swap(self, server: Object, field: str) -> None:
+        [old] = server["spec"][field]
+        server["spec"][field] = [{**old, "name": "next" if old["name"] == "shop" else "shop"}]
+        self._note(f"the server gets {server['spec'][field]} for {field}")
+        await self._send(server, field)
+
+    async def _send(self, item: Object, field: str) -> None:
+        url, headers = f"{self._system.path(item)}/{name_of(item)}", {"Content-Type": "application/merge-patch+json"}
+        change = {"spec": {field: item["spec"][field]}}
         status = await self._patiently(lambda: self._system.kube.patch(url, json=change, headers=headers))
         assert status in (200, 404), status
 

@@ -99,7 +99,8 @@ spec:
                   required:
                     - name
                 zone:
-                  description: Data center of the volume, for example ITBG-1.
+                  description: Data center of the volume, for example ITBG-1. With "", it has none, and a server of any
+                    zone can use it.
                   type: string
                   default: ITBG-1
                 sizeGB:
@@ -115,6 +116,7 @@ spec:
                   enum:
                     - Hour
                     - Month
+                    - Year
                   default: Hour
                 type:
                   description: Type of the disk. By default the platform chooses it.

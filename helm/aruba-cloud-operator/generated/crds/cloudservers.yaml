@@ -102,7 +102,7 @@ spec:
                   required:
                     - name
                 zone:
-                  description: Data center of the server, for example ITBG-1.
+                  description: Data center of the server, for example ITBG-1. With "", it is that of the boot volume.
                   type: string
                   default: ITBG-1
                 flavorName:
@@ -153,7 +153,7 @@ spec:
                     required:
                       - name
                 keyPairReference:
-                  description: The SSH key for logging in to the server.
+                  description: The SSH key for logging in to the server. Without it, the user data must set up a login.
                   type: object
                   properties:
                     name:
@@ -203,6 +203,13 @@ spec:
                       type: string
                   required:
                     - name
+                powerState:
+                  description: Keeps the server "On" or "Off"; YAML needs the quotes. If it is omitted, the operator never
+                    switches it.
+                  type: string
+                  enum:
+                    - 'On'
+                    - 'Off'
                 userData:
                   description: Plain text for cloud-init at the first start. If it contains secrets, use userDataFrom.
                   type: string
@@ -234,7 +241,6 @@ spec:
                 - vpcReference
                 - subnetReferences
                 - securityGroupReferences
-                - keyPairReference
                 - bootVolumeReference
               x-kubernetes-validations:
                 - rule: '!has(self.userData) || !has(self.userDataFrom)'

@@ -104,6 +104,7 @@ spec:
                   enum:
                     - Hour
                     - Month
+                    - Year
                   default: Hour
               required:
                 - projectReference

@@ -6,15 +6,13 @@ from base64 import b64encode
 from collections.abc import Mapping
 from typing import Any
 
-from pydantic import BaseModel
-
 from hooks.aruba.engine.decide.assessment import Assessment
 from hooks.aruba.engine.observe.attachments import collection_of
 from hooks.aruba.engine.observe.diff import PendingChange, as_set
 from hooks.aruba.engine.read.references import References, reference_uri
 from hooks.aruba.model.annotations import is_owner_tag, resource_name, tag_of
-from hooks.aruba.model.fields import FieldSpec, set_at, value_at
-from hooks.aruba.model.kind import Action, Kind, Put
+from hooks.aruba.model.fields import FieldSpec, plain, set_at, value_at
+from hooks.aruba.model.kind import Action, Kind, Put, Switch
 from hooks.aruba.model.live import Live
 from hooks.aruba.model.wire import Call
 from hooks.meta.objects import ObjectMeta, Raw
@@ -47,6 +45,11 @@ def change_request(ctx: Assessment, pending: PendingChange, live: Live) -> Call:
     """Returns the request for a change; `live` is the resource as it is now."""
     if isinstance(pending.change, Action):
         return _action(ctx, pending, pending.change, live)
+    if isinstance(pending.change, Switch):
+        field = ctx.kind.by_name[pending.change.field]
+        value = _value(field, ctx.references)
+        effect = (field.name, field.read(live), value)
+        return Call("POST", f"{ctx.resource_path}/{pending.change.names[value]}", effect=effect)
     return _put(ctx, pending, pending.change, live)
 
 
@@ -94,10 +97,10 @@ def _put(ctx: Assessment, pending: PendingChange, put: Put, live: Live) -> Call:
         for field in kind.fields:
             if field.at is None or field.to is not None or field.at.path.split(".")[0] not in put.body:
                 continue
-            lacking = live.get(field.at.path) in (None, "") and (field.name in kind.mutable or field.default is None)
+            lacking = field.read(live) is None and (field.name in kind.mutable or field.default is None)
             changed = field.name in pending.fields or lacking
             # An old resource has old words, such as `hourly`, which the API no longer accepts. `read` replaces them.
-            value = _value(field, ctx.references) if changed else field.read(live)
+            value = _value(field, ctx.references) if changed else plain(field.read(live))
             if value is not None:
                 set_at(properties, field.at.path, value)
         body["properties"] = properties
@@ -127,9 +130,9 @@ def _value(field: FieldSpec, references: References) -> Any:
     """Returns the value of a field as a request contains it: a reference becomes a URI."""
     if field.to is None:
         value = value_at(references.spec, field.name) if references.spec is not None else None
-        if isinstance(value, tuple):
-            return [one.model_dump() if isinstance(one, BaseModel) else one for one in value]
-        return None if field.word and value == "" else value
+        if value == "" and field.follows is not None:
+            return next((one.spec.get(field.name) for one in references.of(field.follows.source)), "") or field.default
+        return None if field.word and value == "" else plain(value)
     uris = [{"uri": reference_uri(reference)} for reference in references.of(field.name) if reference.id]
     if field.many:
         return uris

@@ -61,7 +61,7 @@ def up_to_date(ctx: Assessment, outcome: Outcome) -> Progress:
         if ctx.previous.was_active:
             return _active(ctx, text, "WaitingForReferences", "False")
         return Progress(Phase.WAITING, Reason.SYNCHRONIZING, text, "WaitingForReferences")
-    notes = [*_defaulted(ctx), *_unmanaged(ctx), *_assumed(ctx), *_misnamed(ctx), *_namesakes(ctx)]
+    notes = [*_of_kind(ctx), *_defaulted(ctx), *_unmanaged(ctx), *_assumed(ctx), *_misnamed(ctx), *_namesakes(ctx)]
     return _active(ctx, sentence("; ".join(notes)), "Available", "True")
 
 
@@ -109,6 +109,12 @@ def _values(fields: Iterable[tuple[str, Any, Any]]) -> str:
     return "; ".join(
         f"spec.{name} is {show_value(wanted)}, the cloud has {show_value(has)}" for name, wanted, has in fields
     )
+
+
+def _of_kind(ctx: Assessment) -> Iterator[str]:
+    spec, live = ctx.references.spec, ctx.observation.live
+    if spec is not None and live is not None:
+        yield from filter(None, (note(spec, live) for note in ctx.kind.notes))
 
 
 def _defaulted(ctx: Assessment) -> Iterator[str]:

@@ -41,6 +41,7 @@ def request_failed(ctx: Assessment, failure: Failure) -> Progress | RetryLater:
     """A create or a change failed, or its result is unknown."""
     if failure.cause is Cause.BUSY:
         return retry_cloud(failure, 1)
+    failure, advice = _explained(ctx, failure)
     rule = failures.rule_for(failure, deleting=False)
     began = None if ctx.edited else ctx.previous.phase_start  # an edit starts backoff and timeout again
     elapsed = (ctx.now - (began or ctx.now)).total_seconds()
@@ -48,7 +49,7 @@ def request_failed(ctx: Assessment, failure: Failure) -> Progress | RetryLater:
     creating = not ctx.previous.resource_id
     if creating and failure.cause is Cause.SEMANTIC and _ABOUT_TAGS.search(failure.text):
         rule = rule._replace(advice=_tag_advice(ctx))
-    if advice := _assumption(ctx, failure):
+    if advice := advice or _assumption(ctx, failure):
         rule = rule._replace(advice=advice)
     text = rule.after(f"{CREATE_FAILED if creating else 'Change failed: '}{failure.text}")
     unknown = creating and failure.sent
@@ -78,6 +79,14 @@ def request_failed(ctx: Assessment, failure: Failure) -> Progress | RetryLater:
         backoff=None if unknown else wait,
         says_retry=True,
     )
+
+
+def _explained(ctx: Assessment, failure: Failure) -> tuple[Failure, str]:
+    """Returns a refused create with the class and the advice that the kind knows for it."""
+    for refusal in ctx.kind.refusals if failure.cause is Cause.SEMANTIC and not ctx.previous.resource_id else ():
+        if re.search(refusal.pattern, failure.text, re.IGNORECASE) and (advice := refusal.advice(ctx.references.spec)):
+            return failure._replace(cause=Cause.NOT_READY) if refusal.temporary else failure, advice
+    return failure, ""
 
 
 def _assumption(ctx: Assessment, failure: Failure) -> str:

@@ -85,6 +85,8 @@ def _found(ctx: Assessment, status: Raw) -> Iterator[Event]:
         yield Event(reason in WARNINGS, reason, message)
     elif after != before:
         yield from _new_phase(before, after, str(status.get("resourceID") or ""))
+        if reason == "Available" and status.get("message") and ctx.kind.notes:
+            yield Event(True, "Noticed", message)
     elif reason == "Available" and status.get("message") not in (None, ctx.previous.raw.get("message")):
         yield Event(True, "Noticed", message)
 

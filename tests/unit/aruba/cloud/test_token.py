@@ -9,7 +9,7 @@ from hooks.aruba.credentials.direct import Direct
 from hooks.aruba.model.failure import Cause
 from hooks.aruba.model.live import Live
 from hooks.aruba.model.wire import Call
-from tests.unit.aruba.cloud.script import CREATE, VPCS, ByTenant, Reply, World
+from tests.unit.aruba.cloud.script import CREATE, HTML, VPCS, ByTenant, Reply, World
 
 GET_BY_ID = Call("PUT", f"{VPCS}/v1", {})
 
@@ -161,6 +161,15 @@ async def test_case_83_the_message_names_the_settings_but_not_the_secret():
     assert "invalid_client" in failure.text
     assert "canary" not in repr(failure)
     assert world.api.count() == 0
+
+
+@pytest.mark.parametrize("status", [400, 401, 403])
+async def test_a_page_of_a_firewall_does_not_blame_the_key(status):
+    world = World()
+    world.keycloak.override = Reply(status, b"<html><title>Access denied</title></html>", HTML)
+    failure = await world.send()
+    assert (failure.cause, failure.sent) == (Cause.TECHNICAL, False)
+    assert "a gateway or firewall in front of" in failure.text
 
 
 async def test_case_83_token_and_secret_are_masked_in_api_messages():

@@ -80,7 +80,7 @@ def test_two_addresses_for_a_field_that_allows_one():
 
 
 def test_a_value_that_the_schema_does_not_allow():
-    told = reasons(selected(shop() | {"b1": found("BlockStorage", "b1", BOOT | {"billingPeriod": "Year"})}))
+    told = reasons(selected(shop() | {"b1": found("BlockStorage", "b1", BOOT | {"billingPeriod": "Week"})}))
     assert "spec.billingPeriod" in told["b1"]
     assert set(told) == {"b1", "c1"}
 

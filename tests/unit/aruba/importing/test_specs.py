@@ -112,13 +112,12 @@ def test_owner_tags_are_not_part_of_the_spec():
     assert "arubacloud.com/adoption-policy" not in manifests(made)["v1"]["metadata"]["annotations"]
 
 
-def test_missing_region_and_zone_come_from_related_resources():
+def test_a_missing_region_comes_from_related_resources_but_no_zone():
     rows = {key: row for key, row in shop().items() if row.kind.names.kind != "CloudServer"}
     rows["v1"] = found("VPC", "v1", region="ITMI-Milan")
     made = selected(rows)
     assert [spec(made, one)["region"] for one in ("s1", "g1", "r1")] == ["ITMI-Milan"] * 3
-    assert spec(selected(shop()), "b2")["zone"] == "ITBG-2"
-    assert "zone" not in spec(made, "b2")
+    assert spec(selected(shop()), "b2")["zone"] == spec(made, "b2")["zone"] == ""
 
 
 def test_a_region_is_spelt_like_the_one_of_the_owner():

@@ -1,0 +1,159 @@
+"""What the cloud allows, a manifest can say, and `import` finds it again. Refusals name the field (api §8)."""
+
+from __future__ import annotations
+
+import asyncio
+from typing import Any
+
+import pytest
+
+from tests.support import kinds
+from tests.support.apply_and_delete import all_settled
+from tests.support.checks import condition, no_refusals, settled
+from tests.support.edits import attempt, edit, up_to_date
+from tests.support.importing import check_adoption, imported
+from tests.support.kinds import shown
+from tests.support.stacks import stack_of
+from tests.support.system import BEHIND, CLOUD, System, running_system
+
+Object = dict[str, Any]
+DHCP = {
+    "range": {"start": "192.168.1.100", "count": 20},
+    "routes": [{"address": "192.168.1.0/28", "gateway": "192.168.1.1"}],
+    "dns": ["192.168.1.53", "192.168.1.54"],
+}
+
+
+def changed(item: Object, **spec: Any) -> Object:
+    """Returns the manifest with these values; None removes a field."""
+    return item | {"spec": {name: value for name, value in (item["spec"] | spec).items() if value is not None}}
+
+
+def stored(system: System, kind: str) -> Object:
+    return next(one.properties for one in system.simulator.world.store if one.kind.name == kind)
+
+
+async def created(system: System, kind: str, **spec: Any) -> Object:
+    await system.apply(changed(await kinds.prepared(system, kind), **spec))
+    await system.until(lambda: all_settled(system))
+    return await shown(system, kind)
+
+
+async def told(system: System, kind: str, text: str) -> Object:
+    async def says() -> bool:
+        return text in (await system.status(kind, kinds.name(kind))).get("message", "")
+
+    await system.until(says)
+    return await shown(system, kind)
+
+
+@pytest.mark.parametrize(
+    ("spec", "expected"),
+    [
+        ({"type": None}, ("Advanced", "192.168.1.0/24")),
+        ({"type": "Basic", "cidr": None}, ("Basic", "192.168.0.0/24")),
+        ({"type": None, "cidr": None}, ("Basic", "192.168.0.0/24")),
+    ],
+)
+async def test_type_and_dhcp_follow_from_the_range(spec: Object, expected: tuple[str, str]) -> None:
+    async with running_system() as system:
+        status = (await created(system, "Subnet", dhcp=None, **spec))["status"]
+        assert (stored(system, "Subnet")["type"], status["cidr"]) == expected
+        assert (stored(system, "Subnet")["dhcp"]["enabled"], status.get("message")) == (True, None)
+
+
+@pytest.mark.quick
+async def test_a_basic_subnet_is_ready_with_a_warning_about_its_ignored_range() -> None:
+    async with running_system() as system:
+        message = (await created(system, "Subnet", type="Basic"))["status"]["message"]
+        assert "spec.cidr is 192.168.1.0/24, the cloud has 192.168.0.0/24" in message
+        await asyncio.sleep(5)
+        assert [one["message"] for one in await system.events() if one["type"] == "Warning"] == [message]
+        await edit(system, "Subnet", "cidr", None)
+        await system.until(lambda: up_to_date(system, "Subnet"))
+        assert "message" not in await system.status("Subnet", "shop")
+
+
+async def test_dhcp_settings_are_sent_kept_by_a_put_and_fixed() -> None:
+    async with running_system() as system:
+        await created(system, "Subnet", dhcp=DHCP)
+        await edit(system, "Subnet", "tags", ["other"])
+        await system.until(lambda: up_to_date(system, "Subnet"))
+        complete = {"enabled": True, **DHCP, "range": DHCP["range"] | {"last": "192.168.1.119"}}
+        assert stored(system, "Subnet")["dhcp"] == complete
+        for change in ({"dns": ["192.168.1.9"]}, {"routes": []}, {"range": {"count": 9}}):
+            assert (await attempt(system, "Subnet", {"dhcp": change})).status_code == 422
+
+
+@pytest.mark.parametrize(
+    ("spec", "text"),
+    [
+        ({"cidr": None}, "spec.cidr is needed for spec.type Advanced"),
+        ({"type": "Basic", "dhcp": {"dns": DHCP["dns"]}}, "spec.dhcp.dns needs an Advanced subnet"),
+        ({"dhcp": {"range": {"start": "192.168.1.250", "count": 20}}}, "is not inside spec.cidr"),
+        ({"dhcp": {"range": {"start": "192.168.1.999", "count": 2}}}, "is not inside spec.cidr"),
+    ],
+)
+async def test_settings_that_do_not_fit_are_not_sent(spec: Object, text: str) -> None:
+    async with running_system() as system:
+        await system.apply(changed(await kinds.prepared(system, "Subnet"), **spec))
+        await told(system, "Subnet", text)
+        assert await kinds.posts(system, "Subnet") == []
+
+
+async def test_a_server_can_take_the_zone_of_its_boot_volume() -> None:
+    async with running_system() as system:
+        zones = {"BlockStorage": {"zone": "ITBG-2"}, "CloudServer": {"zone": ""}}
+        await system.apply(*(changed(item, **zones.get(item["kind"], {})) for item in stack_of("server")))
+        await system.until(lambda: all_settled(system))
+        assert stored(system, "CloudServer")["dataCenter"] == "ITBG-2"
+
+
+async def test_an_existing_volume_without_a_zone_can_grow_although_its_spec_has_the_default() -> None:
+    async with running_system() as system:
+        resource = (await created(system, "BlockStorage"))["status"]["resourceID"]
+        await system.admin("POST", f"resources/{resource}", {"properties": {"dataCenter": None}})
+        await edit(system, "BlockStorage", "sizeGB", 50)
+        await system.until(lambda: up_to_date(system, "BlockStorage"))
+        assert stored(system, "BlockStorage")["sizeGb"] == 50
+
+
+async def test_import_finds_all_of_it_again() -> None:
+    unusual: dict[str, Object] = {
+        "Subnet": {"dhcp": {"enabled": True, **DHCP}},
+        "BlockStorage": {"zone": ""},
+        "ElasticIP": {"billingPeriod": "Year"},
+        "CloudServer": {"keyPairReference": None, "powerState": "Off"},
+    }
+    async with running_system() as lost:
+        await lost.apply(*(changed(item, **unusual.get(item["kind"], {})) for item in stack_of("server")))
+        await lost.until(lambda: all_settled(lost))
+        await no_refusals(lost)
+        assert stored(lost, "BlockStorage")["dataCenter"] is None
+    async with running_system(seed=1) as system:
+        system.net.hosts |= {CLOUD: lost.simulator.app, BEHIND: lost.simulator.app}
+        made, items = await imported(system, (await system.resources("Project"))[0]["id"], take_over=True)
+        specs = {item["kind"]: item["spec"] for item in items}
+        assert made.left == ()
+        assert {kind: {name: specs[kind].get(name) for name in spec} for kind, spec in unusual.items()} == unusual
+        await check_adoption(system, items)
+
+
+async def test_a_flavor_that_the_account_may_not_use() -> None:
+    async with running_system() as system:
+        await system.quirks(trialAccount=True)
+        await system.apply(*stack_of("server"))
+        server = await told(system, "CloudServer", "This account may not use spec.flavorName CSO4A8")
+        assert condition(server, "Stalled")["status"] == "True"
+
+
+@pytest.mark.kinds("Backup")
+async def test_an_incremental_backup_waits_for_a_full_one() -> None:
+    async with running_system() as system:
+        await system.quirks(incrementalNeedsFull=True)
+        backup = await kinds.prepared(system, "Backup")
+        await system.apply(changed(backup, type="Incremental"))
+        await told(system, "Backup", "needs a complete Full backup of this volume")
+        await system.apply(changed(backup, type="Full") | {"metadata": {"name": "full"}})
+        await system.until(system.all_active, within=60)
+        assert settled(await shown(system, "Backup"))
