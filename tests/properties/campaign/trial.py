@@ -166,7 +166,9 @@ async def _restored_elsewhere(system: System, result: Result, note: Callable[[st
 
 async def _deleted_while_in_use(system: System, chaos: Chaos, user: User, result: Result) -> None:
     """Deletes the objects that the server uses during a period with faults. Their resources must stay."""
-    used = {row["id"] for row in await system.resources() if row["kind"] in USED}
+    spare = {"shop", "next"} - {one["name"] for one in user.wanted[-1]["spec"]["subnetReferences"]}
+    rows = [row for row in await system.resources() if row["kind"] != "Subnet" or row["name"] not in spare]
+    used = {row["id"] for row in rows if row["kind"] in USED}
     servers = {row["id"] for row in await system.resources("CloudServer")} - chaos.copies
     await _together(chaos.storm(30.0, 4), user.delete_used())
     asked = {call["path"].rpartition("/")[2] for call in await system.calls(method="DELETE")}
