@@ -64,7 +64,7 @@ def test_a_row_says_type_default_need_and_freedom():
     assert spec["sizeGB"][4].endswith("(at least 1; at most 16384)")
     assert spec["type"][:4] == ["`Standard` or `Performance`", "", "no", "only until the resource exists"]
     assert spec["projectReference"][:3] == ["reference to [Project](project.md)", "", "yes"]
-    assert rows(page("Subnet"), "Spec")["dhcp.enabled"][:4] == ["boolean", "", "yes", "yes"]
+    assert rows(page("Subnet"), "Spec")["dhcp.enabled"][:4] == ["boolean", "", "no", "yes"]
     assert rows(page("Project"), "Spec")["tenant"][3] == "no"
     assert (
         rows(page("CloudServer"), "Spec")["dataVolumeReferences"][0] == "references to [BlockStorage](blockstorage.md)"

@@ -21,6 +21,7 @@ DATA = KindData(
         "vpcReference": Fixed(by_rule(ELSEWHERE, "ProjectMustMatchVPC"), SECOND),
         "type": Fixed(good="Basic"),
         "cidr": Fixed(by_rule("8.8.8.0/24", "CidrMustBeValid"), "192.168.7.0/24"),
+        **dict.fromkeys(("dhcp.range.start", "dhcp.range.count", "dhcp.routes", "dhcp.dns"), Fixed()),
     },
     edits={"dhcp.enabled": (False, True), "tags": TAGS},
     spelled={"properties": {"type": "advanced"}},

@@ -61,7 +61,7 @@ def collection_of(ctx: Context, field: FieldSpec) -> str:
 def _last_seen(ctx: Context, field: FieldSpec, live: Live) -> Ids:
     """Returns the IDs for a resource that is changing: the status keeps what it has."""
     recorded = ctx.previous.ids_of(field.id_field)
-    return recorded if recorded or (field.optional and ctx.previous.was_active) else _last_sent(ctx, field, live)
+    return recorded if recorded or (field.optional and ctx.previous.confirmed) else _last_sent(ctx, field, live)
 
 
 def _last_sent(ctx: Context, field: FieldSpec, live: Live) -> Ids:
