@@ -35,6 +35,7 @@ demo-environment: $(VENV)/.component ## both operators: one Component with a clo
 	@$(RUN) -m hooks demo --operator both
 
 local: $(VENV)/$(if $(filter component both,$(OPERATOR)),.component,.local) ## stay up for hands-on use with kubectl: make local [OPERATOR=component|both] [TIMINGS=realistic]
+	@mkdir -p .local-state && ln -sfn aruba/kubeconfig .local-state/kubeconfig
 	@$(RUN) -m hooks local --operator $(OPERATOR) --state-dir .local-state/$(OPERATOR) --timings "$(TIMINGS)" --live
 
 install: $(VENV)/.test ## only make the virtual environment with all that the tests need

@@ -299,8 +299,10 @@ admission:
     # the API server rejects the deletion of objects that `arubacloud.com/deletion-protection: "true"` protects
     enabled: true
   inUse:
-    # the API server rejects the deletion of volumes and addresses that a server uses
+    # the API server objects to the deletion of volumes and addresses that a server uses
     enabled: true
+    # `Warn`: the deletion is accepted and waits for the server; `Deny`: it is rejected
+    action: "Warn"
   cascadeOrphan:
     # the API server rejects `kubectl delete --cascade=orphan`, which would delete the dependents, too
     enabled: true

@@ -90,8 +90,8 @@ def policy(settings: Settings) -> EngineSettings:
     """Returns the settings that the engine needs."""
     return EngineSettings(
         phase_timeout=settings.phase_timeout,
-        create_window=settings.propagation_window,
-        act_within=min(EngineSettings().act_within, settings.propagation_window / 5),
+        create_window=settings.create_window,
+        act_within=min(EngineSettings().act_within, settings.create_window / 5),
         listing_age=settings.listing_age,
         default_policies=settings.policies,
         vault=settings.vault_enabled,

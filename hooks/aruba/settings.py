@@ -50,7 +50,7 @@ class Settings(CommonSettings):
     suspend: str = field(default="", metadata=by(one_of("false", "true")))
     deletion_protection: str = field(default="", metadata=by(one_of("false", "true")))
     phase_timeout: timedelta = field(default=timedelta(minutes=10), metadata=by(span(1)))
-    propagation_window: timedelta = field(default=timedelta(minutes=1), metadata=by(span(10)))
+    propagation_window: timedelta = field(default=timedelta(minutes=1), metadata=by(span(1)))
     listing_age: timedelta = field(default=timedelta(minutes=5), metadata=by(span(1)))
     rate_limit: float = field(default=50.0, metadata=by(rate))
     replicas: int = field(default=1, metadata=by(count(1000)))
@@ -63,6 +63,10 @@ class Settings(CommonSettings):
         values = {name: getattr(self, name) for name in (*names, "deletion_protection")}
         values["mode"] = "" if self.mode == "manage" else self.mode
         return {f"{GROUP}/{name.replace('_', '-')}": value for name, value in values.items() if value}
+
+    @property
+    def create_window(self) -> timedelta:
+        return max(self.propagation_window, SHORTEST_WINDOW)
 
     @property
     def auth_path(self) -> str:
@@ -82,12 +86,21 @@ class Settings(CommonSettings):
             names = ("vault_address", *_VAULT_LOGINS[self.vault_auth])
         return {name: _EXPECTED[name] for name in names}
 
+    def remarks(self) -> tuple[str, ...]:
+        if self.propagation_window < SHORTEST_WINDOW:
+            return (
+                f"propagation-window: too short to be safe, so {SHORTEST_WINDOW.seconds}s is used: set that or more",
+            )
+        return ()
+
     def conflicts(self) -> tuple[str, ...]:
         if self.credentials_kept < self.credentials_age:
             return ("credentials-kept: shorter than credentials-age: expected the same or more",)
         return ()
 
 
+SHORTEST_WINDOW = timedelta(seconds=10)
+"""A create must be sent within a fifth of the window, and needs a write to Kubernetes first."""
 _VAULT_LOGINS = {"approle": ("role_id", "role_secret"), "kubernetes": ("vault_role",), "token": ("vault_token_file",)}
 _EXPECTED = {
     "client_id": "an API key of Aruba Cloud",

@@ -8,6 +8,7 @@ from collections.abc import Iterable, Iterator
 from typing import Any, NamedTuple
 
 from hooks.manifests.schema import Schema
+from hooks.meta.objects import Raw
 
 
 class Value(NamedTuple):
@@ -59,16 +60,13 @@ def _assigned(name: str, default: Any) -> Iterator[str]:
 
 
 def schema(banner: str, table: Iterable[Value]) -> str:
-    """Returns values.schema.json, which rejects values that are not in the table."""
+    """Returns values.schema.json, which rejects values that are not in the table. It requires none: see `defaults`."""
     top: Schema = {"$comment": banner, "$schema": "http://json-schema.org/draft-07/schema#", **_closed()}
     for value in table:
         *parents, name = value.path.split(".")
         place = top
         for parent in parents:
-            _require(place, parent)
             place = place["properties"].setdefault(parent, _closed())
-        if value.shown and value.schema["type"] not in ("object", "array"):
-            _require(place, name)
         place["properties"][name] = {**value.schema, "description": value.about.replace("**", "")}
     top["properties"]["global"] = {
         "type": "object",
@@ -79,13 +77,24 @@ def schema(banner: str, table: Iterable[Value]) -> str:
 
 
 def _closed() -> Schema:
-    return {"type": "object", "additionalProperties": False, "required": [], "properties": {}}
+    return {"type": "object", "additionalProperties": False, "properties": {}}
 
 
-def _require(place: Schema, name: str) -> None:
-    """Makes a property required: if a user sets it to null, the schema rejects that before a template fails."""
-    if name not in place["required"]:
-        place["required"].append(name)
+def defaults(table: Iterable[Value]) -> list[Raw]:
+    """Returns what the templates fill in, because `helm upgrade --reuse-values` drops the new chart's values.yaml.
+
+    A list or mapping may be missing because the user has set it to null. So it comes only with its whole section.
+    """
+    return [
+        {
+            "section": value.path.split(".")[:-1],
+            "name": value.path.rpartition(".")[2],
+            "default": value.default,
+            "always": not value.default or value.schema["type"] not in ("object", "array"),
+        }
+        for value in table
+        if value.shown
+    ]
 
 
 def readme(banner: str, before: str, table: Iterable[Value], after: str) -> str:

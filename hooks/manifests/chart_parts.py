@@ -4,7 +4,7 @@ Each chart gets the templates of the folder `templates`, with its names in place
 `@group@`. Unlike a library chart, this needs no `helm dependency build` before an installation.
 
 A chart's own templates define `<operator>.validate`, `.rules`, `.image`, `.args`, `.env`, `.mounts`, `.volumes` and
-`.secretSources`.
+`.secretSources`. Each one that renders begins with `<operator>.defaults`.
 """
 
 from __future__ import annotations
@@ -12,6 +12,7 @@ from __future__ import annotations
 from collections.abc import Iterable, Iterator
 from pathlib import Path
 
+from hooks.manifests.chart import Value, defaults
 from hooks.manifests.controllers import composite_controllers
 from hooks.manifests.metacontroller import subchart
 from hooks.manifests.names import OperatorNames
@@ -26,7 +27,7 @@ KEEP = {"helm.sh/resource-policy": "keep"}
 
 
 def shared_files(
-    head: str, chart: str, operator: str, names: OperatorNames, crds: Iterable[Raw], rules: Raw
+    head: str, chart: str, operator: str, names: OperatorNames, crds: Iterable[Raw], rules: Raw, table: Iterable[Value]
 ) -> dict[str, str]:
     """Returns the text of each file by its path. `head` is the banner, and `chart` the folder of the chart."""
     words = {"@operator@": operator, "@chart@": Path(chart).name, "@group@": names.group}
@@ -43,6 +44,7 @@ def shared_files(
             "The template adds host and credentials, and the resync period where it is 0.",
         ),
         f"{chart}/generated/rbac.yaml": manifest(head, [rules]),
+        f"{chart}/generated/defaults.yaml": manifest(head, [{"items": defaults(table)}]),
     }
 
 
@@ -67,6 +69,7 @@ def _rules(objects: list[Raw]) -> list[Raw]:
 def _templates(words: dict[str, str]) -> Iterator[tuple[str, str]]:
     for file in sorted(Path(__file__).with_name("templates").iterdir()):
         text = file.read_text("utf-8")
+        text = text if file.name.startswith("_") else '{{- include "@operator@.defaults" . -}}\n' + text
         for word, name in words.items():
             text = text.replace(word, name)
         yield file.name, "{{- /* " + banner("hooks/manifests/templates") + " */ -}}\n" + text

@@ -56,6 +56,10 @@ class CommonSettings:
         """Returns one line for each combination of settings that is not valid."""
         return ()
 
+    def remarks(self) -> tuple[str, ...]:
+        """Returns one line for each setting that is accepted, but not used as it is."""
+        return ()
+
     @classmethod
     def all_fields(cls) -> list[Field[Any]]:
         """Returns the operator's own settings, then the common ones: the order of faults, chart and reference page."""
@@ -84,7 +88,7 @@ class CommonSettings:
                 faults.append(_fault(spec, raw, source, fault))
         loaded = cls(**values)
         faults += [*_missing(loaded, faults), *loaded.conflicts()]
-        return Loaded(None if faults else loaded, tuple(faults), tuple(_unknown(cls, files, environ)))
+        return Loaded(None if faults else loaded, tuple(faults), (*_unknown(cls, files, environ), *loaded.remarks()))
 
 
 def _key(spec: Field[Any]) -> str:

@@ -9,10 +9,13 @@ from pathlib import Path
 import pytest
 import yaml
 
+from hooks.aruba.model.annotations import REQUESTED
 from tests.e2e.looser import loosen
 from tests.e2e.pages import walk
 from tests.e2e.site import Site, site
 from tests.e2e.test_install import ALL, PAGE, live, newcomer, uids
+from tests.support.releases import RELEASES, released
+from tests.support.stacks import stack_of
 from tools.charts import CHART
 
 pytestmark = pytest.mark.real_time
@@ -68,6 +71,32 @@ async def test_case_113_the_release_is_upgraded_with_objects_stored(tmp_path: Pa
         events = await here.sh("kubectl get events -A -o jsonpath='{.items[*].reason}'")
         assert "SyncError" not in events, "no call failed meanwhile"
         await here.sh(f"kubectl delete {ALL} --all --timeout=90s")
+        assert await here.resources() == []
+
+
+@pytest.mark.parametrize("commit", RELEASES)
+async def test_a_released_version_is_upgraded_in_place(tmp_path: Path, commit: str) -> None:
+    """Its chart and its webhooks create a stack. The upgrade changes nothing, and one command deletes the stack."""
+    old = released(commit, tmp_path / "old", "helm", "hooks", "crds")
+    source = [{"name": "PYTHONSAFEPATH", "value": "1"}, {"name": "PYTHONPATH", "value": str(old)}]
+    async with site(tmp_path) as here:
+        await newcomer(here, "helm install aruba", "rollout status", "aruba-hooks doctor")
+        here.write("source.yaml", {"controller": {"extraEnv": source}})
+        await here.sh(f"helm install aruba {old}/helm/{CHART.name} -n aruba-system -f values.yaml -f source.yaml")
+        here.write("stack.yaml", yaml.safe_dump_all(stack_of("full")))
+        await here.sh("kubectl wait --for=condition=Established crd --all && kubectl apply -f stack.yaml")
+        await here.sh("kubectl wait --for=condition=Ready -f stack.yaml --timeout=90s")
+        assert REQUESTED not in await here.sh("kubectl get securityrules -o yaml"), "the old webhooks run"
+        calls = await here.writes()
+
+        await here.sh(f"helm upgrade aruba {CHART} -n aruba-system --reuse-values --set-json 'controller.extraEnv=[]'")
+        await here.sh("kubectl -n aruba-system rollout status deployment/aruba-cloud-operator-hooks --timeout=90s")
+        await here.sh("aruba-hooks reconcile --all --timeout 5m")
+        await here.sh("kubectl wait --for=condition=Ready -f stack.yaml --timeout=90s")
+        assert await here.writes() == calls
+        await here.sh(f"aruba-hooks doctor --back-to {old}/crds")
+
+        await here.sh("kubectl delete -f stack.yaml --timeout=90s")
         assert await here.resources() == []
 
 

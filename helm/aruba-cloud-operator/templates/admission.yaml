@@ -1,3 +1,4 @@
+{{- include "aruba.defaults" . -}}
 {{- $kinds := .Files.Get "generated/kinds.yaml" | fromYaml }}
 {{- if .Values.admission.deletionProtection.enabled }}
 apiVersion: admissionregistration.k8s.io/v1
@@ -99,8 +100,13 @@ spec:
       reason: Forbidden
       messageExpression: >-
         oldObject.metadata.name + ' is in use by ' + oldObject.metadata.annotations['{{ $kinds.group }}/used-by'] +
+        {{- if eq .Values.admission.inUse.action "Deny" }}
         ': first delete the user, or remove the reference from its spec. To delete only the object and keep the cloud ' +
         'resource, set ' + variables.key + '=orphan on it'
+        {{- else }}
+        ': it will be deleted as soon as that ends. To keep it: kubectl aruba undelete ' + request.resource.resource +
+        '/' + oldObject.metadata.name + ' -n ' + request.namespace
+        {{- end }}
 ---
 apiVersion: admissionregistration.k8s.io/v1
 kind: ValidatingAdmissionPolicyBinding
@@ -110,7 +116,7 @@ metadata:
     {{- include "aruba.labels" . | nindent 4 }}
 spec:
   policyName: in-use.{{ $kinds.group }}
-  validationActions: [Deny]
+  validationActions: [{{ .Values.admission.inUse.action }}]
 {{- end }}
 {{- if .Values.admission.cascadeOrphan.enabled }}
 ---

@@ -1,3 +1,4 @@
+{{- include "aruba.defaults" . -}}
 {{- if not .Values.config.existingConfigMap }}
 {{- $vault := .Values.config.auth.multi.vault }}
 {{- $once := include "aruba.atStart" . | fromJsonArray }}

@@ -1,3 +1,4 @@
+{{- include "aruba.defaults" . -}}
 {{- if .Values.kubeStateMetrics.enabled }}
 # For the option --custom-resource-state-config-file of kube-state-metrics. Bind its ServiceAccount to the ClusterRole
 # aruba-cloud-operator-view, so that it can list and watch the objects.

@@ -1,3 +1,4 @@
+{{- include "aruba.defaults" . -}}
 {{- with include "aruba.secretData" . }}
 # These values are also stored in the Helm release. config.existingSecret avoids that.
 apiVersion: v1

@@ -1,3 +1,4 @@
+{{- include "aruba.defaults" . -}}
 {{- if .Values.rbac.create }}
 {{- range $namespace, $secrets := .Values.rbac.userDataSecrets }}
 {{- $name := printf "%s-user-data" (include "aruba.name" $) }}

@@ -1,3 +1,4 @@
+{{- include "component.defaults" . -}}
 {{- /* The CRDs are templates because Helm never upgrades the folder crds/. `helm uninstall` keeps them. */}}
 {{- if .Values.crds.install }}
 {{- range $path, $_ := .Files.Glob "generated/crds/*.yaml" }}

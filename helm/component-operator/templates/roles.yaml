@@ -1,3 +1,4 @@
+{{- include "component.defaults" . -}}
 {{- /* What an operator without all rights may do in single Namespaces. */}}
 {{- if .Values.rbac.namespaces }}
 {{- $rules := (include "component.rules" . | fromYaml).narrow }}

@@ -1,3 +1,4 @@
+{{- include "component.defaults" . -}}
 {{- if .Values.uninstallCheck.enabled }}
 # Stops `helm uninstall` while objects have the operator's finalizer. Helm prints the log, which says what to do.
 apiVersion: v1

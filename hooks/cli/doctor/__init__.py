@@ -22,17 +22,22 @@ from hooks.cli.doctor.finding import Finding, Level, skip
 from hooks.cli.doctor.installation import installation
 from hooks.cli.doctor.objects import go_operator, objects
 from hooks.cli.doctor.rights import needed
+from hooks.cli.doctor.way_back import way_back
+from hooks.cli.plan.manifests import CannotPlan, documents, read_texts
 from hooks.cli.shared.cluster import CONTROLLERS, OURS, Cluster, add_kubeconfig, at, with_cluster
 from hooks.cli.shared.operators import OPERATORS
+from hooks.component.manifests.kinds import crds as component_crds
 from hooks.component.model.names import API_VERSION, GROUP
 from hooks.http import AsyncClient
 from hooks.kube.wire import path_of
 from hooks.manifests import hooks_rbac, metacontroller_rbac
+from hooks.meta.objects import Raw
 from hooks.stack import pool
 
 EXAMPLES = """
 %(prog)s
 %(prog)s --context prod --operator aruba -o json
+%(prog)s --back-to older-checkout/crds
 """
 
 
@@ -41,6 +46,8 @@ def add_arguments(parser: ArgumentParser) -> None:
     parser.add_argument("--operator", choices=tuple(OPERATORS), help="default: each that is installed")
     help_text = "namespace of the operator (default: that of the hook URLs, else the usual one)"
     parser.add_argument("-n", "--namespace", default="", help=help_text)
+    help_text = "check only whether an older version can read the objects; PATH is a file or directory with its CRDs"
+    parser.add_argument("--back-to", metavar="PATH", help=help_text)
     parser.add_argument("-o", "--output", choices=("text", "json"), default="text", help="default: text")
 
 
@@ -55,12 +62,7 @@ def run(args: Namespace) -> int:
             for name in chosen:
                 if as_text and len(chosen) > 1:
                     print(f"--operator {name}")
-                findings = (
-                    examine(cluster, direct, discover(), args.namespace)
-                    if name == "aruba"
-                    else component.examine(cluster, direct, args.namespace)
-                )
-                async for finding in findings:
+                async for finding in _checks(name, cluster, direct, args, older):
                     checks.append({"operator": name, **finding._asdict()})
                     if as_text:
                         print(finding, flush=True)
@@ -76,7 +78,22 @@ def run(args: Namespace) -> int:
     except ValueError:
         print(f"doctor: --namespace {args.namespace!r} is not a valid namespace name", file=sys.stderr)
         return 2
+    try:
+        older = [item for _, item in documents(read_texts([args.back_to] if args.back_to else []))]
+    except CannotPlan as fault:
+        print(f"doctor: --back-to: {fault}", file=sys.stderr)
+        return 2
     return with_cluster("doctor", args, work)
+
+
+def _checks(
+    operator: str, cluster: Cluster, direct: AsyncClient, args: Namespace, older: list[Raw]
+) -> AsyncIterator[Finding]:
+    if args.back_to:
+        return way_back(cluster, crds(discover()) if operator == "aruba" else component_crds(), older)
+    if operator == "aruba":
+        return examine(cluster, direct, discover(), args.namespace)
+    return component.examine(cluster, direct, args.namespace)
 
 
 async def installed(cluster: Cluster) -> list[str]:

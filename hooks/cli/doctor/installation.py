@@ -13,6 +13,7 @@ from hooks.cli.doctor.metacontroller import metacontroller
 from hooks.cli.doctor.pace import Load, pace
 from hooks.cli.doctor.rights import Right, rights
 from hooks.cli.doctor.serving import Serving, serving
+from hooks.cli.doctor.short_names import shared_names
 from hooks.cli.shared.cluster import Cluster
 from hooks.cli.shared.workloads import Workload, workloads
 from hooks.http import AsyncClient
@@ -82,5 +83,12 @@ async def installation(
     hooks = [finding for one in served for finding in one.findings]
     hooks = hooks or [skip("hooks not checked: no CompositeController has their URL")]
     home = namespace or next((one.service.namespace for one in served if one.service), expected.names.namespace)
-    findings = [api, *kinds.findings, *called.findings, *engine_findings, *hooks]
+    findings = [
+        api,
+        *kinds.findings,
+        *await shared_names(cluster, expected),
+        *called.findings,
+        *engine_findings,
+        *hooks,
+    ]
     return findings, Installation(expected, called, found, engine, served, home, kinds.local)

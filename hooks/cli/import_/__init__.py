@@ -82,7 +82,14 @@ def run(args: Namespace) -> int:
 
 
 async def _run(catalog: Catalog, settings: Settings, args: Namespace) -> int:
-    objects, namespace = await read_existing(catalog, args)
+    try:
+        objects, namespace = await read_existing(catalog, args)
+    except (Unusable, InvalidURL) as fault:
+        if args.context or args.kubeconfig:
+            raise
+        # The cluster may be the lost one that is to be rebuilt. Owner tags still protect what its objects created.
+        _log(f"cannot read the objects of the cluster, so manifests may repeat some of them: {fault}")
+        objects, namespace = [], "default"
     project = by_resource(objects).get(("Project", (args.project or "").lower()))
     namespace = args.namespace or at(project, "metadata", "namespace") or namespace
     place = Place(namespace, args.tenant or at(project, "spec", "tenant") or "", args.take_over)

@@ -41,7 +41,7 @@ def files() -> dict[str, str]:
     names = operator_names()
     rules = role_rules(names, hooks_rights(names), metacontroller_rights(names)) | {"narrow": narrow_rules(names)}
     return {
-        **shared_files(_BANNER, CHART, "component", names, crds(), rules),
+        **shared_files(_BANNER, CHART, "component", names, crds(), rules, VALUES),
         f"{CHART}/values.yaml": values(_BANNER, VALUES),
         f"{CHART}/values.schema.json": schema(_BANNER, VALUES),
         f"{CHART}/README.md": readme(_BANNER, _BEFORE, VALUES, _AFTER),

@@ -1,3 +1,20 @@
+{{/* Fills in the values that `helm upgrade --reuse-values` leaves out, because the older chart did not have them. */}}
+{{- define "@operator@.defaults" -}}
+{{- $given := deepCopy (merge dict .Values) -}}
+{{- range $value := (.Files.Get "generated/defaults.yaml" | fromYaml).items -}}
+{{- $place := $.Values -}}
+{{- $before := $given -}}
+{{- range $value.section -}}
+{{- if not (get $place .) }}{{ $_ := set $place . dict }}{{ end -}}
+{{- $place = get $place . -}}
+{{- $before = get $before . | default dict -}}
+{{- end -}}
+{{- if and (not (hasKey $place $value.name)) (or $value.always (not $before)) -}}
+{{- $_ := set $place $value.name $value.default -}}
+{{- end -}}
+{{- end -}}
+{{- end }}
+
 {{/* The name does not contain the release's name, because a cluster can have only one release of this chart. */}}
 {{- define "@operator@.name" -}}
 {{- .Values.fullnameOverride | default .Values.nameOverride | default "@chart@-hooks" -}}

@@ -442,8 +442,8 @@ spec:
       reason: Forbidden
       messageExpression: >-
         oldObject.metadata.name + ' is in use by ' + oldObject.metadata.annotations['arubacloud.com/used-by'] +
-        ': first delete the user, or remove the reference from its spec. To delete only the object and keep the cloud ' +
-        'resource, set ' + variables.key + '=orphan on it'
+        ': it will be deleted as soon as that ends. To keep it: kubectl aruba undelete ' + request.resource.resource +
+        '/' + oldObject.metadata.name + ' -n ' + request.namespace
 ---
 apiVersion: admissionregistration.k8s.io/v1
 kind: ValidatingAdmissionPolicyBinding
@@ -457,7 +457,7 @@ metadata:
     app.kubernetes.io/part-of: aruba-cloud-operator
 spec:
   policyName: in-use.arubacloud.com
-  validationActions: [Deny]
+  validationActions: [Warn]
 ---
 apiVersion: admissionregistration.k8s.io/v1
 kind: ValidatingAdmissionPolicy

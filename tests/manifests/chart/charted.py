@@ -54,7 +54,7 @@ OFF = {
     "admission": {name: {"enabled": False} for name in ("deletionProtection", "inUse", "cascadeOrphan", "names")},
 }
 ON = {
-    "admission": {"tenants": {"enabled": True}},
+    "admission": {"tenants": {"enabled": True}, "inUse": {"action": "Deny"}},
     "serviceMonitor": {"enabled": True, "labels": {"release": "prometheus"}},
     "metacontroller": {"serviceAccount": "metacontroller"},
     "networkPolicy": {

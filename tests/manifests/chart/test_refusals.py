@@ -120,15 +120,6 @@ def test_values_with_a_wrong_type_are_rejected(path, value):
     assert path.replace(".", "/") in said, said
 
 
-@pytest.mark.parametrize(
-    "path", ["image", "controller", "config.auth.multi", "hookAuth.clientCertificate.ca", "config.gateway"]
-)
-def test_an_empty_section_is_rejected(path):
-    """`image:` with nothing below it is null, which removes the defaults."""
-    said = refusal(mixed(BASE, at(path, None)))
-    assert f"missing property '{path.rpartition('.')[2]}'" in said
-
-
 @pytest.mark.parametrize("path", ["settings", "controller.nodeSelector", "controller.tolerations", "image.pullSecrets"])
 def test_a_list_or_mapping_can_be_empty(path):
     assert refusal(mixed(BASE, at(path, None))) == ""

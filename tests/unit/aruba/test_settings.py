@@ -77,7 +77,7 @@ BAD = [
     ("phase-timeout", "banana", "is not a duration: write it like"),
     ("phase-timeout", "-10m", "is not a duration: write it like"),
     ("phase-timeout", "10", "is not a duration: write it like"),
-    ("propagation-window", "2s", "expected a duration of 10s or more"),
+    ("propagation-window", "0s", "expected a duration of 1s or more"),
     ("listing-age", "0", "expected a duration of 1s or more"),
     ("rate-limit", "0", "expected requests per second above 0"),
     ("rate-limit", "-5", "expected requests per second above 0"),
@@ -88,6 +88,12 @@ BAD = [
     ("replicas", "²", "expected a whole number from 1 to 1000"),
     ("log-level", "loud", "expected one of trace"),
 ]
+
+
+def test_a_short_propagation_window_is_raised_with_a_warning():
+    made, faults, (warning,) = load({"propagation-window": "5s"})
+    assert (made.create_window.total_seconds(), faults) == (10, ())
+    assert "so 10s is used" in warning
 
 
 @pytest.mark.parametrize(("key", "text", "expected"), BAD)

@@ -29,7 +29,7 @@ def chart(catalog: Catalog) -> dict[str, str]:
     names = operator_names(catalog)
     rules = role_rules(names, hooks_rbac(names), metacontroller_rbac(names))
     return {
-        **shared_files(KINDS_BANNER, CHART, "aruba", names, map(crd, catalog), rules),
+        **shared_files(KINDS_BANNER, CHART, "aruba", names, map(crd, catalog), rules, VALUES),
         f"{FOLDER}/kinds.yaml": manifest([_names(catalog)]),
         f"{FOLDER}/kube-state-metrics.yaml": manifest([kube_state_metrics(catalog)]),
         f"{CHART}/values.yaml": values(BANNER, VALUES),

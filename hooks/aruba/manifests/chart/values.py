@@ -137,7 +137,13 @@ _AROUND = (
         "admission.inUse.enabled",
         True,
         FLAG,
-        "the API server rejects the deletion of volumes and addresses that a server uses",
+        "the API server objects to the deletion of volumes and addresses that a server uses",
+    ),
+    Value(
+        "admission.inUse.action",
+        "Warn",
+        one_of("Warn", "Deny"),
+        "`Warn`: the deletion is accepted and waits for the server; `Deny`: it is rejected",
     ),
     Value(
         "admission.cascadeOrphan.enabled",

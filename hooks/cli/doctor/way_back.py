@@ -1,0 +1,62 @@
+"""Checks whether an older version could read the objects, by the schemas of its CRDs."""
+
+from __future__ import annotations
+
+from collections.abc import AsyncIterator, Iterator, Sequence
+from typing import Any
+
+from hooks.cli.doctor.finding import Finding, fail, not_checked, ok
+from hooks.cli.shared.cluster import Cluster, at, path_name
+from hooks.meta.objects import Raw
+from hooks.meta.outcomes import KubeFailure
+
+
+async def way_back(cluster: Cluster, crds: Sequence[Raw], older: Sequence[Raw]) -> AsyncIterator[Finding]:
+    """Yields a failure for each object that the older version does not know or would misread."""
+    known = {at(crd, "metadata", "name"): crd for crd in older if crd.get("kind") == "CustomResourceDefinition"}
+    if not any(crd["metadata"]["name"] in known for crd in crds):
+        yield fail("--back-to has no CRD of this operator", "name the older version's crds/, or pass --operator")
+        return
+    findings = []
+    for crd in crds:
+        spec, old = crd["spec"], known.get(crd["metadata"]["name"])
+        kind = spec["names"]["kind"]
+        items = await cluster.items(f"/apis/{spec['group']}/{spec['versions'][0]['name']}/{spec['names']['plural']}")
+        if isinstance(items, KubeFailure):
+            findings.append(not_checked(f"{kind} objects", items))
+            continue
+        for item in items or ():
+            name = f"{kind} {path_name(item)}"
+            if old is None:
+                fix = "release or delete it first: the older version neither manages nor protects it"
+                findings.append(fail(f"the older version does not know {name}", fix))
+            elif faults := list(_faults(item.get("spec"), _spec(crd), _spec(old), "spec")):
+                findings.append(fail(f"{name}: in the older version, {'; '.join(faults)}", "rewrite the object first"))
+    for finding in findings or [ok("the older version can read all objects")]:
+        yield finding
+
+
+def _spec(crd: Raw) -> Any:
+    return at(crd, "spec", "versions", 0, "schema", "openAPIV3Schema", "properties", "spec")
+
+
+def _faults(value: Any, schema: Any, old: Any, path: str) -> Iterator[str]:
+    """A new field with its default value is no fault, because nobody has asked for it."""
+    if isinstance(value, list):
+        for index, one in enumerate(value):
+            yield from _faults(one, at(schema, "items"), at(old, "items"), f"{path}[{index}]")
+    elif isinstance(value, dict):
+        known = at(old, "properties") or {}
+        lacking = (
+            name for name in at(old, "required") or () if name not in value and at(known, name, "default") is None
+        )
+        yield from (f"{path}.{name} is required" for name in lacking)
+        for name, one in value.items() if known else ():
+            if name in known:
+                yield from _faults(one, at(schema, "properties", name), known[name], f"{path}.{name}")
+            elif one != at(schema, "properties", name, "default"):
+                yield f"{path}.{name} is unknown"
+    elif at(old, "type") == "string" and not isinstance(value, str):
+        yield f"{path} must be a text"
+    elif value not in (at(old, "enum") or [value]):
+        yield f"{path} cannot be {value!r}"

@@ -1,0 +1,44 @@
+"""`helm upgrade --reuse-values` renders the new templates with the old chart's values.yaml."""
+
+from __future__ import annotations
+
+import shutil
+
+import pytest
+import yaml
+
+from tests.manifests.chart.charted import BASE, IMAGE, TOKEN, at, objects, only
+from tests.support.releases import released
+from tools.charts import CHART, COMPONENT, mixed
+
+UNSET = at("options.httpSources", [])
+"""A new list stays empty, and the process then has the same default."""
+
+
+@pytest.mark.parametrize(
+    ("commit", "chart", "values"),
+    [("d35a473", CHART, BASE), ("166ccbf", CHART, BASE), ("166ccbf", COMPONENT[2], IMAGE | TOKEN | UNSET)],
+)
+def test_the_values_of_a_release_give_the_same_objects(tmp_path, commit, chart, values):
+    file = f"helm/{chart.name}/values.yaml"
+    reused = shutil.copytree(chart, tmp_path / "new" / chart.name)
+    shutil.copy(released(commit, tmp_path, file) / file, reused)
+    assert objects(values, chart=reused) == objects(values, chart=chart)
+
+
+@pytest.mark.parametrize("chart", [CHART, COMPONENT[2]])
+def test_each_template_fills_in_the_defaults(chart):
+    """Helm promises no order of templates."""
+    files = (chart / "templates").rglob("[!_]*.*")
+    assert [file.name for file in files if '.defaults" . -}}' not in "".join(file.read_text().splitlines()[:2])] == []
+    assert "required" not in yaml.safe_load((chart / "values.schema.json").read_text())
+
+
+@pytest.mark.parametrize("path", ["controller", "config.auth.multi", "hookAuth.clientCertificate.ca", "config.gateway"])
+def test_an_empty_section_has_its_defaults(path):
+    assert objects(mixed(BASE, at(path, None))) == objects(BASE)
+
+
+def test_a_mapping_that_the_user_removed_stays_away():
+    made = only("Deployment", objects(mixed(BASE, at("controller.podSecurityContext", None))))
+    assert not made["spec"]["template"]["spec"].get("securityContext")

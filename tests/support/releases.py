@@ -1,0 +1,24 @@
+"""The files of released versions, from the history of the repository."""
+
+from __future__ import annotations
+
+import io
+import subprocess
+import tarfile
+from pathlib import Path
+
+import pytest
+
+from tests.support.pages import TOP
+
+RELEASES = ("d35a473", "166ccbf")
+
+
+def released(commit: str, folder: Path, *paths: str) -> Path:
+    """Writes these paths as they were released. Skips the test in a copy without that history."""
+    done = subprocess.run(["git", "archive", commit, *paths], cwd=TOP, capture_output=True, check=False)
+    if done.returncode:
+        pytest.skip(f"this checkout lacks the commit {commit}")
+    with tarfile.open(fileobj=io.BytesIO(done.stdout)) as archive:
+        archive.extractall(folder, filter="data")
+    return folder
