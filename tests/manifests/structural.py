@@ -24,6 +24,7 @@ WORDS = {
     "array": {"items", "minItems", "maxItems", "x-kubernetes-list-type", "x-kubernetes-list-map-keys"},
     "object": {"properties", "additionalProperties", "required", "minProperties", "maxProperties"},
 }
+EITHER = "x-kubernetes-int-or-string"
 ANYWHERE = {"type", "description", "default", "nullable", RULES}
 REASONS = {"FieldValueInvalid", "FieldValueForbidden", "FieldValueRequired", "FieldValueDuplicate"}
 CORE = {"has", "size"}
@@ -41,11 +42,11 @@ def complaints(root: Node) -> list[str]:
 def _node(node: Node, path: str) -> Iterator[str]:
     if set(node) <= {ANY, "description"} and node.get(ANY) is True:
         return
-    kind = node.get("type", "")
+    kind = node.get("type", "string" if node.get(EITHER) else "")
     if kind not in WORDS:
         yield f"{path}: no type"
         return
-    for word in set(node) - ANYWHERE - WORDS[kind]:
+    for word in set(node) - ANYWHERE - WORDS[kind] - {EITHER}:
         yield f"{path}: {word} is not for {kind}"
     yield from _values(node, path)
     yield from _lists(node, path)

@@ -124,7 +124,7 @@ def at(spec: dict[str, Any], path: str) -> tuple[dict[str, Any], bool]:
 def test_a_field_accepts_every_value_that_the_go_operator_accepts(crd_of, kind, name):
     theirs = SPECS[kind][name]
     ours, required = at(part(crd_of[kind], "spec"), name)
-    assert ours["type"] == theirs.type
+    assert theirs.type in (("string", "integer") if ours.get("x-kubernetes-int-or-string") else (ours["type"],))
     assert theirs.required or not required
     assert ours.get("default") == theirs.default or theirs.default is None
     assert set(theirs.enum) <= set(ours.get("enum", theirs.enum))

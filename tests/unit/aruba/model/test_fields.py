@@ -14,8 +14,8 @@ from tests.kinds.data import data
 
 KINDS = {kind.names.kind: kind for kind in discover()}
 IGNORED = {"tenant"}
-ONLY_SENT = {"userData", "userDataFrom.secretKeyRef", "target.securityGroupReference"}
-"""The API does not return user data. The group of a target is compared as `target.value`."""
+ONLY_SENT = {"userData", "userDataFrom.secretKeyRef", "target.securityGroupReference", "target.elasticIPReference"}
+"""The API does not return user data. The group or address of a target is compared as `target.value`."""
 
 
 @pytest.mark.parametrize("name", sorted(KINDS))
