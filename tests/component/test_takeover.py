@@ -9,6 +9,7 @@ from base64 import b64encode
 import pytest
 import yaml
 
+from hooks.component.model.names import OWNER_ID
 from tests.support.component.app import AppUser, deployment
 from tests.support.component.runs import counted, helm, hook_job
 from tests.support.component.scenarios_rendering import until_text
@@ -128,3 +129,13 @@ async def test_the_fields_of_the_old_manager_can_be_removed(manager: str, policy
         await user.until_ready()
         await user.provide(config_map("a"))
         await user.until_live("ConfigMap", "a", lambda live: live["data"] == {"text": "hello"})
+
+
+async def test_objects_that_were_restored_from_another_cluster_count() -> None:
+    restored = yaml.safe_load(config_map("shown", owner_id="other-cluster/default/app"))
+    restored["metadata"]["labels"] = {OWNER_ID: "other"}
+    async with counted() as (user, runs):
+        await user.apply(restored)
+        await user.deploy_files(FILES, adoptionPolicy="Always")
+        await user.until_ready()
+        assert runs.taken() == ["upgrade"]

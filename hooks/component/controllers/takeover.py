@@ -15,7 +15,7 @@ from contextlib import suppress
 from datetime import datetime
 from typing import NamedTuple
 
-from hooks.component.engine.observe.ownership import OwnerId, has_owner, is_deleting, is_ours
+from hooks.component.engine.observe.ownership import OwnerId, has_owner, is_deleting, owner_of
 from hooks.component.engine.observe.requests import all_of
 from hooks.component.engine.read.annotations import own_delete_policy
 from hooks.component.engine.read.dependent import Dependent
@@ -136,7 +136,10 @@ async def is_installed(
     if isinstance(found, KubeFailure):
         return False if found.permanent else found
     present = (live for live in found.values() if not is_deleting(live) and HOOK not in annotations_of(live))
-    return any(is_ours(live, owner) or annotations_of(live).get(RELEASE_NAME) == name for live in present)
+    same = owner.text.partition("/")[2]  # after a restore, the objects have the ID of the old cluster
+    return any(
+        owner_of(one).partition("/")[2] == same or annotations_of(one).get(RELEASE_NAME) == name for one in present
+    )
 
 
 async def generated_by_helm(

@@ -13,7 +13,7 @@ from tests.support.pages import steps
 
 pytestmark = pytest.mark.real_time
 
-PAGE = "docs/how-to/component-backup.md"
+PAGE = "docs/how-to/component-protection.md"
 PASSWORD = "apiVersion: v1\nkind: Secret\nmetadata: {name: db}\nstringData:\n  word: a{{ randAlphaNum 20 }}\n"
 WORD = "kubectl -n shop get secret db -o jsonpath='{.data.word}'"
 IDS = "kubectl -n shop get namespace/kube-system component/db -o jsonpath='{.items[*].metadata.uid}'"

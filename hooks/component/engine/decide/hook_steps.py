@@ -1,4 +1,4 @@
-"""Decides what happens next to the Helm hooks of one event (docs/background/component-inventory.md, §6).
+"""Decides what happens next to the Helm hooks of one event (inventory §8).
 
 A hook is a step, and no object to keep in line. Three rules make it run once, whenever a pass is killed:
 
