@@ -8,7 +8,7 @@ from __future__ import annotations
 from collections.abc import Awaitable, Callable, Mapping
 from types import MappingProxyType
 
-from tests.e2e.site import Site
+from tests.e2e.site import Desk
 from tests.support.pages import steps
 
 Instead = Mapping[str, Callable[[str], Awaitable[str]]]
@@ -20,7 +20,7 @@ def as_it_is(_name: str, text: str) -> str:
 
 
 async def walk(
-    here: Site,
+    here: Desk,
     page: str,
     sections: list[str],
     instead: Instead = MappingProxyType({}),

@@ -35,16 +35,12 @@ RESTRICTED = {"pod-security.kubernetes.io/enforce": "restricted"}
 KEYS = {"client-id": "aruba-local", "client-secret": "aruba-local-secret"}
 
 
-class Site:
-    """Commands run in `folder`. `cloud` is the URL of the simulated cloud, and `books` a client for its admin API."""
+class Desk:
+    """Runs commands in `folder`, for any cluster."""
 
-    def __init__(self, cluster: Cluster, node: Node, cloud: str, folder: Path) -> None:
+    def __init__(self, cluster: Cluster, folder: Path) -> None:
         self.cluster = cluster
-        self.node = node
-        self.cloud = cloud
         self.folder = folder
-        self.kube = node.kube
-        self.books = AsyncClient(base_url=cloud, timeout=30)
         for name in ("helm", "crds", "metacontroller", "component-operator"):  # the pages assume a checkout
             (folder / name).symlink_to(TOP / name)
         self._command("aruba-hooks", f'exec {sys.executable} -m hooks "$@"')
@@ -87,15 +83,29 @@ class Site:
         return printed
 
     def story(self) -> str:
-        """Returns the end of every log."""
-        logs = sorted(self.node.folder.glob("*/*/log"))
-        return "\n".join(f"== {file.parent.name}\n{file.read_text()[-1500:]}" for file in logs)
+        return ""
 
     def write(self, name: str, content: str | Object) -> None:
         text = content if isinstance(content, str) else yaml.safe_dump(content, sort_keys=False)
         file = self.folder / name
         file.parent.mkdir(exist_ok=True)
         file.write_text(text)
+
+
+class Site(Desk):
+    """`cloud` is the URL of the simulated cloud, and `books` a client for its admin API."""
+
+    def __init__(self, cluster: Cluster, node: Node, cloud: str, folder: Path) -> None:
+        super().__init__(cluster, folder)
+        self.node = node
+        self.cloud = cloud
+        self.kube = node.kube
+        self.books = AsyncClient(base_url=cloud, timeout=30)
+
+    def story(self) -> str:
+        """Returns the end of every log."""
+        logs = sorted(self.node.folder.glob("*/*/log"))
+        return "\n".join(f"== {file.parent.name}\n{file.read_text()[-1500:]}" for file in logs)
 
     def keys(self) -> None:
         """Writes the API key of the simulated cloud to files."""

@@ -1,0 +1,218 @@
+"""Follows docs/how-to/component-charts.md from the real Helm to a Component and back, and checks Helm's order."""
+
+from __future__ import annotations
+
+import asyncio
+from pathlib import Path
+
+import pytest
+import yaml
+
+from tests.e2e.components import real_components
+from tests.e2e.controlplane.cluster import Cluster
+from tests.e2e.controlplane.kubelet import Kubelet, kubelet
+from tests.e2e.pages import walk
+from tests.e2e.site import Desk
+from tests.e2e.waiting import PATIENCE, until
+from tests.support.artifacts import Artifacts, listening
+from tests.support.component.app import AppUser, deployment, manifest
+from tests.support.component.runs import helm
+from tests.support.component.user import Object, config_map
+from tests.support.rendering import chart
+
+pytestmark = pytest.mark.real_time
+
+PAGE = "docs/how-to/component-charts.md"
+SECRETS = """
+{{- $old := lookup "v1" "Secret" .Release.Namespace "found" }}
+apiVersion: v1
+kind: Secret
+metadata: {name: found}
+data:
+  password: {{ dig "data" "password" (randAlphaNum 12 | b64enc) $old }}
+---
+apiVersion: v1
+kind: Secret
+metadata: {name: generated}
+stringData:
+  password: {{ randAlphaNum 12 | quote }}
+  {{- if .Values.debug }}
+  debug: "true"
+  {{- end }}
+"""
+WORKLOADS = """
+apiVersion: v1
+kind: Service
+metadata: {name: shop}
+spec: {selector: {app: deployment}, ports: [{port: 80}]}
+{{- range list "Deployment" "StatefulSet" }}
+---
+apiVersion: apps/v1
+kind: {{ . }}
+metadata: {name: shop}
+spec:
+  selector: {matchLabels: {app: {{ lower . }}}}
+  template:
+    metadata:
+      labels: {app: {{ lower . }}}
+      annotations:
+        checksum: {{ include (print $.Template.BasePath "/settings.yaml") $ | sha256sum }}
+        revision: {{ $.Release.Revision | quote }}
+    spec:
+      containers:
+        - name: main
+          image: example.org/shop:1
+          env:
+            - {name: MODE, value: shop}
+            {{- if $.Values.debug }}
+            - {name: DEBUG, value: "true"}
+            {{- end }}
+            {{- if $.Values.trace }}
+            - {name: TRACE, value: "true"}
+            {{- end }}
+{{- end }}
+"""
+WEBHOOK = """
+apiVersion: admissionregistration.k8s.io/v1
+kind: ValidatingWebhookConfiguration
+metadata: {name: ordered}
+webhooks:
+  - name: ordered.example.org
+    admissionReviewVersions: [v1]
+    sideEffects: None
+    failurePolicy: Fail
+    clientConfig: {service: {namespace: ordered, name: web}}
+    namespaceSelector: {matchLabels: {kubernetes.io/metadata.name: ordered}}
+    rules: [{operations: [CREATE], apiGroups: ["", apps], apiVersions: [v1], resources: [configmaps, deployments]}]
+"""
+
+
+def hook(name: str, events: str) -> str:
+    """A Pod ends sooner than a Job."""
+    spec = {"restartPolicy": "Never", "containers": [{"name": "main", "image": "example.org/hook:1"}]}
+    return helm(manifest("Pod", name, spec=spec), hook=events)
+
+
+SHOP = chart(
+    secrets=SECRETS,
+    settings=config_map("settings", text="{{ .Values.size }}"),
+    workloads=WORKLOADS,
+    install=hook("install", "pre-install"),
+    upgrade=hook("upgrade", "post-upgrade"),
+    delete=hook("delete", "pre-delete"),
+) | {"Chart.yaml": "{apiVersion: v2, name: shop, version: 1.0.0}", "values.yaml": "{debug: true, trace: true, size: 1}"}
+
+
+class Shop(Desk):
+    """The release `shop` in a Namespace of its own."""
+
+    def __init__(self, cluster: Cluster, folder: Path, user: AppUser, node: Kubelet) -> None:
+        folder.mkdir()
+        super().__init__(cluster, folder)
+        self.namespace, self.user, self.node = folder.name, user, node
+        config = yaml.safe_load(cluster.admin.read_text())
+        config["contexts"][0]["context"]["namespace"] = self.namespace
+        self.write("kubeconfig", config)
+        self.environ["KUBECONFIG"] = str(folder / "kubeconfig")
+
+    async def live(self, kind: str, name: str = "shop") -> Object:
+        return await self.user.live(kind, name, self.namespace)
+
+    def hooks(self) -> list[str]:
+        return [run.owner.removeprefix("Pod/") for run in self.node.ran(self.namespace)]
+
+    async def passwords(self) -> list[str]:
+        return [(await self.live("Secret", name))["data"]["password"] for name in ("found", "generated")]
+
+    async def pods(self) -> list[Object]:
+        return [(await self.live(kind))["spec"]["template"] for kind in ("Deployment", "StatefulSet")]
+
+    async def variables(self) -> set[str]:
+        return {one["name"] for pod in await self.pods() for one in pod["spec"]["containers"][0]["env"]}
+
+    async def until_ready(self, revision: int) -> None:
+        status: Object = {}
+
+        async def ready() -> bool:
+            status.update((await self.live("Component"))["status"])
+            return (status["state"], status["revision"]) == ("Ready", revision)
+
+        await until(ready, lambda: status)
+
+
+async def test_a_release_is_taken_over_and_given_back(cluster: Cluster, tmp_path: Path) -> None:
+    cases = {"server-side": "--set size=2", "client-side": "--server-side=false"}  # as Helm 3, and without values
+    async with real_components(cluster, tmp_path) as user, kubelet(cluster) as node, listening() as server:
+        shops = {Shop(cluster, tmp_path / name, user, node): flags for name, flags in cases.items()}
+        await asyncio.gather(*(_over_and_back(shop, flags, server) for shop, flags in shops.items()))
+
+
+async def _over_and_back(shop: Shop, flags: str, server: Artifacts) -> None:
+    for name, text in sorted(SHOP.items()):
+        shop.write(f"shop/{name}", text)
+    await shop.sh("helm package shop")
+    url = server.put(f"/{shop.namespace}/shop-1.0.0.tgz", (shop.folder / "shop-1.0.0.tgz").read_bytes(), etag="1")
+
+    def here(text: str) -> str:
+        text = text.replace("https://charts.example/shop-1.0.0.tgz", url)
+        return text.replace("namespace: default", f"namespace: {shop.namespace}")
+
+    await shop.sh(f"kubectl create namespace {shop.namespace}")
+    await until(lambda: shop.user.get("ServiceAccount", "default", shop.namespace))
+    await shop.sh(f"helm install shop {url} {flags} && helm upgrade shop {url} {flags}")
+    before = await shop.passwords(), await shop.pods()
+
+    said = await walk(shop, PAGE, ["Take over a Helm release"], edit=lambda _, text: here(text))
+    assert "adopt: 6; 1 of 1 Components would be Ready" in said
+    assert (await shop.passwords(), await shop.pods()) == before
+    assert shop.hooks() == ["install", "upgrade"]
+
+    await shop.user.patch("Component", "shop", {"spec": {"values": {"debug": False}}}, shop.namespace)
+    await shop.until_ready(2)
+    assert await shop.variables() == {"MODE", "TRACE"}
+    assert list((await shop.live("Secret", "generated"))["data"]) == ["password"]
+    assert {pod["metadata"]["annotations"]["revision"] for pod in await shop.pods()} == {"3"}
+    assert await shop.passwords() == before[0]
+
+    shop.write("values.yaml", {"debug": False})
+    await walk(shop, PAGE, ["Go back to Helm"], {"charts.example": lambda command: shop.sh(here(command))})
+    assert (await shop.passwords())[0] == before[0][0]
+    await shop.sh(f"helm upgrade shop {url} --set debug=false,trace=false")
+    assert await shop.variables() == {"MODE"}
+    assert shop.hooks() == ["install", *["upgrade"] * 4]
+    assert "component-hooks" not in await shop.sh("kubectl get secrets")
+    await shop.user.delete("Namespace", shop.namespace)
+
+
+async def test_a_webhook_and_a_token_come_after_what_they_need(cluster: Cluster, tmp_path: Path) -> None:
+    """No server answers for the webhook, and Kubernetes deletes a token whose account is missing."""
+    accounts = [f"robot-{number}" for number in range(10)]
+    token = {"apiVersion": "v1", "kind": "Secret", "type": "kubernetes.io/service-account-token"}
+    tokens = [
+        token | {"metadata": {"name": name, "annotations": {"kubernetes.io/service-account.name": name}}}
+        for name in accounts
+    ]
+    files = chart(
+        a=WEBHOOK,
+        b=yaml.safe_dump_all(tokens),
+        c="---\n".join(manifest("ServiceAccount", name) for name in accounts),
+        d=config_map("settings"),
+        e=deployment("web", ready_after="0s"),
+    )
+    async with real_components(cluster, tmp_path) as user, kubelet(cluster):
+        await user.deploy_files(files, namespace="ordered")
+        await user.until_ready(1, PATIENCE)
+
+        async def filled() -> bool:
+            return all(["token" in (await user.live("Secret", name, "ordered")).get("data", {}) for name in accounts])
+
+        await until(filled)
+        body = yaml.safe_load(config_map("late"))
+
+        async def refuses() -> bool:
+            answer = await user.client.post("/api/v1/namespaces/ordered/configmaps?dryRun=All", json=body)
+            return "ordered.example.org" in answer.text
+
+        await until(refuses)
+        await user.remove()
+        await user.delete("Namespace", "ordered")
