@@ -144,6 +144,24 @@ async def test_a_hook_runs_although_an_earlier_one_has_made_what_its_lookup_miss
         assert runs.taken() == ["sign", "tell"]
 
 
+async def test_a_hook_has_looked_up_before_the_first_write_whenever_a_pass_is_killed() -> None:
+    seen = "{{ lookup `v1` `ConfigMap` `default` `shown` | dig `data` `text` `` }}"
+    files = chart(tell=hook_job(f"saw-{seen}", "post-upgrade"), a=showing(".Values.n"))
+    async with counted() as (user, runs):
+        await user.deploy_files(files, values={"n": 1})
+        await user.until_ready()
+
+        async def dying(scope, receive, send) -> None:
+            await runs.cluster.api.app(scope, receive, send)
+            if scope["method"] != "GET" and scope["path"].endswith("/shown"):
+                await runs.cluster.restart_hooks()
+
+        runs.cluster.net.hosts[BEHIND] = dying
+        await user.deploy_files(files, values={"n": 2})
+        await user.until_ready(2)
+        assert runs.taken() == ["saw-1"]
+
+
 @pytest.mark.parametrize(("policy", "ttl"), [("", None), ("hook-failed", None), ("hook-succeeded", 0)])
 async def test_a_failed_hook_runs_again_after_a_correction(policy: str, ttl: int | None) -> None:
     account = helm(manifest("ServiceAccount", "account"), hook="pre-install", hook_delete_policy="hook-succeeded")

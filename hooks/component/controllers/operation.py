@@ -18,6 +18,8 @@ from hooks.component.model.status import HookResult, Operation, OperationStage
 from hooks.meta.outcomes import KubeFailure
 from hooks.meta.text import some_of
 
+_PENDING = "pending"
+
 
 async def perform(component: Component, desired: Desired, rollout: Rollout, ports: Ports) -> Result:
     """Goes as far as this pass can. The outcome has the new operation and all records."""
@@ -51,13 +53,16 @@ async def _store_hooks(component: Component, desired: Desired, rollout: Rollout,
     has_secret = bool(component.status.operation and component.status.operation.storedHooks)
     if places or (hooks and looks_up):
         if not has_secret:  # the status names the Secret first, so that a deletion does not miss it
-            return STORING._replace(operation=operation.model_copy(update={"storedHooks": "pending"}))
+            return STORING._replace(operation=operation.model_copy(update={"storedHooks": _PENDING}))
         stored = await ports.hook_store.write(component, hooks, rollout.deadline)
     elif has_secret:
         stored = await ports.hook_store.clear(component, rollout.deadline)
     if isinstance(stored, Fault | KubeFailure):
         return stopped(stored)
-    return operation.model_copy(update={"storedHooks": stored, "deleteHooksIn": tuple(places)})
+    # Until the status names them, a pass after a kill would render them again, and look up what this one writes.
+    unnamed = stored and looks_up and operation.storedHooks in (None, _PENDING)
+    operation = operation.model_copy(update={"storedHooks": stored, "deleteHooksIn": tuple(places)})
+    return STORING._replace(operation=operation) if unnamed else operation
 
 
 def with_old_hooks(component: Component, desired: Desired) -> Component:
