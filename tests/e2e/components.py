@@ -83,7 +83,7 @@ async def real_components(
     async with cluster.client() as admin:
         await install_components(admin)
         account = await cluster.account(NAMESPACE, ACCOUNT)
-        async with cluster.client(account) as kube, stack.pool() as http:
+        async with cluster.client(account, lean=True) as kube, stack.pool() as http:
             replica = Replica(kube, http, processes=processes)
             user = AppUser(admin, SystemClock(), lambda: replica.log.getvalue()[-3000:], replica.restart)
             async with serving(front(replica)) as server:

@@ -7,6 +7,7 @@ from __future__ import annotations
 
 import base64
 import json
+import os
 import socket
 import subprocess
 import time
@@ -108,9 +109,9 @@ class Cluster:
     def pids(self) -> list[int]:
         return [part.pid for part in self._parts]
 
-    def client(self, kubeconfig: Path | None = None) -> AsyncClient:
-        """Returns a client for this kubeconfig, by default the administrator's."""
-        return connect(kubeconfig or self.admin, "e2e")
+    def client(self, kubeconfig: Path | None = None, *, lean: bool = False) -> AsyncClient:
+        """Returns a client for this kubeconfig, by default the administrator's. The webhooks use a `lean` one."""
+        return connect(kubeconfig or self.admin, "e2e", lean=lean)
 
     async def account(self, namespace: str, name: str) -> Path:
         """Returns a kubeconfig with a token of this service account, as a pod has it."""
@@ -194,6 +195,7 @@ class Cluster:
                 stdout=log,
                 stderr=log,
                 cwd=self.folder,
+                env={"GOGC": "300", **os.environ},  # the cores are scarcer than the memory
                 preexec_fn=die_with_us,  # noqa: PLW1509 - it makes one system call and takes no lock
             )
             self._parts.append(part)

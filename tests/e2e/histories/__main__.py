@@ -2,10 +2,11 @@
 
 from __future__ import annotations
 
-import asyncio
 import sys
 import time
 from argparse import ArgumentParser
+
+import uvloop
 
 from tests.e2e.controlplane.cluster import temporary
 from tests.e2e.histories.play import Result, play
@@ -20,7 +21,7 @@ def main() -> int:
     args = parser.parse_args()
     began, seeds = time.monotonic(), range(args.first, args.first + args.seeds)
     with temporary() as cluster:
-        results = asyncio.run(play(cluster, cluster.folder, seeds, args.at_once, _tell))
+        results = uvloop.run(play(cluster, cluster.folder, seeds, args.at_once, _tell))
     steps = [step for result in results for step in result.history]
     different = sorted(result.seed for result in results if result.difference)
     print(

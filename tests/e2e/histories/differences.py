@@ -26,7 +26,8 @@ Object = dict[str, Any]
 
 def for_helm(story: Story) -> Story:
     """Returns the story with the delete policies that make Helm do what a Component does."""
-    return replace(story, things=tuple(_in_place(_replaced(one)) if one.events else one for one in story.things))
+    things = (_kept(_in_place(_replaced(one))) if one.events else one for one in story.things)
+    return replace(story, things=tuple(things))
 
 
 def _replaced(hook: Thing) -> Thing:
@@ -36,10 +37,15 @@ def _replaced(hook: Thing) -> Thing:
 
 
 def _in_place(hook: Thing) -> Thing:
-    """A hook that holds data or has `keep` is updated in place. Helm would delete it before each run."""
-    if hook.kind in RUNNING or not (hook.keep or hook.kind == "PersistentVolumeClaim"):
+    """A hook that holds data is updated in place. Helm would delete it before each run."""
+    if hook.kind != "PersistentVolumeClaim":
         return hook
     return replace(hook, policies=tuple(policy for policy in hook.policies if policy != BEFORE) or (FAILED,))
+
+
+def _kept(hook: Thing) -> Thing:
+    """No delete policy removes a hook that has `keep`, unless it is a Job or Pod. Helm ignores `keep` on hooks."""
+    return replace(hook, policies=(FAILED,)) if hook.keep and hook.kind not in RUNNING else hook
 
 
 def without_marks(marks: Object) -> Object:
@@ -51,7 +57,7 @@ def without_marks(marks: Object) -> Object:
 def forgotten(objects: dict[str, Object], released: set[str]) -> list[str]:
     """After a failure, Helm loses track of objects that only one of the releases had. A Component prunes them.
 
-    `released` has the objects of the release that has just succeeded, and none after the deletion.
+    `released` has the objects of the release that Helm has just applied, and none after the deletion.
     """
     ordinary = (key for key, item in objects.items() if not is_hook(item))
     return [key for key in ordinary if key not in released and KEEP not in objects[key]["metadata"]["annotations"]]

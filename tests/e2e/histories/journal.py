@@ -32,10 +32,17 @@ class Change(NamedTuple):
     item: Object | None
 
 
-class Past(NamedTuple):
-    """`hooks` has a line for each write of a hook, with all that existed then. `objects` are by `Kind/name`."""
+class Write(NamedTuple):
+    """The write of a hook, and the state of each other object at that time."""
 
-    hooks: list[str]
+    text: str
+    beside: dict[str, str]
+
+
+class Past(NamedTuple):
+    """Objects are named `Kind/name`."""
+
+    hooks: list[Write]
     objects: dict[str, Object]
     creations: Counter[str]
 
@@ -59,9 +66,8 @@ class Journal:
                 continue
             past.creations[key] += before is None
             if is_hook(item) and (before is None or text_of(before) != text_of(item)):
-                seen = (f"{name}={_state(one)}" for name, one in sorted(past.objects.items()) if lasting(one))
-                verb = "updates" if before else "creates"
-                past.hooks.append(f"{verb} {key}={text_of(item)}, beside: {', '.join(seen)}")
+                beside = {name: _state(one) for name, one in sorted(past.objects.items()) if lasting(one)}
+                past.hooks.append(Write(f"{'updates' if before else 'creates'} {key}={text_of(item)}", beside))
             past.objects[key] = item
         return past
 

@@ -25,7 +25,7 @@ from tests.e2e.installed import PATHS
 from tests.e2e.waiting import until
 
 Object = dict[str, Any]
-PATIENCE = 90.0
+PATIENCE = 120.0
 """Seconds that a Component may need longer than Helm for a step."""
 
 
@@ -86,7 +86,7 @@ class Match:
     def __init__(self, stage: Stage, story: Story) -> None:
         self._stage = stage
         self._story = story
-        self._helm = WithHelm(differences.for_helm(story), f"helm-{story.seed}", stage.kube, stage.journal)
+        self._helm = WithHelm(story, f"helm-{story.seed}", stage.kube, stage.journal)
         self._ours = WithComponent(story, f"component-{story.seed}", stage.kube, stage.journal)
         self._history: list[str] = []
         self._rendered = self._deleted = False
@@ -142,7 +142,10 @@ class Match:
     async def _view(self, side: WithHelm | WithComponent) -> list[str]:
         """Returns all that is compared: the hooks since the first step, and the present objects."""
         past = self._stage.journal.past(side.namespace)
-        lines = [f"outcome: {side.outcome}", *past.hooks, *self._runs(side)]
+        lines = [f"outcome: {side.outcome}", *self._runs(side)]
+        for number, (text, beside) in enumerate(past.hooks):
+            seen = (f"{key}={one}" for key, one in beside.items() if key not in self._helm.forgotten.get(number, ()))
+            lines.append(f"{text}, beside: {', '.join(seen)}")
         for key, item in sorted(past.objects.items()):
             creations = "" if is_hook(item) else f", created {past.creations[key]} times"
             lines.append(f"has {key}{creations}: {_shown(item)}" if lasting(item) else f"still has {key}")

@@ -6,6 +6,7 @@ import asyncio
 import gzip
 import json
 import os
+import re
 from base64 import b64decode
 from pathlib import Path
 from typing import Any
@@ -13,6 +14,7 @@ from typing import Any
 import yaml
 
 from hooks.component.model.names import API_VERSION
+from hooks.component.model.status import Reason, State
 from hooks.http import AsyncClient
 from hooks.kube.wire import MERGE_PATCH
 from tests.e2e.controlplane.cluster import Cluster, apply
@@ -45,8 +47,12 @@ class Side:
 class WithHelm(Side):
     """Each method returns when Helm has ended. Then `outcome` and `message` are its result."""
 
-    outcome = message = ""
-    _installed = False
+    def __init__(self, story: Story, namespace: str, kube: AsyncClient, journal: Journal) -> None:
+        super().__init__(differences.for_helm(story), namespace, kube, journal)
+        self.outcome = self.message = ""
+        self.forgotten: dict[int, list[str]] = {}
+        """The objects that Helm had lost track of, by the number of the write of a hook that has seen them."""
+        self._installed = False
 
     async def take(self, step: Step, cluster: Cluster, folder: Path) -> None:
         files, values = self._advance(step)
@@ -57,8 +63,8 @@ class WithHelm(Side):
         verb = ("upgrade",) if self._installed else ("install", "--replace")
         flags = f"--set=values={values['values']}", "--wait-for-jobs", "--disable-openapi-validation"
         await self._helm(cluster, folder, *verb, NAME, str(chart), *flags)
-        if self.outcome == DONE:
-            self._installed = True
+        self._installed |= self.outcome == DONE
+        if self.outcome == DONE or re.search("post-(install|upgrade)", self.message):
             await self._remove_forgotten(await self._released())
 
     async def delete(self, cluster: Cluster, folder: Path, *, hooks: bool) -> None:
@@ -67,7 +73,7 @@ class WithHelm(Side):
             await self._remove_forgotten(set())
 
     async def _helm(self, cluster: Cluster, folder: Path, *words: str) -> None:
-        own = {"HOME": str(folder), "KUBECONFIG": str(cluster.admin), "PATH": os.environ["PATH"], "GOGC": "off"}
+        own = {"HOME": str(folder), "KUBECONFIG": str(cluster.admin), "PATH": os.environ["PATH"], "GOGC": "400"}
         common = f"--namespace={self.namespace}", "--wait", "--timeout=120s"
         process = await asyncio.create_subprocess_exec(
             binary("helm"), *words, *common, env=own, stdout=asyncio.subprocess.DEVNULL, stderr=asyncio.subprocess.PIPE
@@ -89,7 +95,10 @@ class WithHelm(Side):
         return {f"{item['kind']}/{item['metadata']['name']}" for item in yaml.safe_load_all(text) if item}
 
     async def _remove_forgotten(self, released: set[str]) -> None:
-        for key in differences.forgotten(self._journal.past(self.namespace).objects, released):
+        past = self._journal.past(self.namespace)
+        keys = differences.forgotten(past.objects, released)
+        self.forgotten = dict.fromkeys(range(len(past.hooks)), keys) | self.forgotten
+        for key in keys:
             kind, name = key.split("/")
             group, _, plural = PATHS[kind].rpartition("/")
             path = f"{group}/namespaces/{self.namespace}/{plural}/{name}"
@@ -134,7 +143,9 @@ class WithComponent(Side):
         seen = self.status.get("observedGeneration"), self.status.get("lastAttemptedRevision")
         if seen != (self._generation, self._revision):
             return ""
-        return {"Ready": "" if self._deleted else DONE, "Error": FAILED}.get(self.status["state"], "")
+        if self._deleted:
+            return FAILED if self.status["conditions"][0]["reason"] == Reason.DELETION_BLOCKED else ""
+        return {State.READY: DONE, State.ERROR: FAILED}.get(self.status["state"], "")
 
     def _path(self, plural: str) -> str:
         return f"/apis/{API_VERSION}/namespaces/{self.namespace}/{plural}"
