@@ -45,6 +45,7 @@ class Life:
         found = (file for file in chart.rglob("*") if file.is_file())
         self._files = {f"chart/{file.relative_to(chart)}": file.read_bytes() for file in found}
         self._objects: list[Object] = []
+        self._made: dict[str, Object] = {}
         self._counted = 0
 
     async def install(self) -> list[str]:
@@ -67,7 +68,9 @@ class Life:
     async def delete(self) -> list[str]:
         await self._user.delete("Component", self._name, self._name)
         await self._until("delete", "")
-        left = [expected.key(one) for one in await self._existing() if not expected.kept(one)]
+        # By UID, because Kubernetes can create an aggregated ClusterRole again while its parts are deleted.
+        remaining = [one for uid, one in (await self._existing()).items() if uid in self._made]
+        left = [expected.key(one) for one in remaining if not expected.kept(one)]
         assert not left, f"delete: leaves {', '.join(left)}"
         return self._runs("delete")
 
@@ -81,8 +84,8 @@ class Life:
         made = component(self._name, sourceRef={"httpRepository": {"url": url}}, path="chart")
         await self._user.apply(made | {"metadata": {"name": self._name, "namespace": self._name}})
         await self._until(operation, "Ready")
-        existing = await self._existing()
-        missing = [expected.key(one) for one in self._ordinary if one not in existing]
+        self._made = await self._existing()
+        missing = [expected.key(one) for one in self._ordinary if one not in self._made.values()]
         assert not missing, f"{operation}: lacks {', '.join(missing)}"
 
     async def _until(self, operation: str, state: str) -> None:
@@ -102,8 +105,9 @@ class Life:
         """A plain Job may be gone because of its time to live."""
         return [item for item in self._objects if not expected.events(item) and item["kind"] != "Job"]
 
-    async def _existing(self) -> list[Object]:
-        kube, found, places = self._user.client, [], {}
+    async def _existing(self) -> dict[str, Object]:
+        """Returns the manifests of the ordinary objects that exist, by their UID."""
+        kube, found, places = self._user.client, {}, {}
         for version in {item["apiVersion"] for item in self._ordinary}:
             root = f"/apis/{version}" if "/" in version else f"/api/{version}"
             answer = await kube.get(root)
@@ -113,8 +117,8 @@ class Life:
         for item in self._ordinary:
             meta, place = item["metadata"], places.get((item["apiVersion"], item["kind"]))
             path = place and f"{place.format(meta.get('namespace') or self._name)}/{meta['name']}"
-            if path and (await kube.get(path)).is_success:
-                found.append(item)
+            if path and (answer := await kube.get(path)).is_success:
+                found[answer.json()["metadata"]["uid"]] = item
         return found
 
     def _runs(self, operation: str) -> list[str]:
