@@ -36,16 +36,16 @@ async def desire(
     status = before | attempted(before, Attempt(inputs.digest, inputs.source.status), ports.clock.now())
 
     async def read(first: Operation | None, seed: ReadSeed) -> Desired | Fault | KubeFailure:
-        """`first` is the operation with which the Component takes over a release."""
+        """`first` is an operation that goes on, whatever the values and files are."""
         given = {"operation": first.model_dump(mode="json") | {"processingDigest": inputs.digest}} if first else {}
         seen = component._replace(raw=component.raw | {"status": status | given})
         return await read_desired(seen, inputs, target, ports, deadline, seed)
 
-    is_new = last_operation(component.status) is None
+    last = last_operation(component.status)
     desired = await (
         _first(component, status["revision"], partial(read, seed=seed.read), inputs, target, ports, deadline)
-        if is_new
-        else read(None, seed.read)
+        if last is None
+        else read(last if inputs.only_resumed else None, seed.read)
     )
     if not isinstance(desired, Desired):
         return desired

@@ -7,6 +7,7 @@ from typing import NamedTuple
 from hooks.component.clusters.target import Target
 from hooks.component.controllers.ports import Ports
 from hooks.component.engine.read.component import Component
+from hooks.component.engine.read.hook_waves import is_only_resumed
 from hooks.component.engine.read.sap_status import continued_digest, continued_source
 from hooks.component.model.faults import Fault, invalid, missing
 from hooks.component.sources.secrets import Secrets, read_secrets
@@ -22,6 +23,8 @@ class Inputs(NamedTuple):
     secrets: Secrets
     digest: str
     """Of the Component and of all that."""
+    only_resumed: bool = False
+    """The last operation goes on, although it has no digest that could prove it."""
 
 
 async def fetch(component: Component, target: Target, ports: Ports, deadline: Deadline) -> Inputs | Fault | KubeFailure:
@@ -42,7 +45,7 @@ async def fetch(component: Component, target: Target, ports: Ports, deadline: De
     digest = continued_digest(component.raw, component.status, references)
     if source.stale and source.stale.outdated and digest != component.status.processingDigest:
         return missing(source.stale.text)  # the change may be meant for the files that are still to come
-    return Inputs(source, secrets, digest)
+    return Inputs(source, secrets, digest, is_only_resumed(component.raw, references))
 
 
 async def learn_secrets(component: Component, ports: Ports, deadline: Deadline) -> Secrets | Fault | KubeFailure:

@@ -103,7 +103,7 @@ async def render(
     component: Component, inputs: Inputs, target: Target, ports: Ports, deadline: Deadline, seed: ReadSeed
 ) -> Rendered | Fault | KubeFailure:
     """Returns the objects of the source, as its templates make them."""
-    source, secrets, _ = inputs
+    source, secrets = inputs.source, inputs.secrets
     raw, now = component.raw, ports.clock.now()
     lookups = Lookups(raw, source.files, target, ports, deadline, seed, component.hider)
     try:

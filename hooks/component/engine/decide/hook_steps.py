@@ -66,7 +66,8 @@ class _Run:
 
     def plan(self) -> Plan:
         for item in list(self._records.values()):
-            if not is_settled(item) and not self._is_present(item) and (unfinished := self._abandon(item)):
+            stays = is_settled(item) or self._is_present(item) or self._is_ahead(item)
+            if not stays and (unfinished := self._abandon(item)):
                 return unfinished
         return self._schedule() or self._advance() or self._plan()
 
@@ -75,6 +76,12 @@ class _Run:
         return (
             item.key in self._hooks and run.operation == self._event.operation and run.event in ("", self._event.name)
         )
+
+    def _is_ahead(self, item: Item) -> bool:
+        """A status without stages begins with the first event, although a hook of the second may be running."""
+        run = _run(item)
+        before_objects = self._event.name.startswith("pre-") and not self._view.deleting
+        return before_objects and not run.event and run.operation == self._event.operation and item.applyOrder > 0
 
     def _abandon(self, item: Item) -> Plan | None:
         """Ends a run of an earlier operation. One that is at work may finish first: it could be a migration."""

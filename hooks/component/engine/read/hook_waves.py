@@ -5,9 +5,11 @@ The records of hooks keep the fields that such an operator expects, so that it r
 
 from __future__ import annotations
 
-from collections.abc import Container, Iterable
+from collections.abc import Container, Iterable, Mapping
+from contextlib import suppress
 
-from hooks.component.engine.read.digest import ONCE
+from hooks.component.engine.read.digest import ONCE, component_digest
+from hooks.component.engine.read.sap_digest import sap_digest
 from hooks.component.model.policies import ReconcilePolicy
 from hooks.component.model.status import (
     HookResult,
@@ -44,6 +46,21 @@ def with_operation(component: Raw) -> Raw:
     return {**component, "status": status | {"operation": {name: one for name, one in operation.items() if one}}}
 
 
+def is_only_resumed(component: Raw, references: Mapping[str, str]) -> bool:
+    """Says whether nothing but `spec.suspend` has changed since such an operation, whose values have no digest."""
+    status, spec = component["status"], component["spec"]
+    last = status.get("operation")
+    if not last or last.get("digest") or not status.get("appliedGeneration"):
+        return False
+    meta = component["metadata"] | {"generation": status["appliedGeneration"]}
+    without = {name: value for name, value in spec.items() if name != "suspend"}
+    earlier = [component | {"metadata": meta, "spec": one} for one in (without, without | {"suspend": False})]
+    with suppress(RecursionError):  # from values with hundreds of levels
+        digests = (digest(one, references) for one in earlier for digest in (component_digest, sap_digest))
+        return last.get("processingDigest") in digests
+    return False
+
+
 def is_wave_of_hook(item: Item) -> bool:
     """Says whether a record has the policy and the wave that such an operator gives to hooks."""
     return item.reconcilePolicy in _OF_HOOKS and item.applyOrder != 0
@@ -60,4 +77,7 @@ def as_hooks(
 def _as_hook(item: Item, last: Operation) -> Item:
     present = item.digest == ONCE or (item.standsFor or item.digest).endswith(last.processingDigest or "-")
     result = HookResult.SUCCEEDED if item.phase in _SUCCEEDED else None
-    return item.model_copy(update={"hook": HookRun(operation=last.revision if present else 0, result=result)})
+    run = HookRun(operation=last.revision if present else 0, result=result)
+    # Such an operator obeys `hook-succeeded` only after the last wave of the event.
+    unpurged = item.phase is Phase.READY and last.stage is not OperationStage.DONE
+    return item.model_copy(update={"hook": run, "phase": Phase.CREATING if unpurged else item.phase})

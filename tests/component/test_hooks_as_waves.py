@@ -1,0 +1,123 @@
+"""Components go on from what the version 166ccbf has stored, for which hooks were waves.
+
+The recording has the objects that it left in local mode, in each of these states. Their Blueprint has the chart.
+"""
+
+from __future__ import annotations
+
+import asyncio
+import json
+from pathlib import Path
+
+import pytest
+
+from tests.support import component as support
+from tests.support.component.app import AppUser
+from tests.support.component.runs import Runs, counted
+from tests.support.component.user import Object
+
+RECORDING = Path(support.__file__).with_name("hooks_as_waves.jsonl")
+UPGRADE = ["moved", "migrate", "notify"]
+OF_HOOKS = (("Secret", "key"), ("PersistentVolumeClaim", "data"))
+
+
+def recorded(state: str) -> list[tuple[str, Object]]:
+    lines = map(json.loads, RECORDING.read_text().splitlines())
+    return [(one["table"], one["object"]) for one in lines if state in one["states"]]
+
+
+def lay_out(runs: Runs, objects: list[tuple[str, Object]]) -> None:
+    """Writes past the API, to keep the UIDs. No controller may start again what has finished."""
+    store = runs.cluster.api._store
+    observers = store.observers
+    for table, item in objects:
+        status = item.get("status") or {}
+        finished = any(map(status.get, ("succeeded", "failed", "readyReplicas"))) and not status.get("active")
+        store.observers = [] if finished else observers
+        store.put(table, item)
+    store.observers = observers
+    runs.taken()
+
+
+async def lasting(user: AppUser, *names: tuple[str, str]) -> list[object]:
+    """Returns what shows that an object was created again, has restarted its Pods, or has another password."""
+    found = [await user.live(*name) for name in names]
+    return [(one["metadata"]["uid"], one.get("spec"), one.get("data")) for one in found]
+
+
+async def go_on(user: AppUser, state: str) -> None:
+    """Ends what the Component waits for."""
+    if state in ("suspended", "waiting"):
+        await user.patch("Component", "app" if state == "suspended" else "base", {"spec": {"suspend": False}})
+    if state.startswith("failed"):
+        await user.until_shown("Error", "hook Job default/migrate has failed")
+        await user.patch("Component", "app", {"spec": {"values": {"migrate": None}}})
+
+
+@pytest.mark.parametrize(
+    ("state", "due"),
+    [
+        ("installed", []),
+        pytest.param("upgraded", [], marks=pytest.mark.quick),
+        ("suspended", []),
+        ("waiting", []),
+        ("pre-install", ["plain", "notify"]),
+        ("post-install", []),
+        ("pre-upgrade", ["notify"]),
+        ("post-upgrade", []),
+        ("failed-install", ["init", "migrate", "plain", "notify"]),
+        ("failed-twice", ["init", "migrate", "plain", "notify"]),
+        ("failed-upgrade", UPGRADE),
+    ],
+)
+async def test_only_due_hooks_run_and_the_next_operations_are_right(state: str, due: list[str]) -> None:
+    objects = recorded(state)
+    has_pods = any(item["kind"] == "Deployment" for _, item in objects)
+    restarts = not has_pods or state in ("pre-upgrade", "failed-upgrade")
+    kept = [*OF_HOOKS, *[("Secret", "db")] * has_pods]
+    async with counted() as (user, runs):
+        lay_out(runs, objects)
+        steady = kept if restarts else [*kept, ("Deployment", "web")]
+        before = await lasting(user, *steady)
+        await asyncio.sleep(30)
+        assert await lasting(user, *steady) == before
+        await go_on(user, state)
+        await user.until_shown("Ready", within=200)
+        await asyncio.sleep(30)
+        assert (runs.taken(), runs.killed) == (due, [])
+        assert await user.get("Job", "init") is await user.get("Job", "notify") is None
+        if "init" in due:  # the installation has begun again
+            before[0] = (await lasting(user, steady[0]))[0]
+        assert await lasting(user, *steady) == before
+
+        revision = (await user.status())["revision"]
+        await user.patch("Component", "app", {"spec": {"values": {"n": 9}}})
+        await user.until_ready(revision + 1, within=200)
+        assert runs.taken() == UPGRADE
+        assert await lasting(user, *kept) == before[: len(kept)]
+
+        await user.remove()
+        assert await lasting(user, *OF_HOOKS) == before[: len(OF_HOOKS)]
+        assert await user.get("Deployment", "web") is await user.get("Secret", "db") is None
+
+
+async def test_an_edit_during_the_suspension_is_an_upgrade() -> None:
+    async with counted() as (user, runs):
+        lay_out(runs, recorded("suspended"))
+        await user.patch("Component", "app", {"spec": {"suspend": False, "values": {"n": 9}}})
+        await user.until_ready(4, within=200)
+        assert runs.taken() == UPGRADE
+
+
+@pytest.mark.parametrize("state", ["deleting", "suspended"])
+async def test_a_deletion_needs_no_render(state: str) -> None:
+    async with counted() as (user, runs):
+        lay_out(runs, recorded(state))
+        if state == "deleting":
+            await user.patch("Deployment", "web", {"metadata": {"finalizers": None}})
+        else:
+            await user.delete("Component", "app")
+        await user.until_gone("Component", "app")
+        assert runs.taken() == []
+        assert await user.get("Deployment", "web") is await user.get("Secret", "db") is None
+        assert state == "deleting" or await lasting(user, *OF_HOOKS)
