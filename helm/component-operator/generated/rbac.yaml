@@ -206,6 +206,20 @@ narrow:
         - update
         - delete
     - apiGroups:
+        - batch
+      resources:
+        - jobs
+      verbs:
+        - get
+        - patch
+    - apiGroups:
+        - ''
+      resources:
+        - pods
+      verbs:
+        - get
+        - patch
+    - apiGroups:
         - coordination.k8s.io
       resources:
         - leases

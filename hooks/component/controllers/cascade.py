@@ -10,7 +10,7 @@ from __future__ import annotations
 from cachetools import LRUCache
 
 from hooks.component.engine.read.component import Component
-from hooks.component.model.resources import COMPONENT, LEASES
+from hooks.component.model.resources import LEASES
 from hooks.kube.objects import Objects
 from hooks.meta.deadline import Deadline
 from hooks.meta.objects import Raw
@@ -54,8 +54,7 @@ class Cascade:
 
 
 def _manifest(component: Component) -> Raw:
-    owner = {"apiVersion": COMPONENT.api_version, "kind": COMPONENT.kind, "name": component.name, "uid": component.uid}
-    meta = {"name": _name(component), "namespace": component.namespace, "ownerReferences": [owner]}
+    meta = {"name": _name(component), "namespace": component.namespace, "ownerReferences": [component.as_owner]}
     return {"apiVersion": LEASES.api_version, "kind": LEASES.kind, "metadata": meta}
 
 

@@ -9,6 +9,7 @@ from __future__ import annotations
 from hooks.component.clusters.remotes import no_turn
 from hooks.component.clusters.target import Target
 from hooks.component.controllers.customize import polls
+from hooks.component.controllers.delete_hooks import has_hooks_to_run
 from hooks.component.controllers.deletion import delete_component
 from hooks.component.controllers.dependencies import Found, waiting_for
 from hooks.component.controllers.desired import desire
@@ -70,7 +71,8 @@ async def _work(call: SyncCall, component: Component, ports: Ports, deadline: De
     """Applies or deletes. No text leaves this function with a secret."""
     work = delete_component if call.finalizing else apply_component
     async with ports.recorder.messages.hiding_in_bugs(component):
-        if call.finalizing and component.status.inventory:  # a refusal can quote the live object
+        # A refusal can quote a live object or a hook.
+        if call.finalizing and (component.status.inventory or has_hooks_to_run(component)):
             await learn_secrets(component, ports, deadline)
         result = await work(component, ports, deadline)
     return await ports.recorder.messages.without_secrets(component, result)

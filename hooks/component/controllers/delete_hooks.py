@@ -4,6 +4,7 @@ from __future__ import annotations
 
 from collections.abc import Iterable
 
+from hooks.component.controllers.home import home_goes
 from hooks.component.controllers.hook_store import secret_name
 from hooks.component.controllers.ports import Ports
 from hooks.component.engine.act.rollout import Rollout
@@ -17,6 +18,7 @@ from hooks.component.engine.read.validation import read_defaults
 from hooks.component.model.faults import Fault, refused
 from hooks.component.model.resources import COMPONENT, NAMESPACES
 from hooks.component.model.status import Operation, OperationStage, OperationType
+from hooks.meta.objects import Raw
 from hooks.meta.outcomes import KubeFailure
 
 
@@ -46,16 +48,22 @@ async def _hooks(
     closed = await _closed(operation.deleteHooksIn, rollout)
     if isinstance(closed, KubeFailure):
         return closed
-    if closed:  # otherwise the Namespace and the Component could wait for each other
-        text = f"No {event} hook runs, because the Namespace {closed} is gone or being deleted"
-        ports.kube.record_event(component.raw, COMPONENT.kind, True, "HooksSkipped", text)
-        return ()
+    if closed:
+        return _skipped(component, event, closed, ports)
     stored = await ports.hook_store.read(component, operation.storedHooks or "", rollout.deadline)
     if isinstance(stored, KubeFailure):
         return refused(f"cannot read the {event} hooks: {stored.text}") if stored.permanent else stored
+    if stored is None and await home_goes(component, ports, rollout.deadline):
+        return _skipped(component, event, component.namespace, ports)
     if stored is None:
         return refused(f"the Secret {secret_name(component)} with the {event} hooks is missing or changed: restore it")
     component.hider.learn(stored)
+    return await _validated(component, stored, event, rollout)
+
+
+async def _validated(
+    component: Component, stored: list[Raw], event: str, rollout: Rollout
+) -> tuple[Dependent, ...] | Fault | KubeFailure:
     if component.spec is None:
         return refused(component.fault)
     defaults = read_defaults(component.spec, component.namespace, rollout.version)
@@ -66,6 +74,13 @@ async def _hooks(
         return resources
     hooks = read_hooks(Divided([], stored), (event,), defaults, resources)
     return hooks if isinstance(hooks, Fault) else hooks.get(event, ())
+
+
+def _skipped(component: Component, event: str, namespace: str, ports: Ports) -> tuple[()]:
+    """Otherwise the Namespace and the Component could wait for each other."""
+    text = f"No {event} hook runs, because the Namespace {namespace} is gone or being deleted"
+    ports.kube.record_event(component.raw, COMPONENT.kind, True, "HooksSkipped", text)
+    return ()
 
 
 async def _closed(namespaces: Iterable[str], rollout: Rollout) -> str | KubeFailure | None:

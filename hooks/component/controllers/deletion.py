@@ -7,6 +7,7 @@ from collections.abc import Iterable
 from hooks.component.clusters.remotes import no_turn
 from hooks.component.clusters.target import Target
 from hooks.component.controllers.delete_hooks import has_hooks_to_run, run_delete_hooks
+from hooks.component.controllers.home import home_goes, release_runs
 from hooks.component.controllers.ports import Ports
 from hooks.component.engine.act.rollout import Rollout, find_foreign
 from hooks.component.engine.decide.hook_steps import is_settled
@@ -78,6 +79,8 @@ async def _delete_inventory(component: Component, ports: Ports, deadline: Deadli
         return blocked(f"the Component has the finalizers {some_of(component.finalizers)} of somebody else")
     if not (component.status.inventory or has_hooks_to_run(component) or not all(map(is_settled, component.hooks))):
         return GONE
+    if operation and operation.storedHooks:
+        await ports.hook_store.attach(component, deadline)
     target = await ports.clusters.target(component, deadline)
     if isinstance(target, KubeFailure):
         return target
@@ -106,10 +109,9 @@ async def _unless_namespace_goes(
         return failure
     home, remote = component.namespace, (component.raw.get("spec") or {}).get("kubeConfig")
     records = (*component.status.inventory, *component.hooks)
-    if not remote and all(item.namespace == home for item in records):
-        namespace = await ports.kube.get_namespace(home, deadline)
-        if isinstance(namespace, dict) and "deletionTimestamp" in namespace["metadata"]:
-            return GONE
+    if not remote and all(item.namespace == home for item in records) and await home_goes(component, ports, deadline):
+        held = await release_runs(component, ports, deadline)
+        return held if held and not held.permanent else GONE
     return failed(f"{failure.text}. {LEAVE}")
 
 

@@ -3,7 +3,7 @@
 Delete hooks must run when the source is gone. And Helm renders once for an operation, so a hook that a `lookup` makes
 conditional must not vanish when an earlier hook has made what it looks for. Manifests can contain passwords.
 
-The Secret has no owner reference, because a deletion in the foreground would remove it first.
+The Secret gets its owner reference only during the deletion, because one in the foreground would remove it first.
 """
 
 from __future__ import annotations
@@ -75,6 +75,13 @@ class HookStore:
             return digest
         text = f"cannot store the hooks in the Secret {secret_name(component)}: {result.text}"
         return KubeFailure(text) if isinstance(result, Stale) else result._replace(text=text)
+
+    async def attach(self, component: Component, deadline: Deadline) -> None:
+        """Lets the Secret go with the Component, also if a person removes the finalizer. Each pass tries it."""
+        found = await self._get(component, deadline)
+        if isinstance(found, dict) and not found["metadata"].get("ownerReferences"):
+            meta = found["metadata"] | {"ownerReferences": [component.as_owner]}
+            await self._objects.replace(SECRET, found | {"metadata": meta}, deadline)
 
     async def clear(self, component: Component, deadline: Deadline) -> KubeFailure | None:
         found = await self._get(component, deadline)

@@ -50,7 +50,10 @@ async def _store_hooks(component: Component, desired: Desired, rollout: Rollout,
     places = sorted({hook.key.namespace for event in DELETE_EVENTS for hook in desired.hooks.get(event, ())})
     looks_up = any(question[0] in ("object", "list") for question in desired.rendered.questions)
     stored: str | Fault | KubeFailure | None = None
-    has_secret = bool(component.status.operation and component.status.operation.storedHooks)
+    last = component.status.operation
+    has_secret = bool(last and last.storedHooks)
+    if (places or (last and last.deleteHooksIn)) and (conflict := await _conflict(component, desired, rollout)):
+        return conflict
     if places or (hooks and looks_up):
         if not has_secret:  # the status names the Secret first, so that a deletion does not miss it
             return STORING._replace(operation=operation.model_copy(update={"storedHooks": _PENDING}))
@@ -63,6 +66,20 @@ async def _store_hooks(component: Component, desired: Desired, rollout: Rollout,
     unnamed = stored and looks_up and operation.storedHooks in (None, _PENDING)
     operation = operation.model_copy(update={"storedHooks": stored, "deleteHooksIn": tuple(places)})
     return STORING._replace(operation=operation) if unnamed else operation
+
+
+async def _conflict(component: Component, desired: Desired, rollout: Rollout) -> Result | None:
+    """Refuses a render with objects of somebody else, before its delete hooks count. They would clean up for that one.
+
+    A plan with new objects writes nothing.
+    """
+    recorded = {item.key for item in component.status.inventory if item.since is None}
+    if all(key in recorded or one.moved for key, one in desired.objects.items()):
+        return None
+    plan = await rollout.advance(component, desired.objects)
+    if isinstance(plan, KubeFailure):
+        return plan
+    return after_apply(plan)._replace(inventory=None) if plan.faults else None
 
 
 def with_old_hooks(component: Component, desired: Desired) -> Component:

@@ -47,6 +47,9 @@ def narrow_rules(names: OperatorNames) -> dict[str, list[Raw]]:
         "components": [
             rule("", ["serviceaccounts"], ["impersonate"]),
             rule("", ["secrets"], ["get", "create", "update", "delete"]),  # it writes only those with a chart's hooks
+            # For the finalizer of a hook, when the deletion of the Namespace has taken the account's rights.
+            rule("batch", ["jobs"], ["get", "patch"]),
+            rule("", ["pods"], ["get", "patch"]),
             rule(LEASES.group, [LEASES.plural], ["get", "create", "delete"]),
         ],
     }

@@ -60,12 +60,15 @@ class Rollout(NamedTuple):
 
     async def run_hooks(self, component: Component, event: Event) -> Plan | KubeFailure:
         """Runs the hooks of an event. The plan's inventory has the records of hooks."""
-        if not event.hooks and all(map(is_settled, component.hooks)):
-            return Plan(component.hooks)
         hooks = {hook.key: hook for hook in event.hooks}
-        return await self._repeat(
-            component, component.hooks, hooks, lambda records, view: plan_hooks(records, event, view)
-        )
+        # The others are not read: the rights for them may have gone with an earlier Namespace.
+        needed = [item for item in component.hooks if item.key in hooks or not is_settled(item)]
+        if not hooks and not needed:
+            return Plan(component.hooks)
+        last = await self._repeat(component, needed, hooks, lambda records, view: plan_hooks(records, event, view))
+        if isinstance(last, KubeFailure):
+            return last
+        return last._replace(inventory=tuple({one.key: one for one in (*component.hooks, *last.inventory)}.values()))
 
     async def _repeat(
         self,

@@ -9,7 +9,7 @@ UNINSTALLED = Operation(type=OperationType.INSTALL, revision=0)
 
 
 def last_operation(status: ComponentStatus) -> Operation | None:
-    return status.operation if status.operation != UNINSTALLED else None
+    return status.operation if status.operation and status.operation.revision != UNINSTALLED.revision else None
 
 
 def next_operation(status: ComponentStatus) -> Operation:

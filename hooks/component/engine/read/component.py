@@ -55,6 +55,10 @@ class Component(NamedTuple):
         return str(self.raw["metadata"]["uid"])
 
     @property
+    def as_owner(self) -> Raw:
+        return {"apiVersion": COMPONENT.api_version, "kind": COMPONENT.kind, "name": self.name, "uid": self.uid}
+
+    @property
     def annotations(self) -> dict[str, str]:
         return self.raw["metadata"].get("annotations") or {}
 

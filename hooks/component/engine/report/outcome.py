@@ -69,9 +69,7 @@ SUSPENDED = Outcome(State.PENDING, Reason.SUSPENDED, "Nothing is applied while s
 RESTARTING = Outcome(
     State.PROCESSING, Reason.RESTARTING, "The Component or something that it refers to has changed", AT_ONCE
 )
-MOVED = RESTARTING._replace(
-    message="The objects in the previous cluster are left behind", inventory=(), hooks=(), operation=UNINSTALLED
-)
+MOVED = RESTARTING._replace(message="The objects in the previous cluster are left behind", inventory=(), hooks=())
 STORING = Outcome(State.PROCESSING, Reason.PROCESSING, "The list of objects is stored before they are written", AT_ONCE)
 GONE = Outcome(State.DELETING, Reason.DELETION_PROCESSING, "All objects are deleted")
 
@@ -109,8 +107,10 @@ def moved(component: Component, location: Location) -> Outcome | None:
     """Returns the outcome of a pass whose cluster is not the one of the inventory."""
     if not has_moved(component, location):
         return None
-    refusal = refuse_move(component, location)
-    return failed(refusal) if refusal else MOVED
+    if refusal := refuse_move(component, location):
+        return failed(refusal)
+    last = component.status.operation  # its Secret stays beside the Component, and must not be forgotten
+    return MOVED._replace(operation=UNINSTALLED.model_copy(update={"storedHooks": last and last.storedHooks}))
 
 
 def deletion_pending(text: str, after: float) -> Outcome:
