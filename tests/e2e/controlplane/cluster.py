@@ -168,6 +168,7 @@ class Cluster:
             f"--egress-selector-config-file={self.folder / 'egress.yaml'}",
             f"--audit-policy-file={self.folder / 'audit.yaml'}",
             f"--audit-log-path={self.folder / 'audit.log'}",
+            "--allow-privileged",
             "--profiling=false",
             *self._flags,
         ]

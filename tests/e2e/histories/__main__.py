@@ -17,7 +17,7 @@ def main() -> int:
     parser = ArgumentParser(prog="compare-histories")
     parser.add_argument("--seeds", type=int, default=200)
     parser.add_argument("--first", type=int, default=1)
-    parser.add_argument("--at-once", type=int, default=16)
+    parser.add_argument("--at-once", type=int, default=12)
     args = parser.parse_args()
     began, seeds = time.monotonic(), range(args.first, args.first + args.seeds)
     with temporary() as cluster:

@@ -22,11 +22,11 @@ from tests.e2e.histories.kills import Router
 from tests.e2e.histories.sides import FAILED, Side, WithComponent, WithHelm
 from tests.e2e.histories.story import Story, story_of
 from tests.e2e.installed import PATHS
-from tests.e2e.waiting import until
+from tests.e2e.waiting import PATIENCE, until
 
 Object = dict[str, Any]
-PATIENCE = 120.0
-"""Seconds that a Component may need longer than Helm for a step."""
+QUIET = 90.0
+"""Seconds without any change after which a Component that differs is taken to have ended its step."""
 
 
 class Result(NamedTuple):
@@ -122,10 +122,13 @@ class Match:
         await ours
         await helm
         self._history.append(f"{title}: {self._helm.outcome}")
-        end = time.monotonic() + PATIENCE
+        began = changed = time.monotonic()
+        last = None
         while True:
+            now, state = time.monotonic(), (len(self._stage.journal.changes[self._ours.namespace]), self._ours.status)
+            changed, last = changed if state == last else now, state
             beyond = len(self._runs(self._ours)) > len(self._runs(self._helm))
-            hopeless = beyond or time.monotonic() > end
+            hopeless = beyond or now > min(changed + QUIET, began + 2 * PATIENCE)
             if hopeless or self._ours.outcome == self._helm.outcome:
                 views = await self._view(self._helm), await self._view(self._ours)
                 lines = list(unified_diff(*views, "Helm", "Component", n=100, lineterm=""))
