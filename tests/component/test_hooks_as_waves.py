@@ -47,7 +47,7 @@ async def lasting(user: AppUser, *names: tuple[str, str]) -> list[object]:
 
 async def go_on(user: AppUser, state: str) -> None:
     """Ends what the Component waits for."""
-    if state in ("suspended", "waiting"):
+    if state.startswith(("suspended", "waiting")):
         await user.patch("Component", "app" if state == "suspended" else "base", {"spec": {"suspend": False}})
     if state.startswith("failed"):
         await user.until_shown("Error", "hook Job default/migrate has failed")
@@ -61,6 +61,7 @@ async def go_on(user: AppUser, state: str) -> None:
         pytest.param("upgraded", [], marks=pytest.mark.quick),
         ("suspended", []),
         ("waiting", []),
+        ("waiting-to-upgrade", UPGRADE),
         ("pre-install", ["plain", "notify"]),
         ("post-install", []),
         ("pre-upgrade", ["notify"]),
@@ -73,7 +74,7 @@ async def go_on(user: AppUser, state: str) -> None:
 async def test_only_due_hooks_run_and_the_next_operations_are_right(state: str, due: list[str]) -> None:
     objects = recorded(state)
     has_pods = any(item["kind"] == "Deployment" for _, item in objects)
-    restarts = not has_pods or state in ("pre-upgrade", "failed-upgrade")
+    restarts = not has_pods or state in ("waiting-to-upgrade", "pre-upgrade", "failed-upgrade")
     kept = [*OF_HOOKS, *[("Secret", "db")] * has_pods]
     async with counted() as (user, runs):
         lay_out(runs, objects)

@@ -125,6 +125,18 @@ async def test_delete_hooks_run_in_the_remote_cluster_and_in_the_foreground() ->
         assert (runs.taken(), await stores(user)) == ([], [])
 
 
+async def test_the_message_says_that_the_finished_job_of_another_component_can_go() -> None:
+    files = chart(hook=hook_job("hook", "pre-install"))
+    async with counted() as (user, runs):
+        await user.apply(blueprint("first") | {"spec": {"files": files}}, component("first"))
+        await user.until_state("Ready", "first")
+        await user.deploy_files(files)
+        await user.until_shown("Error", "/default/first, and in the way of the hook of that name: delete it")
+        await user.delete("Job", "hook")
+        await user.until_ready()
+        assert runs.taken() == ["hook", "hook"]
+
+
 async def test_a_chart_can_have_only_hooks() -> None:
     async with counted() as (user, runs):
         await user.deploy_files(chart(hook=hook_job("hook", "pre-install,post-install,pre-delete,post-delete")))

@@ -110,6 +110,18 @@ async def test_generated_passwords_stay_also_after_an_upgrade() -> None:
             await user.restart_hooks()
 
 
+async def test_passwords_stay_also_if_helm_has_had_the_objects_back() -> None:
+    files = FILES | chart(db=PASSWORD)
+    async with counted() as (user, _):
+        await user.deploy_files(files, values={"n": 1}, deletePolicy="Orphan")
+        await user.until_ready()
+        await user.remove()
+        await as_helm(user, before := secret("db", password="example", url="db:example"), record(1, "deployed", files))
+        await user.deploy_files(files, values={"n": 1})
+        await user.until_ready()
+        assert (await user.live("Secret", "db"))["data"] == before["data"]
+
+
 async def test_a_generated_value_that_cannot_be_kept_stops_the_takeover() -> None:
     files = FILES | chart(db=PASSWORD.replace("password: {{ $password }}, ", ""))
     async with counted() as (user, _):

@@ -164,6 +164,7 @@ async def _over_and_back(shop: Shop, flags: str, server: Artifacts) -> None:
 
     said = await walk(shop, PAGE, ["Take over a Helm release"], edit=lambda _, text: here(text))
     assert "adopt: 6; 1 of 1 Components would be Ready" in said
+    assert "generated passwords" not in said
     assert (await shop.passwords(), await shop.pods()) == before
     assert shop.hooks() == ["install", "upgrade"]
 

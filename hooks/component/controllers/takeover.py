@@ -153,12 +153,17 @@ async def generated_by_helm(
     kept = []
     for one in secrets:
         live, other = found.get(one.key), others[one.key].body.get("data") or {}
-        for key, text in (one.body.get("data") or {}).items() if live and not has_owner(live) else ():
+        for key, text in (one.body.get("data") or {}).items() if live and _is_helms(live) else ():
             if text != other.get(key) and ((live or {}).get("data") or {}).get(key, text) != text:
                 with suppress(ValueError, TypeError):  # the API server will name the value that is not base64
                     replaces = value_fingerprint(seed, b64decode(text))
                     kept.append(KeptValue(replaces=replaces, namespace=one.key.namespace, name=one.key.name, key=key))
     return tuple(kept)
+
+
+def _is_helms(live: Raw) -> bool:
+    """The label of an earlier Component stays when Helm gets the object back. An adoption removes Helm's annotation."""
+    return not has_owner(live) or RELEASE_NAME in annotations_of(live)
 
 
 async def _read(dependents: Iterable[Dependent], objects: Objects, deadline: Deadline) -> dict[Key, Raw] | KubeFailure:

@@ -162,7 +162,8 @@ class Planner:
         unready = (f"{key}, which does not change: {why}" for key, why in seen.unready.items() if key not in changed)
         planned.obstacles += [f"Would wait for {text}" for text in unready]
         planned.rights = self._rights(raw, seen.server)
-        planned.notes += self._about_random(raw) if seen.random else ()
+        only_adopts = all(one.verb is Verb.ADOPT for one in planned.changes)  # a takeover keeps the passwords
+        planned.notes += self._about_random(raw, only_adopts) if seen.random else ()
         return planned
 
     async def _passes(self, raw: Raw, planned: Planned) -> tuple[Outcome, dict[Key, Item]]:
@@ -215,8 +216,8 @@ class Planner:
         account = raw["spec"].get("serviceAccountName") or self._ports.options().default_service_account
         return f"as ServiceAccount {account}" if account else "with your rights in place of the operator's"
 
-    def _about_random(self, raw: Raw) -> Iterator[str]:
-        if raw["metadata"]["resourceVersion"] == "planned":
+    def _about_random(self, raw: Raw, only_adopts: bool) -> Iterator[str]:
+        if raw["metadata"]["resourceVersion"] == "planned" and not only_adopts:
             yield "the Component is new, so its generated passwords, keys and names will be others"
         elif self._own.made_up_key:
             secret = f"Secret {self._ports.namespace}/{KEY_SECRET}"

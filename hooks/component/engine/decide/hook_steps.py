@@ -17,7 +17,15 @@ from hooks.component.engine.decide.protection import may_delete_hook
 from hooks.component.engine.decide.records import record_of
 from hooks.component.engine.decide.steps import TRY_AGAIN, Action, Plan, Step, View
 from hooks.component.engine.observe.kstatus import CURRENT, Assessment, waiting
-from hooks.component.engine.observe.ownership import being_deleted, is_deleting, is_foreign, is_held, is_ours, judge
+from hooks.component.engine.observe.ownership import (
+    being_deleted,
+    is_deleting,
+    is_foreign,
+    is_held,
+    is_ours,
+    judge,
+    owner_of,
+)
 from hooks.component.engine.observe.readiness import undeleted
 from hooks.component.engine.read.dependent import Dependent
 from hooks.component.engine.read.digest import ONCE, digest
@@ -212,7 +220,10 @@ class _Run:
         unknown = not is_ours(live, self._view.owner) and names.HOOK not in annotations_of(live)
         if hook.held and unknown and hook.adoption is not AdoptionPolicy.ALWAYS:
             return f"{hook.key} already exists, is no hook, and is in the way of the hook of that name: delete it"
-        return judge(live, self._view.owner, hook.adoption)
+        conflict = judge(live, self._view.owner, hook.adoption)
+        if conflict and hook.held and names.HOOK_RUN in annotations_of(live) and not is_held(live):
+            return f"{hook.key} is left from {owner_of(live)}, and in the way of the hook of that name: delete it"
+        return conflict
 
     def _only_uses(self, hook: Dependent, live: Raw) -> bool:
         """Two Components can have a chart whose definitions are hooks. The first one updates them."""

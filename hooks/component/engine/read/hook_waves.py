@@ -75,9 +75,11 @@ def as_hooks(
 
 
 def _as_hook(item: Item, last: Operation) -> Item:
-    present = item.digest == ONCE or (item.standsFor or item.digest).endswith(last.processingDigest or "-")
+    # An upgrade that has not been rendered yet still has the records of the installation.
+    of_install = item.digest == ONCE and last.type is OperationType.INSTALL
+    present = of_install or (item.standsFor or item.digest).endswith(last.processingDigest or "-")
     result = HookResult.SUCCEEDED if item.phase in _SUCCEEDED else None
     run = HookRun(operation=last.revision if present else 0, result=result)
     # Such an operator obeys `hook-succeeded` only after the last wave of the event.
-    unpurged = item.phase is Phase.READY and last.stage is not OperationStage.DONE
+    unpurged = present and item.phase is Phase.READY and last.stage is not OperationStage.DONE
     return item.model_copy(update={"hook": run, "phase": Phase.CREATING if unpurged else item.phase})
