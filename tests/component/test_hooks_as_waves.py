@@ -90,6 +90,7 @@ async def test_only_due_hooks_run_and_the_next_operations_are_right(state: str, 
         if "init" in due:  # the installation has begun again
             before[0] = (await lasting(user, steady[0]))[0]
         assert await lasting(user, *steady) == before
+        assert await user.get("ConfigMap", "patched")
 
         revision = (await user.status())["revision"]
         await user.patch("Component", "app", {"spec": {"values": {"n": 9}}})

@@ -23,10 +23,11 @@ _PENDING = "pending"
 
 async def perform(component: Component, desired: Desired, rollout: Rollout, ports: Ports) -> Result:
     """Goes as far as this pass can. The outcome has the new operation and all records."""
+    component = with_old_hooks(component, desired)
     operation = await _store_hooks(component, desired, rollout, ports)
     if not isinstance(operation, Operation):
         return operation
-    work = _Stages(with_old_hooks(component, desired), desired, operation, rollout)
+    work = _Stages(component, desired, operation, rollout)
     outcome = await work.outcome()
     if isinstance(outcome, KubeFailure):
         return outcome
@@ -54,9 +55,11 @@ async def _store_hooks(component: Component, desired: Desired, rollout: Rollout,
     has_secret = bool(last and last.storedHooks)
     if (places or (last and last.deleteHooksIn)) and (conflict := await _conflict(component, desired, rollout)):
         return conflict
+    # Only the old operation says which old records have run, so they are stored together with the new one.
+    storing = STORING._replace(inventory=component.status.inventory, hooks=component.hooks)
     if places or (hooks and looks_up):
         if not has_secret:  # the status names the Secret first, so that a deletion does not miss it
-            return STORING._replace(operation=operation.model_copy(update={"storedHooks": _PENDING}))
+            return storing._replace(operation=operation.model_copy(update={"storedHooks": _PENDING}))
         stored = await ports.hook_store.write(component, hooks, rollout.deadline)
     elif has_secret:
         stored = await ports.hook_store.clear(component, rollout.deadline)
@@ -65,7 +68,7 @@ async def _store_hooks(component: Component, desired: Desired, rollout: Rollout,
     # Until the status names them, a pass after a kill would render them again, and look up what this one writes.
     unnamed = stored and looks_up and operation.storedHooks in (None, _PENDING)
     operation = operation.model_copy(update={"storedHooks": stored, "deleteHooksIn": tuple(places)})
-    return STORING._replace(operation=operation) if unnamed else operation
+    return storing._replace(operation=operation) if unnamed else operation
 
 
 async def _conflict(component: Component, desired: Desired, rollout: Rollout) -> Result | None:

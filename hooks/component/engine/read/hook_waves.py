@@ -71,7 +71,8 @@ def as_hooks(
 ) -> list[Item]:
     """Returns the records that belong to hooks, with their runs. `hooks` has the kind and the name of each."""
     found = (item for item in inventory if (item.kind, item.name) in hooks and item.key not in objects)
-    return [_as_hook(item, last) for item in found if item.since is None and item.reconcilePolicy in _OF_HOOKS]
+    old = not last.digest  # then a patch can have given a hook any policy
+    return [_as_hook(one, last) for one in found if one.since is None and (old or one.reconcilePolicy in _OF_HOOKS)]
 
 
 def _as_hook(item: Item, last: Operation) -> Item:
