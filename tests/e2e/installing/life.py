@@ -41,7 +41,7 @@ class Life:
         self._user = user
         self._node = node
         self._artifacts = artifacts
-        self._name = re.sub("[^a-z0-9]+", "-", chart.name.lower())
+        self._name = re.sub("[^a-z0-9]+", "-", chart.name.lower()).strip("-")
         found = (file for file in chart.rglob("*") if file.is_file())
         self._files = {f"chart/{file.relative_to(chart)}": file.read_bytes() for file in found}
         self._objects: list[Object] = []
