@@ -90,9 +90,9 @@ async def _reapply(here: Site, user: AppUser) -> None:
 
 
 async def _state(user: AppUser) -> Object:
-    """The records have the time of each write, also for purged Jobs."""
+    """The records have the time of each write, also for purged Jobs. SAP's operator ignores our two fields."""
     status = await user.status()
-    records = {item["name"]: item | {"standsFor": None} for item in status["inventory"]}
+    records = {item["name"]: item | {"standsFor": None, "hook": None} for item in status["inventory"]}
     return {"version": (status["revision"], status["processingDigest"]), "records": records} | await sap.dependents(
         user
     )
