@@ -56,6 +56,9 @@ spec:
   timeout: 5m
   reapplyInterval: 60m
   suspend: false
+  skipHooks: false
+  skipCrds: false
+  skipTemplates: false
   additionalManagedTypes:
     - group: '*.example.com'
       kind: '*'
