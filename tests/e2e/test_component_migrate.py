@@ -81,7 +81,7 @@ async def _another(user: AppUser, name: str) -> None:
 async def _reapply(here: Site, user: AppUser) -> None:
     """Lets the reapply interval run out. That must not change a dependent either."""
     old = "2020-01-01T00:00:00Z"
-    places = [at for at, item in enumerate((await user.status())["inventory"]) if item["name"] in sap.DEPENDENTS]
+    places = [at for at, item in enumerate((await user.status())["inventory"]) if "hook" not in item]
     change = [{"op": "add", "path": f"/status/inventory/{at}/lastAppliedAt", "value": old} for at in places]
     await here.sh(f"kubectl patch component app --subresource=status --type=json -p '{json.dumps(change)}'")
     await here.sh("kubectl label component app example.org/wake=1")
