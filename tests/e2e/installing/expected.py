@@ -5,10 +5,13 @@ from __future__ import annotations
 import asyncio
 import os
 from pathlib import Path
+from tempfile import mkdtemp
 from typing import Any
 
 import yaml
 
+from hooks.http import AsyncClient
+from hooks.kube.discovery import ACCEPT, ROOTS
 from tests.e2e.controlplane.cluster import Cluster
 from tests.e2e.programs import binary
 
@@ -23,10 +26,26 @@ class Loader(yaml.CSafeLoader):
 Loader.add_constructor("tag:yaml.org,2002:value", Loader.construct_scalar)
 
 
-async def rendered(cluster: Cluster, archive: Path, name: str, *flags: str) -> list[Object]:
-    """`name` is that of the release and of its Namespace."""
+async def capabilities(kube: AsyncClient) -> list[str]:
+    """Returns the flags that describe the cluster. A dry run on the server would refuse the kinds of new CRDs."""
+    flags = [f"--kube-version={(await kube.get('/version')).json()['gitVersion']}"]
+    for root in ROOTS:
+        for group in (await kube.get(root, headers={"Accept": ACCEPT})).json()["items"]:
+            for version in group["versions"]:
+                name = f"{group['metadata'].get('name', '')}/{version['version']}".lstrip("/")
+                kinds = (f"{name}/{one['responseKind']['kind']}" for one in version.get("resources", ()))
+                flags.append(f"--api-versions={','.join((name, *kinds))}")
+    return flags
+
+
+async def rendered(cluster: Cluster, files: dict[str, bytes], name: str, *flags: str) -> list[Object]:
+    """The files are in the folder `chart`. `name` is that of the release and of its Namespace."""
+    folder = Path(mkdtemp(dir=cluster.folder))
+    for path, data in files.items():
+        (folder / path).parent.mkdir(parents=True, exist_ok=True)
+        (folder / path).write_bytes(data)
     own = {"HOME": str(cluster.folder), "KUBECONFIG": str(cluster.admin), "PATH": os.environ["PATH"]}
-    words = "template", name, str(archive), f"--namespace={name}", "--include-crds", *flags
+    words = "template", name, str(folder / "chart"), f"--namespace={name}", "--include-crds", *flags
     pipe = asyncio.subprocess.PIPE
     process = await asyncio.create_subprocess_exec(binary("helm"), *words, env=own, stdout=pipe, stderr=pipe)
     printed, error = await process.communicate()

@@ -50,8 +50,7 @@ class Life:
 
     async def install(self) -> list[str]:
         await self._user.apply({"apiVersion": "v1", "kind": "Namespace", "metadata": {"name": self._name}})
-        version = (await self._user.client.get("/version")).json()["gitVersion"]
-        await self._roll_out("install", f"--kube-version={version}")
+        await self._roll_out("install", *await expected.capabilities(self._user.client))
         return self._runs("install")
 
     async def upgrade(self) -> list[str]:
@@ -75,12 +74,11 @@ class Life:
         return self._runs("delete")
 
     async def _roll_out(self, operation: str, *flags: str) -> None:
-        archive = self._cluster.folder / f"{operation}.tgz"
         # The notes make no object. In some charts, they fail each upgrade that is not given the passwords.
-        archive.write_bytes(pack({path: data for path, data in self._files.items() if not path.endswith("NOTES.txt")}))
-        self._objects = await expected.rendered(self._cluster, archive, self._name, *flags)
+        files = {path: data for path, data in self._files.items() if not path.endswith("NOTES.txt")}
+        self._objects = await expected.rendered(self._cluster, files, self._name, *flags)
         data = pack(self._files)
-        url = self._artifacts.put(f"/{archive.name}", data, ETag=digest_of(data))
+        url = self._artifacts.put(f"/{operation}.tgz", data, ETag=digest_of(data))
         made = component(self._name, sourceRef={"httpRepository": {"url": url}}, path="chart")
         await self._user.apply(made | {"metadata": {"name": self._name, "namespace": self._name}})
         await self._until(operation, "Ready")
