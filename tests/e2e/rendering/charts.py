@@ -121,7 +121,7 @@ CHARTS = {
         '"v1" | $.Capabilities.APIVersions.Has',
         files=chart(meta={"kubeVersion": ">=1.30.0-0"}),
     ),
-    "hooks of an install": Case(_HOOKED, 2),
+    "hooks of an install": Case(_HOOKED, 4),
     "hooks of an upgrade": Case(_HOOKED, 4, revision=2),
     "files": _shown(
         '.Files.Get "conf/a.txt"',

@@ -86,7 +86,7 @@ def _helm(helm: Path, chart: Path, values: Raw, revision: int) -> list[Raw] | st
 
     def runs(item: Raw) -> bool:
         hook = (item.get("metadata", {}).get("annotations") or {}).get("helm.sh/hook")
-        return not hook or "install" in hook or ("upgrade" in hook and revision > 1)
+        return not hook or any(operation in hook for operation in ("install", "upgrade", "delete"))
 
     return list(filter(runs, read_objects({"the output of Helm": done.stdout.decode()})))
 
@@ -96,7 +96,7 @@ def _differences(left: list[Raw], right: list[Raw]) -> set[str]:
 
 
 def _fields(objects: list[Raw]) -> dict[str, str]:
-    """Returns all values as JSON by their path, without the annotations that the operator adds to hooks."""
+    """Returns all values as JSON by their path, without the annotations that the operator adds."""
     seen: Counter[str] = Counter()
     fields: dict[str, str] = {}
     for item in objects:
