@@ -81,7 +81,7 @@ async def _another(user: AppUser, name: str) -> None:
 async def _reapply(here: Site, user: AppUser) -> None:
     """Lets the reapply interval run out. That must not change a dependent either."""
     old = "2020-01-01T00:00:00Z"
-    places = [at for at, item in enumerate((await user.status())["inventory"]) if item["name"] in sap.DEPENDENTS]
+    places = [at for at, item in enumerate((await user.status())["inventory"]) if "hook" not in item]
     change = [{"op": "add", "path": f"/status/inventory/{at}/lastAppliedAt", "value": old} for at in places]
     await here.sh(f"kubectl patch component app --subresource=status --type=json -p '{json.dumps(change)}'")
     await here.sh("kubectl label component app example.org/wake=1")
@@ -90,9 +90,9 @@ async def _reapply(here: Site, user: AppUser) -> None:
 
 
 async def _state(user: AppUser) -> Object:
-    """The records have the time of each write, also for purged Jobs."""
+    """The records have the time of each write, also for purged Jobs. SAP's operator ignores our two fields."""
     status = await user.status()
-    records = {item["name"]: item | {"standsFor": None} for item in status["inventory"]}
+    records = {item["name"]: item | {"standsFor": None, "hook": None} for item in status["inventory"]}
     return {"version": (status["revision"], status["processingDigest"]), "records": records} | await sap.dependents(
         user
     )

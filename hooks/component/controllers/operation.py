@@ -18,13 +18,16 @@ from hooks.component.model.status import HookResult, Operation, OperationStage
 from hooks.meta.outcomes import KubeFailure
 from hooks.meta.text import some_of
 
+_PENDING = "pending"
+
 
 async def perform(component: Component, desired: Desired, rollout: Rollout, ports: Ports) -> Result:
     """Goes as far as this pass can. The outcome has the new operation and all records."""
+    component = with_old_hooks(component, desired)
     operation = await _store_hooks(component, desired, rollout, ports)
     if not isinstance(operation, Operation):
         return operation
-    work = _Stages(with_old_hooks(component, desired), desired, operation, rollout)
+    work = _Stages(component, desired, operation, rollout)
     outcome = await work.outcome()
     if isinstance(outcome, KubeFailure):
         return outcome
@@ -48,16 +51,38 @@ async def _store_hooks(component: Component, desired: Desired, rollout: Rollout,
     places = sorted({hook.key.namespace for event in DELETE_EVENTS for hook in desired.hooks.get(event, ())})
     looks_up = any(question[0] in ("object", "list") for question in desired.rendered.questions)
     stored: str | Fault | KubeFailure | None = None
-    has_secret = bool(component.status.operation and component.status.operation.storedHooks)
+    last = component.status.operation
+    has_secret = bool(last and last.storedHooks)
+    if (places or (last and last.deleteHooksIn)) and (conflict := await _conflict(component, desired, rollout)):
+        return conflict
+    # Only the old operation says which old records have run, so they are stored together with the new one.
+    storing = STORING._replace(inventory=component.status.inventory, hooks=component.hooks)
     if places or (hooks and looks_up):
         if not has_secret:  # the status names the Secret first, so that a deletion does not miss it
-            return STORING._replace(operation=operation.model_copy(update={"storedHooks": "pending"}))
+            return storing._replace(operation=operation.model_copy(update={"storedHooks": _PENDING}))
         stored = await ports.hook_store.write(component, hooks, rollout.deadline)
     elif has_secret:
         stored = await ports.hook_store.clear(component, rollout.deadline)
     if isinstance(stored, Fault | KubeFailure):
         return stopped(stored)
-    return operation.model_copy(update={"storedHooks": stored, "deleteHooksIn": tuple(places)})
+    # Until the status names them, a pass after a kill would render them again, and look up what this one writes.
+    unnamed = stored and looks_up and operation.storedHooks in (None, _PENDING)
+    operation = operation.model_copy(update={"storedHooks": stored, "deleteHooksIn": tuple(places)})
+    return storing._replace(operation=operation) if unnamed else operation
+
+
+async def _conflict(component: Component, desired: Desired, rollout: Rollout) -> Result | None:
+    """Refuses a render with objects of somebody else, before its delete hooks count. They would clean up for that one.
+
+    A plan with new objects writes nothing.
+    """
+    recorded = {item.key for item in component.status.inventory if item.since is None}
+    if all(key in recorded or one.moved for key, one in desired.objects.items()):
+        return None
+    plan = await rollout.advance(component, desired.objects)
+    if isinstance(plan, KubeFailure):
+        return plan
+    return after_apply(plan)._replace(inventory=None) if plan.faults else None
 
 
 def with_old_hooks(component: Component, desired: Desired) -> Component:

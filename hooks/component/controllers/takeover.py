@@ -15,7 +15,7 @@ from contextlib import suppress
 from datetime import datetime
 from typing import NamedTuple
 
-from hooks.component.engine.observe.ownership import OwnerId, has_owner, is_deleting, is_ours
+from hooks.component.engine.observe.ownership import OwnerId, has_owner, is_deleting, owner_of
 from hooks.component.engine.observe.requests import all_of
 from hooks.component.engine.read.annotations import own_delete_policy
 from hooks.component.engine.read.dependent import Dependent
@@ -136,7 +136,10 @@ async def is_installed(
     if isinstance(found, KubeFailure):
         return False if found.permanent else found
     present = (live for live in found.values() if not is_deleting(live) and HOOK not in annotations_of(live))
-    return any(is_ours(live, owner) or annotations_of(live).get(RELEASE_NAME) == name for live in present)
+    same = owner.text.partition("/")[2]  # after a restore, the objects have the ID of the old cluster
+    return any(
+        owner_of(one).partition("/")[2] == same or annotations_of(one).get(RELEASE_NAME) == name for one in present
+    )
 
 
 async def generated_by_helm(
@@ -150,12 +153,17 @@ async def generated_by_helm(
     kept = []
     for one in secrets:
         live, other = found.get(one.key), others[one.key].body.get("data") or {}
-        for key, text in (one.body.get("data") or {}).items() if live and not has_owner(live) else ():
+        for key, text in (one.body.get("data") or {}).items() if live and _is_helms(live) else ():
             if text != other.get(key) and ((live or {}).get("data") or {}).get(key, text) != text:
                 with suppress(ValueError, TypeError):  # the API server will name the value that is not base64
                     replaces = value_fingerprint(seed, b64decode(text))
                     kept.append(KeptValue(replaces=replaces, namespace=one.key.namespace, name=one.key.name, key=key))
     return tuple(kept)
+
+
+def _is_helms(live: Raw) -> bool:
+    """The label of an earlier Component stays when Helm gets the object back. An adoption removes Helm's annotation."""
+    return not has_owner(live) or RELEASE_NAME in annotations_of(live)
 
 
 async def _read(dependents: Iterable[Dependent], objects: Objects, deadline: Deadline) -> dict[Key, Raw] | KubeFailure:

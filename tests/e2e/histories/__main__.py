@@ -2,10 +2,11 @@
 
 from __future__ import annotations
 
-import asyncio
 import sys
 import time
 from argparse import ArgumentParser
+
+import uvloop
 
 from tests.e2e.controlplane.cluster import temporary
 from tests.e2e.histories.play import Result, play
@@ -16,11 +17,11 @@ def main() -> int:
     parser = ArgumentParser(prog="compare-histories")
     parser.add_argument("--seeds", type=int, default=200)
     parser.add_argument("--first", type=int, default=1)
-    parser.add_argument("--at-once", type=int, default=16)
+    parser.add_argument("--at-once", type=int, default=12)
     args = parser.parse_args()
     began, seeds = time.monotonic(), range(args.first, args.first + args.seeds)
     with temporary() as cluster:
-        results = asyncio.run(play(cluster, cluster.folder, seeds, args.at_once, _tell))
+        results = uvloop.run(play(cluster, cluster.folder, seeds, args.at_once, _tell))
     steps = [step for result in results for step in result.history]
     different = sorted(result.seed for result in results if result.difference)
     print(

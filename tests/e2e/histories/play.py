@@ -22,11 +22,11 @@ from tests.e2e.histories.kills import Router
 from tests.e2e.histories.sides import FAILED, Side, WithComponent, WithHelm
 from tests.e2e.histories.story import Story, story_of
 from tests.e2e.installed import PATHS
-from tests.e2e.waiting import until
+from tests.e2e.waiting import PATIENCE, until
 
 Object = dict[str, Any]
-PATIENCE = 90.0
-"""Seconds that a Component may need longer than Helm for a step."""
+QUIET = 90.0
+"""Seconds without any change after which a Component that differs is taken to have ended its step."""
 
 
 class Result(NamedTuple):
@@ -86,7 +86,7 @@ class Match:
     def __init__(self, stage: Stage, story: Story) -> None:
         self._stage = stage
         self._story = story
-        self._helm = WithHelm(differences.for_helm(story), f"helm-{story.seed}", stage.kube, stage.journal)
+        self._helm = WithHelm(story, f"helm-{story.seed}", stage.kube, stage.journal)
         self._ours = WithComponent(story, f"component-{story.seed}", stage.kube, stage.journal)
         self._history: list[str] = []
         self._rendered = self._deleted = False
@@ -122,10 +122,13 @@ class Match:
         await ours
         await helm
         self._history.append(f"{title}: {self._helm.outcome}")
-        end = time.monotonic() + PATIENCE
+        began = changed = time.monotonic()
+        last = None
         while True:
+            now, state = time.monotonic(), (len(self._stage.journal.changes[self._ours.namespace]), self._ours.status)
+            changed, last = changed if state == last else now, state
             beyond = len(self._runs(self._ours)) > len(self._runs(self._helm))
-            hopeless = beyond or time.monotonic() > end
+            hopeless = beyond or now > min(changed + QUIET, began + 2 * PATIENCE)
             if hopeless or self._ours.outcome == self._helm.outcome:
                 views = await self._view(self._helm), await self._view(self._ours)
                 lines = list(unified_diff(*views, "Helm", "Component", n=100, lineterm=""))
@@ -142,7 +145,10 @@ class Match:
     async def _view(self, side: WithHelm | WithComponent) -> list[str]:
         """Returns all that is compared: the hooks since the first step, and the present objects."""
         past = self._stage.journal.past(side.namespace)
-        lines = [f"outcome: {side.outcome}", *past.hooks, *self._runs(side)]
+        lines = [f"outcome: {side.outcome}", *self._runs(side)]
+        for number, (text, beside) in enumerate(past.hooks):
+            seen = (f"{key}={one}" for key, one in beside.items() if key not in self._helm.forgotten.get(number, ()))
+            lines.append(f"{text}, beside: {', '.join(seen)}")
         for key, item in sorted(past.objects.items()):
             creations = "" if is_hook(item) else f", created {past.creations[key]} times"
             lines.append(f"has {key}{creations}: {_shown(item)}" if lasting(item) else f"still has {key}")

@@ -41,16 +41,16 @@ class Life:
         self._user = user
         self._node = node
         self._artifacts = artifacts
-        self._name = re.sub("[^a-z0-9]+", "-", chart.name.lower())
+        self._name = re.sub("[^a-z0-9]+", "-", chart.name.lower()).strip("-")
         found = (file for file in chart.rglob("*") if file.is_file())
         self._files = {f"chart/{file.relative_to(chart)}": file.read_bytes() for file in found}
         self._objects: list[Object] = []
+        self._made: dict[str, Object] = {}
         self._counted = 0
 
     async def install(self) -> list[str]:
         await self._user.apply({"apiVersion": "v1", "kind": "Namespace", "metadata": {"name": self._name}})
-        version = (await self._user.client.get("/version")).json()["gitVersion"]
-        await self._roll_out("install", f"--kube-version={version}")
+        await self._roll_out("install", *await expected.capabilities(self._user.client))
         return self._runs("install")
 
     async def upgrade(self) -> list[str]:
@@ -67,22 +67,23 @@ class Life:
     async def delete(self) -> list[str]:
         await self._user.delete("Component", self._name, self._name)
         await self._until("delete", "")
-        left = [expected.key(one) for one in await self._existing() if not expected.kept(one)]
+        # By UID, because Kubernetes can create an aggregated ClusterRole again while its parts are deleted.
+        remaining = [one for uid, one in (await self._existing()).items() if uid in self._made]
+        left = [expected.key(one) for one in remaining if not expected.kept(one)]
         assert not left, f"delete: leaves {', '.join(left)}"
         return self._runs("delete")
 
     async def _roll_out(self, operation: str, *flags: str) -> None:
-        archive = self._cluster.folder / f"{operation}.tgz"
         # The notes make no object. In some charts, they fail each upgrade that is not given the passwords.
-        archive.write_bytes(pack({path: data for path, data in self._files.items() if not path.endswith("NOTES.txt")}))
-        self._objects = await expected.rendered(self._cluster, archive, self._name, *flags)
+        files = {path: data for path, data in self._files.items() if not path.endswith("NOTES.txt")}
+        self._objects = await expected.rendered(self._cluster, files, self._name, *flags)
         data = pack(self._files)
-        url = self._artifacts.put(f"/{archive.name}", data, ETag=digest_of(data))
+        url = self._artifacts.put(f"/{operation}.tgz", data, ETag=digest_of(data))
         made = component(self._name, sourceRef={"httpRepository": {"url": url}}, path="chart")
         await self._user.apply(made | {"metadata": {"name": self._name, "namespace": self._name}})
         await self._until(operation, "Ready")
-        existing = await self._existing()
-        missing = [expected.key(one) for one in self._ordinary if one not in existing]
+        self._made = await self._existing()
+        missing = [expected.key(one) for one in self._ordinary if one not in self._made.values()]
         assert not missing, f"{operation}: lacks {', '.join(missing)}"
 
     async def _until(self, operation: str, state: str) -> None:
@@ -102,8 +103,9 @@ class Life:
         """A plain Job may be gone because of its time to live."""
         return [item for item in self._objects if not expected.events(item) and item["kind"] != "Job"]
 
-    async def _existing(self) -> list[Object]:
-        kube, found, places = self._user.client, [], {}
+    async def _existing(self) -> dict[str, Object]:
+        """Returns the manifests of the ordinary objects that exist, by their UID."""
+        kube, found, places = self._user.client, {}, {}
         for version in {item["apiVersion"] for item in self._ordinary}:
             root = f"/apis/{version}" if "/" in version else f"/api/{version}"
             answer = await kube.get(root)
@@ -113,8 +115,8 @@ class Life:
         for item in self._ordinary:
             meta, place = item["metadata"], places.get((item["apiVersion"], item["kind"]))
             path = place and f"{place.format(meta.get('namespace') or self._name)}/{meta['name']}"
-            if path and (await kube.get(path)).is_success:
-                found.append(item)
+            if path and (answer := await kube.get(path)).is_success:
+                found[answer.json()["metadata"]["uid"]] = item
         return found
 
     def _runs(self, operation: str) -> list[str]:

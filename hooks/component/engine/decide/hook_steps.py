@@ -1,4 +1,4 @@
-"""Decides what happens next to the Helm hooks of one event (docs/background/component-inventory.md, §6).
+"""Decides what happens next to the Helm hooks of one event (inventory §8).
 
 A hook is a step, and no object to keep in line. Three rules make it run once, whenever a pass is killed:
 
@@ -17,7 +17,15 @@ from hooks.component.engine.decide.protection import may_delete_hook
 from hooks.component.engine.decide.records import record_of
 from hooks.component.engine.decide.steps import TRY_AGAIN, Action, Plan, Step, View
 from hooks.component.engine.observe.kstatus import CURRENT, Assessment, waiting
-from hooks.component.engine.observe.ownership import being_deleted, is_deleting, is_foreign, is_held, is_ours, judge
+from hooks.component.engine.observe.ownership import (
+    being_deleted,
+    is_deleting,
+    is_foreign,
+    is_held,
+    is_ours,
+    judge,
+    owner_of,
+)
 from hooks.component.engine.observe.readiness import undeleted
 from hooks.component.engine.read.dependent import Dependent
 from hooks.component.engine.read.digest import ONCE, digest
@@ -66,7 +74,8 @@ class _Run:
 
     def plan(self) -> Plan:
         for item in list(self._records.values()):
-            if not is_settled(item) and not self._is_present(item) and (unfinished := self._abandon(item)):
+            stays = is_settled(item) or self._is_present(item) or self._is_ahead(item)
+            if not stays and (unfinished := self._abandon(item)):
                 return unfinished
         return self._schedule() or self._advance() or self._plan()
 
@@ -75,6 +84,12 @@ class _Run:
         return (
             item.key in self._hooks and run.operation == self._event.operation and run.event in ("", self._event.name)
         )
+
+    def _is_ahead(self, item: Item) -> bool:
+        """A status without stages begins with the first event, although a hook of the second may be running."""
+        run = _run(item)
+        before_objects = self._event.name.startswith("pre-") and not self._view.deleting
+        return before_objects and not run.event and run.operation == self._event.operation and item.applyOrder > 0
 
     def _abandon(self, item: Item) -> Plan | None:
         """Ends a run of an earlier operation. One that is at work may finish first: it could be a migration."""
@@ -205,7 +220,10 @@ class _Run:
         unknown = not is_ours(live, self._view.owner) and names.HOOK not in annotations_of(live)
         if hook.held and unknown and hook.adoption is not AdoptionPolicy.ALWAYS:
             return f"{hook.key} already exists, is no hook, and is in the way of the hook of that name: delete it"
-        return judge(live, self._view.owner, hook.adoption)
+        conflict = judge(live, self._view.owner, hook.adoption)
+        if conflict and hook.held and names.HOOK_RUN in annotations_of(live) and not is_held(live):
+            return f"{hook.key} is left from {owner_of(live)}, and in the way of the hook of that name: delete it"
+        return conflict
 
     def _only_uses(self, hook: Dependent, live: Raw) -> bool:
         """Two Components can have a chart whose definitions are hooks. The first one updates them."""
