@@ -46,8 +46,9 @@ async def test_waiting_objects_are_written_once_and_a_phase_starts_once() -> Non
         for before, after in pairwise(statuses):
             if before["phase"] == after["phase"]:
                 assert before.get("phaseStartTime") == after.get("phaseStartTime"), key
-        for words in ("Active. No action", "these are deleted"):
-            assert len({repr(status) for status in statuses if words in status.get("message", "")}) <= 1, key
+        # After a minute, the server's message drops what it no longer waits for.
+        for words, most in (("Active. No action", 1 + ("CloudServer" in str(key))), ("these are deleted", 1)):
+            assert len({repr(status) for status in statuses if words in status.get("message", "")}) <= most, key
 
 
 async def test_a_long_wait_names_only_what_is_left_and_reads_nothing() -> None:

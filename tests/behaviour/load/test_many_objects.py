@@ -134,6 +134,7 @@ async def test_case_91_webhooks_and_metacontroller_restart() -> None:
     """
     watch = Watch()
     async with whole.running_system(delivery=watch) as system:
+        await system.quirks(pageLimit=100)  # one call lists a whole collection
         await system.apply(project(), *(item for kind in SPECS for item in many(kind, 60 if kind == "VPC" else 30)))
         await system.until(lambda: all_settled(system), every=1)
         await asyncio.sleep(400)

@@ -103,7 +103,7 @@ def journeys(kind: str, field: str) -> list[list[Any]]:
     """Returns series of values to set quickly one after the other. A size can only grow."""
     if kinds.KINDS[kind].by_name[field].grows:
         return [[50, 55, 60, 65]]
-    one, two, start = *values(kind, field)[:2], present(kind, field)
+    one, two, start = *values(kind, field)[:2], "On" if field == "powerState" else present(kind, field)
     return [[one, start, two, start, one], [two, one, start]]
 
 
@@ -132,6 +132,8 @@ def change_of(kind: str, field: str, made: str) -> Object:
     """Matches the request that changes a field, for faults."""
     if field in ACTIONS:
         return {"method": "POST", "path": f"/{made}/{ACTIONS[field].name}$"}
+    if field == "powerState":
+        return {"method": "POST", "path": f"/{made}/power"}
     return {"method": "PUT", "path": f"/{made}$"}
 
 

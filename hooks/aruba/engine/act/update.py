@@ -12,7 +12,7 @@ from hooks.aruba.engine.observe.observation import MaxAge, state_of
 from hooks.aruba.engine.observe.preflight import held_by_other
 from hooks.aruba.engine.observe.resource_owner import Whose, claimed_by_other, whose
 from hooks.aruba.model.failure import Cause, Failure
-from hooks.aruba.model.kind import Action, Put
+from hooks.aruba.model.kind import Action
 from hooks.aruba.model.ports import Ports
 from hooks.aruba.model.states import StateClass
 from hooks.meta.deadline import Deadline
@@ -22,15 +22,14 @@ from hooks.meta.outcomes import Stale
 async def update(ctx: Assessment, ports: Ports, deadline: Deadline) -> Outcome:
     """Sends the first pending change.
 
-    It needs a recent reading, because the resource may be another object's by now. That of a PUT must be new: the
-    request also contains values that others set. So must that of a new server, which may have shown Active too early,
-    and that of an action whose result only the server's next change of state can tell.
+    It needs a recent reading, because the resource may be another object's by now. Only an action accepts one that
+    is not new, and not on a new server, which may have shown Active too early, or if only the server's next change of
+    state can tell its result. A PUT also contains values that others set.
     """
     shown, pending = ctx.observation.live, ctx.diff.changes[0]
     assert shown is not None, "decide changes only a resource that is ready"
     path, _, resource_id = ctx.resource_path.rpartition("/")
-    is_put = isinstance(pending.change, Put)
-    new = is_put or not ctx.previous.was_active or pending.fields[0] in shown.assumed
+    new = not isinstance(pending.change, Action) or not ctx.previous.was_active or pending.fields[0] in shown.assumed
     since = ports.clock.now() - (timedelta() if new else MaxAge.BEFORE_ACTION)
     now = await ports.cloud.get_resource(ctx.tenant, path, resource_id, since, deadline, proof=new)
     if isinstance(now, Failure):

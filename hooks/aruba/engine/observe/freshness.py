@@ -10,7 +10,9 @@ from datetime import datetime, timedelta
 from hooks.aruba.engine.observe.diff import compare
 from hooks.aruba.engine.observe.observation import MaxAge, state_of
 from hooks.aruba.engine.read.context import Context, Goal
+from hooks.aruba.engine.read.relatives import is_attached
 from hooks.aruba.model.annotations import CreateMark
+from hooks.aruba.model.live import in_use
 from hooks.aruba.model.phases import TIMED, Phase, Reason
 from hooks.aruba.model.states import StateClass, States, classify_state
 from hooks.aruba.model.wire import Reading
@@ -62,6 +64,9 @@ def may_predate_active(ctx: Context, reading: Reading) -> bool:
     became = parse_time(ctx.previous.condition(Phase.ACTIVE).get("lastTransitionTime"))
     if ctx.previous.phase != Phase.ACTIVE or became is None or reading.live is None or ctx.goal is not Goal.KEEP:
         return False
+    attached = (user.active_since for user in ctx.users if is_attached(ctx.kind, user, reading.live.id))
+    if not in_use(reading.live) and any(at and reading.started < at + timedelta(seconds=1) for at in attached):
+        return True  # its server read it just before the attach
     if reading.started >= became + timedelta(seconds=1):
         return False
     return state_of(ctx, reading.live) is not StateClass.READY or compare(ctx, reading.live).drifted
