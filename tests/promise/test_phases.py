@@ -15,7 +15,7 @@ MADE = ["Pending", "Creating", "Provisioning", "Active", "Deleting", "Deleted"]
 WALKS = {
     "Project": ["Creating", "Active", "Deleting", "Deleted"],
     "VPC": MADE,
-    "Subnet": [phase for phase in MADE if phase != "Provisioning"],
+    "Subnet": ["Pending", "Creating", "Provisioning", "Active", "Deleting", "Deleted"],
     "SecurityGroup": [phase for phase in MADE if phase != "Provisioning"],
     "SecurityRule": [phase for phase in MADE if phase != "Provisioning"],
     "KeyPair": [phase for phase in MADE if phase != "Provisioning"],
@@ -114,7 +114,7 @@ def test_en_14_provisioning_and_waiting_condition_are_shown(life: History) -> No
 def test_en_15_the_pipeline_advances_without_the_user(life: History) -> None:
     """The spec stays at its first generation until the object is Active."""
     through = [frames for frames in life.objects().values() if "Provisioning" in walk(frames)]
-    assert len(through) == 5
+    assert len(through) == 6
     for frames in through:
         active = first(frames, "Active")
         before = [frame for frame in frames if frame.at <= active.at]

@@ -11,7 +11,7 @@ from datetime import datetime
 from typing import NamedTuple
 
 from hooks.aruba.engine.observe.diff import as_set, own_ids
-from hooks.aruba.engine.observe.observation import Observation, ResourceState
+from hooks.aruba.engine.observe.observation import Observation, ResourceState, state_of
 from hooks.aruba.engine.read.context import Context, Goal
 from hooks.aruba.engine.read.status import Origin
 from hooks.aruba.model.failure import Cause, Failure
@@ -20,6 +20,7 @@ from hooks.aruba.model.live import Ids, Live, in_use, users
 from hooks.aruba.model.paths import is_id
 from hooks.aruba.model.ports import CloudPort
 from hooks.aruba.model.sent import read_sent
+from hooks.aruba.model.states import StateClass
 from hooks.meta.deadline import Deadline
 
 
@@ -135,6 +136,8 @@ async def _ask_each(
             continue
         if named := users(read.live):
             has = live.id.lower() in named
+        elif state_of(ctx, read.live) is StateClass.FAILED:
+            has = False  # nothing confirms it, so the server waits for it
         elif (used := in_use(read.live)) is None:
             has, assumed = one in _last_sent(ctx, field, live), True
         else:
