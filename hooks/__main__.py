@@ -27,6 +27,7 @@ COMMANDS = MappingProxyType(
         "controllers": "print CompositeControllers for hooks that use TLS or authenticate their callers",
         "generate": "write the CRDs, controllers, RBAC, samples and reference pages of a checkout",
         "doctor": "check an installation and print a fix for each problem",
+        "probe": "check with your account which of the operator's assumptions about Aruba Cloud hold",
         "release": "remove the operator's finalizers from objects and leave the cloud resources as they are",
         "import": "write manifests that adopt the resources of an existing cloud project",
         "plan": "print what applying manifests would do in Aruba Cloud, or to the objects of Components",

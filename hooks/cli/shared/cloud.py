@@ -1,4 +1,4 @@
-"""The cloud client for commands: it only reads, and it retries."""
+"""The cloud client for commands: it retries reads. Only `probe` writes."""
 
 from __future__ import annotations
 
@@ -9,7 +9,8 @@ from typing import Self, TypeVar
 
 from hooks.aruba.cloud.client import Cloud, Limits
 from hooks.aruba.model.failure import Cause, Failure
-from hooks.aruba.model.wire import Listing, Reading
+from hooks.aruba.model.live import Live
+from hooks.aruba.model.wire import Call, Listing, Reading
 from hooks.aruba.operator import origin
 from hooks.aruba.settings import Settings
 from hooks.aruba.sources import sources
@@ -68,6 +69,10 @@ class RetryingCloud:
                 self._tenant, path, resource_id, self._clock.now(), self._deadline(), proof=True
             )
         )
+
+    async def write(self, call: Call) -> Live | Failure:
+        """Sends a write once, because it may have had an effect even if it failed."""
+        return await self._cloud.write(self._tenant, call, self._deadline())
 
     def _deadline(self) -> Deadline:
         return Deadline(self._clock.monotonic() + READ_WITHIN)

@@ -125,7 +125,7 @@ async def _give_up_default(refusal: Failure, ctx: Assessment, ports: Ports, dead
     seen = await ports.cloud.get_resource(ctx.tenant, path, resource_id, ports.clock.now(), deadline, proof=True)
     if isinstance(seen, Failure) or seen.live is None or seen.live.get("default") is not True:
         return None
-    call = requests.flag_request(ctx, put, seen.live, "default", value=False)
+    call = requests.flag_request(ctx.kind, ctx.resource_path, put, seen.live, "default", value=False)
     if isinstance(await ports.cloud.write(ctx.tenant, call, deadline), Failure):
         return advised
     return refusal._replace(cause=Cause.NOT_READY, text=f"it was the default {ctx.kind}, and is not any more")

@@ -3,8 +3,8 @@
 from __future__ import annotations
 
 from base64 import b64encode
-from collections.abc import Mapping
-from typing import Any
+from collections.abc import Collection, Mapping
+from typing import Any, NamedTuple
 
 from hooks.aruba.engine.decide.assessment import Assessment
 from hooks.aruba.engine.observe.attachments import collection_of
@@ -16,6 +16,15 @@ from hooks.aruba.model.kind import Action, Kind, Put, Switch
 from hooks.aruba.model.live import Live
 from hooks.aruba.model.wire import Call
 from hooks.meta.objects import ObjectMeta, Raw
+
+
+class Subject(NamedTuple):
+    """The object that a PUT is for."""
+
+    kind: Kind
+    meta: ObjectMeta
+    references: References
+    created_by_us: bool
 
 
 def create_request(
@@ -50,18 +59,17 @@ def change_request(ctx: Assessment, pending: PendingChange, live: Live) -> Call:
         value = _value(field, ctx.references)
         effect = (field.name, field.read(live), value)
         return Call("POST", f"{ctx.resource_path}/{pending.change.names[value]}", effect=effect)
-    return _put(ctx, pending, pending.change, live)
+    subject = Subject(ctx.kind, ctx.parent.metadata, ctx.references, created_by_us=ctx.attempt.at is not None)
+    return Call("PUT", ctx.resource_path, put_body(subject, pending.change, pending.fields, live))
 
 
-def flag_request(ctx: Assessment, put: Put, live: Live, flag: str, value: bool) -> Call:
+def flag_request(kind: Kind, path: str, put: Put, live: Live, flag: str, value: bool) -> Call:
     """Returns the PUT that changes one flag which no field of the spec has, and nothing else."""
     metadata = {"name": live.name, "tags": list(live.tags)}
-    location = {"location": {"value": live.meta("location.value")}} if ctx.kind.located else {}
+    location = {"location": {"value": live.meta("location.value")}} if kind.located else {}
     shown = {name: live.get(name) for name in put.body if live.get(name) is not None}
-    fixed = {name: ctx.kind.fixed[name] for name in put.body if name in ctx.kind.fixed}
-    return Call(
-        "PUT", ctx.resource_path, {"metadata": metadata | location, "properties": fixed | shown | {flag: value}}
-    )
+    fixed = {name: kind.fixed[name] for name in put.body if name in kind.fixed}
+    return Call("PUT", path, {"metadata": metadata | location, "properties": fixed | shown | {flag: value}})
 
 
 def delete_request(kind: Kind, resource_path: str) -> Call:
@@ -82,15 +90,15 @@ def _action(ctx: Assessment, pending: PendingChange, action: Action, live: Live)
     return Call("POST", f"{ctx.resource_path}/{action.name}", {action.add: add, action.remove: remove}, effect=effect)
 
 
-def _put(ctx: Assessment, pending: PendingChange, put: Put, live: Live) -> Call:
-    """Returns the PUT with the values that the cloud has, and the changed ones over them.
+def put_body(subject: Subject, put: Put, fields: Collection[str], live: Live) -> Raw:
+    """Returns the body with the values that the cloud has, and the changed ones over them.
 
     The API resets a missing member to its default. So a member that the response lacks gets its value from the
     creation, and one that the spec leaves unset keeps the cloud's. A default of the schema for a field that cannot
     change may never have been sent, such as the zone of an adopted volume.
     """
-    kind = ctx.kind
-    body: Raw = {"metadata": _put_metadata(ctx, put, live)}
+    kind = subject.kind
+    body: Raw = {"metadata": _put_metadata(subject, put, live)}
     if put.body:
         shown = {name: kind.fixed.get(name) if live.get(name) in (None, "") else live.get(name) for name in put.body}
         properties: Raw = {name: value for name, value in shown.items() if value is not None}
@@ -98,22 +106,21 @@ def _put(ctx: Assessment, pending: PendingChange, put: Put, live: Live) -> Call:
             if field.at is None or field.to is not None or field.at.path.split(".")[0] not in put.body:
                 continue
             lacking = field.read(live) is None and (field.name in kind.mutable or field.default is None)
-            changed = field.name in pending.fields or lacking
+            changed = field.name in fields or lacking
             # An old resource has old words, such as `hourly`, which the API no longer accepts. `read` replaces them.
-            value = _value(field, ctx.references) if changed else plain(field.read(live))
+            value = _value(field, subject.references) if changed else plain(field.read(live))
             if value is not None:
                 set_at(properties, field.at.path, value)
         body["properties"] = properties
-    return Call("PUT", ctx.resource_path, body)
+    return body
 
 
-def _put_metadata(ctx: Assessment, put: Put, live: Live) -> Raw:
+def _put_metadata(subject: Subject, put: Put, live: Live) -> Raw:
     """Returns name, tags and location. The owner tag is restored if somebody removed it."""
-    spec, meta = ctx.references.spec, ctx.parent.metadata
+    spec, meta = subject.references.spec, subject.meta
     metadata: Raw = {"name": live.name or resource_name(meta)}
     if "tags" in put.metadata:
-        created_by_us = ctx.attempt.at is not None
-        owner = [tag for tag in live.tags if is_owner_tag(tag)] or [tag_of(meta)] * created_by_us
+        owner = [tag for tag in live.tags if is_owner_tag(tag)] or [tag_of(meta)] * subject.created_by_us
         wanted = live.tags if spec is None or spec.tags is None else spec.tags
         metadata["tags"] = _unique(*wanted, *owner)
     region = live.meta("location.value") or (value_at(spec, "region") if spec is not None else None)

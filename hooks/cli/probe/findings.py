@@ -1,0 +1,96 @@
+"""The assumptions about the cloud, what the probe has seen of them, and the report."""
+
+from __future__ import annotations
+
+import re
+from collections.abc import Iterator, Mapping
+from types import MappingProxyType
+from typing import Any
+
+from hooks import __version__
+from hooks.aruba.importing import Found
+from hooks.meta.objects import Raw
+
+ASSUMPTIONS = MappingProxyType(
+    {
+        "missing": "an ID that does not exist returns 404",
+        "list-tags": "lists show the tags",
+        "interfaces": "a server has interfaces, which do not name their subnets",
+        "server-links": "a server links to its groups, volumes and address",
+        "server-list": "a list shows as much of a server as a GET",
+        "back-links": "a boot volume links to its server",
+        "copy-links": "a volume does not link to its copies",
+        "portless": "the port of a rule is * for ANY, and null for ICMP",
+        "create-tags": "a create may have tags",
+        "create-response": "the response to a create has the ID",
+        "list-lag": "a new resource is listed at once",
+        "read-lag": "a new resource can be read at once",
+        "empty-project": "a new project is empty",
+        "default-vpc": "the first VPC does not become the default one",
+        "default-subnet": "the first subnet does not become the default one",
+        "default-securitygroup": "the first security group does not become the default one",
+        "basic-range": "the platform chooses the range of a Basic subnet",
+        "same-name": "two resources may have the same name",
+        "put-tags": "the operator's PUT changes the tags",
+        "put-dhcp": "a PUT changes the DHCP of a subnet",
+        "deleted-read": "a deleted resource returns 404, or the state Deleted",
+        "deleted-list": "lists drop deleted resources",
+        "late-active": "a server is Active only when it is complete",
+        "user-data": "cloud-init runs user data in base64",
+        "second-associate": "a server accepts a group that it has already",
+        "incremental": "an Incremental backup needs no Full one",
+        "volumes-stay": "the volumes of a deleted server stay",
+        "backup-stays": "the backup of a deleted volume stays",
+    }
+)
+"""By a key that reports use, and that must not change."""
+_WORD = re.compile(r"[A-Za-z]{1,40}")
+_SHOWN = ("state", "type", "kind", "protocol", "direction", "billingPeriod")
+_DEPTH = 12
+
+
+class Findings:
+    """One contradiction outweighs any number of confirmations."""
+
+    def __init__(self) -> None:
+        self._seen: dict[str, str] = {}
+        self._shapes: dict[str, list[Any]] = {}
+
+    def note(self, key: str, instead: str = "") -> None:
+        """`instead` is what was seen against the assumption. It goes into the report, so it quotes no response."""
+        assert key in ASSUMPTIONS
+        self._seen[key] = self._seen.get(key) or instead
+
+    def response(self, how: str, found: Found) -> None:
+        known = self._shapes.setdefault(f"{how} {found.kind}", [])
+        if (made := shape(found.live.body)) not in known:
+            known.append(made)
+
+    @property
+    def contradicted(self) -> bool:
+        return any(self._seen.values())
+
+    def verdict(self, key: str) -> str:
+        return "not tried" if key not in self._seen else "contradicted" if self._seen[key] else "confirmed"
+
+    def lines(self) -> Iterator[str]:
+        for key, text in ASSUMPTIONS.items():
+            yield f"{self.verdict(key):<12}  {text}" + (f"; seen: {self._seen[key]}" if self._seen.get(key) else "")
+
+    def report(self) -> Raw:
+        verdicts = {key: {"verdict": self.verdict(key), "seen": self._seen.get(key, "")} for key in ASSUMPTIONS}
+        return {"format": 1, "version": __version__, "assumptions": verdicts, "responses": self._shapes}
+
+
+def shape(value: Any, name: str = "", depth: int = _DEPTH) -> Any:
+    """Keeps of a response only what cannot identify anybody: members, types, flags, and a few words such as states."""
+    if isinstance(value, Mapping):
+        return {key: shape(one, key, depth - 1) for key, one in value.items() if depth and _WORD.fullmatch(key)}
+    if isinstance(value, list):
+        shapes = [shape(one, name, depth - 1) for one in value if depth]
+        return [one for index, one in enumerate(shapes) if one not in shapes[:index]]
+    if not isinstance(value, str):
+        return value if value is None or isinstance(value, bool) else 0
+    if name == "uri" and value.count("/") > 1 and _WORD.fullmatch(collection := value.rstrip("/").split("/")[-2]):
+        return f"…/{collection}/…"
+    return value if not value or (name in _SHOWN and _WORD.fullmatch(value)) else "…"

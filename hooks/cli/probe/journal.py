@@ -1,0 +1,34 @@
+"""The file from which a cleanup can go on after a crash. It is written before each create."""
+
+from __future__ import annotations
+
+import os
+import secrets
+from datetime import datetime
+from pathlib import Path
+from typing import Self
+
+from pydantic import AwareDatetime, BaseModel, ConfigDict, Field
+
+
+class Journal(BaseModel):
+    """All that the probe creates is in one project, whose name is random. So the name is enough to find it all."""
+
+    model_config = ConfigDict(frozen=True, extra="forbid")
+
+    project: str = Field(pattern=r"^aruba-hooks-probe-[0-9a-f]{16}$")
+    account: str
+    """A digest of the API key's ID: with another key, an empty list would prove nothing."""
+    last_create: AwareDatetime
+
+    @classmethod
+    def begin(cls, account: str, now: datetime) -> Self:
+        return cls(project=f"aruba-hooks-probe-{secrets.token_hex(8)}", account=account, last_create=now)
+
+    def save(self, file: Path) -> None:
+        draft = file.with_name(f"{file.name}.new")
+        with draft.open("w", encoding="utf-8") as stream:
+            stream.write(self.model_dump_json())
+            stream.flush()
+            os.fsync(stream.fileno())
+        draft.replace(file)

@@ -1,0 +1,216 @@
+"""`probe` against the simulated cloud: what it finds under each quirk, and that it leaves nothing."""
+
+from __future__ import annotations
+
+import asyncio
+import io
+import json
+import os
+import re
+from argparse import ArgumentParser
+from pathlib import Path
+
+import pytest
+
+from hooks.__main__ import main
+from hooks.aruba.settings import Settings
+from hooks.cli import probe
+from hooks.cli.probe.findings import ASSUMPTIONS, shape
+from hooks.http import AsyncClient
+from hooks.simulator import ADMIN, FAST, Simulator
+from tests.support.foreign_project import make_foreign_project
+from tests.support.loopback import Loopback
+from tests.support.time import LoopClock
+
+ENVIRON = {
+    "ARUBA_API_GATEWAY": "http://cloud.test",
+    "ARUBA_KEYCLOAK_URL": "http://cloud.test/auth",
+    "ARUBA_CLIENT_ID": "aruba-local",
+    "ARUBA_CLIENT_SECRET": "aruba-local-secret",
+}
+QUIRKS = [
+    ("list-tags", {"listsOmitTags": True}),
+    *(("interfaces", {"serverInterfaces": word}) for word in ("withSubnet", "empty", "null")),
+    *(("server-links", {"serverLinks": word}) for word in ("noGroups", "noVolumes", "noAddress", "empty", "null")),
+    ("server-list", {"thinServerList": True}),
+    *(("back-links", {"backLinks": word}) for word in ("empty", "null")),
+    ("copy-links", {"volumeLinksCopies": True}),
+    *(("portless", {"portlessRules": word}) for word in ("null", "*")),
+    ("create-tags", {"rejectTags": True}),
+    *(("create-response", {"thinCreate": word}) for word in ("noBody", "204")),
+    ("list-lag", {"listLag": 20.0}),
+    ("read-lag", {"readLag": 20.0}),
+    ("empty-project", {"projectPreset": True}),
+    ("default-vpc", {"firstVpcDefault": True}),
+    ("default-subnet", {"firstSubnetDefault": True}),
+    ("default-securitygroup", {"firstGroupDefault": True}),
+    ("basic-range", {"basicKeepsRange": True}),
+    ("same-name", {"uniqueNames": True}),
+    ("put-dhcp", {"putIgnoresDhcp": True}),
+    *(("deleted-read", {"deletedRead": code}) for code in (400, 403)),
+    ("deleted-list", {"deletedListed": True}),
+    ("late-active", {"earlyActive": True}),
+    ("user-data", {"plainUserData": True}),
+    ("second-associate", {"refuseSecondAssociate": True}),
+    ("incremental", {"incrementalNeedsFull": True}),
+    *(("volumes-stay", {"serverTakesVolumes": word}) for word in ("boot", "all")),
+    ("backup-stays", {"volumeTakesBackups": True}),
+]
+"""The assumption that each quirk contradicts."""
+
+
+class Cloud(Loopback):
+    """A simulated account. The probe is killed after its write number `kill_at` has arrived."""
+
+    def __init__(self, folder: Path, kill_at: int = 0) -> None:
+        super().__init__({"cloud.test": Simulator(LoopClock(), timings=FAST).app})
+        self.http = AsyncClient(transport=self, base_url="http://cloud.test")
+        self.journal, self.report = folder / "journal.json", folder / "report.json"
+        self.kill_at, self.writes = kill_at, []
+
+    async def handle_async_request(self, request):
+        await asyncio.sleep(0.001)  # reads at the same instant would be shared
+        response = await super().handle_async_request(request)
+        if request.method != "GET" and request.url.path.startswith("/projects"):
+            self.writes.append(request)
+            if len(self.writes) == self.kill_at:
+                self.task.cancel()
+        return response
+
+    async def probe(self, *words: str) -> int | None:
+        parser = ArgumentParser()
+        probe.add_arguments(parser)
+        args = parser.parse_args([f"--journal={self.journal}", f"--report={self.report}", *words])
+        settings = Settings.load({}, {}, ENVIRON).settings
+        self.task = asyncio.create_task(probe.probe(args, settings, self.http, LoopClock()))
+        await asyncio.wait([self.task])
+        return None if self.task.cancelled() else self.task.result()
+
+    async def quirks(self, quirks) -> None:
+        (await self.http.post(f"{ADMIN}/quirks", json=quirks)).raise_for_status()
+
+    async def resources(self):
+        rows = (await self.http.get(f"{ADMIN}/state")).json()["resources"]
+        return [row for row in rows if row.get("state") != "Deleted"]
+
+    def having(self, verdict: str) -> dict[str, str]:
+        return having(json.loads(self.report.read_text()), verdict)
+
+
+def having(report, verdict: str) -> dict[str, str]:
+    return {key: one["seen"] for key, one in report["assumptions"].items() if one["verdict"] == verdict}
+
+
+@pytest.mark.quick
+async def test_the_simulator_confirms_every_assumption_and_the_report_identifies_nobody(tmp_path):
+    cloud = Cloud(tmp_path)
+    assert await cloud.probe("--billable") == 0
+    assert cloud.having("confirmed").keys() == ASSUMPTIONS.keys()
+    assert (await cloud.resources(), cloud.journal.exists()) == ([], False)
+    assert not re.search(r"\d+\.\d+\.\d+\.\d+|[0-9a-f]{16}|probe|ssh-|aruba-local|ARU-", cloud.report.read_text())
+    assert not [one for one in cloud.writes if re.search(rb'"(default|preset)": ?true', one.content)]
+
+
+@pytest.mark.quick
+async def test_by_default_it_only_reads_and_a_trial_leaves_other_projects_alone(tmp_path):
+    cloud = Cloud(tmp_path)
+    world = await make_foreign_project(cloud.http)
+    before, sent = await cloud.resources(), len(cloud.writes)
+    assert await cloud.probe() == 0
+    assert {"missing", "interfaces", "server-links", "back-links"} <= cloud.having("confirmed").keys()
+    assert ("put-tags" in cloud.having("not tried"), len(cloud.writes)) == (True, sent)
+    assert await cloud.probe("--project", "0" * 24) == 2
+    assert await cloud.probe("--network") == 0
+    assert [row["id"] for row in await cloud.resources()] == [row["id"] for row in before]
+    assert not [one for one in cloud.writes[sent:] if re.search(f"{world.project}|Storage|cloudServers", one.url.path)]
+
+
+@pytest.mark.parametrize(("key", "quirk"), QUIRKS, ids=str)
+async def test_a_quirk_contradicts_its_assumption_and_no_other(tmp_path, key, quirk):
+    cloud = Cloud(tmp_path)
+    await cloud.quirks(quirk)
+    assert await cloud.probe("--billable") == (2 if key == "default-vpc" else 1)
+    assert list(cloud.having("contradicted")) == [key]
+    assert await cloud.resources() == []
+
+
+@pytest.mark.parametrize("first", range(1, 5))
+async def test_a_cleanup_after_a_kill_at_any_write_leaves_nothing(tmp_path, first):
+    for kill_at in range(first, 200, 4):
+        cloud = Cloud(tmp_path, kill_at)
+        await cloud.quirks({"listLag": 7.0})
+        if await cloud.probe("--billable") is not None:
+            break
+        assert await cloud.probe("--cleanup", str(cloud.journal)) == 0, kill_at
+        assert (await cloud.resources(), cloud.journal.exists()) == ([], False), kill_at
+    assert 40 < kill_at < 190
+
+
+async def test_the_time_limit_ends_the_trial_and_names_what_is_left(tmp_path, capsys):
+    cloud = Cloud(tmp_path)
+    await cloud.quirks({"neverSettle": "Subnet"})
+    assert await cloud.probe("--network", "--timeout=2m") == 2
+    told = capsys.readouterr().err
+    assert all(words in told for words in ("the time is over", "left: Subnet probe-advanced", "--cleanup"))
+    await cloud.quirks({"neverSettle": None})
+    assert (await cloud.probe("--cleanup", str(cloud.journal)), await cloud.resources()) == (0, [])
+
+
+@pytest.mark.quick
+@pytest.mark.parametrize(
+    ("change", "told"), [({"project": "shop"}, "not a journal"), ({"account": "x"}, "another API")]
+)
+async def test_a_cleanup_deletes_nothing_for_a_foreign_journal(tmp_path, capsys, change, told):
+    cloud = Cloud(tmp_path, kill_at=1)
+    await cloud.probe("--network")
+    cloud.journal.write_text(json.dumps(json.loads(cloud.journal.read_text()) | change))
+    assert await cloud.probe("--cleanup", str(cloud.journal)) == 2
+    assert (told in capsys.readouterr().err, len(cloud.writes), cloud.journal.exists()) == (True, 1, True)
+
+
+@pytest.mark.quick
+def test_it_asks_first_and_keeps_an_old_journal(tmp_path, monkeypatch, capsys):
+    for name, text in ENVIRON.items():
+        monkeypatch.setenv(name, text)
+    monkeypatch.chdir(tmp_path)
+    monkeypatch.setattr(probe, "probe", None)
+    monkeypatch.setattr("sys.stdin", io.StringIO("y\n"))
+    assert main(["probe", "--billable"]) == 2
+    assert re.search("BILLED.*nothing was created", capsys.readouterr().err, re.DOTALL)
+    Path("probe-journal.json").touch()
+    assert main(["probe", "--network", "--yes"]) == 2
+    assert "--cleanup probe-journal.json" in capsys.readouterr().err
+
+
+def test_the_shape_of_a_response_has_no_values():
+    body = {"name": "shop", "10.0.0.1": 1, "size": 20, "state": "Active", "type": "a b", "uri": "/projects/1/vpcs/2"}
+    assert shape([body, body]) == [{"name": "…", "size": 0, "state": "Active", "type": "…", "uri": "…/vpcs/…"}]
+
+
+async def test_the_simulator_can_replay_a_report(tmp_path):
+    """With PROBE_REPORT, this is the report of a real account. A failure shows where the simulator lacks a quirk."""
+    if not (file := os.environ.get("PROBE_REPORT")):
+        cloud = Cloud(tmp_path)
+        await cloud.quirks({"serverLinks": "noVolumes", "uniqueNames": True, "deletedRead": 403})
+        await cloud.probe("--billable")
+    report = json.loads((Path(file) if file else cloud.report).read_text())
+    seen = having(report, "contradicted")
+    again = Cloud(tmp_path)
+    for key, words in seen.items():
+        quirks = [quirk for known, quirk in QUIRKS if known == key]
+        assert quirks, f"no quirk for {key}"
+        await again.quirks(next((one for one in quirks if str(*one.values()) in words), quirks[0]))
+    await again.probe("--billable")
+    assert again.having("contradicted").keys() == seen.keys()
+    replayed = json.loads(again.report.read_text())["responses"]
+    for name, shapes in report["responses"].items():
+        assert members(shapes) <= members(replayed[name]), name
+
+
+def members(shapes, path: str = "") -> set[str]:
+    """Returns the paths of all members."""
+    if isinstance(shapes, list):
+        return {one for item in shapes for one in members(item, path)}
+    if isinstance(shapes, dict):
+        return {one for name, item in shapes.items() for one in members(item, f"{path}.{name}")} | {path}
+    return {path}
