@@ -15,7 +15,7 @@ MADE = ["Pending", "Creating", "Provisioning", "Active", "Deleting", "Deleted"]
 WALKS = {
     "Project": ["Creating", "Active", "Deleting", "Deleted"],
     "VPC": MADE,
-    "Subnet": ["Pending", "Creating", "Provisioning", "Active", "Deleting", "Deleted"],
+    "Subnet": MADE,
     "SecurityGroup": [phase for phase in MADE if phase != "Provisioning"],
     "SecurityRule": [phase for phase in MADE if phase != "Provisioning"],
     "KeyPair": [phase for phase in MADE if phase != "Provisioning"],
