@@ -123,11 +123,38 @@ spec:
                     - Standard
                     - Performance
                 bootable:
-                  description: Whether a server can boot from this volume. Requires spec.image.
+                  description: Whether a server can boot from this volume. Requires spec.image, or a copy of a bootable
+                    volume.
                   type: boolean
                 image:
                   description: Image of a bootable volume, for example LU24-001.
                   type: string
+                snapshotReference:
+                  description: The Snapshot whose data a new volume starts with. Afterwards you may remove this field, and
+                    the Snapshot.
+                  type: object
+                  properties:
+                    name:
+                      description: Name of the referenced object.
+                      type: string
+                    namespace:
+                      description: Namespace of the referenced object. The default is the Namespace of this object.
+                      type: string
+                  required:
+                    - name
+                backupReference:
+                  description: The Backup whose data a new volume starts with. Afterwards you may remove this field, and
+                    the Backup.
+                  type: object
+                  properties:
+                    name:
+                      description: Name of the referenced object.
+                      type: string
+                    namespace:
+                      description: Namespace of the referenced object. The default is the Namespace of this object.
+                      type: string
+                  required:
+                    - name
               required:
                 - projectReference
             status:
@@ -333,3 +360,23 @@ spec:
                 is set'
               reason: FieldValueForbidden
               fieldPath: .spec.image
+            - rule: |-
+                !has(oldSelf.status) || !has(oldSelf.status.resourceID) || oldSelf.status.resourceID == ''
+                || (has(self.spec) && has(self.spec.snapshotReference) && has(oldSelf.spec) && has(oldSelf.spec.snapshotReference) && self.spec.snapshotReference == oldSelf.spec.snapshotReference)
+                || (!(has(self.spec) && has(self.spec.snapshotReference)) && !(has(oldSelf.spec) && has(oldSelf.spec.snapshotReference)))
+                || !has(self.spec.snapshotReference)
+              message: 'snapshotReference cannot be changed once the resource exists, not even to a shorter or longer form.
+                Create another BlockStorage with a new name, and then delete this one. Do not use --force: it deletes the
+                cloud resource and its data, unless deletion-protection is set'
+              reason: FieldValueForbidden
+              fieldPath: .spec.snapshotReference
+            - rule: |-
+                !has(oldSelf.status) || !has(oldSelf.status.resourceID) || oldSelf.status.resourceID == ''
+                || (has(self.spec) && has(self.spec.backupReference) && has(oldSelf.spec) && has(oldSelf.spec.backupReference) && self.spec.backupReference == oldSelf.spec.backupReference)
+                || (!(has(self.spec) && has(self.spec.backupReference)) && !(has(oldSelf.spec) && has(oldSelf.spec.backupReference)))
+                || !has(self.spec.backupReference)
+              message: 'backupReference cannot be changed once the resource exists, not even to a shorter or longer form.
+                Create another BlockStorage with a new name, and then delete this one. Do not use --force: it deletes the
+                cloud resource and its data, unless deletion-protection is set'
+              reason: FieldValueForbidden
+              fieldPath: .spec.backupReference

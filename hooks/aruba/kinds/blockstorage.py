@@ -9,8 +9,10 @@ from pydantic import Field
 from hooks.aruba.kinds.elasticip import OLD_PERIODS, Period, holder
 from hooks.aruba.model.kind import Check, Collection, Holder, Kind, Names, Put
 from hooks.aruba.model.live import Live
-from hooks.aruba.model.marks import At, CaseInsensitive, Column, Grows, Seen, UsedBy
-from hooks.aruba.model.schema import CommonStatus, RegionalSpec
+from hooks.aruba.model.marks import At, CaseInsensitive, Column, Grows, Ignored, Seed, Seen, To, UsedBy
+from hooks.aruba.model.schema import CommonStatus, Ref, RegionalSpec
+
+FIRST_DATA = Ignored("only the create uses it")
 
 
 def billing_period(live: Live) -> Any:
@@ -31,9 +33,13 @@ class BlockStorageSpec(RegionalSpec):
     type: Annotated[Literal["Standard", "Performance"] | None, At("type")] = None
     """Type of the disk. By default the platform chooses it."""
     bootable: Annotated[bool | None, At("bootable")] = None
-    """Whether a server can boot from this volume. Requires spec.image."""
+    """Whether a server can boot from this volume. Requires spec.image, or a copy of a bootable volume."""
     image: Annotated[str | None, At("image"), CaseInsensitive()] = None
     """Image of a bootable volume, for example LU24-001."""
+    snapshotReference: Annotated[Ref | None, To("Snapshot"), At("snapshot"), Seed(), FIRST_DATA] = None
+    """The Snapshot whose data a new volume starts with. Afterwards you may remove this field, and the Snapshot."""
+    backupReference: Annotated[Ref | None, To("Backup"), At("backup"), Seed(), FIRST_DATA] = None
+    """The Backup whose data a new volume starts with. Afterwards you may remove this field, and the Backup."""
 
 
 class BlockStorageStatus(CommonStatus):
@@ -47,7 +53,10 @@ class BlockStorageStatus(CommonStatus):
 
 def image_when_bootable(spec: BlockStorageSpec) -> str | None:
     """A server cannot boot from a volume without an image."""
-    if spec.bootable and not spec.image:
+    sources = [name for name in ("image", "snapshotReference", "backupReference") if getattr(spec, name)]
+    if len(sources) > 1:
+        return f"spec.{sources[0]} and spec.{sources[1]} both give the volume its data: remove one"
+    if spec.bootable and not sources:
         return "spec.image is needed on a bootable volume, for example LU24-001"
     if spec.image and not spec.bootable:
         return f"spec.image {spec.image!r} needs spec.bootable: true"
@@ -71,6 +80,7 @@ BLOCK_STORAGE = Kind(
     # If a volume is deleted before its snapshots, they can never be deleted (api §8.8).
     held_by=(Holder("Aruba.Storage/snapshots", "volume"),),
     recreate=False,
+    free_when={name: f"!has(self.spec.{name})" for name in ("snapshotReference", "backupReference")},
     sample={"sizeGB": 20, "projectReference": {"name": "shop-prod", "namespace": "default"}},
     full_sample={
         "tenant": "ARU-000001",

@@ -55,7 +55,7 @@ def status_schema(kind: Kind) -> Schema:
     schema = structural(kind.status)
     found = schema["properties"]
     conditions = {**found.pop("conditions"), "x-kubernetes-list-type": "map", "x-kubernetes-list-map-keys": ["type"]}
-    ids = {field.id_field: _id_schema(field) for field in kind.references}
+    ids = {field.id_field: _id_schema(field) for field in kind.references if not field.seed}
     for field in kind.references:
         if field.inherited is not None:
             text = f"What follows from spec.{field.inherited.source}, if the spec omits {field.name}."

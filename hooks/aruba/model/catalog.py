@@ -61,5 +61,5 @@ def _owner(kind: Kind) -> str | None:
 
 
 def refers(kind: Kind, name: str) -> bool:
-    """Whether a kind has a reference to the kind with this name."""
-    return any(field.to is not None and field.to.kind == name for field in kind.references)
+    """Whether a kind has a reference to the kind with this name, which lasts as long as the resource."""
+    return any(field.to is not None and field.to.kind == name and not field.seed for field in kind.references)

@@ -21,6 +21,7 @@ from hooks.aruba.model.marks import (
     Grows,
     Ignored,
     Inherited,
+    Seed,
     Seen,
     Source,
     Supplies,
@@ -52,6 +53,7 @@ class FieldSpec(NamedTuple):
     confidential: Confidential | None = None
     added: bool = False
     follows: Follows | None = None
+    seed: bool = False
 
     @property
     def late(self) -> bool:
@@ -129,6 +131,7 @@ def spec_fields(model: type[BaseModel], prefix: str = "") -> Iterator[FieldSpec]
             supplies=_mark(info, Supplies),
             confidential=confidential,
             follows=_mark(info, Follows),
+            seed=_mark(info, Seed) is not None,
             added=_mark(info, Added) is not None,
         )
 

@@ -11,6 +11,7 @@ from typing import Any, NamedTuple
 
 from hooks.aruba.model.fields import FieldSpec, raw_at, set_at
 from hooks.aruba.model.kind import Kind
+from hooks.aruba.model.phases import Phase
 from hooks.meta.objects import Raw
 
 LONGEST_LIST = 100
@@ -34,10 +35,14 @@ def long_form(kind: Kind, spec: Mapping[str, Any], namespace: str | None, status
         value = _written(field, spec, status)
         if value is not None:
             set_at(complete, field.name, _with_namespace(value, namespace or ""))
+        elif field.seed:
+            complete.pop(field.name, None)
     return complete
 
 
 def _written(field: FieldSpec, spec: Mapping[str, Any], status: Raw | None) -> Any:
+    if field.seed and raw_at(status, "resourceID") and raw_at(status, "phase") != Phase.CREATING:
+        return None
     value = raw_at(spec, field.name)
     if isinstance(value, list):  # one entry too many makes the spec invalid, so the rest does not matter
         return value[: LONGEST_LIST + 1]

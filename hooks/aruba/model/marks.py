@@ -102,6 +102,13 @@ class Source(NamedTuple):
     """
 
 
+class Seed(NamedTuple):
+    """The referenced resource gives a new one its first data. Once that is created, the reference counts no more.
+
+    So it holds no deletion and orders none, and two kinds may refer to each other.
+    """
+
+
 class UsedBy(NamedTuple):
     """The status field names the objects that use this one, or else what this function finds in the cloud.
 

@@ -2,15 +2,14 @@
 
 from __future__ import annotations
 
-from hooks.simulator.project.rules import PROJECT
-from hooks.simulator.resource import Json, Kind, Resource
+from hooks.simulator.resource import Json, Resource
 from hooks.simulator.rules import Draft
 from hooks.simulator.storage import responses
 from hooks.simulator.storage.copies import CopyRules
+from hooks.simulator.storage.volume import BACKUP
 from hooks.simulator.validation import PERIODS
 from hooks.simulator.world import World
 
-BACKUP = Kind("Backup", "backups", "backup", PROJECT, "Aruba.Storage")
 TYPES = ("Full", "Incremental")
 LONGEST = 3650
 """The platform has a limit for the retention, but does not publish it."""

@@ -17,6 +17,7 @@ from hooks.simulator.world import World
 
 VOLUME = Kind("BlockStorage", "blockStorages", "blockStorage", PROJECT, "Aruba.Storage", settled="NotUsed")
 SNAPSHOT = Kind("Snapshot", "snapshots", "snapshot", PROJECT, "Aruba.Storage")
+BACKUP = Kind("Backup", "backups", "backup", PROJECT, "Aruba.Storage")
 
 IMAGES = frozenset(
     {
@@ -45,9 +46,10 @@ class VolumeRules(Rules):
 
     def draft(self, world: World, draft: Draft) -> Json:
         properties = draft.properties
-        source = resolve(world, draft.project, SNAPSHOT, properties.uri("snapshot"), "snapshot")
-        if source is not None and not source.settled:
-            raise not_settled("snapshot")
+        for name, kind in (("snapshot", SNAPSHOT), ("backup", BACKUP)):
+            source = resolve(world, draft.project, kind, properties.uri(name), name)
+            if source is not None and not source.settled:
+                raise not_settled(name)
         zone = properties.choice("dataCenter", ZONES, "")
         return {
             "sizeGb": _read_size(properties),

@@ -231,7 +231,7 @@ def _references(ctx: Assessment, live: Live) -> Raw:
     fields: Raw = {}
     in_path = {ctx.kind.parent_field(name).name for name in ctx.kind.collection.placeholders}
     for field in ctx.kind.references:
-        if field.name in in_path:
+        if field.name in in_path or field.seed:
             continue
         desired, actual = ctx.references.ids(field), field.read(live) if field.at or field.seen else None
         recorded = ctx.previous.ids_of(field.id_field)
