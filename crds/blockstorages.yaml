@@ -38,7 +38,7 @@ spec:
           priority: 1
         - name: Size
           type: integer
-          jsonPath: .spec.sizeGB
+          jsonPath: .status.sizeGB
         - name: Used By
           type: string
           jsonPath: .status.usedBy

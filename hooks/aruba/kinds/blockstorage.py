@@ -26,7 +26,7 @@ class BlockStorageSpec(RegionalSpec):
 
     zone: Annotated[str, At("dataCenter"), CaseInsensitive()] = "ITBG-1"
     """Data center of the volume, for example ITBG-1. With "", it has none, and a server of any zone can use it."""
-    sizeGB: Annotated[int, At("sizeGb"), Grows(), Field(ge=1, le=16384), Column("Size", type="integer")] = 20
+    sizeGB: Annotated[int, At("sizeGb"), Grows(), Field(ge=1, le=16384)] = 20
     """Size in GB. It can be increased later, but not decreased."""
     billingPeriod: Annotated[Period, At("billingPeriod"), Seen(billing_period)] = "Hour"
     """Billing period of the volume. The API accepts only Hour."""
@@ -45,7 +45,7 @@ class BlockStorageSpec(RegionalSpec):
 class BlockStorageStatus(CommonStatus):
     """Observed state of a BlockStorage."""
 
-    sizeGB: Annotated[int | None, At("sizeGb")] = None
+    sizeGB: Annotated[int | None, At("sizeGb"), Column("Size", type="integer")] = None
     """Size of the volume in the cloud. If an increase was refused, spec.sizeGB can be set back to this value."""
     usedBy: Annotated[str | None, UsedBy(holder), Column("Used By", priority=1)] = None
     """The CloudServer that uses the volume, or else the cloud resource, as collection and ID."""
