@@ -43,7 +43,6 @@ async def test_a_server_reports_what_it_attaches_and_detaches() -> None:
         server = kinds.subject("CloudServer", dataVolumeReferences=[ref("next")])
         await system.apply(*kinds.needs("CloudServer"), *spares("CloudServer", "dataVolumeReferences"), server)
         await system.until(system.all_active)
-        old = (await system.status("BlockStorage", "next"))["resourceID"]
         await system.patch("BlockStorage", "next", {"spec": {"sizeGB": 80}})
         await asyncio.sleep(20)
         await system.patch("CloudServer", "shop", {"spec": {"dataVolumeReferences": [ref("third")]}})
@@ -52,7 +51,7 @@ async def test_a_server_reports_what_it_attaches_and_detaches() -> None:
         await asyncio.sleep(20)
         assert await events(system, "CloudServer", "Changing") == [
             "Sent the request to attach BlockStorage default/next",
-            f"Sent the request to attach BlockStorage default/third and detach BlockStorage {old}",
+            "Sent the request to attach BlockStorage default/third and detach BlockStorage default/next",
         ]
         assert len(await events(system, "CloudServer", "Created", "Deleting", "Deleted")) == 3
         assert [text for text in await events(system, "CloudServer") if text.startswith("Warning")] == []

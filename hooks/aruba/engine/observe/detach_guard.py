@@ -23,21 +23,24 @@ async def keep_protected(ctx: Context, diff: Diff, kube: KubePort, deadline: Dea
     protected: list[str] = []
     for pending in diff.changes:
         field = ctx.kind.by_name[pending.fields[0]]
-        found = await _protected(ctx, field, pending.remove, kube, deadline) if field.exclusive else {}
+        leaving = await _objects(ctx, field, pending.remove, kube, deadline) if field.exclusive else []
+        if isinstance(leaving, KubeFailure):
+            return diff._replace(failure=leaving)
+        found = await _protected(ctx, leaving, kube, deadline)
         if isinstance(found, KubeFailure):
             return diff._replace(failure=found)
         again = f"{UNPROTECT}, or add it to spec.{field.name} again"
         protected += [f"{text}, so it stays attached: {again}" for text in found.values()]
-        changes += _without(pending, field, frozenset(found))
+        changes += _without(pending._replace(leaving=tuple(leaving)), field, frozenset(found))
     return diff._replace(changes=tuple(changes), protected=tuple(protected))
 
 
-async def _protected(
+async def _objects(
     ctx: Context, field: FieldSpec, ids: frozenset[str], kube: KubePort, deadline: Deadline
-) -> dict[str, str] | KubeFailure:
-    """Says which objects protect these resources, by ID."""
+) -> list[OtherObject] | KubeFailure:
+    """Returns the objects of these resources."""
     if not ids or field.to is None:
-        return {}
+        return []
     kind = ctx.catalog[field.to.kind]
     owner = _shared_owner(ctx, kind)
     selector = f"{OWNER_LABEL}{owner.kind.names.singular}={owner.uid}" if owner else ""
@@ -45,8 +48,13 @@ async def _protected(
     if isinstance(listed, KubeFailure):
         return listed
     found = [other for other in (other_object(kind, raw) for raw in listed) if other.id.lower() in ids]
-    if owner is not None:
-        found = list(filter(ctx.relatives.of(owner).is_child, found))
+    return found if owner is None else list(filter(ctx.relatives.of(owner).is_child, found))
+
+
+async def _protected(
+    ctx: Context, found: list[OtherObject], kube: KubePort, deadline: Deadline
+) -> dict[str, str] | KubeFailure:
+    """Says which of the objects protect their resources, by ID."""
     namespaces = await namespaces_of(found, kube, deadline)
     if isinstance(namespaces, KubeFailure):
         return namespaces

@@ -13,6 +13,7 @@ from enum import Enum, auto
 from typing import Any, NamedTuple
 
 from hooks.aruba.engine.read.context import Context
+from hooks.aruba.engine.read.others import OtherObject
 from hooks.aruba.engine.read.references import References
 from hooks.aruba.engine.read.status import Origin
 from hooks.aruba.engine.read.validation import Violation
@@ -61,6 +62,8 @@ class PendingChange(NamedTuple):
     digest: str
     add: frozenset[str] = frozenset()
     remove: frozenset[str] = frozenset()
+    leaving: tuple[OtherObject, ...] = ()
+    """The objects of what is removed, as far as they were looked up."""
 
 
 class Diff(NamedTuple):

@@ -60,7 +60,7 @@ def describe_change(ctx: Assessment, change: PendingChange, live: Live) -> str:
 def _moves(ctx: Assessment, change: PendingChange) -> Iterator[str]:
     target = ctx.kind.by_name[change.fields[0]].to
     kind = f"{target.kind} " if target is not None else ""
-    known = {one.id.lower(): str(one) for one in ctx.references.objects}
+    known = {one.id.lower(): str(one) for one in (*change.leaving, *ctx.references.objects)}
     for verb, ids in (("attach", change.add), ("detach", change.remove)):
         if ids:
             yield f"{verb} {', '.join(sorted(known.get(one, kind + one) for one in ids))}"
