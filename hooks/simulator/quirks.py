@@ -60,8 +60,8 @@ class Quirks(BaseModel):
     volume together with its server (api §8.10)."""
 
     # What a server shows, and what its resources show of it (api §8.9).
-    server_interfaces: Literal["withSubnet", "empty", "null"] | None = None
-    """`networkInterfaces` of a server names the subnets, or is empty or null. Off: interfaces with `subnet: null`."""
+    server_interfaces: Literal["withSubnet", "noSubnet", "empty", "null"] | None = None
+    """`networkInterfaces` of a server names the subnets, has `subnet: null`, or is empty. Off: it is null."""
     server_links: Literal["noGroups", "noVolumes", "noAddress", "empty", "null"] | None = None
     """What `linkedResources` of a server lacks. Off: it has the security groups, the elastic IP and the volumes."""
     thin_server_list: bool = False

@@ -10,7 +10,6 @@ import pytest
 import yaml
 
 from hooks.aruba.model.annotations import REQUESTED
-from hooks.simulator import ADMIN
 from tests.e2e.looser import loosen
 from tests.e2e.pages import walk
 from tests.e2e.site import Site, site
@@ -82,7 +81,6 @@ async def test_a_released_version_is_upgraded_in_place(tmp_path: Path, commit: s
     source = [{"name": "PYTHONSAFEPATH", "value": "1"}, {"name": "PYTHONPATH", "value": str(old)}]
     async with site(tmp_path) as here:
         await newcomer(here, "helm install aruba", "rollout status", "aruba-hooks doctor")
-        await here.books.post(f"{ADMIN}/quirks", json={"serverInterfaces": "withSubnet"})  # they need this shape
         here.write("source.yaml", {"controller": {"extraEnv": source}})
         await here.sh(f"helm install aruba {old}/helm/{CHART.name} -n aruba-system -f values.yaml -f source.yaml")
         here.write("stack.yaml", yaml.safe_dump_all(stack_of("full")))

@@ -77,19 +77,24 @@ def run(args: Namespace) -> int:
         return uvloop.run(_run(discover(), settings.current, args))
     except CannotWrite as fault:
         return _fail(str(fault))
-    except (Unusable, InvalidURL) as fault:
-        return _fail(f"cannot read the objects of the cluster: {fault}. To import without them, pass --no-cluster")
 
 
 async def _run(catalog: Catalog, settings: Settings, args: Namespace) -> int:
     try:
         objects, namespace = await read_existing(catalog, args)
     except (Unusable, InvalidURL) as fault:
-        if args.context or args.kubeconfig:
-            raise
-        # The cluster may be the lost one that is to be rebuilt. Owner tags still protect what its objects created.
-        _log(f"cannot read the objects of the cluster, so manifests may repeat some of them: {fault}")
-        objects, namespace = [], "default"
+        # The cluster may be the lost one that is to be rebuilt. The exit code keeps a script from applying duplicates.
+        await _with_objects(catalog, settings, args, [], "default")
+        return _fail(
+            f"cannot read the objects of the cluster, so the output may repeat some of them: {fault}. "
+            "If it has none, pass --no-cluster"
+        )
+    return await _with_objects(catalog, settings, args, objects, namespace)
+
+
+async def _with_objects(
+    catalog: Catalog, settings: Settings, args: Namespace, objects: list[Raw], namespace: str
+) -> int:
     project = by_resource(objects).get(("Project", (args.project or "").lower()))
     namespace = args.namespace or at(project, "metadata", "namespace") or namespace
     place = Place(namespace, args.tenant or at(project, "spec", "tenant") or "", args.take_over)

@@ -15,7 +15,7 @@ ASSUMPTIONS = MappingProxyType(
     {
         "missing": "an ID that does not exist returns 404",
         "list-tags": "lists show the tags",
-        "interfaces": "a server has interfaces, which do not name their subnets",
+        "interfaces": "a server does not show its interfaces",
         "server-links": "a server links to its groups, volumes and address",
         "server-list": "a list shows as much of a server as a GET",
         "back-links": "a boot volume links to its server",

@@ -38,7 +38,8 @@ async def examine(account: Account, project: Found, findings: Findings) -> None:
 
 
 async def _server(account: Account, row: Live, live: Live, everything: Sequence[Found], findings: Findings) -> None:
-    findings.note("interfaces", _absent(live.get("networkInterfaces")) or ("withSubnet" if interfaces(live) else ""))
+    cards = _absent(live.get("networkInterfaces")) or ("withSubnet" if interfaces(live) else "noSubnet")
+    findings.note("interfaces", "" if cards == "null" else cards)
     addresses = [one for one in everything if str(one.kind) == "ElasticIP" and live.id.lower() in users(one.live)]
     lacks = {
         "noGroups": not live.linked("securityGroups"),

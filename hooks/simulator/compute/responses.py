@@ -44,8 +44,8 @@ def _links(world: World, server: Resource) -> list[Json] | None:
 def _interfaces(world: World, server: Resource) -> list[Json] | None:
     """The first interface also has the elastic IPs."""
     quirk = world.quirks.server_interfaces
-    if quirk in ("null", "empty"):
-        return None if quirk == "null" else []
+    if quirk not in ("withSubnet", "noSubnet"):
+        return [] if quirk == "empty" else None
     public = [ip.properties["address"] for ip in server.bound("ElasticIP")]
     return [
         {

@@ -30,7 +30,7 @@ ENVIRON = {
 }
 QUIRKS = [
     ("list-tags", {"listsOmitTags": True}),
-    *(("interfaces", {"serverInterfaces": word}) for word in ("withSubnet", "empty", "null")),
+    *(("interfaces", {"serverInterfaces": word}) for word in ("withSubnet", "empty", "noSubnet")),
     *(("server-links", {"serverLinks": word}) for word in ("noGroups", "noVolumes", "noAddress", "empty", "null")),
     ("server-list", {"thinServerList": True}),
     *(("back-links", {"backLinks": word}) for word in ("empty", "null")),

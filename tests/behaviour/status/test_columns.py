@@ -32,6 +32,7 @@ def ready() -> dict[str, Object]:
 
 async def _life() -> dict[str, Object]:
     async with running_system(environ={"ARUBA_LISTING_AGE": "10s"}) as system:
+        await system.quirks(serverInterfaces="noSubnet")
         await kinds.active(system, "CloudServer")
         await asyncio.sleep(30)
         return {kind: await system.get(kind, kinds.name(kind)) or {} for kind in SHOWN}

@@ -23,7 +23,7 @@ BLIND = {"serverInterfaces": "null", "serverLinks": "null", "backLinks": "null"}
 """Neither side shows the other."""
 SHAPES: list[Object] = [
     {},
-    *({"serverInterfaces": shape} for shape in ("withSubnet", "empty", "null")),
+    *({"serverInterfaces": shape} for shape in ("withSubnet", "empty", "noSubnet")),
     *({"serverLinks": shape} for shape in ("noGroups", "noVolumes", "noAddress", "empty", "null")),
     {"thinServerList": True, "serverInterfaces": "withSubnet"},
     {"listsOmitTags": True},
@@ -101,7 +101,7 @@ async def test_every_edit_reaches_the_cloud_once(quirks: Object) -> None:
         assert attached(system) == FIRST
         status = await system.status(SERVER, "shop")
         assert status["publicIP"] == (await system.status("ElasticIP", "shop"))["address"]
-        assert ("addresses" in status) == (quirks.get("serverInterfaces") not in ("empty", "null"))
+        assert ("addresses" in status) == (quirks.get("serverInterfaces") in ("withSubnet", "noSubnet"))
         assert "message" not in status
         since = await last_call(system)
         await edit(system, **EDIT)

@@ -25,6 +25,7 @@ async def create(session: Session, site: Site, **changes: Any) -> Any:
 
 async def test_a_server_binds_what_it_is_made_from_at_once() -> None:
     session = await opened()
+    await session.admin("POST", "/quirks", {"serverInterfaces": "noSubnet"})
     site = await furnished(session)
     answer = await create(session, site)
     assert answer.status_code == 201

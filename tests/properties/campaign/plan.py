@@ -56,7 +56,7 @@ EXTRAS = {
 }
 """What else a seed may contain, with its probability: a cloud that shows changes late, and actions of the user."""
 SHAPES: dict[str, tuple[object, ...]] = {
-    "serverInterfaces": ("withSubnet", "empty", "null"),
+    "serverInterfaces": ("withSubnet", "empty", "noSubnet"),
     "serverLinks": ("noGroups", "noVolumes", "noAddress", "empty", "null"),
     "backLinks": ("empty", "null"),
     "deletedRead": ("Deleted",),

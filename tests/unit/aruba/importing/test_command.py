@@ -213,10 +213,8 @@ def test_new_manifests_refer_to_the_objects_of_the_cluster_and_overwrite_none(si
     assert (code, references) == (0, [{"name": "mine", "namespace": "team"}] * 18)
 
 
-def test_an_unreadable_cluster_stops_the_import_only_if_it_was_named(site, capsys, monkeypatch):
+def test_without_the_cluster_there_are_manifests_and_an_exit_code_that_stops_scripts(site, capsys, monkeypatch):
     monkeypatch.setenv("KUBECONFIG", "/nowhere")
     code, out, err = ended(capsys, "--project", site.project)
-    assert (code, "kind: Project" in out, "may repeat some of them" in err) == (0, True, True)
-    code, out, err = ended(capsys, "--project", site.project, "--kubeconfig", "/nowhere")
-    assert (code, out, "--no-cluster" in err) == (2, "", True)
+    assert (code, "kind: Project" in out, "--no-cluster" in err) == (2, True, True)
     assert ended(capsys, "--list", "--no-cluster")[0] == 0
