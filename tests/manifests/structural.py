@@ -76,7 +76,7 @@ def _values(node: Node, path: str) -> Iterator[str]:
 
 
 def _lists(node: Node, path: str) -> Iterator[str]:
-    if node["type"] == "array" and "items" not in node:
+    if node.get("type") == "array" and "items" not in node:
         yield f"{path}: no items"
     keys = node.get("x-kubernetes-list-map-keys", [])
     if (node.get("x-kubernetes-list-type") == "map") != bool(keys):

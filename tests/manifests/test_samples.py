@@ -22,5 +22,6 @@ def test_the_samples_are_valid_and_the_full_one_has_every_field(crd_of, kind):
         assert [said for check in CATALOG[kind].checks if (said := check.test(read))] == []
     spec = part(crd_of[kind], "spec")
     shown = samples(CATALOG[kind])["full"]["spec"]
-    assert set(shown) == set(spec["properties"]) - {"userDataFrom"}  # it excludes userData
+    excluded = {"userDataFrom", "snapshotReference", "backupReference"}  # by userData, and by image
+    assert set(shown) == set(spec["properties"]) - excluded
     assert all(node_at(spec, field.name) for field in CATALOG[kind].fields)

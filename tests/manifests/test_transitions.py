@@ -69,7 +69,8 @@ def test_the_immutable_fields_have_a_rule_with_a_message(crd_of, kind):
         rule["fieldPath"].removeprefix(".spec."): rule
         for rule in schema_of(crd_of[kind]).get("x-kubernetes-validations", [])
     }
-    assert set(rules) - {"sizeGB"} == set(data(kind).fixed) - set(CATALOG[kind].replace.fields)
+    seeds = {field.name for field in CATALOG[kind].fields if field.seed}
+    assert set(rules) - {"sizeGB"} - seeds == set(data(kind).fixed) - set(CATALOG[kind].replace.fields)
     for name, rule in rules.items():
         end = "can only grow" if name == "sizeGB" else "cannot be changed"
         assert rule["message"].startswith(f"{name} {end} once the resource exists")
@@ -111,7 +112,7 @@ def cannot_be_added_or_removed(crd, kind, name):
     full = thing(kind, resourceID="abc")
     less = with_field(full, name, None)
     full = with_field(full, name, another(crd, less, name))
-    assert refusals(crd, full, less) == [f".spec.{name}"]
+    assert refusals(crd, full, less) == ([] if CATALOG[kind].by_name[name].seed else [f".spec.{name}"])
     assert refusals(crd, less, full) == [f".spec.{name}"]
     assert refusals(crd, less, less) == []
 

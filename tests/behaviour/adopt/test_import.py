@@ -27,7 +27,7 @@ async def test_an_import_takes_over_resources_of_a_lost_cluster() -> None:
     async with running_system() as lost:
         await lost.apply(*stack_of("server"))
         await lost.until(lost.all_active)
-    async with running_system() as system:
+    async with running_system(seed=7) as system:  # other UIDs
         system.net.hosts |= {CLOUD: lost.simulator.app, BEHIND: lost.simulator.app}
         (project,) = await system.resources("Project")
         made, items = await imported(system, project["id"])

@@ -126,11 +126,12 @@ async def test_case_55_everything_in_the_project_answers_403(kind: str) -> None:
 
 
 async def deleted_and_hidden(system: System, kind: str) -> str:
-    """The DELETE succeeds, but every later GET gets a 403."""
+    """The DELETE succeeds, but every later GET gets a 403, also of the list."""
     resource = await kinds.active(system, kind)
     await system.delete(kind, kinds.name(kind))
     await system.until(lambda: _asked(system, kind), every=0.05)
-    await system.faults({"match": {"method": "GET", "path": f"/{resource}$"}, "then": FORBIDDEN})
+    hidden = f"/{system.catalog[kind].collection.name}(/{resource})?$"
+    await system.faults({"match": {"method": "GET", "path": hidden}, "then": FORBIDDEN})
     return resource
 
 

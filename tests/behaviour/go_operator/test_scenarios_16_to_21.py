@@ -43,7 +43,8 @@ async def test_s16_tags_edited(kind: str) -> None:
             assert len(owner_tags(row)) == 1
 
 
-FIXED = {"KeyPair": {"value": "ssh-ed25519 AAAAC3other ops"}, "SecurityRule": {"port": "8443"}}
+FIXED = {"KeyPair": {"value": "ssh-ed25519 AAAAC3other ops"}}
+"""The scenario also edits a rule. That replaces it here: see tests/behaviour/update/test_replaced_rules.py."""
 
 
 @pytest.mark.parametrize("kind", sorted(FIXED))

@@ -38,5 +38,5 @@ DATA = KindData(
     },
     flags=("bootable",),
     rest="NotUsed",
-    columns=(("Size", ".spec.sizeGB", 0), ("Used By", ".status.usedBy", 1)),
+    columns=(("Size", ".status.sizeGB", 0), ("Used By", ".status.usedBy", 1)),
 )
