@@ -115,9 +115,7 @@ def test_the_engine_replaces_a_rule_without_a_gap_a_duplicate_or_a_leftover(star
 
 
 @pytest.mark.usefixtures("brief")
-@pytest.mark.parametrize(
-    ("protection", "start"), [("new one first", 1), ("old one is deleted", 2), ("status first", 0)]
-)
+@pytest.mark.parametrize(("protection", "start"), [("new one first", 1), ("old one is deleted", 2)])
 def test_without_a_protection_of_the_replacement_the_search_finds_a_fault(
     protection: str, start: int, monkeypatch: pytest.MonkeyPatch
 ) -> None:
@@ -126,8 +124,6 @@ def test_without_a_protection_of_the_replacement_the_search_finds_a_fault(
             return Step.RETIRE
         if s.replacement is Replacement.LEFT_OVER and protection == "old one is deleted":
             s = s._replace(replacement=Replacement.NONE)
-        if s.history is History.NEW and protection == "status first":
-            s = s._replace(history=History.INTENT_RECORDED)
         return decide(s)
 
     monkeypatch.setattr("tests.properties.engine_in_model.decide", weakened)

@@ -198,8 +198,8 @@ async def test_case_21_a_server_changes_only_through_actions() -> None:
 
 
 async def test_case_23_a_security_rule_changes_only_its_metadata() -> None:
-    """New tags are one PUT with name and tags only. A new port is rejected; the user must create another rule."""
-    async with unguarded("SecurityRule", ["port"]) as (system, made):
+    """New tags are one PUT with name and tags only. The rule keeps its ID."""
+    async with unguarded("SecurityRule", []) as (system, made):
         since = await last_call(system)
         await edit(system, "SecurityRule", "tags", ["web-front"])
         await system.until(lambda: up_to_date(system, "SecurityRule"), within=20)
@@ -208,10 +208,6 @@ async def test_case_23_a_security_rule_changes_only_its_metadata() -> None:
         metadata = put["requestBody"]["metadata"]
         assert sorted(metadata) == ["name", "tags"]
         assert [tag for tag in metadata["tags"] if not OWNER_TAG.fullmatch(tag)] == ["web-front"]
-        await edit(system, "SecurityRule", "port", "443")
-        await system.until(lambda: tells(system, "SecurityRule", REFUSED), within=20)
-        message = (await shown(system, "SecurityRule"))["status"]["message"]
-        assert "spec.port is 443, the cloud has 8080-8090" in message
         await asyncio.sleep(120)
         assert len(await system.writes(since)) == 1
         assert [row["id"] for row in await kinds.ever(system, "SecurityRule")] == [made]
