@@ -61,7 +61,7 @@ class Quirks(BaseModel):
 
     # What a server shows, and what its resources show of it (api §8.9).
     server_interfaces: Literal["withSubnet", "noSubnet", "empty", "null"] | None = None
-    """`networkInterfaces` of a server names the subnets, has `subnet: null`, or is empty. Off: it is null."""
+    """`networkInterfaces` of a server names the subnets, has `subnet: null`, or is empty or null. Off: none."""
     server_links: Literal["noGroups", "noVolumes", "noAddress", "empty", "null"] | None = None
     """What `linkedResources` of a server lacks. Off: it has the security groups, the elastic IP and the volumes."""
     thin_server_list: bool = False

@@ -15,10 +15,7 @@ def key_pair(world: World, resource: Resource) -> Json:
 
 
 def cloud_server(world: World, resource: Resource) -> Json:
-    """Shows no subnets by default: Aruba's SDK looks for them in the interfaces, and found none in two live tests.
-
-    Interfaces without a subnet explain that with the smallest departure from the published response.
-    """
+    """Shows no interfaces by default: Aruba's SDK looks for the subnets in them, and found none in two live tests."""
     hidden, stored = resource.hidden, dict(resource.properties)
     name = stored.pop("flavorName", None)
     shown: Json = {
@@ -26,8 +23,9 @@ def cloud_server(world: World, resource: Resource) -> Json:
         "vpc": wire.reference(world, hidden["vpc"]),
         "flavor": flavor(name) if name else None,
         "bootVolume": wire.reference(world, hidden["boot"]),
-        "networkInterfaces": _interfaces(world, resource),
     }
+    if world.quirks.server_interfaces is not None:
+        shown["networkInterfaces"] = _interfaces(world, resource)
     if hidden["key"] is not None:
         shown["keyPair"] = wire.reference(world, hidden["key"])
     return shown | stored

@@ -23,7 +23,7 @@ BLIND = {"serverInterfaces": "null", "serverLinks": "null", "backLinks": "null"}
 """Neither side shows the other."""
 SHAPES: list[Object] = [
     {},
-    *({"serverInterfaces": shape} for shape in ("withSubnet", "empty", "noSubnet")),
+    *({"serverInterfaces": shape} for shape in ("withSubnet", "empty", "noSubnet", "null")),
     *({"serverLinks": shape} for shape in ("noGroups", "noVolumes", "noAddress", "empty", "null")),
     {"thinServerList": True, "serverInterfaces": "withSubnet"},
     {"listsOmitTags": True},

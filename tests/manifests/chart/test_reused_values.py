@@ -11,19 +11,19 @@ from tests.manifests.chart.charted import BASE, IMAGE, TOKEN, at, objects, only
 from tests.support.releases import released
 from tools.charts import CHART, COMPONENT, mixed
 
-UNSET = at("options.httpSources", [])
-"""A new list stays empty, and the process then has the same default."""
+UNSET = at("options.httpSources", None)
+"""A new list stays unset, and the process then has the same default."""
 
 
 @pytest.mark.parametrize(
     ("commit", "chart", "values"),
-    [("d35a473", CHART, BASE), ("166ccbf", CHART, BASE), ("166ccbf", COMPONENT[2], IMAGE | TOKEN | UNSET)],
+    [("d35a473", CHART, BASE), ("166ccbf", CHART, BASE), ("166ccbf", COMPONENT[2], IMAGE | TOKEN)],
 )
 def test_the_values_of_a_release_give_the_same_objects(tmp_path, commit, chart, values):
     file = f"helm/{chart.name}/values.yaml"
     reused = shutil.copytree(chart, tmp_path / "new" / chart.name)
     shutil.copy(released(commit, tmp_path, file) / file, reused)
-    assert objects(values, chart=reused) == objects(values, chart=chart)
+    assert objects(values, chart=reused) == objects(values if chart == CHART else values | UNSET, chart=chart)
 
 
 @pytest.mark.parametrize("chart", [CHART, COMPONENT[2]])

@@ -120,6 +120,7 @@ CHANGED = {
     "kubeStateMetrics.enabled": (BASE, False),
     "admission.deletionProtection.enabled": (BASE, False),
     "admission.inUse.enabled": (BASE, False),
+    "admission.inUse.action": (BASE, "Deny"),
     "admission.names.enabled": (BASE, False),
     "rbac.userDataSecrets": (BASE, {"shop": ["web-init"]}),
     "admission.cascadeOrphan.enabled": (BASE, False),
