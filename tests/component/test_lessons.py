@@ -59,15 +59,14 @@ async def test_a_field_that_was_written_with_put_is_removed_by_an_apply() -> Non
 
 
 async def test_the_fields_of_helm_stay() -> None:
-    """The fields of kubectl are taken over, those of Helm only together with the object (R#268)."""
+    """The fields of kubectl are taken over, those of Helm only in an object of a release (R#268)."""
     async with running_user() as user:
-        await user.deploy(config_map("one"))
-        await user.until_ready()
+        await user.apply(config_map("one"))
         await user.patch("ConfigMap", "one", {"data": {"kubectl": "x"}})
         path, media = "/api/v1/namespaces/default/configmaps/one", {"Content-Type": "application/merge-patch+json"}
         await user.client.patch(f"{path}?fieldManager=helm", json={"data": {"helm": "x"}}, headers=media)
-        await user.provide(config_map("one", text="next"))
-        await user.until_live("ConfigMap", "one", lambda one: one["data"]["text"] == "next")
+        await user.deploy(config_map("one"))
+        await user.until_ready()
         assert set((await user.live("ConfigMap", "one"))["data"]) == {"text", "helm"}
 
 

@@ -15,6 +15,7 @@ from contextlib import suppress
 from datetime import datetime
 from typing import NamedTuple
 
+from hooks.component.engine.decide.managed_fields import RELEASE_NAME
 from hooks.component.engine.observe.ownership import OwnerId, has_owner, is_deleting, owner_of
 from hooks.component.engine.observe.requests import all_of
 from hooks.component.engine.read.annotations import own_delete_policy
@@ -32,7 +33,6 @@ from hooks.meta.objects import Raw
 from hooks.meta.outcomes import KubeFailure
 from hooks.meta.times import parse_time
 
-RELEASE_NAME = "meta.helm.sh/release-name"
 RECORD_BYTES = 64 * 2**20
 """Of a release's record when it is unpacked."""
 SAMPLES = 3

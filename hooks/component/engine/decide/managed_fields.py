@@ -22,6 +22,8 @@ RECLAIMED = "kubectl"
 HELM = ("helm", "helm-controller")
 FLUX = "kustomize-controller"
 """These give up their fields when a Component adopts the object, whatever its update policy is."""
+RELEASE_NAME = "meta.helm.sh/release-name"
+"""Marks an object of a Helm release. On any other, Helm's fields stay, as with SAP's operator."""
 KEEPER = "kept-by-hand"
 """The manager that gets the keeping annotations of an entry that is taken over."""
 REMOVED_VERSION = "invalid group/version"
@@ -92,7 +94,7 @@ def kept_by_hand(live: Raw) -> dict[str, str]:
 def reclaimed(live: Raw, policy: UpdatePolicy) -> list[Raw] | None:
     """Returns the new `managedFields`, or None if nothing must be taken over."""
     entries = live["metadata"].get("managedFields") or ()
-    taken = [entry for entry in entries if _is_taken(entry, policy, adopts=not has_owner(live))]
+    taken = [entry for entry in entries if _is_taken(entry, policy, live)]
     if not taken:
         return None
     own = next((entry for entry in entries if is_own(entry)), None)
@@ -119,13 +121,14 @@ def is_own(entry: Raw) -> bool:
     return entry.get("manager") == NAME and entry.get("operation") == "Apply" and not entry.get("subresource")
 
 
-def _is_taken(entry: Raw, policy: UpdatePolicy, adopts: bool) -> bool:
+def _is_taken(entry: Raw, policy: UpdatePolicy, live: Raw) -> bool:
     manager = str(entry.get("manager", ""))
     if entry.get("subresource") or is_own(entry):
         return False
-    if manager == NAME or (adopts and manager in (*HELM, FLUX)):
+    of_release = manager in HELM and RELEASE_NAME in (live["metadata"].get("annotations") or {})
+    if manager == NAME or (not has_owner(live) and (of_release or manager == FLUX)):
         return True
-    return policy is not UpdatePolicy.SSA_MERGE and (manager.startswith(RECLAIMED) or manager in HELM)
+    return policy is not UpdatePolicy.SSA_MERGE and (manager.startswith(RECLAIMED) or of_release)
 
 
 def union(one: Raw, other: Raw) -> Raw:
