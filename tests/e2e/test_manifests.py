@@ -83,7 +83,7 @@ async def test_the_samples_become_active_once_the_chart_allows_the_secret(cluste
             kinds.subject("SecurityRule", target={"type": "Ip"}),
             kinds.subject("SecurityRule", target={"type": "Ip", "securityGroupReference": {"name": "shop"}}),
         ):
-            assert "set either" in (await system.kube.post(system.path(item), json=item, params=DRY)).text
+            assert "Forbidden: set " in (await system.kube.post(system.path(item), json=item, params=DRY)).text
         await apply(system.kube, "/api/v1/namespaces/default/secrets", {**secret, "stringData": {"text": text}})
         await system.apply(*items)
 
