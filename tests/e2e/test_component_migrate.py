@@ -126,7 +126,7 @@ async def _saps_operator(here: Site) -> AsyncIterator[None]:
 
 
 async def _complete(here: Site, job: str) -> None:
-    """The machine has no such image, so the Pod waits until it is told to succeed."""
+    """Marks the Pod of the Job as succeeded. The node lacks its image, so it never starts."""
     waiting = f"kubectl get pods -l job-name={job} -o jsonpath='{{.items[?(@.status.podIP)].metadata.name}}'"
     pod = await until(lambda: here.sh(waiting))
     change = json.dumps({"status": {"phase": "Succeeded"}})

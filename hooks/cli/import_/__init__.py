@@ -84,11 +84,10 @@ async def _run(catalog: Catalog, settings: Settings, args: Namespace) -> int:
         objects, namespace = await read_existing(catalog, args)
     except (Unusable, InvalidURL) as fault:
         # The cluster may be the lost one that is to be rebuilt. The exit code keeps a script from applying duplicates.
-        await _with_objects(catalog, settings, args, [], "default")
-        return _fail(
-            f"cannot read the objects of the cluster, so the output may repeat some of them: {fault}. "
-            "If it has none, pass --no-cluster"
-        )
+        if not args.force:
+            await _with_objects(catalog, settings, args, [], "default")
+        result = "no file is overwritten" if args.force else "the output may repeat some of them"
+        return _fail(f"cannot read the objects of the cluster, so {result}: {fault}. If it has none, pass --no-cluster")
     return await _with_objects(catalog, settings, args, objects, namespace)
 
 

@@ -107,7 +107,7 @@ async def probe(args: Namespace, settings: Settings, http: AsyncClient, clock: C
             _log(str(why))
         finally:
             _tell_of_journal(args)
-    if args.cleanup:
+    if findings.empty:  # an earlier report stays
         return 2
     print(*findings.lines(), sep="\n")
     try:

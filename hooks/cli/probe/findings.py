@@ -67,6 +67,10 @@ class Findings:
             known.append(made)
 
     @property
+    def empty(self) -> bool:
+        return not self._seen
+
+    @property
     def contradicted(self) -> bool:
         return any(self._seen.values())
 

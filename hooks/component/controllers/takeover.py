@@ -97,7 +97,7 @@ def _unpacked(secret: Raw) -> Raw:
 
 
 def _has_chart(record: Raw, files: Mapping[str, str | bytes]) -> bool:
-    """Compares the templates, and the version, which stands for the subcharts and defaults that the record lacks."""
+    """Compares the templates and the version. The record has no subcharts or defaults to compare."""
     own = {name: content.encode() if isinstance(content, str) else content for name, content in files.items()}
     try:
         chart = record["chart"]

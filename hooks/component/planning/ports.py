@@ -123,7 +123,7 @@ class PlannedKube(Kube):
 
 
 class PlannedHookStore(HookStore):
-    """Stores in memory. If the user may not read the stored hooks, the rendered ones stand for them."""
+    """Stores in memory. If the user may not read the stored hooks, it returns the rendered ones."""
 
     def __init__(self, own: OwnObjects) -> None:
         super().__init__(own.real)

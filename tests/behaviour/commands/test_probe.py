@@ -120,6 +120,7 @@ async def test_by_default_it_only_reads_and_a_trial_leaves_other_projects_alone(
     assert {"missing", "interfaces", "server-links", "back-links"} <= cloud.having("confirmed").keys()
     assert ("put-tags" in cloud.having("not tried"), len(cloud.writes)) == (True, sent)
     assert await cloud.probe("--project", "0" * 24) == 2
+    assert cloud.having("confirmed"), "a probe that saw nothing keeps the earlier report"
     assert await cloud.probe("--network") == 0
     assert [row["id"] for row in await cloud.resources()] == [row["id"] for row in before]
     assert not [one for one in cloud.writes[sent:] if re.search(f"{world.project}|Storage|cloudServers", one.url.path)]

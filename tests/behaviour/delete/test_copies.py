@@ -219,6 +219,19 @@ async def test_a_project_keeps_its_copies_while_their_volume_cannot_go() -> None
         await system.until(system.all_gone, within=400)
 
 
+async def test_copies_stay_while_the_list_of_snapshots_is_incomplete() -> None:
+    async with running_system() as system:
+        await up(system)
+        await annotate(system, BACKUP, "deletion-protection", None)
+        short = {"status": 200, "body": {"total": 2, "values": []}}
+        await system.faults({"match": {"method": "GET", "path": "snapshots$"}, "then": short})
+        await system.delete(*PROJECT)
+        assert "is incomplete" in await told(system, PROJECT, "DeletionBlocked")
+        assert await kinds.deletes(system) == []
+        await system.admin("DELETE", "faults")
+        await system.until(system.all_gone, within=600)
+
+
 async def test_copies_stay_while_a_server_cannot_be_deleted() -> None:
     async with running_system(kinds=(*STACK, "Backup")) as system:
         await system.apply(*stack_of("server"), make("Backup", "boot", {"volumeReference": ref("shop")}))

@@ -49,3 +49,17 @@ async def test_a_preset_rule_alone_names_the_way_out() -> None:
         assert "only together with its SecurityGroup" in message
         assert f"{DELETE_POLICY}: orphan" in message
         assert await kinds.deletes(system) == []
+
+
+async def test_a_project_without_an_object_keeps_its_default_vpc() -> None:
+    async with running_system() as system:
+        vpc = await kinds.active(system, "VPC")
+        await system.admin("POST", f"resources/{vpc}", {"properties": {"default": True}})
+        await system.patch("Project", "shop", {"metadata": {"annotations": {"arubacloud.com/suspend": "true"}}})
+        await asyncio.sleep(5)
+        await system.delete("Project", "shop")
+        await system.patch("Project", "shop", {"metadata": {"finalizers": None}})
+        await system.delete("VPC", "shop")
+        await asyncio.sleep(120)
+        assert "Make another one the default" in (await system.status("VPC", "shop"))["message"]
+        assert await system.calls(method="PUT") == []

@@ -23,6 +23,7 @@ from hooks.aruba.model.ports import Ports
 from hooks.aruba.model.states import StateClass, States, classify_state
 from hooks.contract.controller import our_finalizer
 from hooks.meta.deadline import Deadline
+from hooks.meta.objects import Raw
 from hooks.meta.outcomes import KubeFailure, Patched, Stale
 from hooks.meta.text import some_of
 from hooks.runtime.ports import KubePort
@@ -93,18 +94,19 @@ async def delete(ctx: Assessment, ports: Ports, deadline: Deadline) -> Outcome:
     return settled or await _explain_refusal(response, ctx, ports, deadline)
 
 
-async def _owner_goes(ctx: Assessment, kube: KubePort, deadline: Deadline) -> bool | KubeFailure:
-    """Whether the object of the resource around this one is gone or being deleted, by a fresh read."""
+async def _owner_object(ctx: Assessment, kube: KubePort, deadline: Deadline) -> Raw | KubeFailure | None:
+    """Reads the object of the resource around this one."""
     owner = next(iter(ctx.references.of(ctx.kind.owner.name)), None) if ctx.kind.owner else None
-    raw = owner and await kube.get_object(owner.kind.names.plural, owner.namespace, owner.name, deadline)
-    return raw if isinstance(raw, KubeFailure) else not raw or bool(raw["metadata"].get("deletionTimestamp"))
+    return await kube.get_object(owner.kind.names.plural, owner.namespace, owner.name, deadline) if owner else None
 
 
 async def _with_its_owner(ctx: Assessment, ports: Ports, deadline: Deadline) -> Outcome:
     """A preset that the cloud never deletes alone counts as gone as soon as its owner is being deleted."""
-    goes = await _owner_goes(ctx, ports.kube, deadline)
-    if goes is not False:
-        return Done(gone=True) if goes is True else goes
+    raw = await _owner_object(ctx, ports.kube, deadline)
+    if isinstance(raw, KubeFailure):
+        return raw
+    if raw is None or raw["metadata"].get("deletionTimestamp"):
+        return Done(gone=True)
     owner = ctx.kind.owner.to.kind if ctx.kind.owner and ctx.kind.owner.to else "owner"
     text = f"the cloud deletes this preset only together with its {owner}. {KEEP}"
     return Failure(Cause.SEMANTIC, text, title="Preset", detail=text, sent=False)
@@ -119,7 +121,8 @@ async def _give_up_default(refusal: Failure, ctx: Assessment, ports: Ports, dead
     if put is None or ctx.kind.owner is None or "default" not in refusal.text.lower():
         return None
     advised = refusal._replace(text=f"{refusal.text}. Make another one the default. {KEEP}")
-    if await _owner_goes(ctx, ports.kube, deadline) is not True:
+    owner = await _owner_object(ctx, ports.kube, deadline)  # without an object, its resource may well stay
+    if not isinstance(owner, dict) or not owner["metadata"].get("deletionTimestamp"):
         return advised
     path, _, resource_id = ctx.resource_path.rpartition("/")
     seen = await ports.cloud.get_resource(ctx.tenant, path, resource_id, ports.clock.now(), deadline, proof=True)

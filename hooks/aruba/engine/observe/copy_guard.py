@@ -1,6 +1,6 @@
 """Before a Project deletes snapshots and backups: checks in the cloud that their volumes can go too.
 
-Otherwise the deletion would destroy the copies, and then stop at a volume that now has none.
+A deletion that stops at a volume must not have destroyed its copies.
 """
 
 from __future__ import annotations
@@ -30,9 +30,10 @@ async def why_sources_stay(
         paths = [own, *(f"/projects/{ctx.previous.resource_id}/providers/{one.collection}" for one in kind.held_by)]
         lists = []
         for path in paths:
-            listing = await cloud.list_resources(ctx.tenant, path, ctx.now, deadline, proof=False)
-            if isinstance(listing, Failure):
-                return (f"it is unknown whether the volumes of its copies can go: {listing.text}",)
+            listing = await cloud.list_resources(ctx.tenant, path, ctx.now, deadline, proof=True)
+            if isinstance(listing, Failure) or not listing.complete:
+                why = listing.text if isinstance(listing, Failure) else f"the list at {path} is incomplete"
+                return (f"it is unknown whether the volumes of its copies can go: {why}. The operator checks again",)
             lists.append(listing.rows)
         for source in (one for one in sources if one.kind is kind):
             strangers = (

@@ -4,7 +4,7 @@ Server-side apply only removes fields that the same manager has applied. So fiel
 Flux, and those that the operator wrote with PUT or POST, first become part of the operator's own entry. An annotation
 with which somebody keeps the live object is the exception: no update removes it.
 
-The same goes for fields that the new manifest displaces (`alternatives`), whoever has them.
+The operator also takes fields that conflict with the new manifest (`alternatives`), from any manager.
 """
 
 from __future__ import annotations

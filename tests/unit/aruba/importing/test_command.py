@@ -213,8 +213,12 @@ def test_new_manifests_refer_to_the_objects_of_the_cluster_and_overwrite_none(si
     assert (code, references) == (0, [{"name": "mine", "namespace": "team"}] * 18)
 
 
-def test_without_the_cluster_there_are_manifests_and_an_exit_code_that_stops_scripts(site, capsys, monkeypatch):
+def test_without_the_cluster_there_are_manifests_and_an_exit_code_that_stops_scripts(
+    site, capsys, monkeypatch, tmp_path
+):
     monkeypatch.setenv("KUBECONFIG", "/nowhere")
     code, out, err = ended(capsys, "--project", site.project)
     assert (code, "kind: Project" in out, "--no-cluster" in err) == (2, True, True)
+    assert ended(capsys, "--project", site.project, "--output", str(tmp_path / "old"), "--force")[0] == 2
+    assert not (tmp_path / "old").exists()
     assert ended(capsys, "--list", "--no-cluster")[0] == 0
