@@ -69,6 +69,8 @@ class _Login(NamedTuple):
     since: float
     renew_at: float | None
     end: float | None
+    proven: threading.Event
+    """Set when a read with this token has worked. Other threads may still use it after it was replaced."""
 
 
 class VaultReader:
@@ -80,8 +82,6 @@ class VaultReader:
         self._clock = clock
         self._lock = threading.Lock()
         self._login: _Login | None = None
-        self._proven = ""
-        """The last token with which a read has worked."""
         self._error: Refused | Down | None = None
         self._error_access: Access | None = None
         self._next_login = clock.monotonic()
@@ -120,7 +120,7 @@ class VaultReader:
             age = self._clock.monotonic() - login.since
             if age < NEW_LOGIN_AFTER and self._vault.valid(access, login.lease.token):
                 raise
-            if age < SPREADS_WITHIN and access.auth != "token" and login.lease.token != self._proven:
+            if age < SPREADS_WITHIN and access.auth != "token" and not login.proven.is_set():
                 raise Down(UNKNOWN_TOKEN) from None
             other = self._valid_login(access, login.lease.token)
             if other.lease.token == login.lease.token:
@@ -134,7 +134,7 @@ class VaultReader:
 
     def _read_with(self, login: _Login, tenant: str) -> tuple[str, str]:
         found = self._vault.read(login.access, login.lease.token, tenant)
-        self._proven = login.lease.token
+        login.proven.set()
         return found
 
     def _same_token(self, denied: Denied, access: Access, token: str) -> Denied | Refused:
@@ -181,7 +181,7 @@ class VaultReader:
         lease = self._vault.renew(login.access, login.lease) if login.lease.renewable else None
         if lease is None or (login.end is not None and now + lease.seconds <= login.end + 1):
             return self._log_in(login.access, now)
-        self._login = _with_times(login.access, lease, now)._replace(since=login.since)
+        self._login = _with_times(login.access, lease, now)._replace(since=login.since, proven=login.proven)
         return self._login
 
 
@@ -191,8 +191,9 @@ def _has_expired(login: _Login, now: float) -> bool:
 
 def _with_times(access: Access, lease: Lease, now: float) -> _Login:
     """Computes when to renew a token. One from a file is read again at each use, because an agent replaces it."""
+    login = _Login(access, lease, now, None, None, threading.Event())
     if access.auth == "token":
-        return _Login(access, lease, now, now, None)
+        return login._replace(renew_at=now)
     if lease.seconds <= 0:
-        return _Login(access, lease, now, None, None)
-    return _Login(access, lease, now, now + lease.seconds * (1 - RENEW_AT), now + lease.seconds)
+        return login
+    return login._replace(renew_at=now + lease.seconds * (1 - RENEW_AT), end=now + lease.seconds)

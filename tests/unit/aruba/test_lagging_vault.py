@@ -37,3 +37,23 @@ def test_a_token_that_is_not_known_yet_is_an_outage_and_is_used_again() -> None:
         clock.off += 3
         assert (reader.look_up("a").outcome, len(vault.logins)) == (Outcome.OK, logins)
         vault.revoked = logins
+
+
+def test_a_revoked_token_is_no_outage_if_another_thread_has_replaced_it_meanwhile() -> None:
+    clock = AdjustableClock()
+    vault = Lagging(clock)
+    reader = VaultReader(vault, lambda: Access("https://vault.example"), clock)
+    reader.look_up("a")
+    clock.off += 3
+    assert reader.look_up("a").outcome is Outcome.OK
+    vault.revoked, read = 1, vault.read
+
+    def overtaken(access: Access, token: str, tenant: str) -> tuple[str, str]:
+        vault.read = read
+        reader.look_up("b")
+        clock.off += 3
+        assert reader.look_up("b").outcome is Outcome.OK
+        return read(access, token, tenant)
+
+    vault.read = overtaken
+    assert (reader.look_up("a").outcome, len(vault.logins)) == (Outcome.OK, 2)
