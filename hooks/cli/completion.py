@@ -6,7 +6,7 @@ The scripts ask `aruba-hooks __complete WORDS`, so they stay valid after an upgr
 
 from __future__ import annotations
 
-from argparse import SUPPRESS, ArgumentParser, Namespace
+from argparse import SUPPRESS, Action, ArgumentParser, Namespace
 from collections.abc import Sequence
 from types import MappingProxyType
 
@@ -46,7 +46,7 @@ def run(args: Namespace) -> int:
 def complete(parser: ArgumentParser, words: Sequence[str], *, for_kubectl: bool) -> int:
     """Prints the candidates for the last word. Without any, the shell offers files."""
     *_, previous, word = "", "", *words
-    actions = [one for one in parser._actions if one.help != SUPPRESS]  # noqa: SLF001 - argparse has no public list
+    actions = [one for one in parser._actions if _public(one)]  # noqa: SLF001 - argparse has no public list
     open_options = [one for one in actions if previous in one.option_strings and one.nargs != 0]
     if word.startswith("-") and not open_options:
         known = [option for one in actions for option in one.option_strings]
@@ -59,3 +59,7 @@ def complete(parser: ArgumentParser, words: Sequence[str], *, for_kubectl: bool)
     if for_kubectl:
         print(":4" if found else ":0")  # Cobra's directives: without files, and with them
     return 0
+
+
+def _public(action: Action) -> bool:
+    return action.help != SUPPRESS or action.dest == "command"  # the help lists the commands in its own way

@@ -35,6 +35,24 @@ def test_help_ends_with_0(words, capsys):
     assert capsys.readouterr().out.startswith("usage: aruba-hooks")
 
 
+def test_help_lists_each_command_once_with_those_for_daily_use_first(capsys):
+    with pytest.raises(SystemExit):
+        main(["--help"])
+    listed = re.findall(r"^    ([a-z][a-z-]*) ", capsys.readouterr().out, re.MULTILINE)
+    assert sorted(listed) == sorted(COMMANDS)
+    assert listed.index("tree") < listed.index("local") < listed.index("serve") < listed.index("new-kind")
+
+
+@pytest.mark.parametrize(
+    "line", ["-n team tree", "-nteam tree", "--namespace=team tree", "--context why -A -n team tree", "tree -n team"]
+)
+def test_options_may_stand_before_the_command(line, monkeypatch):
+    seen = []
+    monkeypatch.setattr("hooks.cli.tree.run", lambda args: seen.append(args.namespace) or 0)
+    assert main(line.split()) == 0
+    assert seen == ["team"]
+
+
 def test_serve_reports_each_invalid_setting_and_does_not_start(capsys, monkeypatch):
     monkeypatch.delenv("ARUBA_CLIENT_ID", raising=False)
     monkeypatch.setenv("ARUBA_CLIENT_SECRET", "s")
@@ -69,6 +87,7 @@ def test_the_plugin_prints_the_version_of_the_package(capsys, monkeypatch, pytes
         ("aruba-hooks __complete plan --de", "--delete --detailed-exitcode"),
         ("kubectl_complete-aruba plan -o ", "text json markdown :4"),
         ("kubectl_complete-aruba plan -f ", ":0"),
+        ("kubectl_complete-aruba -n tree plan -o ", "text json markdown :4"),
     ],
 )
 def test_completion(line, offered, capsys, monkeypatch):
