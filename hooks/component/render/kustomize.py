@@ -14,7 +14,7 @@ from typing import Any
 
 from hooks.component.render.documents import read, read_objects
 from hooks.component.render.fault import BadInput
-from hooks.component.render.files import as_text, below
+from hooks.component.render.files import below
 from hooks.component.render.job import IN_KUSTOMIZE, TRACE_FILE
 from hooks.component.render.kustomize_paths import NAMES, Collector, Load, kustomization_in
 from hooks.component.render.sandbox import kubectl
@@ -31,7 +31,7 @@ def build(tree: Mapping[str, bytes], folder: str, load: Load, trace: bool) -> li
     file = kustomization_in(tree, folder)
     if file is None:
         paths = [posixpath.join(folder, name) for name in manifests(below(tree, folder))]
-        objects = read_objects({path: as_text(tree[path]) for path in paths})
+        objects = read_objects({path: tree[path] for path in paths})
         if any(one["apiVersion"].startswith("kustomize.config.k8s.io/") for one in objects):
             raise BadInput(f"a kustomization is not applied as an object: call its file {NAMES[0]}, or leave it out")
         return objects
@@ -107,7 +107,7 @@ def _yaml(value: Any) -> bytes:
 
 
 def _objects(tree: Mapping[str, bytes], folder: str, origin: str) -> list[dict[str, Any]]:
-    return read_objects({f"the output of {origin}": as_text(_run(tree, folder, origin))})
+    return read_objects({f"the output of {origin}": _run(tree, folder, origin)})
 
 
 def _run(tree: Mapping[str, bytes], folder: str, origin: str) -> bytes:

@@ -16,6 +16,7 @@ from typing import Any, NamedTuple
 from hooks.component.render.documents import check_separated, read_map, read_objects
 from hooks.component.render.fault import BadInput
 from hooks.component.render.files import as_bytes, as_text, resolved
+from hooks.reading.text import normalized
 
 NAMES = ("kustomization.yaml", "kustomization.yml", "Kustomization")
 
@@ -55,6 +56,7 @@ class Collector(NamedTuple):
         files = [first]
         for file in files:
             content = read_map(file, self.tree[file])
+            self.tree[file] = normalized(self.tree[file])  # kustomize must see the text that is checked here
             if any(key.casefold().startswith("helmchart") and value for key, value in content.items()):
                 raise BadInput(f"{file}: helmCharts is not supported: install the chart with a Component of its own")
             self._files(file, content, _FILES)
@@ -64,7 +66,7 @@ class Collector(NamedTuple):
             for field, entry in _entries(content, _BASES):
                 path = self._target(file, field, entry)
                 if path in self.tree:
-                    check_separated(path, as_text(self.tree[path]))
+                    check_separated(path, self.tree[path])
                 base = kustomization_in(self.tree, path)
                 if base and base not in files:
                     files.append(base)
@@ -87,7 +89,7 @@ class Collector(NamedTuple):
                 self._build_now(path, parents)
             paths.append(path)
         output = self._configurations(paths, texts, f"{file}, {field}")
-        for plugin in read_objects({f"{field} of {file}": as_text(output)}):
+        for plugin in read_objects({f"{field} of {file}": output}):
             if plugin["apiVersion"] != "builtin" or plugin["kind"].startswith("Helm"):
                 raise BadInput(
                     f"{file}: the operator does not run plugins such as {plugin['kind']} in {plugin['apiVersion']}: "

@@ -1,13 +1,18 @@
-"""Reads one YAML document as Kubernetes does, with the Go parser in Helm's library. Only the worker imports it."""
+"""Reads one YAML document as Kubernetes does, with the Go parser in Helm's library. Only the worker imports it.
+
+The commands and the webhooks cannot count on that library. They use `hooks.reading.parser`, which gives the same.
+"""
 
 from __future__ import annotations
 
 import re
-from typing import TYPE_CHECKING, Any, NamedTuple
+from typing import TYPE_CHECKING, Any
 
 from helm_python import HelmError, values_from_yaml
 
-from hooks.meta.nesting import DEPTH, too_deep
+from hooks.meta.nesting import too_deep
+from hooks.reading import fault
+from hooks.reading.fault import ParseFault
 
 if TYPE_CHECKING:
     from hooks.meta.objects import Raw  # pydantic would double the worker's start time
@@ -18,24 +23,14 @@ _MARK = "\ue000integer\ue000"
 
 _LINE = re.compile(r"(?:yaml: )?(?:line (\d+): )?")
 _WORDS = {
-    "cannot unmarshal array": "this is a list, but an object is needed",
-    "cannot unmarshal": "this is a single value, but an object is needed",
+    "cannot unmarshal array": fault.A_LIST,
+    "cannot unmarshal": fault.A_VALUE,
     # The parser would quote the start of a password, which is too short to be recognised.
-    "unknown anchor": "an alias has no anchor; a value that begins with * needs quotes",
-    "invalid map key": "a key is no text; a value that begins with { needs quotes",
-    "unsupported map key": "a key is no text",
-    "unsupported value": "infinity and NaN need quotes, since JSON has no such numbers",
+    "unknown anchor": fault.NO_ANCHOR,
+    "invalid map key": fault.MAP_AS_KEY,
+    "unsupported map key": fault.NULL_AS_KEY,
+    "unsupported value": fault.NOT_FINITE,
 }
-
-
-class ParseFault(NamedTuple):
-    """What the parser says about a document, and the line, if it names one."""
-
-    text: str
-    line: int | None = None
-
-
-_TOO_DEEP = ParseFault(f"the object has more than {DEPTH} levels")
 
 
 def parse(text: str) -> Raw | ParseFault:
@@ -51,13 +46,13 @@ def parse(text: str) -> Raw | ParseFault:
     except HelmError as error:
         return _in_plain_words(str(error))
     except RecursionError:
-        return _TOO_DEEP
+        return ParseFault(fault.TOO_DEEP)
     if wrapped != text:
         value, *rest = value.values()
         if rest:
-            return ParseFault("text follows after the closing brace; begin a new document with ---")
+            return ParseFault(fault.TEXT_FOLLOWS)
     if too_deep(value):
-        return _TOO_DEEP
+        return ParseFault(fault.TOO_DEEP)
     read: Raw = _with_integers(value) if kept != wrapped else value
     return read
 

@@ -6,9 +6,9 @@ import posixpath
 import re
 from collections.abc import Mapping
 
-from hooks.component.render.documents import NAMED
 from hooks.component.render.files import as_text, contains
 from hooks.component.render.kustomize_paths import NAMES
+from hooks.meta.text import NAMED
 
 ALWAYS = (".yaml", ".yml")
 ENDINGS = (*ALWAYS, ".json")

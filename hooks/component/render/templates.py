@@ -18,7 +18,7 @@ from hooks.component.render.job import Job, Reads
 from hooks.component.render.kustomize import with_kustomization
 from hooks.component.render.kustomize_paths import NAMES
 from hooks.component.render.selection import ENDINGS, is_hidden, may_be_manifest
-from hooks.component.render.values import merged
+from hooks.reading.documents import merged
 
 CONFIG = ".component-config.yaml"
 IGNORE = ".component-ignore"

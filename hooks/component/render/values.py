@@ -8,6 +8,7 @@ from typing import Any
 from hooks.component.render.documents import read_maps
 from hooks.component.render.fault import BadInput
 from hooks.component.render.job import Job
+from hooks.reading.documents import merged
 
 
 def given_values(job: Job) -> dict[str, Any]:
@@ -19,9 +20,3 @@ def given_values(job: Job) -> dict[str, Any]:
         # As Helm does, this merges the documents of one file first.
         values = merged(values, reduce(merged, read_maps(origin, content, secret=True), {}))
     return merged(values, job.values or {})
-
-
-def merged(base: dict[str, Any], top: dict[str, Any]) -> dict[str, Any]:
-    """Merges maps at all levels. Any other value in `top` replaces that in `base`, also a list."""
-    both = {key for key, value in top.items() if isinstance(value, dict) and isinstance(base.get(key), dict)}
-    return base | top | {key: merged(base[key], top[key]) for key in both}

@@ -21,7 +21,7 @@ from tests.support.time import EPOCH
 
 class Planted(NamedTuple):
     function: str
-    """`module:name`, below the package of its operator."""
+    """`module:name`, below the package of its operator unless it begins with `hooks.`."""
     returns: Callable[..., Any]
     """Receives the true result and the positional arguments, and returns the wrong result."""
     finding: str
@@ -125,7 +125,7 @@ def seeds_for(fault: Planted) -> list[int]:
 def planted(fault: Planted, operator: str = "aruba") -> Iterator[None]:
     """Replaces the function in all modules that have imported it. Raises an error if it no longer exists."""
     resolve_name(f"hooks.{operator}.operator")  # a module that is imported later would keep the replacement
-    real = resolve_name(f"hooks.{operator}.{fault.function}")
+    real = resolve_name(fault.function if fault.function.startswith("hooks.") else f"hooks.{operator}.{fault.function}")
 
     def wrong(*given: Any, **named: Any) -> Any:
         return fault.returns(real(*given, **named), *given)

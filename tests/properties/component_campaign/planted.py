@@ -42,7 +42,7 @@ PLANTED = {
         "damage",
     ),
     "two objects in one document count as one": Planted(
-        "render.run_together:run_together", lambda *_: None, WANTED, "separator"
+        "hooks.reading.run_together:run_together", lambda *_: None, WANTED, "separator"
     ),
     "an API group that is down counts as absent": Planted(
         "render.helm.functions:unavailable", lambda *_: [], "-optional, which is still wanted", "api"

@@ -15,7 +15,8 @@ from typing import Any
 
 from hooks.component.render.fault import BadInput
 from hooks.component.render.job import HOME, UNAVAILABLE, Reads, group_is_down
-from hooks.component.render.parser import ParseFault, parse
+from hooks.component.render.parser import parse
+from hooks.reading.fault import ParseFault
 
 Table = dict[str, Callable[..., Any]]
 KNOWN = "operatorKnownAPI"

@@ -152,8 +152,11 @@ def test_lists_are_opened():
             "{apiVersion: v1, kind: Thing}\na: 1",
             "a.yaml, document 1: text follows after the closing brace; begin a new document with ---",
         ),
-        (f"{HEAD}a: \0", "a.yaml: the file contains a NUL character, so it is no YAML"),
-        (f"{HEAD}a: \udcff", "a.yaml: the file is not encoded in UTF-8"),
+        (
+            f"{HEAD}a: \0",
+            "a.yaml, line 3: the file contains a NUL character, so it is binary or partly UTF-16: save it as UTF-8",
+        ),
+        (f"{HEAD}a: \udcff", "a.yaml, document 1, near line 3: the file is not encoded in UTF-8: save it as UTF-8"),
         (f"{HEAD}a: .inf", "a.yaml, document 1: infinity and NaN need quotes, since JSON has no such numbers"),
     ],
 )

@@ -50,4 +50,7 @@ def test_a_folder_that_is_too_large_is_refused(monkeypatch):
 
 
 def test_a_manifest_must_be_utf_8():
-    assert fault_of({"a.yaml": b"a: \xff"}) == "a.yaml: the file is not encoded in UTF-8"
+    assert (
+        fault_of({"a.yaml": b"a: \xff"})
+        == "a.yaml, document 1, near line 1: the file is not encoded in UTF-8: save it as UTF-8"
+    )

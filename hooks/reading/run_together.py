@@ -6,7 +6,7 @@ import re
 from collections.abc import Iterator
 from typing import Any
 
-from hooks.component.render.parser import ParseFault, parse
+from hooks.reading.fault import Parse, ParseFault
 
 _NAMES = r"""["']?(apiVersion|kind|metadata|items)(?=["']?[ \t]*:)"""
 _KEY = re.compile(rf"(?<![^\s{{,]){_NAMES}")
@@ -14,7 +14,7 @@ _FIRST = re.compile(r"^([ \t]*)([^\s#%])", re.MULTILINE)
 _MARK = "\ue001"
 
 
-def run_together(document: str) -> ParseFault | None:
+def run_together(document: str, parse: Parse) -> ParseFault | None:
     """Returns the line at which a second object begins, in the document or in an item of its list.
 
     Each key that identifies an object gets its position as a suffix. Then the parser says which ones are in one map.

@@ -1,0 +1,31 @@
+"""Reads files from the disk and from the standard input."""
+
+from __future__ import annotations
+
+import sys
+from collections.abc import Iterable
+from pathlib import Path
+
+from hooks.reading.fault import Unreadable
+
+STDIN = "-"
+
+
+def read_file(name: str | Path) -> bytes:
+    """The text `-` is the standard input."""
+    try:
+        return sys.stdin.buffer.read() if name == STDIN else Path(name).read_bytes()
+    except OSError as fault:
+        raise Unreadable(f"cannot read {name}: {fault.strerror}") from None
+
+
+def read_files(names: Iterable[str | Path]) -> dict[str, bytes | Unreadable]:
+    """Returns a fault in place of a content, so that `documents` reports it together with those of other files."""
+    found: dict[str, bytes | Unreadable] = {}
+    for name in names:
+        try:
+            # A file that is named twice counts at its last place. A pipe can be read only once.
+            found[str(name)] = found.pop(str(name)) if str(name) in found else read_file(name)
+        except Unreadable as fault:
+            found[str(name)] = fault
+    return found
