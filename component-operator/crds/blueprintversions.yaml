@@ -50,6 +50,11 @@ spec:
                   type: object
                   additionalProperties:
                     type: string
+                binaryFiles:
+                  description: Further files by their path, in base64.
+                  type: object
+                  additionalProperties:
+                    type: string
               required:
                 - blueprint
                 - digest

@@ -50,7 +50,13 @@ _PATCH = """\
 
 BLUEPRINTS = {
     "minimal": _sample("Blueprint", {"files": {"greeting.yaml": _GREETING}}),
-    "full": _sample("Blueprint", {"files": {"shop/greeting.yaml": _GREETING, "shop/web.yaml": _SHOP}}),
+    "full": _sample(
+        "Blueprint",
+        {
+            "files": {"shop/greeting.yaml": _GREETING, "shop/web.yaml": _SHOP},
+            "binaryFiles": {"shop/icon.gif": "R0lGODlhAQABAAAAADs="},
+        },
+    ),
 }
 COMPONENTS = {
     "minimal": _sample("Component", {"sourceRef": {"blueprint": {"name": "blueprint-sample"}}}),

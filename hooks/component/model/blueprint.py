@@ -10,6 +10,8 @@ class BlueprintSpec(Part):
 
     files: Texts = None
     """Text of each file by its path."""
+    binaryFiles: Texts = None
+    """Further files by their path, in base64: packed subcharts, pictures, and text that is not UTF-8."""
 
 
 class BlueprintStatus(Part):
@@ -32,3 +34,5 @@ class BlueprintVersionSpec(Part):
     """Generation of the Blueprint, as generation:N."""
     files: dict[str, str] | None = None
     """Text of each file by its path."""
+    binaryFiles: dict[str, str] | None = None
+    """Further files by their path, in base64."""

@@ -30,6 +30,7 @@ from hooks.component.render.files import named, selected
 from hooks.component.render.job import Answer, Question
 from hooks.component.render.process import Rendered
 from hooks.component.render.renderer import Renderer
+from hooks.component.sources.blueprints import files_of
 from hooks.component.sources.secrets import Secrets, read_secrets
 from hooks.component.sources.source import identified
 from hooks.meta.deadline import Deadline
@@ -192,9 +193,13 @@ async def _blueprint_files(spec: ComponentSpec, home: str, cluster: OfflineClust
     if found is None:
         raise BadInput(f"{name} is not in -f: add it, or name a folder with its files in --files")
     try:
-        return BlueprintSpec.model_validate(found.get("spec") or {}).files or {}
-    except ValidationError:
-        raise BadInput(f"spec.files of {name} is not valid: write a text for each path") from None
+        files = files_of(BlueprintSpec.model_validate(found.get("spec") or {}))
+    except ValidationError as error:
+        field = ".".join(("spec", *map(str, error.errors()[0]["loc"][:1])))
+        raise BadInput(f"{field} of {name} is not valid: write a text for each path") from None
+    if isinstance(files, str):
+        raise BadInput(f"{name}: {files}")
+    return files
 
 
 def _tidy(body: Raw) -> Raw:

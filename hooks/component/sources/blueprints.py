@@ -6,6 +6,7 @@ The Blueprint's controller (`hooks.component.controllers.blueprint`) deletes the
 from __future__ import annotations
 
 import re
+from base64 import b64decode
 from collections.abc import Mapping
 
 from hooks.component.archive import ENTRIES, LONGEST, clash
@@ -36,15 +37,15 @@ async def current(
     if live["metadata"].get("deletionTimestamp"):
         return missing(f"Blueprint {namespace}/{name} is being deleted: change spec.sourceRef to another source")
     content = BlueprintSpec.model_validate(live.get("spec") or {})
-    files = content.files or {}
-    if fault := _fault(files):
-        return refused(f"Blueprint {namespace}/{name}: {fault}")
+    files = files_of(content)
+    if isinstance(files, str):
+        return refused(f"Blueprint {namespace}/{name}: {files}")
     version = Version.of(namespace, name, content)
     revision = f"generation:{live['metadata'].get('generation', 0)}"
     artifact = Artifact(url=version.url, digest=version.digest, revision=revision)
     if unmet := unmet_pin(spec, artifact):
         return unmet
-    failure = await _store(version, revision, files, objects, deadline) if store else None
+    failure = await _store(version, revision, content, objects, deadline) if store else None
     return failure or loaded(artifact, files)
 
 
@@ -54,33 +55,42 @@ async def stored(artifact: Artifact, objects: Objects, deadline: Deadline) -> So
     None means that the version is no longer stored.
     """
     version = Version.parse(artifact.url)
-    files = await _read(version, objects, deadline) if version else None
-    return loaded(artifact, files) if isinstance(files, dict) else files
+    content = await _read(version, objects, deadline) if version else None
+    if not isinstance(content, BlueprintSpec):
+        return content
+    files = files_of(content)
+    return None if isinstance(files, str) else loaded(artifact, files)
 
 
-async def _read(version: Version, objects: Objects, deadline: Deadline) -> dict[str, str] | KubeFailure | None:
+async def _read(version: Version, objects: Objects, deadline: Deadline) -> BlueprintSpec | KubeFailure | None:
     """Returns the files of a BlueprintVersion; None if it does not exist, or if somebody changed it."""
     found = await objects.get(BLUEPRINT_VERSION, version.namespace, version.object_name, deadline)
     if found is None or isinstance(found, KubeFailure):
         return found
     content = BlueprintSpec.model_validate(found.get("spec") or {})
     same = Version.of(version.namespace, version.blueprint, content) == version
-    return content.files or {} if same else None
+    return content if same else None
 
 
 async def _store(
-    version: Version, revision: str, files: dict[str, str], objects: Objects, deadline: Deadline
+    version: Version, revision: str, content: BlueprintSpec, objects: Objects, deadline: Deadline
 ) -> Fault | KubeFailure | None:
     """Makes sure that the BlueprintVersion exists. Two Components can do this at once: both apply the same content."""
     existing = await _read(version, objects, deadline)
     if existing is not None:
         return existing if isinstance(existing, KubeFailure) else None
-    spec = BlueprintVersionSpec(blueprint=version.blueprint, digest=version.digest, revision=revision, files=files)
+    spec = BlueprintVersionSpec(
+        blueprint=version.blueprint,
+        digest=version.digest,
+        revision=revision,
+        files=content.files or {},
+        binaryFiles=content.binaryFiles or None,
+    )
     snapshot = {
         "apiVersion": BLUEPRINT_VERSION.api_version,
         "kind": BLUEPRINT_VERSION.kind,
         "metadata": {"namespace": version.namespace, "name": version.object_name},
-        "spec": spec.model_dump(),
+        "spec": spec.model_dump(exclude_none=True),
     }
     answer = await objects.apply(BLUEPRINT_VERSION, snapshot, deadline)
     if not isinstance(answer, KubeFailure | Stale):
@@ -92,15 +102,31 @@ async def _store(
     return answer._replace(text=text) if isinstance(answer, KubeFailure) else KubeFailure(text)
 
 
-def _fault(files: Mapping[str, str]) -> str | None:
-    """Finds a path that could not be the path of a file in a folder."""
-    if len(files) > ENTRIES:
+def files_of(spec: BlueprintSpec) -> dict[str, str | bytes] | str:
+    """Returns the content of each file by its path, or what is wrong with the spec."""
+    texts, encoded = spec.files or {}, spec.binaryFiles or {}
+    if fault := _fault(dict.fromkeys(texts, "spec.files") | dict.fromkeys(encoded, "spec.binaryFiles")):
+        return fault
+    files: dict[str, str | bytes] = dict(texts)
+    for path, text in encoded.items():
+        if path in texts:
+            return f"{path!r} is in spec.files and in spec.binaryFiles: remove one of them"
+        try:
+            files[path] = b64decode("".join(text.split()), validate=True)
+        except ValueError:
+            return f"{path!r} in spec.binaryFiles is not base64: encode it, or move it to spec.files"
+    return files
+
+
+def _fault(fields: Mapping[str, str]) -> str | None:
+    """Finds a path that could not be the path of a file in a folder. `fields` says where each one stands."""
+    if len(fields) > ENTRIES:
         return f"spec.files has more than {ENTRIES} files: use several Blueprints"
-    for path in files:
+    for path, field in fields.items():
         if len(path) > LONGEST:
-            return f"the path {path[:60]!r}... in spec.files has more than {LONGEST} characters: shorten it"
+            return f"the path {path[:60]!r}... in {field} has more than {LONGEST} characters: shorten it"
         if not {"", ".", ".."}.isdisjoint(path.split("/")) or "\0" in path:
-            return f"{path!r} in spec.files is no valid path: write it relative, without '.', '..' or empty parts"
-    if found := clash(files, files):
-        return f"{found[0]!r} in spec.files is a file and the folder of {found[1]!r}: rename one of them"
+            return f"{path!r} in {field} is no valid path: write it relative, without '.', '..' or empty parts"
+    if found := clash(fields, fields):
+        return f"{found[0]!r} in {fields[found[0]]} is a file and the folder of {found[1]!r}: rename one of them"
     return None

@@ -22,7 +22,8 @@ class Version(NamedTuple):
 
     @classmethod
     def of(cls, namespace: str, blueprint: str, spec: BlueprintSpec) -> Version:
-        return cls(namespace, blueprint, sha256({"files": spec.files} if spec.files else {}))
+        """An empty field does not count, so a Blueprint without binary files has the digest of SAP's operator."""
+        return cls(namespace, blueprint, sha256({field: files for field, files in spec if files}))
 
     @classmethod
     def parse(cls, url: str | None) -> Version | None:

@@ -30,3 +30,5 @@ spec:
             containers:
               - name: web
                 image: nginx
+  binaryFiles:
+    shop/icon.gif: R0lGODlhAQABAAAAADs=

@@ -44,6 +44,13 @@ spec:
                   nullable: true
                   additionalProperties:
                     type: string
+                binaryFiles:
+                  description: 'Further files by their path, in base64: packed subcharts, pictures, and text that is not
+                    UTF-8.'
+                  type: object
+                  nullable: true
+                  additionalProperties:
+                    type: string
             status:
               description: Observed state of a Blueprint.
               type: object

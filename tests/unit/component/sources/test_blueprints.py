@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 import asyncio
+from hashlib import sha256
 
 import pytest
 from starlette.responses import JSONResponse
@@ -91,6 +92,41 @@ async def test_a_blueprint_without_files_is_an_empty_source():
     cluster = await Cluster().prepare()
     await cluster.create(BLUEPRINT, "web", {})
     assert (await look(cluster)).files == {}
+
+
+async def test_binary_files_are_part_of_the_source_and_of_its_version():
+    cluster = await Cluster().prepare()
+    live = await cluster.create(BLUEPRINT, "web", {"files": {"a.yaml": "1"}, "binaryFiles": {"b.gz": "H4sA\n/w==\n"}})
+    first = await look(cluster)
+    assert first.files == {"a.yaml": "1", "b.gz": b"\x1f\x8b\x00\xff"}
+    await cluster.objects.patch(BLUEPRINT, live, {"spec": {"binaryFiles": {"b.gz": "AA=="}}}, cluster.soon())
+    assert (await look(cluster)).status.artifact.digest != first.status.artifact.digest
+    assert await look(cluster, keep=first.status) == first
+
+
+@pytest.mark.parametrize("more", [{}, {"binaryFiles": {}}])
+async def test_without_binary_files_the_digest_is_that_of_earlier_releases(more):
+    cluster = await Cluster().prepare()
+    await cluster.create(BLUEPRINT, "web", {"files": {"a.yaml": "1"}, **more})
+    assert (await look(cluster)).status.artifact.digest == sha256(b'[{"files":{"a.yaml":"1"}}]').hexdigest()
+
+
+@pytest.mark.parametrize(
+    ("binary", "said"),
+    [
+        ({"b": "a: è"}, "'b' in spec.binaryFiles is not base64"),
+        ({"b": "AA!=="}, "'b' in spec.binaryFiles is not base64"),
+        ({"a.yaml": "AA=="}, "'a.yaml' is in spec.files and in spec.binaryFiles"),
+        ({"a.yaml/b": "AA=="}, "'a.yaml' in spec.files is a file and the folder of"),
+        ({"../b": "AA=="}, "'../b' in spec.binaryFiles is no valid path"),
+    ],
+)
+async def test_wrong_binary_files_are_refused(binary, said):
+    cluster = await Cluster().prepare()
+    await cluster.create(BLUEPRINT, "web", {"files": {"a.yaml": "1"}, "binaryFiles": binary})
+    fault = await look(cluster)
+    assert fault.reason is Cause.REFUSED
+    assert said in fault.text
 
 
 async def test_a_blueprint_in_another_namespace():
