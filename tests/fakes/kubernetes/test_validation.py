@@ -135,6 +135,14 @@ class TestUnknownFields:
             answer = await client.post(WIDGETS, json=widget(metadata={"labels": {"a": 1}}))
             assert answer.status_code == 400
 
+    async def test_annotations_have_256_kib_together(self):
+        async with serving() as client:
+            await make(client)
+            assert (await merge(client, ONE, {"metadata": {"annotations": {"a": "è" * 131071 + "x"}}})).is_success
+            answer = await merge(client, ONE, {"metadata": {"annotations": {"b": ""}}})
+            assert answer.status_code == 422
+            assert "metadata.annotations: Too long: may not be more than 262144 bytes" in answer.json()["message"]
+
 
 class TestRules:
     async def test_a_transition_rule_holds_updates_only(self):

@@ -85,6 +85,8 @@ _VALUE_RULE = (
     " end with an alphanumeric character (e.g. 'MyValue',  or 'my_value',  or '12345', regex used for validation is"
     f" '{_WORD}')"
 )
+_ANNOTATIONS = 256 << 10
+"""Bytes of all keys and values together."""
 _KEY_RULE = (
     "name part must consist of alphanumeric characters, '-', '_' or '.', and must start and end with an alphanumeric"
     " character (e.g. 'MyName',  or 'my.name',  or '123-abc', regex used for validation is"
@@ -109,9 +111,11 @@ def text_faults(obj: Object) -> list[Fault]:
             faults.append(invalid_value("metadata.labels", value, "must be no more than 63 characters"))
         elif not re.fullmatch(_WORD, value):
             faults.append(invalid_value("metadata.labels", value, _VALUE_RULE))
-    for key in meta.get("annotations") or {}:
-        if not _key_ok(key):
-            faults.append(invalid_value("metadata.annotations", key, _KEY_RULE))
+    annotations = meta.get("annotations") or {}
+    faults += [invalid_value("metadata.annotations", key, _KEY_RULE) for key in annotations if not _key_ok(key)]
+    if sum(len(f"{key}{value or ''}".encode(errors="replace")) for key, value in annotations.items()) > _ANNOTATIONS:
+        detail = f"may not be more than {_ANNOTATIONS} bytes"
+        faults.append(plain_fault("metadata.annotations", "FieldValueTooLong", detail))
     faults += [invalid_value("metadata.finalizers", name, _KEY_RULE) for name in finalizers(obj) if not _key_ok(name)]
     return faults
 
