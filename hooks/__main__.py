@@ -20,6 +20,7 @@ from types import MappingProxyType, ModuleType
 
 from hooks import __version__
 from hooks.cli.completion import complete
+from hooks.cli.shared.utf8 import use_utf8
 
 GROUPS = MappingProxyType(
     {
@@ -68,6 +69,8 @@ _WITH_VALUE = ("-n", "--namespace", "--context", "--kubeconfig", "-o", "--output
 
 def main(argv: Sequence[str] | None = None) -> int:
     """Runs one command and returns its exit code. Invalid arguments exit with 2, or the module's `USAGE_ERROR`."""
+    if argv is None:
+        use_utf8()
     words = list(sys.argv[1:] if argv is None else argv)
     plugin = _PLUGIN.fullmatch(Path(sys.argv[0]).name)
     program = f"kubectl {plugin['name']}" if plugin else "aruba-hooks"

@@ -16,6 +16,9 @@ from hooks.cli.shared.operators import add_operator, part
 from hooks.manifests import composite_controllers, metacontroller_secrets
 from hooks.manifests.controllers import RESYNC_PERIOD, SecretKey, Trust
 from hooks.manifests.text import manifest
+from hooks.reading.fault import Unreadable
+from hooks.reading.files import read_file
+from hooks.reading.text import read_pem
 
 TOKEN = "token"  # noqa: S105 - the key's name
 
@@ -54,11 +57,14 @@ def run(args: Namespace) -> int:
     manifests = part(args.operator, "manifests")
     usual = manifests.names().base_url
     base_url = (args.base_url or usual).rstrip("/")
-    fault = _argument_error(args, base_url, usual)
+    try:
+        ca = _certificates(args.ca_file) if args.ca_file else ""
+        fault = _argument_error(args, base_url, usual)
+    except Unreadable as wrong:
+        ca, fault = "", f"--ca-file {args.ca_file}: expected certificates in PEM: {wrong}"
     if fault:
         print(f"controllers: {fault}", file=sys.stderr)
         return 2
-    ca = args.ca_file.read_text("ascii") if args.ca_file else ""
     bearer = args.bearer_secret and args.bearer_secret._replace(key=args.bearer_secret.key or TOKEN)
     trust = Trust(ca, bearer, args.client_secret, quote(args.edition, safe=""))
     names = manifests.names(base_url)
@@ -75,16 +81,16 @@ def _argument_error(args: Namespace, base_url: str, usual: str) -> str:
         return f"--base-url {base_url!r}: expected a URL such as {usual}"
     if (args.ca_file or args.client_secret) and parts.scheme != "https":
         return "--ca-file and --client-secret need TLS: pass a --base-url that begins with https"
-    return _ca_error(args.ca_file) if args.ca_file else ""
-
-
-def _ca_error(file: Path) -> str:
-    try:
-        ssl.create_default_context(cafile=file)
-        file.read_text("ascii")
-    except (OSError, UnicodeDecodeError) as wrong:
-        return f"--ca-file {file}: expected certificates in PEM: {type(wrong).__name__}"
     return ""
+
+
+def _certificates(file: Path) -> str:
+    text = read_pem(read_file(file))
+    try:
+        ssl.SSLContext(ssl.PROTOCOL_TLS_CLIENT).load_verify_locations(cadata=text)
+    except (ssl.SSLError, ValueError):
+        raise Unreadable("the file has none, or a damaged one") from None
+    return text
 
 
 def _secret(text: str) -> SecretKey:

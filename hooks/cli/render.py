@@ -15,6 +15,7 @@ import yaml
 
 from hooks.cli.shared.operators import missing
 from hooks.clock import SystemClock
+from hooks.component.engine.read.manifest import Manifest
 from hooks.component.model.faults import Fault
 from hooks.component.planning.offline import Circumstances, Preview, prepare, read_manifests
 from hooks.component.render.fault import BadInput
@@ -23,6 +24,9 @@ from hooks.component.render.process import WorkerProcess
 from hooks.component.render.renderer import Renderer
 from hooks.meta.objects import Raw
 from hooks.meta.text import some_of
+from hooks.reading.documents import read_objects
+from hooks.reading.fault import Unreadable
+from hooks.reading.files import read_files
 
 KUBE_VERSION = "v1.36.0"
 
@@ -61,11 +65,14 @@ def run(args: Namespace) -> int:
         _say(lacking)
         return 2
     try:
-        inputs = {name: sys.stdin.buffer.read() if name == "-" else Path(name).read_bytes() for name in args.filename}
+        given = read_manifests(read_objects(read_files(args.filename)))
         files = Folder(args.files) if args.files else None
         if files is not None and files.skipped:
             _say(f"note: a source has only plain files, so these are left out: {some_of(files.skipped)}")
-        result = asyncio.run(_preview(inputs, files, args))
+        result = asyncio.run(_preview(given, files, args))
+    except Unreadable as faults:
+        _say(*faults.args)
+        return 2
     except (OSError, BadInput) as fault:
         _say(f"cannot read {fault.filename}: {fault.strerror}" if isinstance(fault, OSError) else str(fault))
         return 2
@@ -79,14 +86,12 @@ def run(args: Namespace) -> int:
     return 0
 
 
-async def _preview(inputs: Mapping[str, bytes], files: Folder | None, args: Namespace) -> Preview | Fault:
+async def _preview(given: list[Manifest], files: Folder | None, args: Namespace) -> Preview | Fault:
     now = SystemClock().now()
     # Somebody may apply the output. With a fixed seed, everybody would know its passwords.
     circumstances = Circumstances(args.kube_version, args.api_versions, args.revision, token_bytes(32), now)
     async with aclosing(Pool([WorkerProcess()])) as pool:
-        renderer = Renderer(pool)
-        given = [one for name, text in inputs.items() for one in await read_manifests(name, text, renderer, now)]
-        return await (await prepare(given, files, circumstances)).preview(renderer)
+        return await (await prepare(given, files, circumstances)).preview(Renderer(pool))
 
 
 class Folder(Mapping[str, bytes]):

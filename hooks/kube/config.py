@@ -10,6 +10,8 @@ from pathlib import Path
 
 from hooks.http import AsyncClient, Limits, Request, Timeout
 from hooks.kube.kubeconfig import Access, Unusable, read_kubeconfig
+from hooks.reading.fault import Unreadable
+from hooks.reading.text import read_word
 from hooks.transport.clients import ClusterClient
 
 __all__ = ["ACCOUNT", "Unusable", "client_for", "connect", "foreign_client"]
@@ -120,7 +122,7 @@ class _Bearer:
             try:
                 changed = self._file.stat().st_mtime_ns
                 if changed != self._seen:
-                    self._token, self._seen = self._file.read_text("utf-8").strip(), changed
-            except OSError:
+                    self._token, self._seen = read_word(str(self._file), self._file.read_bytes()), changed
+            except (OSError, Unreadable):
                 pass  # the file may be missing during a rotation; the previous token is still valid
         return self._token

@@ -7,12 +7,17 @@ from __future__ import annotations
 
 import base64
 import binascii
+from contextlib import suppress
 from pathlib import Path
 from typing import Any, NamedTuple
 
 import yaml
 
 from hooks.http import URL, InvalidURL
+from hooks.reading.documents import read_map
+from hooks.reading.fault import Unreadable
+from hooks.reading.files import read_file
+from hooks.reading.text import bare, plain, read_pem
 
 FILES = ("tokenFile", "certificate-authority", "client-certificate", "client-key")
 _NODES = 2000
@@ -46,15 +51,19 @@ def read_kubeconfig(file: Path) -> Access:
 def read_foreign(text: str) -> Access:
     """Reads the kubeconfig of a user, which must not name files of this machine. Raises `Unusable`."""
     try:
-        if len(text) > 2**17 or not _is_simple(text):
+        if len(text) > 2**17 or not _is_simple(plain(text)):
             raise Unusable(
                 "kubeconfig: it must be smaller than 128 KiB, with few entries and no YAML aliases: "
                 "use `kubectl config view --minify --flatten`"
             )
-        access = access_of(yaml.load(text, yaml.CSafeLoader), Path("kubeconfig"), FILES)
+        if not (whole := read_map("kubeconfig", text)):
+            raise Unusable("the text is no valid kubeconfig, because it is empty")
+        access = access_of(whole, Path("kubeconfig"), FILES)
         URL(access.server).host.encode("idna")
         str(access.token).encode("ascii")
-    except (yaml.YAMLError, AttributeError, LookupError, TypeError, ValueError, RecursionError, InvalidURL):
+    except Unreadable as fault:
+        raise Unusable(f"the text is no valid {fault}") from None
+    except (AttributeError, LookupError, TypeError, ValueError, InvalidURL):
         raise Unusable("the text is no valid kubeconfig") from None
     if "?" in access.server or "#" in access.server:  # it would cut off our path, so a user could read any URL
         raise Unusable("kubeconfig: the server URL has a query or a fragment: remove it")
@@ -62,11 +71,11 @@ def read_foreign(text: str) -> Access:
 
 
 def _is_simple(text: str) -> bool:
-    """Says whether the text loads quickly. Aliases can make a value huge, and `1:1:1` is a number with base 60."""
-    return not any(
-        count > _NODES or isinstance(event, yaml.AliasEvent) or getattr(event, "value", "").count(":") > 100
-        for count, event in enumerate(yaml.parse(text, yaml.CSafeLoader))
-    )
+    """Says whether the text loads quickly. Aliases can make a value huge. The reader names a fault of the syntax."""
+    with suppress(yaml.YAMLError, UnicodeError):
+        events = enumerate(yaml.parse(text, yaml.CSafeLoader))
+        return not any(count > _NODES or isinstance(event, yaml.AliasEvent) for count, event in events)
+    return "\\'" not in text  # the reader would go on after this escape
 
 
 def selected(whole: dict[str, Any], file: Path) -> tuple[dict[str, Any], dict[str, Any], dict[str, Any]]:
@@ -89,19 +98,19 @@ def access_of(whole: dict[str, Any], file: Path, forbidden: tuple[str, ...] = ()
     return Access(
         server.rstrip("/"),
         token=_token(file, user),
-        authority=_material(file, cluster, "certificate-authority").decode("utf-8", "replace"),
-        certificate=_material(file, user, "client-certificate"),
-        key=_material(file, user, "client-key"),
+        authority=read_pem(_material(file, cluster, "certificate-authority")),
+        certificate=read_pem(_material(file, user, "client-certificate")).encode(),
+        key=read_pem(_material(file, user, "client-key")).encode(),
         insecure=cluster.get("insecure-skip-tls-verify") is True,
     )
 
 
 def load(file: Path) -> dict[str, Any]:
     try:
-        whole = yaml.safe_load(file.read_text("utf-8"))
-    except (OSError, UnicodeDecodeError, yaml.YAMLError) as fault:
-        raise Unusable(f"{file}: not a readable kubeconfig: {type(fault).__name__}") from None
-    if not isinstance(whole, dict):
+        whole = read_map(str(file), read_file(file))
+    except Unreadable as fault:
+        raise Unusable(f"not a readable kubeconfig: {fault}") from None
+    if not whole:
         raise Unusable(f"{file}: not a kubeconfig")
     return whole
 
@@ -126,7 +135,7 @@ def _token(file: Path, user: dict[str, Any]) -> str | Path:
     """Returns the token. A token file takes precedence, as in kubectl."""
     if user.get("tokenFile"):
         return _path(file, str(user["tokenFile"]))
-    return str(user.get("token") or "")
+    return bare(str(user.get("token") or ""))
 
 
 def _path(file: Path, named: str) -> Path:

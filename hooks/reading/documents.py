@@ -8,6 +8,7 @@ from collections.abc import Callable, Iterator, Mapping
 from functools import reduce
 from typing import TYPE_CHECKING, Any, NamedTuple
 
+from hooks.meta.nesting import parsed
 from hooks.reading.causes import explained
 from hooks.reading.fault import A_LIST, A_VALUE, Parse, ParseFault, Unreadable
 from hooks.reading.run_together import run_together
@@ -59,8 +60,8 @@ def find_objects(
             if lost := run_together(NOT_UTF8.sub(_LOST, document), parse):
                 (note or result.faults.append)(f"{where}{_near(lost, line)}: {lost.text}")
             found = {} if lost and not note else _read(document, parse)
-            if note and _is_foreign(found):
-                note(f"{where} is left out, because it has no apiVersion and no kind")
+            if note and (why := _foreign(found)):
+                note(f"{where} is left out, because {why}")
             elif isinstance(found, ParseFault):
                 result.faults.append(f"{where}{_near(found, line)}: {found.text}")
             elif found:
@@ -85,6 +86,17 @@ def read_map(name: str, content: Content, parse: Parse = _parse) -> Raw:
     if isinstance(found := _read(document, parse), ParseFault):
         raise Unreadable(f"{name}{_near(found, line)}: {found.text}")
     return found
+
+
+def read_json(name: str, content: Content) -> Any:
+    """Reads a file that must be JSON, of any type."""
+    text = _text(name, content)
+    try:
+        if wrong := wrongly_encoded(text):
+            raise Unreadable(f"{name}, line {wrong.line}: {wrong.text}")
+        return parsed(json.loads, text.encode())
+    except json.JSONDecodeError as error:
+        raise Unreadable(f"{name}, line {error.lineno}: this is no valid JSON: {error.msg}") from None
 
 
 def read_values(files: Mapping[str, Content], parse: Parse = _parse, *, secret: bool = False) -> Raw:
@@ -135,10 +147,13 @@ def _read(document: str, parse: Parse, secret: bool = False) -> Raw | ParseFault
     return found
 
 
-def _is_foreign(found: Raw | ParseFault) -> bool:
+def _foreign(found: Raw | ParseFault) -> str:
+    """Says why a document is not meant as an object. A Chart.yaml has an apiVersion, but one without a group."""
     if isinstance(found, ParseFault):
-        return found.text in (A_LIST, A_VALUE)
-    return bool(found) and not found.keys() & {"apiVersion", "kind"}
+        return "it is no object" if found.text in (A_LIST, A_VALUE) else ""
+    if not found or found.get("kind") == "List" or "/" in str(found.get("apiVersion")):
+        return ""
+    return " and ".join(f"it has no {key}" for key in ("apiVersion", "kind") if key not in found)
 
 
 def _near(fault: ParseFault, first_line: int) -> str:
@@ -150,7 +165,9 @@ def _opened(found: Any, outer: Raw | None = None) -> Iterator[Raw | str]:
     if not isinstance(found, dict):
         yield "an item of the list is no object"
         return
-    if outer and outer["kind"] != "List":  # the items of a ConfigMapList need not say that they are ConfigMaps
+    if found.get("kind") == "List":
+        found = {"apiVersion": "v1", **found}
+    elif outer and outer["kind"] != "List":  # the items of a ConfigMapList need not say that they are ConfigMaps
         found = {"apiVersion": outer["apiVersion"], "kind": outer["kind"].removesuffix("List"), **found}
     if missing := [key for key in ("apiVersion", "kind") if not _is_name(found.get(key))]:
         yield f"{' and '.join(missing)} must be set, as in every Kubernetes object"

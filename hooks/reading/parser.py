@@ -15,6 +15,7 @@ from hooks.reading.scalars import TAG, as_key, as_value, resolved
 REPEATED = 400_000
 """How many values aliases may add. A few lines could otherwise fill the memory of whoever copies the result."""
 _APOSTROPHES = 100
+_OUTDENTED = "this line is indented less than the first one of the document"
 
 
 def parse(text: str) -> dict[str, Any] | ParseFault:
@@ -34,7 +35,7 @@ def parse(text: str) -> dict[str, Any] | ParseFault:
             or not text.startswith("\\'", mark.index)
             or text.count("\\'") > _APOSTROPHES
         ):
-            return ParseFault(words.TEXT_FOLLOWS if builder.ended else problem, mark.line + 1)
+            return ParseFault(builder.too_much or problem, mark.line + 1)
         text = text[: mark.index] + text[mark.index + 1 :]  # only Kubernetes knows this escape
 
 
@@ -50,7 +51,8 @@ class _Builder:
         self._anchors: dict[str, tuple[Any, int]] = {}
         self._values = self._repeated = 0
         self.line = 1
-        self.ended = False
+        self.too_much = ""
+        """The cause of a fault after the end of the object."""
 
     def document(self) -> dict[str, Any]:
         self._next()
@@ -61,7 +63,7 @@ class _Builder:
         if not isinstance(found, dict | None):
             self.line = line
             raise ValueError(words.A_LIST if isinstance(found, list) else words.A_VALUE)
-        self.ended = bool(getattr(first, "flow_style", False))
+        self.too_much = words.TEXT_FOLLOWS if getattr(first, "flow_style", False) else _OUTDENTED
         self._next()
         self._next()
         if self._repeated and too_deep(found):

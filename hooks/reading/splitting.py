@@ -6,7 +6,7 @@ import json
 import re
 from collections.abc import Iterator
 
-_MARKER = re.compile(r"^(?:---|\.\.\.)(?=[\s#]|\Z)", re.MULTILINE)
+_MARKER = re.compile(r"^(?:---|\.\.\.)(?:[ \t]*\t|(?=[\s#]|\Z))", re.MULTILINE)
 _BLANKS = re.compile(r"[\s\ufeff]*")
 _STRING = re.compile(r'("[^"\\]*(?:\\.[^"\\]*)*")(?:(\s+):)?')
 _ESCAPE = re.compile(r"\\ud[89ab]\w\w\\ud[c-f]\w\w|\\.|[\x7f-\x9f\u2028\u2029\ufeff\ufffe\uffff]", re.IGNORECASE)

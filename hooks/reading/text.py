@@ -43,7 +43,7 @@ def plain(content: bytes | str) -> str:
 
 
 def normalized(content: bytes) -> bytes:
-    """Returns a YAML file that has been read without a fault in the form that every other program reads alike."""
+    """As `plain`, but in valid UTF-8: the form that every other program reads alike."""
     return NOT_UTF8.sub("\ufffd", plain(content)).encode()
 
 
@@ -56,8 +56,17 @@ def read_text(name: str, content: bytes | str) -> str:
 
 
 def read_word(name: str, content: bytes | str) -> str:
-    """Reads a key, a token or a setting, without what is invisible around it."""
-    return read_text(name, content).replace(BOM, "").strip()
+    """Reads a key or a token, without what is invisible around it."""
+    return bare(read_text(name, content))
+
+
+def bare(text: str) -> str:
+    return text.replace(BOM, "").strip()
+
+
+def read_pem(content: bytes) -> str:
+    """Returns keys or certificates as ASCII, which the module ssl needs. Only comments can have other characters."""
+    return plain(content).encode("ascii", "ignore").decode()
 
 
 def binary(text: str) -> ParseFault | None:

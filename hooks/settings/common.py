@@ -12,6 +12,7 @@ from collections.abc import Iterator, Mapping
 from dataclasses import Field, dataclass, field, fields
 from typing import Any, ClassVar, Generic, NamedTuple, Self, TypeVar
 
+from hooks.reading.text import bare
 from hooks.settings.parsing import Parse, count, level, one_of, tokens
 
 S = TypeVar("S", bound="CommonSettings")
@@ -102,7 +103,7 @@ def _find(
     alias, fallback = spec.metadata["alias"], spec.metadata["fallback"]
     variables = [cls.variable(spec.name), *([cls.variable(alias)] if alias else []), *([fallback] if fallback else [])]
     places = [(files.get(_key(spec), ""), f"file {_key(spec)}"), *((environ.get(name, ""), name) for name in variables)]
-    return next(((raw.strip(), source) for raw, source in places if raw.strip()), ("", ""))
+    return next(((bare(raw), source) for raw, source in places if bare(raw)), ("", ""))
 
 
 def _fault(spec: Field[Any], raw: str, source: str, why: ValueError) -> str:

@@ -8,6 +8,9 @@ from collections.abc import Callable, Mapping
 from pathlib import Path
 from typing import Generic, NamedTuple, TypeVar
 
+from hooks.reading.fault import Unreadable
+from hooks.reading.files import read_file
+from hooks.reading.text import read_text
 from hooks.settings.common import CommonSettings
 
 S_co = TypeVar("S_co", bound=CommonSettings, covariant=True)
@@ -88,7 +91,7 @@ def _read(flag: str, directory: Path | None) -> _Files:
     texts, faults = {}, []
     for one in _entries(directory):
         try:
-            texts[one.name] = Path(one.path).read_text("utf-8")
-        except (OSError, UnicodeDecodeError) as fault:
-            faults.append(f"{one.name}: not readable ({flag}): expected UTF-8 text: {type(fault).__name__}")
+            texts[one.name] = read_text(one.path, read_file(one.path))
+        except Unreadable as fault:
+            faults.append(f"{one.name}: not readable ({flag}): {fault}")
     return _Files(texts, tuple(faults))

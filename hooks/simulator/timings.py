@@ -8,12 +8,12 @@ from __future__ import annotations
 import re
 from collections.abc import Mapping
 from dataclasses import dataclass
-from pathlib import Path
 from types import MappingProxyType
 
-import yaml
-
 from hooks.meta.times import parse_duration
+from hooks.reading.documents import read_map
+from hooks.reading.fault import Unreadable
+from hooks.reading.files import read_file
 from hooks.simulator.transitions import AfterReads, AfterSeconds, AtOnce, Progress
 
 Paces = Mapping[str, Mapping[str, Progress]]
@@ -90,11 +90,9 @@ def load_timings(given: str) -> Timings:
     if given in _NAMED:
         return _NAMED[given]
     try:
-        content = yaml.safe_load(Path(given).read_text(encoding="utf-8"))
-    except (OSError, UnicodeDecodeError, yaml.YAMLError) as problem:
+        content = read_map(given, read_file(given))
+    except Unreadable as problem:
         raise ValueError(f"timings {given!r}: must be fast, realistic or a readable YAML file: {problem}") from problem
-    if not isinstance(content, dict):
-        raise ValueError(f"timings {given!r}: the file must contain a mapping of kinds, not {content!r}")
     return Timings({**FAST.paces, **{kind: _kind(kind, paces) for kind, paces in content.items()}})
 
 

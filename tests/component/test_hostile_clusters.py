@@ -33,7 +33,7 @@ LOOKUP = showing('lookupWithKubeConfig "v1" "ConfigMap" "default" "a" .far')
 REFUSED = {
     "wide": ("[" + "a," * 60_000 + "]", "few entries"),
     "deep": ("[" * 3000, "few entries|no valid"),
-    "number": ("1" + ":1" * 60_000, "few entries"),
+    "number": ("1" + ":1" * 60_000, "a single value"),
     "tag": ("!!bool x", "no valid"),
     "host": (kubeconfig("a..b"), "no valid"),
     "query": (kubeconfig("metadata.test/credentials?"), "query"),

@@ -8,7 +8,6 @@ from __future__ import annotations
 
 from collections.abc import Callable, Mapping
 from contextlib import closing
-from pathlib import Path
 from typing import Any
 
 import hvac
@@ -17,6 +16,9 @@ from hvac.exceptions import Forbidden, InvalidPath, InvalidRequest, Unauthorized
 
 from hooks.aruba.credentials.access import Access, Denied, Down, Lease, Missing, Refused, Unreadable
 from hooks.meta.text import one_line
+from hooks.reading import fault as reading
+from hooks.reading.files import read_file
+from hooks.reading.text import bare, read_word
 
 CALL_TIME = 5.0
 """Time limit in seconds for the connection, and for each wait for data."""
@@ -157,14 +159,14 @@ def _deleted_text(access: Access, tenant: str, version: Any) -> str:
 
 def _text(values: Mapping[str, Any], key: str) -> str:
     value = values.get(key)
-    return value.strip() if isinstance(value, str) else ""
+    return bare(value) if isinstance(value, str) else ""
 
 
 def _file(path: str, key: str) -> str:
     try:
-        text = Path(path).read_text("utf-8").strip()
-    except (OSError, UnicodeDecodeError) as error:
-        raise Unreadable(f"{key}: {path} cannot be read: {type(error).__name__}") from None
+        text = read_word(path, read_file(path))
+    except reading.Unreadable as error:
+        raise Unreadable(f"{key}: {error}") from None
     if not text:
         raise Unreadable(f"{key}: {path} is empty")
     return text

@@ -23,8 +23,8 @@ from hooks.cli.doctor.installation import installation
 from hooks.cli.doctor.objects import go_operator, objects
 from hooks.cli.doctor.rights import needed
 from hooks.cli.doctor.way_back import way_back
-from hooks.cli.plan.manifests import CannotPlan, documents, read_texts
 from hooks.cli.shared.cluster import CONTROLLERS, OURS, Cluster, add_kubeconfig, at, with_cluster
+from hooks.cli.shared.inputs import named_files
 from hooks.cli.shared.operators import OPERATORS
 from hooks.component.manifests.kinds import crds as component_crds
 from hooks.component.model.names import API_VERSION, GROUP
@@ -32,6 +32,8 @@ from hooks.http import AsyncClient
 from hooks.kube.wire import path_of
 from hooks.manifests import hooks_rbac, metacontroller_rbac
 from hooks.meta.objects import Raw
+from hooks.reading.documents import read_objects
+from hooks.reading.fault import Unreadable
 from hooks.stack import pool
 
 EXAMPLES = """
@@ -79,11 +81,17 @@ def run(args: Namespace) -> int:
         print(f"doctor: --namespace {args.namespace!r} is not a valid namespace name", file=sys.stderr)
         return 2
     try:
-        older = [item for _, item in documents(read_texts([args.back_to] if args.back_to else []))]
-    except CannotPlan as fault:
+        older = _definitions(args.back_to) if args.back_to else []
+    except Unreadable as fault:
         print(f"doctor: --back-to: {fault}", file=sys.stderr)
         return 2
     return with_cluster("doctor", args, work)
+
+
+def _definitions(name: str) -> list[Raw]:
+    """Other files may lie beside the CRDs. A folder without any is reported by the check."""
+    left_out: list[str] = []
+    return [item for _, item in read_objects(named_files([name], left_out.append), left_out.append)]
 
 
 def _checks(

@@ -14,6 +14,7 @@ from hooks.cli.doctor.finding import Finding, fail, not_checked, warn
 from hooks.cli.shared.cluster import Cluster, at
 from hooks.cli.shared.workloads import Workload
 from hooks.meta.outcomes import KubeFailure
+from hooks.reading.text import normalized
 
 UPSTREAM = ("operator-config", "aruba-controller-manager")
 """Names of the Go operator's ConfigMap and Secret (go §3.1)."""
@@ -107,7 +108,7 @@ def _decoded(raw: Mapping[str, Any]) -> dict[str, str]:
 
 def _plain(text: str) -> str:
     try:
-        return base64.b64decode(text).decode("utf-8", "replace")
+        return normalized(base64.b64decode(text)).decode()
     except binascii.Error:
         return ""
 

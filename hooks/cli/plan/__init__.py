@@ -9,6 +9,7 @@ import asyncio
 import os
 import sys
 from argparse import ArgumentParser, Namespace
+from collections.abc import Sequence
 from pathlib import Path
 
 import uvloop
@@ -24,10 +25,11 @@ from hooks.aruba.settings import Settings
 from hooks.cli.plan import components
 from hooks.cli.plan.admission import admit
 from hooks.cli.plan.aruba import report
-from hooks.cli.plan.manifests import CannotPlan, documents, read, read_texts
+from hooks.cli.plan.manifests import CannotPlan, checked
 from hooks.cli.plan.output import Report, as_json, as_markdown, as_text, exit_code, fitted
 from hooks.cli.shared.cloud import RetryingCloud
 from hooks.cli.shared.cluster import Cluster, add_kubeconfig, at, connection
+from hooks.cli.shared.inputs import built, named_files
 from hooks.cli.shared.operators import missing
 from hooks.clock import SystemClock
 from hooks.component.model.resources import BLUEPRINT, COMPONENT
@@ -37,6 +39,8 @@ from hooks.meta.objects import Raw
 from hooks.meta.outcomes import KubeFailure
 from hooks.meta.text import some_of
 from hooks.meta.times import format_time
+from hooks.reading.documents import Content, read_objects
+from hooks.reading.fault import Unreadable
 from hooks.settings import Watched
 
 USAGE_ERROR = 1
@@ -46,7 +50,7 @@ EXAMPLES = """
 %(prog)s -f shop.yaml --delete           # what would go with these objects?
 %(prog)s -f shop/ -o markdown            # a comment for a pull request
 %(prog)s -f shop/ --detailed-exitcode    # 0: no changes, 1: error, 2: changes
-kubectl kustomize overlays/prod | %(prog)s -f - --context prod
+%(prog)s -k overlays/prod --context prod
 """
 
 
@@ -55,10 +59,12 @@ def add_arguments(parser: ArgumentParser) -> None:
         "-f",
         "--filename",
         action="append",
-        required=True,
+        default=[],
         metavar="FILE",
         help="a file or directory with manifests, or - for stdin",
     )
+    parser.add_argument("-R", "--recursive", action="store_true", help="also read the directories below those of -f")
+    parser.add_argument("-k", "--kustomize", metavar="DIR", help="a directory with a kustomization")
     parser.add_argument("-n", "--namespace", default="", help="for objects without one (default: the context's)")
     parser.add_argument("--delete", action="store_true", help="plan `kubectl delete` instead of `kubectl apply`")
     parser.add_argument("-o", "--output", choices=("text", "json", "markdown"), default="text", help="default: text")
@@ -71,8 +77,10 @@ def add_arguments(parser: ArgumentParser) -> None:
 
 def run(args: Namespace) -> int:
     """Returns 0; 1 for an error or an object that would not reach its goal; with --detailed-exitcode, 2 for changes."""
+    notes: list[str] = []
     try:
-        reports = _reports(list(read_texts(args.filename)), args)
+        files = named_files(args.filename, notes.append, recursive=args.recursive)
+        reports = _reports(files | (built(args.kustomize) if args.kustomize else {}), notes, args)
         if args.output == "json":
             parts = [as_json(reports)]
         elif args.output == "markdown":
@@ -81,31 +89,40 @@ def run(args: Namespace) -> int:
             colour = sys.stdout.isatty() and not os.environ.get("NO_COLOR")
             parts = [as_text(one, colour=colour) for one in reports.values()]
         print(*parts, sep="\n\n")
-    except (CannotPlan, Unusable, InvalidURL, OSError) as fault:
-        for reason in fault.args if isinstance(fault, CannotPlan) else [str(fault)]:
+    except (CannotPlan, Unreadable, Unusable, InvalidURL, OSError) as fault:
+        for note in notes:
+            _log(f"note: {note}")
+        for reason in fault.args if isinstance(fault, CannotPlan | Unreadable) else [str(fault)]:
             _log(reason)
         return 1
     return exit_code(list(reports.values()), detailed=args.detailed_exitcode)
 
 
-def _reports(texts: list[tuple[str, str]], args: Namespace) -> dict[str, Report]:
-    found = [(str(item.get("apiVersion")).partition("/")[0], item.get("kind")) for _, item in documents(texts)]
+def _reports(files: dict[str, Content], notes: list[str], args: Namespace) -> dict[str, Report]:
+    if not args.filename and not args.kustomize:
+        raise CannotPlan("name the manifests with -f or -k")
+    doubts: list[str] = []
+    given = read_objects(files, doubts.append)
+    found = [(item["apiVersion"].partition("/")[0], item["kind"]) for _, item in given]
     of_components = args.files or any((one.group, one.kind) in found for one in (COMPONENT, BLUEPRINT))
+    if of_components and doubts:
+        read_objects(files)  # raises them: a lost Secret or Blueprint would change what the plan deletes
+    notes += doubts
     if of_components and args.delete:
         raise CannotPlan("--delete cannot plan for Components or Blueprints: leave them out of the files")
     if of_components and (lacking := missing("component")):
         raise CannotPlan(lacking)
     reports = {}
     if GROUP in dict(found):
-        reports["aruba"] = uvloop.run(_run_aruba(texts, args))
+        reports["aruba"] = uvloop.run(_run_aruba(given, notes, args))
     if of_components:
-        reports["component"] = asyncio.run(components.run(texts, args))
+        reports["component"] = asyncio.run(components.run(given, [] if reports else notes, args))
     if not reports:
         raise CannotPlan(f"the files have no object of {API_VERSION} and no Component: check -f and apiVersion")
     return reports
 
 
-async def _run_aruba(texts: list[tuple[str, str]], args: Namespace) -> Report:
+async def _run_aruba(given: list[tuple[str, Raw]], notes: list[str], args: Namespace) -> Report:
     settings = Watched(Settings, args.config_dir, args.secret_dir, os.environ)
     if settings.current is None or settings.faults:
         raise CannotPlan(*settings.faults)
@@ -113,19 +130,25 @@ async def _run_aruba(texts: list[tuple[str, str]], args: Namespace) -> Report:
     client, namespace = connection(args)
     async with client, stack.pool() as http, RetryingCloud(settings.current, http, clock, "", _log) as cloud:
         cluster = Cluster(client, clock, args.namespace or namespace)
-        return await plan_aruba(texts, cluster, cloud, settings.current, delete=args.delete)
+        return await plan_aruba(given, cluster, cloud, settings.current, notes, delete=args.delete)
 
 
 async def plan_aruba(
-    texts: list[tuple[str, str]], cluster: Cluster, cloud: RetryingCloud, settings: Settings, *, delete: bool
+    given: list[tuple[str, Raw]],
+    cluster: Cluster,
+    cloud: RetryingCloud,
+    settings: Settings,
+    noted: Sequence[str] = (),
+    *,
+    delete: bool,
 ) -> Report:
-    """Returns the plan for files, each a name and a text. Raises `CannotPlan`."""
+    """Returns the plan for objects, each with the name of its file. Raises `CannotPlan`."""
     catalog = discover()
-    manifests = list(read(catalog, texts, cluster.namespace))
-    others = [item for _, item in documents(texts) if item.get("apiVersion") != API_VERSION]
+    manifests = checked(catalog, given, cluster.namespace)
+    others = [item for _, item in given if item.get("apiVersion") != API_VERSION]
     namespaces = [at(item, "metadata", "name") for item in others if item.get("kind") == "Namespace"]
     objects = await shadow(catalog, cluster, manifests)
-    notes = await admit(cluster, objects, manifests, namespaces, delete=delete)
+    notes = [*noted, *await admit(cluster, objects, manifests, namespaces, delete=delete)]
     if alike := [f"{one.get('apiVersion')} {one['kind']}" for one in others if catalog.get(str(one.get("kind")))]:
         notes.append(f"left out, because the apiVersion is not {API_VERSION}: {some_of(alike)}")
     time = ShadowClock(cluster.now())

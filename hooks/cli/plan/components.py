@@ -27,7 +27,6 @@ from hooks.component.planning.ports import Impossible
 from hooks.component.render.fault import BadInput
 from hooks.component.render.pool import Pool
 from hooks.component.render.process import WorkerProcess
-from hooks.component.render.renderer import Renderer
 from hooks.component.settings import Settings
 from hooks.kube.config import foreign_client
 from hooks.meta.objects import Raw
@@ -37,8 +36,8 @@ from hooks.settings import Watched
 _DETAIL = " " * 8
 
 
-async def run(texts: Sequence[tuple[str, str]], args: Namespace) -> Report:
-    """Returns the plan for files, each a name and a text. Raises `CannotPlan`."""
+async def run(given: Sequence[tuple[str, Raw]], noted: Sequence[str], args: Namespace) -> Report:
+    """Returns the plan for objects, each with the name of its file. Raises `CannotPlan`."""
     clock, files = SystemClock(), Folder(args.files) if args.files else None
     kube, namespace = connection(args, NAME, lean=True)
     async with (
@@ -55,12 +54,10 @@ async def run(texts: Sequence[tuple[str, str]], args: Namespace) -> Report:
         planner = Planner(settings.current, kube, http, partial(foreign_client, user_agent=NAME), workers, clock)
         async with aclosing(planner):
             try:
-                read = partial(read_manifests, renderer=Renderer(workers), now=clock.now())
-                manifests = [one for name, text in texts for one in await read(name, text.encode())]
-                plans = await planner.plan(manifests, args.namespace or namespace, files)
+                plans = await planner.plan(read_manifests(given), args.namespace or namespace, files)
             except (BadInput, Impossible) as fault:
                 raise CannotPlan(planner.hider.message(str(fault))) from None
-    return report(plans, [*notes, *planner.notes], planner.hider)
+    return report(plans, [*noted, *notes, *planner.notes], planner.hider)
 
 
 def report(plans: Sequence[Planned], notes: Sequence[str], hider: Hider) -> Report:

@@ -1,15 +1,11 @@
-"""Reads the manifests of a plan, and finds the mistakes that need no API server."""
+"""Finds the mistakes in the manifests of a plan that need no API server."""
 
 from __future__ import annotations
 
-import json
-import sys
 from collections.abc import Iterable, Iterator
 from difflib import get_close_matches
-from pathlib import Path
 from typing import Any
 
-import yaml
 from pydantic import ValidationError
 
 from hooks.aruba.manifests import crds
@@ -19,51 +15,27 @@ from hooks.cli.shared.cluster import OURS, at
 from hooks.kube.wire import path_of
 from hooks.meta.objects import Raw
 
-SUFFIXES = (".yaml", ".yml", ".json")
-
 
 class CannotPlan(Exception):
     """The reasons why no plan is possible, a sentence each."""
 
 
-def read(catalog: Catalog, texts: Iterable[tuple[str, str]], namespace: str) -> Iterator[Raw]:
-    """Reads this operator's objects from files. Raises `CannotPlan` for those that the API server would reject."""
+def checked(catalog: Catalog, given: Iterable[tuple[str, Raw]], namespace: str) -> list[Raw]:
+    """Returns this operator's objects. Raises `CannotPlan` with all that the API server would reject."""
     schemas = {at(one, "spec", "names", "kind"): at(one, "spec", "versions", 0, "schema") for one in crds(catalog)}
-    for name, item in documents(texts):
-        if str(item.get("apiVersion", "")).partition("/")[0] == GROUP:
-            schema = at(schemas, str(item.get("kind")), "openAPIV3Schema")
-            if unknown := list(_unknown_fields({**item, "metadata": None, "status": None}, schema)):
-                raise CannotPlan(*(f"{name}: {item['kind']} {at(item, 'metadata', 'name')}: {one}" for one in unknown))
-            yield _checked(catalog, item, name, namespace)
-
-
-def documents(texts: Iterable[tuple[str, str]]) -> Iterator[tuple[str, Raw]]:
-    for name, text in texts:
-        try:
-            for whole in json.loads(json.dumps(list(yaml.safe_load_all(text)), default=_timestamp)):
-                items = at(whole, "items") if str(at(whole, "kind")).endswith("List") else None
-                yield from ((name, item) for item in items or [whole] if isinstance(item, dict))
-        except (yaml.YAMLError, ValueError, TypeError) as fault:  # its text quotes the file, which may have Secrets
-            mark = getattr(fault, "problem_mark", None)
-            where = f": check line {mark.line + 1}, column {mark.column + 1}" if mark else ""
-            raise CannotPlan(f"{name} is not valid YAML{where}") from None
-
-
-def _timestamp(value: object) -> str:
-    """Turns what YAML took for a date into text again."""
-    return str(value).replace(" ", "T").replace("+00:00", "Z")
-
-
-def read_texts(names: Iterable[str]) -> Iterator[tuple[str, str]]:
-    """Yields the name and text of each file. Of a directory, it reads the same files as kubectl."""
-    for name in names:
-        source = Path(name)
-        files = sorted(path for path in source.iterdir() if path.suffix in SUFFIXES) if source.is_dir() else [source]
-        for path in files:
+    found, faults = [], []
+    for name, item in given:
+        if item["apiVersion"].partition("/")[0] == GROUP:
+            schema = at(schemas, item["kind"], "openAPIV3Schema")
+            unknown = list(_unknown_fields({**item, "metadata": None, "status": None}, schema))
+            faults += [f"{name}: {item['kind']} {at(item, 'metadata', 'name')}: {one}" for one in unknown]
             try:
-                yield str(path), sys.stdin.read() if name == "-" else path.read_text(encoding="utf-8")
-            except (OSError, UnicodeDecodeError) as fault:
-                raise CannotPlan(f"{path} cannot be read: {fault}") from fault
+                found += [] if unknown else [_checked(catalog, item, name, namespace)]
+            except CannotPlan as fault:
+                faults += fault.args
+    if faults:
+        raise CannotPlan(*faults)
+    return found
 
 
 def _checked(catalog: Catalog, item: Raw, file: str, namespace: str) -> Raw:

@@ -15,7 +15,6 @@ from datetime import timedelta
 from pathlib import Path
 
 import uvloop
-from pydantic import ValidationError
 
 from hooks import stack
 from hooks.aruba.kinds import discover
@@ -32,6 +31,7 @@ from hooks.clock import Clock, SystemClock
 from hooks.http import AsyncClient
 from hooks.meta.text import one_line
 from hooks.meta.times import parse_duration
+from hooks.reading.fault import Unreadable
 from hooks.settings import Watched
 
 PROJECTS = 5
@@ -152,9 +152,9 @@ async def _key(account: Account) -> str:
 async def _clean(account: Account, file: Path, settings: Settings, within: timedelta) -> bool:
     """Removes the journal only if nothing is left."""
     try:
-        journal = Journal.model_validate_json(file.read_bytes())  # noqa: ASYNC240 - nothing else runs
-    except ValidationError:
-        raise Stop(f"{file} is not a journal of the probe") from None
+        journal = Journal.load(file)
+    except Unreadable as fault:
+        raise Stop(str(fault)) from None
     if journal.account != await _key(account):
         raise Stop(f"{file} is of another API key: use that one, or delete the project {journal.project} by hand")
     _log(f"deleting the project {journal.project}")

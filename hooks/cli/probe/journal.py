@@ -8,7 +8,11 @@ from datetime import datetime
 from pathlib import Path
 from typing import Self
 
-from pydantic import AwareDatetime, BaseModel, ConfigDict, Field
+from pydantic import AwareDatetime, BaseModel, ConfigDict, Field, ValidationError
+
+from hooks.reading.documents import read_map
+from hooks.reading.fault import Unreadable
+from hooks.reading.files import read_file
 
 
 class Journal(BaseModel):
@@ -24,6 +28,15 @@ class Journal(BaseModel):
     @classmethod
     def begin(cls, account: str, now: datetime) -> Self:
         return cls(project=f"aruba-hooks-probe-{secrets.token_hex(8)}", account=account, last_create=now)
+
+    @classmethod
+    def load(cls, file: Path) -> Self:
+        """Raises `Unreadable`."""
+        try:
+            return cls.model_validate(read_map(str(file), read_file(file)))
+        except ValidationError as fault:
+            wrong = "; ".join(f"{'.'.join(map(str, one['loc']))}: {one['msg']}" for one in fault.errors())
+            raise Unreadable(f"{file} is not a journal of the probe: {wrong}") from None
 
     def save(self, file: Path) -> None:
         draft = file.with_name(f"{file.name}.new")

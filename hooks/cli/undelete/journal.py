@@ -12,6 +12,9 @@ from urllib.parse import quote
 from hooks.aruba.model.catalog import Catalog
 from hooks.cli.shared.hierarchy import Member, member
 from hooks.cli.shared.objects import CommandError
+from hooks.reading.documents import read_json
+from hooks.reading.fault import Unreadable
+from hooks.reading.files import read_file
 
 
 class Journal:
@@ -22,11 +25,20 @@ class Journal:
         self._folder = state / "aruba-hooks" / "undelete" / quote(server, safe="")
 
     def unfinished(self, catalog: Catalog) -> dict[Path, list[Member]]:
-        try:
-            saved = {file: json.loads(file.read_bytes()) for file in sorted(self._folder.glob("*.json"))}
-        except (OSError, ValueError) as fault:
-            raise CommandError(f"cannot read the files in {self._folder}: {fault}") from None
-        return {file: [member(catalog[raw["kind"]], raw) for raw in items] for file, items in saved.items()}
+        found = {}
+        faults: list[str] = []
+        for file in sorted(self._folder.glob("*.json")):
+            try:
+                found[file] = [member(catalog[raw["kind"]], raw) for raw in read_json(str(file), read_file(file))]
+            except Unreadable as fault:
+                faults += fault.args
+            except (LookupError, TypeError, ValueError, AttributeError):
+                faults.append(f"{file} is no list of this operator's objects")
+        if faults:
+            raise CommandError(
+                f"{'; '.join(faults)}. It may have the only copy of an object: repair it, or move it away"
+            )
+        return found
 
     @staticmethod
     def forget(file: Path) -> None:

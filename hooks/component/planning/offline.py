@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+from collections import Counter
 from collections.abc import Mapping, Sequence
 from datetime import datetime
 from typing import Any, NamedTuple
@@ -30,6 +31,7 @@ from hooks.component.render.files import named, selected
 from hooks.component.render.job import Answer, Question
 from hooks.component.render.process import Rendered
 from hooks.component.render.renderer import Renderer
+from hooks.component.render.sops.leftovers import check_objects
 from hooks.component.sources.blueprints import files_of
 from hooks.component.sources.secrets import Secrets, read_secrets
 from hooks.component.sources.source import identified
@@ -58,17 +60,22 @@ class Preview(NamedTuple):
     """Why the objects may be others in a cluster."""
 
 
-async def read_manifests(name: str, content: bytes, renderer: Renderer, now: datetime) -> list[Manifest]:
-    """Reads a YAML file in the worker, which has the parser of Kubernetes. PyYAML takes 12:30 for a number."""
-    files = {"input.yaml": content, ".component-config.yaml": b"templateSuffix: .none"}
-    reader = {"metadata": {"name": "", "namespace": ""}, "spec": {"sourceRef": {}}, "status": {"processingDigest": ""}}
-    result = await renderer.pool.run(build_job(reader, files, Secrets((), {}, {}, {}), now))
-    if result.fault:
-        raise BadInput(result.fault.replace("input.yaml", name).replace("set spec.decryption", f"decrypt {name} first"))
-    found = [read_manifest(raw, position) for position, raw in enumerate(result.objects, 1)]
-    if faults := [fault for one in found if isinstance(one, list) for fault in one]:
-        raise BadInput(f"{name}: {'; '.join(faults)}")
-    return [one for one in found if isinstance(one, Manifest)]
+def read_manifests(given: Sequence[tuple[str, Raw]]) -> list[Manifest]:
+    """Checks the objects of the user's own files. Each comes with the name of its file."""
+    manifests, faults, positions = [], [], Counter[str]()
+    for name, raw in given:
+        positions[name] += 1
+        try:
+            check_objects([raw], decrypts=False)
+        except BadInput as fault:
+            faults.append(str(fault).replace("set spec.decryption", f"decrypt {name} first"))
+        if isinstance(found := read_manifest(raw, positions[name]), Manifest):
+            manifests.append(found)
+        else:
+            faults += [f"{name}: {one}" for one in found]
+    if faults:
+        raise BadInput("; ".join(faults))
+    return manifests
 
 
 class Offline(NamedTuple):

@@ -7,6 +7,7 @@ from collections.abc import Iterable, Mapping
 from typing import TypeVar
 
 from hooks.component.render.fault import BadInput
+from hooks.reading.text import plain
 
 T = TypeVar("T")
 MOST_BYTES = 64 * 2**20
@@ -70,7 +71,7 @@ def not_ignored(files: Mapping[str, bytes], ignore_file: str, trim: bool = False
         return dict(files)
     from pathspec import GitIgnoreSpec  # noqa: PLC0415 - the hooks import this module, but only the worker gets here
 
-    lines = as_text(files[ignore_file]).splitlines()
+    lines = plain(files[ignore_file]).splitlines()
     try:
         ignored = GitIgnoreSpec.from_lines(map(str.strip, lines) if trim else lines)
     except ValueError as error:

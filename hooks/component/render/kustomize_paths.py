@@ -16,7 +16,7 @@ from typing import Any, NamedTuple
 from hooks.component.render.documents import check_separated, read_map, read_objects
 from hooks.component.render.fault import BadInput
 from hooks.component.render.files import as_bytes, as_text, resolved
-from hooks.reading.text import normalized
+from hooks.reading.text import as_utf8, normalized
 
 NAMES = ("kustomization.yaml", "kustomization.yml", "Kustomization")
 
@@ -67,6 +67,7 @@ class Collector(NamedTuple):
                 path = self._target(file, field, entry)
                 if path in self.tree:
                     check_separated(path, self.tree[path])
+                    self.tree[path] = as_utf8(self.tree[path])
                 base = kustomization_in(self.tree, path)
                 if base and base not in files:
                     files.append(base)

@@ -6,7 +6,8 @@ import re
 from collections.abc import Mapping
 
 from hooks.component.model.spec import SourceRef
-from hooks.component.render.files import as_text, contains
+from hooks.component.render.files import contains
+from hooks.reading.text import plain
 
 
 def is_packaged(source: SourceRef, files: Mapping[str, str | bytes], folder: str) -> bool:
@@ -17,5 +18,5 @@ def is_packaged(source: SourceRef, files: Mapping[str, str | bytes], folder: str
     chart = files.get(f"{top}/Chart.yaml") if source.httpRepository or source.fluxOciRepository else None
     if chart is None or not all(contains(top, name) for name in files):
         return False
-    keys = re.findall(r"(?m)^[^\s-][^:\n]*", chart if isinstance(chart, str) else as_text(chart))
+    keys = re.findall(r"(?m)^[^\s-][^:\n]*", plain(chart))
     return all(map(str.isalpha, keys)) and keys == sorted(keys)

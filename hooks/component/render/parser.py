@@ -18,7 +18,7 @@ if TYPE_CHECKING:
     from hooks.meta.objects import Raw  # pydantic would double the worker's start time
 
 _FLOW = re.compile(r"\A((?:[ \t]*(?:#.*)?\r?\n)*[ \t]*)\{")
-_LONG = re.compile(r"([:,\[-][ \t]*)(-?[1-9]\d{15,18})(?=[ \t]*(?:[,\]}\r\n#]|\Z))")
+_LONG = re.compile(r"([:,\[]\s*|-[ \t]*)(-?[1-9]\d{15,18})(?=[ \t]*(?:[,\]}\r\n#]|\Z))")
 _MARK = "\ue000integer\ue000"
 
 _LINE = re.compile(r"(?:yaml: )?(?:line (\d+): )?")

@@ -6,9 +6,10 @@ import posixpath
 import re
 from collections.abc import Mapping
 
-from hooks.component.render.files import as_text, contains
+from hooks.component.render.files import contains
 from hooks.component.render.kustomize_paths import NAMES
 from hooks.meta.text import NAMED
+from hooks.reading.text import decoded
 
 ALWAYS = (".yaml", ".yml")
 ENDINGS = (*ALWAYS, ".json")
@@ -23,7 +24,7 @@ _OTHER_TOOLS = re.compile(r"(.*\.grafana\.app|kustomize\.config\.k8s\.io)/.*")
 
 def manifests(files: Mapping[str, bytes]) -> list[str]:
     """Returns the sorted names of the files to apply."""
-    return sorted(name for name, content in files.items() if may_be_manifest(name, as_text(content)))
+    return sorted(name for name, content in files.items() if may_be_manifest(name, decoded(content)))
 
 
 def may_be_manifest(path: str, text: str) -> bool:
@@ -35,7 +36,7 @@ def may_be_manifest(path: str, text: str) -> bool:
         return False
     if path.endswith(ALWAYS) and not (is_hidden(path) and re.search(r"(?m)^\w+:", text)):
         return True
-    text = re.sub("[\0\ufeff\udcff\udcfe]", "", text)  # the reader says that UTF-16 is the wrong encoding
+    text = re.sub("[\0\ufeff\udcff\udcfe]", "", text)  # the reader says what is wrong with damaged UTF-16
     if path.lower().endswith(".json") and text.lstrip().startswith(("{", "[")):
         fields, complete = _json_fields(text)
     else:

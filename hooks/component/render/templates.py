@@ -19,6 +19,7 @@ from hooks.component.render.kustomize import with_kustomization
 from hooks.component.render.kustomize_paths import NAMES
 from hooks.component.render.selection import ENDINGS, is_hidden, may_be_manifest
 from hooks.reading.documents import merged
+from hooks.reading.text import as_utf8, decoded
 
 CONFIG = ".component-config.yaml"
 IGNORE = ".component-ignore"
@@ -109,7 +110,10 @@ class Templates(NamedTuple):
         """Returns the files as templates make them. Files for readers and other tools count only if they work."""
         suffix = config.get("templateSuffix", "")
         left = config.get("leftTemplateDelimiter", DELIMITERS[0]).encode()
-        texts = {name: content for name, content in files.items() if name.endswith(suffix) and b"\0" not in content}
+        sources = {
+            name: _readable(name.removesuffix(suffix), files[name], left) for name in files if name.endswith(suffix)
+        }
+        texts = {name: content for name, content in sources.items() if b"\0" not in content}
         try:
             try:
                 files = files | self._expand(folder, {} if self.job.skip_templates else texts, readable, config, values)
@@ -158,6 +162,14 @@ class Templates(NamedTuple):
                     self.outputs[posixpath.join(folder, name.removesuffix(suffix))] = texts[f"templates/{number}"]
             return {name: as_bytes(texts[f"templates/{number}"]) for number, name in active.items()}
         return {}
+
+
+def _readable(name: str, content: bytes, left: bytes) -> bytes:
+    """Converts a manifest with actions from UTF-16. Other files stay as they are, since a ConfigMap may get them."""
+    converted = as_utf8(content)
+    if converted is content or left not in converted:
+        return content
+    return converted if name.endswith((*NAMES, ".tpl")) or may_be_manifest(name, decoded(content)) else content
 
 
 def _without_bystanders(files: Mapping[str, bytes], left: bytes) -> dict[str, bytes]:

@@ -13,6 +13,7 @@ from hooks.meta.deadline import Deadline
 from hooks.meta.objects import Raw
 from hooks.meta.outcomes import KubeFailure
 from hooks.meta.resources import Resource
+from hooks.reading.text import decoded
 
 SECRET = Resource("", "v1", "Secret", "secrets", namespaced=True)
 VALUES_KEYS = ("values", "values.yaml", "values.yml")
@@ -68,7 +69,7 @@ async def read_kubeconfig(
     data, wanted = live.get("data") or {}, (ref.key,) if ref.key else KUBECONFIG_KEYS
     for key in wanted:
         if key in data:
-            return b64decode(data[key] or "").decode(errors="replace")
+            return decoded(b64decode(data[key] or ""))
     return missing(f"{secret} has no key {' or '.join(wanted)}: add it, or change {field}.key")
 
 

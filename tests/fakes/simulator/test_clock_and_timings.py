@@ -104,7 +104,7 @@ def test_a_file_of_timings(tmp_path: Path) -> None:
         ("VPC: {born: 5s}", "VPC.born.*'5s'"),
         ("Castle: {create: 5s}", "'Castle'"),
         ("VPC: 5s", "VPC.*'5s'"),
-        ("- VPC", r"\['VPC'\]"),
+        ("- VPC", "this is a list"),
         ("VPC: {create: [", "a readable YAML"),
     ],
 )

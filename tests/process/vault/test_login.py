@@ -155,11 +155,11 @@ def _token(place: Place) -> str:
     return str(made["auth"]["client_token"])
 
 
-@pytest.mark.parametrize(("content", "words"), [(None, "cannot be read"), ("", "is empty")])
+@pytest.mark.parametrize(("content", "words"), [(None, "cannot read {}"), ("", "{} is empty")])
 def test_an_unusable_token_file_is_reported(place: Place, tmp_path: Path, content: str | None, words: str) -> None:
     file = tmp_path / "token"
     if content is not None:
         file.write_text(content)
     look = vaulted(Access(place.bao.url, auth="token", token_file=str(file))).look_up("t-100")
     assert look.outcome is Outcome.REFUSED
-    assert f"vault-token-file: {file} {words}" in look.text
+    assert f"vault-token-file: {words.format(file)}" in look.text

@@ -4,8 +4,8 @@ from __future__ import annotations
 
 from hooks.aruba.kinds import discover
 from hooks.aruba.manifests import crds
+from hooks.cli.doctor import _definitions
 from hooks.cli.doctor.way_back import way_back
-from hooks.cli.plan.manifests import documents, read_texts
 from hooks.cli.shared.cluster import Cluster
 from hooks.http import AsyncClient
 from tests.support.releases import released
@@ -30,7 +30,7 @@ async def going_back(world: Installed, older) -> list[str]:
 
 async def test_what_stands_in_the_way_back(tmp_path) -> None:
     folder = released("d35a473", tmp_path, "crds") / "crds"
-    older = [item for _, item in documents(read_texts([str(folder)]))]
+    older = _definitions(str(folder))
     world = Installed()
     assert await going_back(world, older) == ["ok    the older version can read all objects"]
     assert "has no CRD of this operator" in (await going_back(world, []))[0]

@@ -10,10 +10,16 @@ import pytest
 from hooks.__main__ import main
 from hooks.aruba.kinds import discover
 from hooks.aruba.planning import Objects
-from hooks.cli.plan.manifests import CannotPlan, read, read_texts
+from hooks.cli.plan.manifests import CannotPlan, checked
+from hooks.cli.shared.inputs import named_files
+from hooks.reading.documents import read_objects
 
 CATALOG = discover()
 PROJECT = "apiVersion: arubacloud.com/v1alpha1\nkind: Project\nmetadata: {name: shop}\nspec: {tenant: t}\n"
+
+
+def objects_in(names):
+    return read_objects(named_files(names, print))
 
 
 def written(folder: Path, name: str, text: str) -> str:
@@ -23,19 +29,19 @@ def written(folder: Path, name: str, text: str) -> str:
 
 def test_objects_of_other_groups_are_skipped_and_the_namespace_is_added(tmp_path: Path) -> None:
     file = written(tmp_path, "a.yaml", f"apiVersion: v1\nkind: Namespace\nmetadata: {{name: a}}\n---\n{PROJECT}---\n")
-    (found,) = read(CATALOG, read_texts([file]), "team-a")
+    (found,) = checked(CATALOG, objects_in([file]), "team-a")
     assert (found["kind"], found["metadata"]) == ("Project", {"name": "shop", "namespace": "team-a"})
 
 
 def test_a_folder_is_read_like_kubectl_reads_it(tmp_path: Path) -> None:
     for name in ("b.yml", "a.yaml", "c.json", "notes.txt"):
         written(tmp_path, name, PROJECT if name != "notes.txt" else "{")
-    assert len(list(read(CATALOG, read_texts([str(tmp_path)]), "default"))) == 3
+    assert len(list(checked(CATALOG, objects_in([str(tmp_path)]), "default"))) == 3
 
 
 def test_manifests_can_come_from_standard_input(monkeypatch: pytest.MonkeyPatch) -> None:
-    monkeypatch.setattr("sys.stdin", io.StringIO(PROJECT))
-    assert [item["kind"] for item in read(CATALOG, read_texts(["-"]), "default")] == ["Project"]
+    monkeypatch.setattr("sys.stdin", io.TextIOWrapper(io.BytesIO(PROJECT.encode("utf-16"))))
+    assert [item["kind"] for item in checked(CATALOG, objects_in(["-"]), "default")] == ["Project"]
 
 
 @pytest.mark.parametrize(
@@ -44,7 +50,6 @@ def test_manifests_can_come_from_standard_input(monkeypatch: pytest.MonkeyPatch)
         (PROJECT.replace("tenant: t", "tag: [abcd]"), 'unknown field "spec.tag": did you mean tags?'),
         (PROJECT.replace("Project", "Vpc"), "did you mean VPC?"),
         (PROJECT.replace("shop", "../x"), "is not a valid name"),
-        ("a: [", "is not valid YAML"),
         (PROJECT.replace("Project", "Planet"), "arubacloud.com/v1alpha1 Planet is not a kind of this operator"),
         (PROJECT.replace("v1alpha1", "v1"), "arubacloud.com/v1 Project is not a kind of this operator"),
         (PROJECT.replace("{name: shop}", "{}"), "a Project has no metadata.name"),
@@ -53,7 +58,7 @@ def test_manifests_can_come_from_standard_input(monkeypatch: pytest.MonkeyPatch)
 )
 def test_invalid_manifests_are_rejected_with_one_line(tmp_path: Path, text: str, words: str) -> None:
     with pytest.raises(CannotPlan) as refused:
-        list(read(CATALOG, read_texts([written(tmp_path, "a.yaml", text)]), "default"))
+        list(checked(CATALOG, objects_in([written(tmp_path, "a.yaml", text)]), "default"))
     assert words in str(refused.value)
     assert "\n" not in str(refused.value)
 
@@ -66,7 +71,7 @@ def test_a_missing_file_ends_with_1_and_one_line(
     assert main(["plan", "-f", "/nowhere/at-all.yaml"]) == 1
     said = capsys.readouterr()
     assert said.out == ""
-    assert said.err.startswith("plan: /nowhere/at-all.yaml cannot be read: ")
+    assert said.err.startswith("plan: cannot read /nowhere/at-all.yaml: ")
     assert said.err.count("\n") == 1
 
 
@@ -107,4 +112,6 @@ def test_apply_merges_the_manifest_and_removes_fields_applied_before() -> None:
 def test_invalid_yaml_is_not_quoted(tmp_path: Path, capsys: pytest.CaptureFixture[str]) -> None:
     file = written(tmp_path, "a.yaml", "kind: Secret\nstringData: {word: *sesame}")
     assert main(["plan", "-f", file]) == 1
-    assert " ".join(capsys.readouterr().err.split()).endswith(" is not valid YAML: check line 2, column 20")
+    assert " ".join(capsys.readouterr().err.split()).endswith(
+        "near line 2: an alias has no anchor; a value that begins with * needs quotes"
+    )

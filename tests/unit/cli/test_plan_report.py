@@ -19,6 +19,7 @@ from hooks.cli.plan.output import Report, as_json, as_markdown, as_text, exit_co
 from hooks.cli.shared.cloud import RetryingCloud
 from hooks.cli.shared.cluster import Cluster
 from hooks.http import AsyncClient
+from hooks.reading.documents import read_objects
 from tests.support.system import running_system
 from tests.support.time import LoopClock
 
@@ -37,9 +38,9 @@ def project(tenant="ARU-1", **metadata):
 
 async def plan(system, *items, delete=False, namespace="default", **environ):
     settings = Settings.load({}, {}, system.environ | environ).settings
-    texts = [("a.yaml", json.dumps({"kind": "List", "items": items}))]
+    given = read_objects({"a.yaml": json.dumps({"kind": "List", "items": items})})
     async with RetryingCloud(settings, AsyncClient(transport=system.net), system.clock, "", lambda text: None) as cloud:
-        return await plan_aruba(texts, Cluster(system.kube, system.clock, namespace), cloud, settings, delete=delete)
+        return await plan_aruba(given, Cluster(system.kube, system.clock, namespace), cloud, settings, delete=delete)
 
 
 def codes(made):

@@ -11,6 +11,8 @@ from hooks.component.planning.offline import Circumstances, prepare, read_manife
 from hooks.component.render.fault import BadInput
 from hooks.component.render.pool import Pool
 from hooks.component.render.renderer import Renderer
+from hooks.reading.documents import read_objects
+from hooks.reading.fault import Unreadable
 from tests.support.offline import component
 from tests.support.rendering import Files, InProcess, chart, showing
 from tests.support.time import EPOCH
@@ -26,7 +28,7 @@ def joined(*objects: Any) -> str:
 
 async def preview(files: Files | None, *given: Any) -> Any:
     renderer = Renderer(Pool([InProcess()]))
-    manifests = await read_manifests("mine.yaml", joined(*given).encode(), renderer, EPOCH)
+    manifests = read_manifests(read_objects({"mine.yaml": joined(*given)}))
     return await (await prepare(manifests, files, Circumstances("v1.36.0", (), 1, b"seed", EPOCH))).preview(renderer)
 
 
@@ -100,5 +102,5 @@ async def test_faults_of_the_manifests(text, fault):
     ],
 )
 async def test_faults_of_the_input(given, fault):
-    with pytest.raises(BadInput, match=fault):
+    with pytest.raises((BadInput, Unreadable), match=fault):
         await preview(None, *given)

@@ -86,9 +86,11 @@ def test_a_missing_directory_and_an_unreadable_file_are_reported(tmp_path):
     assert missing.current is None
     assert missing.faults[0] == f"--config-dir: '{tmp_path}/nowhere': expected a directory with one file per key"
     watched = make(tmp_path)
-    (tmp_path / "config" / "mode").write_bytes(b"\xff\xfe")
+    (tmp_path / "config" / "mode").write_bytes(b"caff\xe8")
     assert watched.refresh() is False
-    assert watched.faults == ("mode: not readable (--config-dir): expected UTF-8 text: UnicodeDecodeError",)
+    (fault,) = watched.faults
+    assert fault.startswith("mode: not readable (--config-dir): ")
+    assert fault.endswith("mode, line 1: the file is not encoded in UTF-8: save it as UTF-8")
     assert watched.current.log_level == "info"
 
 

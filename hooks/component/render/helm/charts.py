@@ -19,6 +19,7 @@ from hooks.component.render.helm.engine import Engine
 from hooks.component.render.helm.functions import api_versions
 from hooks.component.render.helm.ignore import not_helmignored
 from hooks.component.render.job import Job, Reads
+from hooks.reading.text import as_utf8, decoded, normalized, plain
 
 CHART = "Chart.yaml"
 DEPTH = 20
@@ -68,7 +69,7 @@ def render_chart(
 
     dialect = Dialect(job, reads)
     files = _prepared(own, job.folder, (), dialect)
-    reads.blank = all(is_blank(as_text(content)) for path, content in files.items() if _MANIFEST.fullmatch(path))
+    reads.blank = all(is_blank(decoded(content)) for path, content in files.items() if _MANIFEST.fullmatch(path))
     if job.service:
         files[_FIRST] = b'{{ $_ := set .Release "Service" %b }}' % json.dumps(job.service).encode()
     texts = engine.render({**files, _VERSION_CHECK: _CHECK_VERSION}, values, options, dialect, origin)
@@ -113,10 +114,14 @@ def _prepared(files: Mapping[str, bytes], folder: str, parents: tuple[str, ...],
     for path, content in files.items():
         if path.startswith("templates/"):
             if not path.startswith("templates/."):
-                text = dialect.rewrite("/".join((*names, path)), as_text(content), posixpath.join(folder, path))
+                text = dialect.rewrite(
+                    "/".join((*names, path)), as_text(as_utf8(content)), posixpath.join(folder, path)
+                )
                 prepared[path] = _NOTES % as_bytes(text) if path == "templates/NOTES.txt" else as_bytes(text)
         elif path == "values.schema.json" and content.strip():
             prepared[path] = _local_schema(posixpath.join(folder, path), content)
+        elif path in (CHART, "values.yaml"):
+            prepared[path] = normalized(content)
         elif not path.startswith("charts/"):
             prepared[path] = content
     present = set()
@@ -171,7 +176,9 @@ def _local_schema(path: str, content: bytes) -> bytes:
         return refers and not value.startswith("#") and not _DRAFT.fullmatch(value)
 
     try:
-        schema = json.loads(content, object_pairs_hook=lambda pairs: dict(one for one in pairs if not foreign(*one)))
+        schema = json.loads(
+            plain(content), object_pairs_hook=lambda pairs: dict(one for one in pairs if not foreign(*one))
+        )
     except ValueError as error:
         raise BadInput(f"{path} is no valid JSON: {error}") from None
     return json.dumps(schema).encode()

@@ -8,7 +8,8 @@ from collections.abc import Mapping
 from functools import cache
 from typing import NamedTuple
 
-from hooks.component.render.files import as_text, not_ignored
+from hooks.component.render.files import not_ignored
+from hooks.reading.text import BOM, decoded
 
 FILE = ".helmignore"
 _PART = re.compile(r"\[(\^?)((?:(?:\\.|[^\\\]-])(?:-(?:\\.|[^\\\]-]))?)+)\]|\\.|.", re.DOTALL)
@@ -32,7 +33,7 @@ def not_helmignored(files: Mapping[str, bytes]) -> dict[str, bytes]:
 
     Where Helm could not load the chart at all, the author has meant the rules of `.gitignore`.
     """
-    lines = map(str.strip, as_text(files.get(FILE, b"")).removeprefix("\ufeff").split("\n"))
+    lines = map(str.strip, decoded(files.get(FILE, b"")).removeprefix(BOM).split("\n"))
     try:
         rules = [_rule(line) for line in lines if line and not line.startswith("#")]
     except (ValueError, re.error):

@@ -6,6 +6,7 @@ from collections.abc import Mapping
 from typing import NamedTuple
 
 from hooks.component.render.fault import BadInput
+from hooks.reading.text import as_utf8
 
 _MARKER = b"ENC[AES256_GCM,data:"
 
@@ -19,7 +20,9 @@ class Keyring(NamedTuple):
 def decrypt(files: Mapping[str, bytes], keys: Mapping[str, bytes], opened: list[str] | None = None) -> dict[str, bytes]:
     """Returns all files, SOPS documents as plain text. `keys` is the data of the Secret. Raises BadInput."""
     ring = Keyring(keys, [] if opened is None else opened)
-    return {name: _plain(name, content, ring) if _MARKER in content else content for name, content in files.items()}
+    return {
+        name: _plain(name, content, ring) if _MARKER in as_utf8(content) else content for name, content in files.items()
+    }
 
 
 def _plain(name: str, content: bytes, keys: Keyring) -> bytes:

@@ -12,6 +12,7 @@ from typing import Any
 from hooks.component.render.fault import BadInput
 from hooks.component.render.sops import Keyring, yaml_files
 from hooks.component.render.sops.cipher import Cipher, Comment, Path, is_metadata, raw
+from hooks.reading.text import BOM, decoded
 
 _INI_ENTRY = re.compile(
     r"""\s*(?: [;\#][ ]*(?P<comment>.*)
@@ -23,7 +24,7 @@ _INI_ENTRY = re.compile(
 
 def decrypted(name: str, content: bytes, keys: Keyring) -> bytes:
     """Returns the plain content, or the same content if it is no SOPS document."""
-    text = content.decode("utf-8-sig", "surrogateescape").replace("\r\n", "\n")
+    text = decoded(content).removeprefix(BOM).replace("\r\n", "\n")
     for read, suffixes, sign in (
         (_json, (".json",), r'(?s)\A\s*\{.*"sops"\s*:'),
         (yaml_files.decrypted, (".yaml", ".yml"), r"(?m)^sops:"),

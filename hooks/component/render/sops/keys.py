@@ -11,6 +11,7 @@ import pysequoia
 from pysequoia.packet import PacketPile, Tag
 
 from hooks.component.render.fault import BadInput
+from hooks.reading.text import normalized
 
 _COPY = re.compile(r"(key_groups__list_\d+__map_|)(\w+?)__list_\d+__map_enc")
 _PGP_KEY = re.compile(rb"-{5}BEGIN PGP PRIVATE KEY BLOCK-{5}.*?-{5}END PGP PRIVATE KEY BLOCK-{5}", re.DOTALL)
@@ -48,11 +49,11 @@ def _opened(service: str, sealed: bytes, keys: Mapping[str, bytes]) -> bytes | N
     """Tries each key. An unusable one is skipped: another may fit, and the libraries' errors may quote it."""
     for name, content in keys.items():
         if service == "age" and name.endswith(".agekey"):
-            for line in re.findall(rb"(?m)^[ \t]*(AGE-SECRET-KEY-\w+)", content):
+            for line in re.findall(rb"(?m)^[ \t]*(AGE-SECRET-KEY-\w+)", normalized(content)):
                 with suppress(pyrage.IdentityError, pyrage.DecryptError, OSError):
                     return bytes(pyrage.decrypt(sealed, [pyrage.x25519.Identity.from_str(line.decode())]))
         if service == "pgp" and name.endswith(".asc"):
-            for key in _pgp_keys(content):
+            for key in _pgp_keys(normalized(content)):
                 with suppress(BaseException):  # a damaged message causes a Rust panic, which is no Exception
                     return pysequoia.decrypt(sealed, key.decryptor()).bytes
     return None
