@@ -27,6 +27,10 @@ spec:
         - name: Age
           type: date
           jsonPath: .metadata.creationTimestamp
+        - name: Message
+          type: string
+          jsonPath: .status.conditions[?(@.type=="Ready")].message
+          priority: 1
       schema:
         openAPIV3Schema:
           description: Manifests that the operator brings to the cluster, keeps there, and removes again.
@@ -396,6 +400,9 @@ spec:
                   description: Time when all objects were last ready.
                   type: string
                   format: date-time
+                lastHandledReconcileAt:
+                  description: The value of the annotation reconcile-at that the operator has seen last.
+                  type: string
                 processingDigest:
                   description: Digest of the spec, the annotations and everything they refer to.
                   type: string
@@ -616,6 +623,9 @@ spec:
                         description: Time when the object was last written.
                         type: string
                         format: date-time
+                      due:
+                        description: Set until the object is applied again, after the annotation reconcile-at has changed.
+                        type: boolean
                       adopted:
                         description: Set for a Namespace that existed before the Component took it over.
                         type: boolean

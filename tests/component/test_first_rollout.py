@@ -44,7 +44,8 @@ async def test_cs_06_kubectl_shows_the_state() -> None:
         await user.until_ready()
         table = (await cluster.client.get(COMPONENTS, headers={"Accept": TABLE})).json()
         columns = [column["name"] for column in table["columnDefinitions"]]
-        assert columns == ["Name", "State", "Reason", "Age"]
+        assert columns == ["Name", "State", "Reason", "Age", "Message"]
+        assert table["rows"][0]["cells"][4].startswith("All objects are ready")
         assert table["rows"][0]["cells"][:3] == ["app", "Ready", "Ready"]
 
 

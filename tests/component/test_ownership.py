@@ -91,7 +91,7 @@ async def test_cs_68_component_with_the_same_name_in_another_cluster() -> None:
         metadata = {"name": "shared", "labels": labels, "annotations": annotations}
         await user.apply({"apiVersion": "v1", "kind": "ConfigMap", "metadata": metadata, "data": {"text": "other"}})
         await user.apply(blueprint("app", config_map("shared")), component("app"))
-        await user.until_state("Error", "app", other.text)
+        await user.until_state("Error", "app", "Component default/app of the cluster uid-of-the-other-cluster")
         assert (await user.live("ConfigMap", "shared"))["data"] == {"text": "other"}
 
 
@@ -105,3 +105,13 @@ async def test_a_component_that_contains_another_one() -> None:
         await user.until_gone("Component", "outer")
         assert [await user.get(kind, "inner") for kind in ("Component", "Blueprint")] == [None, None]
         assert await user.get("ConfigMap", "one") is None
+
+
+async def test_a_conflict_names_the_other_component_and_gives_its_advice_once() -> None:
+    async with running_user() as user:
+        await user.deploy(config_map("a"), config_map("b"))
+        await user.until_ready()
+        await user.apply(component("twin", sourceRef={"blueprint": {"name": "app"}}))
+        message = await user.until_state("Error", "twin")
+        assert message.startswith("ConfigMap default/a, ConfigMap default/b already exist and are owned by Component ")
+        assert message.count("default/app") == message.count("to move") == 1

@@ -33,6 +33,7 @@ def served() -> tuple[Served, ...]:
             column("State", ".status.state"),
             column("Reason", '.status.conditions[?(@.type=="Ready")].reason'),
             _AGE,
+            column("Message", '.status.conditions[?(@.type=="Ready")].message', priority=1),
         ],
         spec=without(structural(ComponentSpec), "default"),
         status=_component_status(),

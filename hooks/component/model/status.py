@@ -169,6 +169,8 @@ class Item(Part):
     """State of the live object: InProgress, Current, Failed, Terminating, Unknown or NotFound."""
     lastAppliedAt: datetime | None = None
     """Time when the object was last written."""
+    due: bool = False
+    """Set until the object is applied again, after the annotation reconcile-at has changed."""
     adopted: bool = False
     """Set for a Namespace that existed before the Component took it over."""
     since: datetime | None = None
@@ -292,6 +294,8 @@ class ComponentStatus(Part):
     """Time of the last change of this status."""
     lastAppliedAt: datetime | None = None
     """Time when all objects were last ready."""
+    lastHandledReconcileAt: str | None = None
+    """The value of the annotation reconcile-at that the operator has seen last."""
     processingDigest: str | None = None
     """Digest of the spec, the annotations and everything they refer to."""
     processingSince: datetime | None = None

@@ -61,7 +61,7 @@ async def test_cs_6_columns():
         )
         assert answer.status_code == 200, answer.text
         table = (await client.get(f"{HERE}/components", headers=TABLE)).json()
-    assert [column["name"] for column in table["columnDefinitions"]] == ["Name", "State", "Reason", "Age"]
+    assert [column["name"] for column in table["columnDefinitions"]] == ["Name", "State", "Reason", "Age", "Message"]
     assert table["rows"][0]["cells"][:3] == ["shop", "Processing", "Restarting"]
 
 

@@ -94,7 +94,7 @@ async def cs_67_object_of_another_component(user: User) -> None:
     await user.until_state("Ready", "cs-67-old")
     before = await user.live("ConfigMap", "cs-67")
     await user.apply(blueprint("cs-67-new", config_map("cs-67", text="new")), component("cs-67-new"))
-    await user.until_state("Error", "cs-67-new", before["metadata"]["annotations"][OWNER_ID])
+    await user.until_state("Error", "cs-67-new", "default/cs-67-old")
     assert (await user.live("ConfigMap", "cs-67"))["data"] == {"text": "old"}
 
     await user.apply(component("cs-67-new", adoptionPolicy="Always"))

@@ -5,7 +5,7 @@ from __future__ import annotations
 from typing import NamedTuple
 
 from hooks.component.engine.observe.live import find_instance
-from hooks.component.engine.observe.ownership import OwnerId, has_owner, owner_of
+from hooks.component.engine.observe.ownership import OwnerId, has_owner, owner_name, owner_of
 from hooks.component.engine.observe.requests import all_of
 from hooks.component.engine.read.annotations import own_delete_policy
 from hooks.component.model.kinds import CRD, WITH_DATA
@@ -74,7 +74,7 @@ def _must_stay(live: Raw, owner: OwnerId) -> str:
     if Key.of(live)[:2] == (COMPONENT.group, COMPONENT.kind):
         return "" if owner.text.endswith(f"/{meta['namespace']}/{meta['name']}") else "has objects of its own"
     if has_owner(live) and owner_of(live) != owner.text:
-        return f"belongs to {owner_of(live)}"
+        return f"belongs to {owner_name(live, owner)}"
     marks = meta.get("annotations") or {}
     marked = OWNER_ID in marks and (HOOK_RUN not in marks or Key.of(live)[:2] in WITH_DATA)  # a hook leaves its Job
     return "is kept" if marked or own_delete_policy(live) not in (None, DeletePolicy.DELETE) else ""

@@ -24,7 +24,7 @@ from hooks.component.engine.observe.ownership import (
     is_held,
     is_ours,
     judge,
-    owner_of,
+    owner_name,
 )
 from hooks.component.engine.observe.readiness import undeleted
 from hooks.component.engine.read.dependent import Dependent
@@ -222,7 +222,8 @@ class _Run:
             return f"{hook.key} already exists, is no hook, and is in the way of the hook of that name: delete it"
         conflict = judge(live, self._view.owner, hook.adoption)
         if conflict and hook.held and names.HOOK_RUN in annotations_of(live) and not is_held(live):
-            return f"{hook.key} is left from {owner_of(live)}, and in the way of the hook of that name: delete it"
+            other = owner_name(live, self._view.owner)
+            return f"{hook.key} is left from {other}, and in the way of the hook of that name: delete it"
         return conflict
 
     def _only_uses(self, hook: Dependent, live: Raw) -> bool:

@@ -52,6 +52,7 @@ def record_of(dependent: Dependent, before: Item | None = None, adopts: bool = F
         status=before.status if before else None,
         failedIn=before.failedIn if before and unchanged else None,
         lastAppliedAt=before.lastAppliedAt if before else None,
+        due=bool(before and before.due) and not dependent.held,
         adopted=adopts or bool(before and before.adopted),
     )
     return before if before == item else item

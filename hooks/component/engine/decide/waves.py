@@ -26,6 +26,7 @@ from hooks.component.engine.observe.ownership import (
     is_held,
     is_ours,
     judge,
+    refusals,
 )
 from hooks.component.engine.observe.readiness import undeleted
 from hooks.component.engine.read.annotations import own_delete_policy
@@ -47,8 +48,8 @@ def plan(inventory: Sequence[Item], view: View) -> Plan:
     recorded = {item.key for item in inventory if item.since is None}
     new = [dependent for key, dependent in view.dependents.items() if key not in recorded]
     taken = (one for one in new if one.key in view.live and not only_uses(one, view.live[one.key], view.owner))
-    conflicts = (judge(view.live[one.key], view.owner, one.adoption) for one in taken)
-    if faults := tuple(filter(None, conflicts)):
+    refused = (view.live[one.key] for one in taken if judge(view.live[one.key], view.owner, one.adoption))
+    if faults := refusals(refused, view.owner):
         return Plan(tuple(inventory), faults=faults)
     records = records_of(inventory, view)
     work = _Applying(records, view)
@@ -62,6 +63,7 @@ def plan(inventory: Sequence[Item], view: View) -> Plan:
 class _Applying(Work):
     def __init__(self, records: dict[Key, Item], view: View) -> None:
         super().__init__(records, view)
+        self._refused: list[Raw] = []
         self._due = [one for one in view.dependents.values() if is_due(one, view.until)]
         self.interrupted = view.until is not None and (view.until < 0 or len(self._due) < len(view.dependents))
         """Hooks must run before the other waves, and before anything is pruned."""
@@ -80,6 +82,7 @@ class _Applying(Work):
             for dependent in part:
                 self._advance(dependent)
             reached += part
+            self._faults += refusals(self._refused, self._view.owner)
             if self._busy:
                 return self.plan()._replace(held_back=self._held_back(waves[len(reached) :], order))
         return self.plan(store=True) if self._complete(reached, last, final=not self.interrupted) else None
@@ -155,8 +158,8 @@ class _Applying(Work):
             self._waits.append(f"{being_deleted(live)}; then it is created again")
         elif self._in_sync(dependent, item, live):
             self._keep(dependent, live)
-        elif conflict := judge(live, view.owner, dependent.adoption) if self._foreign(item, live) else None:
-            self._faults.append(conflict)
+        elif self._foreign(item, live) and judge(live, view.owner, dependent.adoption):
+            self._refused.append(live)
         elif must_recreate(dependent, item, live, view.owner, view.wishes):
             self._write(Action.DELETE, Phase.UPDATING, dependent, live)
         else:
@@ -189,7 +192,7 @@ class _Applying(Work):
     def _write(self, action: Action, phase: Phase, dependent: Dependent, live: Raw | None = None) -> None:
         written = {"phase": phase, "status": Readiness.IN_PROGRESS, "lastAppliedAt": self._view.now, "failedIn": None}
         dependent = with_users(dependent, live, self._view.owner) if live else dependent
-        item = self._records[dependent.key].model_copy(update=written)
+        item = self._records[dependent.key].model_copy(update=written | {"due": False})
         self._steps.append(Step(action, item, apply_key(dependent, ()).priority, dependent, live))
 
     def _in_sync(self, dependent: Dependent, item: Item, live: Raw) -> bool:
@@ -202,7 +205,7 @@ class _Applying(Work):
                 return True
             return False
         once = dependent.reconcile is ReconcilePolicy.ONCE or dependent.held
-        return once or self._view.now < item.lastAppliedAt + dependent.reapply_interval
+        return once or (not item.due and self._view.now < item.lastAppliedAt + dependent.reapply_interval)
 
     def _foreign(self, item: Item, live: Raw) -> bool:
         """Says whether the adoption policy counts: for other owners always, without owner until our first write."""
@@ -218,7 +221,7 @@ class _Applying(Work):
         if isinstance(found, HintFault):
             self._faults.append(f"{key}: {found.text}")
             return
-        self._note(key, status=found.readiness, **({"phase": Phase.READY} if found.ready else {}))
+        self._note(key, status=found.readiness, due=False, **({"phase": Phase.READY} if found.ready else {}))
         if not found.ready:
             self._waits.append(f"{key} is not ready: {found.text}")
 

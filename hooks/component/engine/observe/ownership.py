@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 from base64 import b32encode
+from collections.abc import Iterable
 from hashlib import sha256
 from typing import Any, NamedTuple
 
@@ -10,7 +11,7 @@ from hooks.component.model.names import ADOPTION_POLICY, FINALIZERS, MOVED, OWNE
 from hooks.component.model.policies import AdoptionPolicy
 from hooks.component.model.status import Key
 from hooks.meta.objects import Raw
-from hooks.meta.text import one_line
+from hooks.meta.text import one_line, some_of
 
 
 class OwnerId(NamedTuple):
@@ -53,23 +54,43 @@ def owner_of(live: Raw) -> str:
     return one_line(str(_mark(live, "annotations") or _mark(live, "labels")))
 
 
+def owner_name(live: Raw, asking: OwnerId) -> str:
+    """Names the object's owner in a message. Its cluster is named only if it is another one."""
+    match owner_of(live).split("/"):
+        case [cluster, namespace, name]:
+            elsewhere = "" if asking.text.startswith(f"{cluster}/") else f" of the cluster {cluster}"
+            return f"Component {namespace}/{name}{elsewhere}"
+        case _:
+            return f"the Component with the ID {owner_of(live)}"
+
+
 def judge(live: Raw, owner: OwnerId, policy: AdoptionPolicy) -> str | None:
     """Says why the Component may not take over an existing object that is new to its inventory. None: it may."""
-    label = _mark(live, "labels")
-    if label == owner.label or policy is AdoptionPolicy.ALWAYS:
+    if is_ours(live, owner) or policy is AdoptionPolicy.ALWAYS:
         return None
-    what = Key.of(live)
-    if label:
+    return refusals([live], owner)[0] if has_owner(live) or policy is AdoptionPolicy.NEVER else None
+
+
+def refusals(refused: Iterable[Raw], owner: OwnerId) -> tuple[str, ...]:
+    """Returns one text for each owner of objects that `judge` has refused."""
+    by_owner: dict[str, list[str]] = {}
+    for live in refused:
+        by_owner.setdefault(owner_name(live, owner) if has_owner(live) else "", []).append(str(Key.of(live)))
+    return tuple(_refusal(names, other) for other, names in by_owner.items())
+
+
+def _refusal(names: list[str], other: str) -> str:
+    exist, are, its, it = ("exist", "are", "their", "one") if names[1:] else ("exists", "is", "its", "it")
+    if other:
         return (
-            f"{what} already exists and is owned by {owner_of(live)}: to move it, give its manifest there the "
+            f"{some_of(names)} already {exist} and {are} owned by {other}: to move {it}, give its manifest there the "
             f"annotation {MOVED}, or set its annotation {ADOPTION_POLICY} to always, which overwrites it"
         )
-    if policy is AdoptionPolicy.NEVER:
-        return (
-            f"{what} already exists without owner, and its adoption policy is never: delete it with its data, "
-            f"or set its annotation {ADOPTION_POLICY} to if-unowned, which overwrites it"
-        )
-    return None
+    return (
+        f"{some_of(names)} already {exist} without owner, and {its} adoption policy is never: "
+        f"delete {'each' if names[1:] else 'it'} with its data, "
+        f"or set its annotation {ADOPTION_POLICY} to if-unowned, which overwrites it"
+    )
 
 
 def is_deleting(live: Raw) -> bool:

@@ -10,8 +10,9 @@ from typing import Any
 
 from hooks.component.engine.read.component import Component, Unreadable
 from hooks.component.engine.report.outcome import AT_ONCE, Attempt, Outcome
+from hooks.component.model.names import RECONCILE_AT
 from hooks.component.model.spec import Part
-from hooks.component.model.status import Reason, State
+from hooks.component.model.status import Phase, Reason, State
 from hooks.contract.replies import SyncReply
 from hooks.meta.conditions import by_type
 from hooks.meta.objects import Raw
@@ -21,13 +22,19 @@ from hooks.runtime.requeue import jitter
 
 LONGEST = 4096
 """Characters of a message."""
+LONGEST_REQUEST = 256
+"""Characters of the annotation reconcile-at that count."""
 _READY = {State.READY: "True", State.ERROR: "False"}
 
 
 def report(component: Component | Unreadable, outcome: Outcome, now: datetime) -> SyncReply:
     """Returns the status and the seconds until the next pass."""
     before: Raw = component.raw.get("status") or {}
+    asked = _reconcile_at(component.raw)
+    if asked not in (None, before.get("lastHandledReconcileAt")) and isinstance(component, Component):
+        outcome = _with_due_objects(component, outcome)
     changes = attempted(before, outcome.attempt, now) | _inventory(component, outcome)
+    changes["lastHandledReconcileAt"] = asked
     deleting = component.raw["metadata"].get("deletionTimestamp")
     changes["processingSince"] = since = None if deleting else _processing_since({**before, **changes}, outcome, now)
     if isinstance(component, Component):
@@ -69,6 +76,18 @@ def attempted(before: Raw, attempt: Attempt | None, now: datetime) -> Raw:
         changes |= {"processingDigest": attempt.digest, "processingSince": None, "revision": revision + 1}
         changes["revisedAt"] = format_time(now) if revision else None
     return {**changes, "lastProcessingDigest": attempt.digest}
+
+
+def _reconcile_at(raw: Raw) -> str | None:
+    return (raw["metadata"].get("annotations") or {}).get(RECONCILE_AT, "")[:LONGEST_REQUEST] or None
+
+
+def _with_due_objects(component: Component, outcome: Outcome) -> Outcome:
+    """Notes a request in the records. So it outlasts a wait for a wave, and depends on no clock."""
+    inventory = component.status.inventory if outcome.inventory is None else outcome.inventory
+    written = (Phase.CREATING, Phase.UPDATING, Phase.READY)
+    marked = (item.model_copy(update={"due": True}) if item.phase in written else item for item in inventory)
+    return outcome._replace(inventory=tuple(marked))
 
 
 def _inventory(component: Component | Unreadable, outcome: Outcome) -> Raw:

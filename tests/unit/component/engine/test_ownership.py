@@ -53,7 +53,7 @@ def test_cs_66_an_object_without_owner():
 def test_cs_67_an_object_of_another_component(policy):
     assert judge(live(OTHER), OURS, AdoptionPolicy.ALWAYS) is None
     assert judge(live(OTHER), OURS, policy) == (
-        "ConfigMap home/a already exists and is owned by c1/team/bank: to move it, give its manifest there the "
+        "ConfigMap home/a already exists and is owned by Component team/bank: to move it, give its manifest there the "
         f"annotation {MOVED}, or set its annotation {ADOPTION_POLICY} to always, which overwrites it"
     )
 
@@ -65,4 +65,5 @@ def test_an_owner_without_annotation_is_named_by_its_label():
 
 
 def test_cs_68_components_of_one_name_in_two_clusters_are_two_owners():
-    assert "c2/team/shop" in str(judge(live(owner_id("c2", "team", "shop")), OURS, AdoptionPolicy.IF_UNOWNED))
+    refusal = judge(live(owner_id("c2", "team", "shop")), OURS, AdoptionPolicy.IF_UNOWNED)
+    assert "Component team/shop of the cluster c2" in str(refusal)
