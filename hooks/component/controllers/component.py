@@ -6,6 +6,9 @@ applies them, prunes the rest, and reports the outcome. Each step returns its va
 
 from __future__ import annotations
 
+from collections.abc import Awaitable, Callable
+from functools import partial
+
 from hooks.component.clusters.remotes import no_turn
 from hooks.component.clusters.target import Target
 from hooks.component.controllers.customize import polls
@@ -13,13 +16,17 @@ from hooks.component.controllers.delete_hooks import has_hooks_to_run
 from hooks.component.controllers.deletion import delete_component
 from hooks.component.controllers.dependencies import Found, waiting_for
 from hooks.component.controllers.desired import desire
+from hooks.component.controllers.history import recorded, trimmed
 from hooks.component.controllers.inputs import Inputs, fetch, learn_secrets
-from hooks.component.controllers.operation import perform
+from hooks.component.controllers.operation import roll_out
 from hooks.component.controllers.ports import Ports
+from hooks.component.controllers.remedy import remedied
 from hooks.component.controllers.rendering import Desired
+from hooks.component.controllers.rollback import Fetched, goes_back, roll_back
 from hooks.component.controllers.setbacks import Setbacks
-from hooks.component.engine.act.rollout import Rollout
+from hooks.component.engine.decide.history import open_request
 from hooks.component.engine.read.component import Component, Unreadable, read_component
+from hooks.component.engine.read.digest import component_digest
 from hooks.component.engine.report.outcome import (
     FIRST_SEEN,
     GONE,
@@ -35,7 +42,9 @@ from hooks.component.engine.report.outcome import (
 )
 from hooks.component.engine.report.status import report
 from hooks.component.model.faults import Fault
+from hooks.component.model.names import ROLLBACK
 from hooks.component.model.resources import COMPONENT
+from hooks.component.model.status import SourceStatus
 from hooks.contract.replies import FinalizeReply, Reply, RetryLater, SyncReply
 from hooks.contract.requests import Parent, SyncCall
 from hooks.meta.deadline import Deadline
@@ -75,6 +84,8 @@ async def _work(call: SyncCall, component: Component, ports: Ports, deadline: De
         if call.finalizing and (component.status.inventory or has_hooks_to_run(component)):
             await learn_secrets(component, ports, deadline)
         result = await work(component, ports, deadline)
+        if not call.finalizing:
+            result = await trimmed(component, result, ports, deadline)
     return await ports.recorder.messages.without_secrets(component, result)
 
 
@@ -111,36 +122,64 @@ async def apply_component(component: Component, ports: Ports, deadline: Deadline
         return waiting_for(component, dependencies, None) or stopped(target)
 
     inputs = await fetch(component, target, ports, deadline)
+    result = await _backwards(component, inputs, target, ports, deadline) if goes_back(component) else None
     if not isinstance(inputs, Inputs):
-        return stopped(inputs)
+        return result or stopped(inputs)
 
-    result: Result | Fault | None = _not_yet(component, inputs, dependencies, ports) or moved(
-        component, target.location
+    result = (
+        result
+        or _not_yet(component, inputs, dependencies, ports)
+        or await _in_turn(component, target, ports, partial(_forwards, component, inputs, target, ports, deadline))
     )
-    if result is None:
-        async with ports.clusters.turn(component, target) as free:
-            if not free:
-                return no_turn(target.location.server)
-            result = await target.guarded(_roll_out(component, inputs, target, ports, deadline))
-    result = result if isinstance(result, Outcome) else stopped(result)
+    assert result is not None, "only a rollback ends without one"
     if isinstance(result, Outcome) and (stale := inputs.source.stale):
         result = with_stale_source(result, stale.text, stale.revision, stale.outdated)
     attempt = Attempt(inputs.digest, inputs.source.status)
     return result._replace(attempt=attempt) if isinstance(result, Outcome) else result
 
 
-async def _roll_out(component: Component, inputs: Inputs, target: Target, ports: Ports, deadline: Deadline) -> Result:
-    """Renders and validates the manifests. Then runs the hooks, applies the objects wave by wave, and prunes."""
+async def _in_turn(
+    component: Component, target: Target, ports: Ports, work: Callable[[], Awaitable[Result | None]]
+) -> Result | None:
+    """Works in the cluster of the objects, unless that is another one now, or is busy."""
+    if elsewhere := moved(component, target.location):
+        return elsewhere
+    async with ports.clusters.turn(component, target) as free:
+        if not free:
+            return no_turn(target.location.server)
+        result = await target.guarded(work())
+    return stopped(result) if isinstance(result, Fault) else result
+
+
+async def _forwards(component: Component, inputs: Inputs, target: Target, ports: Ports, deadline: Deadline) -> Result:
+    """Renders and validates the manifests, and rolls them out."""
     desired = await desire(component, inputs, target, ports, deadline)
-    if not isinstance(desired, Desired):
-        return stopped(desired)
-    listener = ports.recorder.listener(component, target)
-    rollout = Rollout(target.objects, ports.kube, deadline, inputs.digest, listener, ports.readiness)
-    outcome = await perform(component, desired, rollout, ports)
-    if isinstance(outcome, KubeFailure) or outcome.inventory is None:
-        return outcome
-    corrected = frozenset(key for key, one in desired.objects.items() if one.corrects_drift)
-    return outcome._replace(location=target.location, corrected=corrected, fingerprint=desired.fingerprint)
+    if isinstance(desired, Desired):
+        result = await roll_out(component, desired, target, ports, deadline)
+        if isinstance(result, Outcome):
+            artifact = inputs.source.status.artifact
+            result = await recorded(
+                component, desired, artifact.revision if artifact else None, result, ports, deadline
+            )
+    else:
+        result = stopped(desired)
+    if isinstance(result, KubeFailure):
+        return result
+    # No request is open, or this pass would go backwards.
+    return await remedied(component, result._replace(request=component.annotations.get(ROLLBACK, "")), ports, deadline)
+
+
+async def _backwards(
+    component: Component, inputs: Fetched, target: Target, ports: Ports, deadline: Deadline
+) -> Result | None:
+    """Returns None if the rollback is over. Each request begins in a revision of its own, so that its hooks run."""
+    status = component.status
+    if isinstance(inputs, Inputs):
+        if inputs.digest != status.processingDigest:
+            return RESTARTING
+    elif open_request(component) and (digest := component_digest(component.raw, {})) != status.processingDigest:
+        return RESTARTING._replace(attempt=Attempt(digest, status.sourceRef or SourceStatus()))
+    return await _in_turn(component, target, ports, partial(roll_back, component, inputs, target, ports, deadline))
 
 
 def _not_yet(component: Component, inputs: Inputs, dependencies: Found, ports: Ports) -> Outcome | None:

@@ -59,6 +59,8 @@ async def delete_component(component: Component, ports: Ports, deadline: Deadlin
     if result is not GONE:
         return result
     failure = await ports.hook_store.clear(component, deadline) if operation and operation.storedHooks else None
+    if failure is None or failure.permanent:
+        failure = await ports.history.clear(component, deadline)
     if failure and not failure.permanent:
         return failure
     await ports.cascade.clean_up(component, deadline)

@@ -1,7 +1,8 @@
-"""Takes an installation or upgrade through its stages: the hooks before, the objects, and the hooks after."""
+"""Takes an installation, upgrade or rollback through its stages: the hooks before, the objects, and the hooks after."""
 
 from __future__ import annotations
 
+from hooks.component.clusters.target import Target
 from hooks.component.controllers.ports import Ports
 from hooks.component.controllers.rendering import Desired
 from hooks.component.engine.act.rollout import Rollout
@@ -15,18 +16,31 @@ from hooks.component.engine.report.outcome import STORING, Outcome, Result, afte
 from hooks.component.model.faults import Fault
 from hooks.component.model.names import APPLY_ORDER
 from hooks.component.model.status import HookResult, Operation, OperationStage
+from hooks.meta.deadline import Deadline
 from hooks.meta.outcomes import KubeFailure
 from hooks.meta.text import some_of
 
 _PENDING = "pending"
 
 
-async def perform(component: Component, desired: Desired, rollout: Rollout, ports: Ports) -> Result:
-    """Goes as far as this pass can. The outcome has the new operation and all records."""
+async def roll_out(component: Component, desired: Desired, target: Target, ports: Ports, deadline: Deadline) -> Result:
+    """Runs the hooks, applies the objects wave by wave, and prunes, as far as this pass can."""
+    listener = ports.recorder.listener(component, target)
+    rollout = Rollout(target.objects, ports.kube, deadline, desired.operation.version, listener, ports.readiness)
+    outcome = await _perform(component, desired, rollout, ports)
+    if isinstance(outcome, KubeFailure) or outcome.inventory is None:
+        return outcome
+    corrected = frozenset(key for key, one in desired.objects.items() if one.corrects_drift)
+    return outcome._replace(location=target.location, corrected=corrected, fingerprint=desired.fingerprint)
+
+
+async def _perform(component: Component, desired: Desired, rollout: Rollout, ports: Ports) -> Result:
+    """The outcome has the new operation and all records."""
     component = with_old_hooks(component, desired)
     operation = await _store_hooks(component, desired, rollout, ports)
     if not isinstance(operation, Operation):
         return operation
+    component = component._replace(status=component.status.model_copy(update={"operation": operation}))
     work = _Stages(component, desired, operation, rollout)
     outcome = await work.outcome()
     if isinstance(outcome, KubeFailure):

@@ -8,6 +8,7 @@ from typing import NamedTuple
 from hooks.component.clusters.target import Clusters
 from hooks.component.controllers.cascade import Cascade
 from hooks.component.controllers.dependencies import Dependencies
+from hooks.component.controllers.history_store import HistoryStore
 from hooks.component.controllers.hook_store import HookStore
 from hooks.component.engine.observe.readiness import Assess, assess
 from hooks.component.model.options import Options
@@ -33,6 +34,7 @@ class Ports(NamedTuple):
     recorder: Recorder
     cascade: Cascade
     hook_store: HookStore
+    history: HistoryStore
     readiness: Assess = assess
     """The command `plan` takes all objects for ready."""
     knows_key: Callable[[], bool] = lambda: True

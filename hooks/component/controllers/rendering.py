@@ -9,9 +9,11 @@ from functools import partial
 from typing import NamedTuple
 
 from hooks.component.clusters.target import Target
+from hooks.component.controllers.history_store import Manifests
 from hooks.component.controllers.inputs import Inputs
 from hooks.component.controllers.lookups import Lookups, ReadSeed
 from hooks.component.controllers.ports import Ports
+from hooks.component.engine.decide.ignored import without_loss
 from hooks.component.engine.decide.operation import expected_inputs, last_operation, next_operation, present_operation
 from hooks.component.engine.read.component import Component
 from hooks.component.engine.read.dependent import Dependent
@@ -19,7 +21,7 @@ from hooks.component.engine.read.hook_waves import is_wave_of_hook
 from hooks.component.engine.read.limits import size_fault
 from hooks.component.engine.read.release import DELETE_EVENTS, Divided, Hooks, divided, read_hooks, read_objects
 from hooks.component.engine.read.sap_status import inherit
-from hooks.component.engine.read.validation import check_against, read_defaults
+from hooks.component.engine.read.validation import Defaults, check_against, read_defaults
 from hooks.component.engine.report.outcome import RETRY
 from hooks.component.model.faults import Fault, invalid
 from hooks.component.model.spec import ComponentSpec, PostBuild
@@ -65,7 +67,6 @@ async def read_desired(
         return rendered
     operation = present_operation(_of_operations(component.raw["status"]), rendered.inputs)
     parts = divided(rendered.objects, chart=rendered.crds is not None)
-    hook_names = frozenset((one["kind"], str(one["metadata"].get("name"))) for one in parts.hooks)
     stored = await _stored_hooks(component, operation, ports, deadline)
     if isinstance(stored, KubeFailure):
         return stored
@@ -75,10 +76,36 @@ async def read_desired(
     elif operation.stage is OperationStage.DONE:
         events = DELETE_EVENTS
     hooks = [] if component.spec.skipHooks else parts.hooks if stored is None else stored
-    validated = await _validate(component, parts._replace(hooks=hooks), events, rendered, inputs, target, deadline)
+    defaults = read_defaults(component.spec, component.namespace, inputs.digest, component.annotations)
+    if isinstance(defaults, Fault):
+        return defaults
+    validated = await _validate(component, parts._replace(hooks=hooks), events, rendered, defaults, target, deadline)
     if isinstance(validated, Fault | KubeFailure):
         return validated
-    return Desired(rendered, operation, *validated, hook_names, from_store=stored is not None)
+    return Desired(rendered, operation, *validated, _names(parts.hooks), from_store=stored is not None)
+
+
+async def stored_desired(
+    component: Component, operation: Operation, stored: Manifests, target: Target, deadline: Deadline
+) -> Desired | Fault | KubeFailure:
+    """Validates the manifests of an earlier revision for a rollback. The policies are those of the present spec."""
+    assert component.spec is not None, "the caller has checked the spec"
+    rendered, parts = Rendered(stored.objects, crds=stored.crds), divided(stored.objects, chart=stored.crds is not None)
+    defaults = read_defaults(component.spec, component.namespace, operation.version, component.annotations)
+    if isinstance(defaults, Fault):
+        return defaults
+    defaults = defaults._replace(namespace=stored.namespace)
+    events = () if operation.stage is OperationStage.DONE else (operation.event("pre"), operation.event("post"))
+    running = parts._replace(hooks=[]) if component.spec.skipHooks else parts
+    validated = await _validate(component, running, (*events, *DELETE_EVENTS), rendered, defaults, target, deadline)
+    if isinstance(validated, Fault | KubeFailure):
+        return validated
+    objects = {key: without_loss(one) for key, one in validated[0].items()}
+    return Desired(rendered, operation, objects, validated[1], _names(parts.hooks), from_store=False)
+
+
+def _names(hooks: Sequence[Raw]) -> frozenset[tuple[str, str]]:
+    return frozenset((one["kind"], str(one["metadata"].get("name"))) for one in hooks)
 
 
 async def _stored_hooks(
@@ -86,9 +113,7 @@ async def _stored_hooks(
 ) -> list[Raw] | KubeFailure | None:
     """Returns the hooks as they were rendered when the operation began, or when a failed one was last tried again."""
     again = any(
-        item.hook
-        and item.hook.operation == operation.revision
-        and item.failedIn not in (None, operation.processingDigest)
+        item.hook and item.hook.operation == operation.revision and item.failedIn not in (None, operation.version)
         for item in component.hooks
     )
     if not operation.storedHooks or again or (component.spec and component.spec.skipHooks):
@@ -128,15 +153,12 @@ async def _validate(
     parts: Divided,
     events: Sequence[str],
     rendered: Rendered,
-    inputs: Inputs,
+    defaults: Defaults,
     target: Target,
     deadline: Deadline,
 ) -> tuple[dict[Key, Dependent], Hooks] | Fault | KubeFailure:
     """Returns the dependents by key, and the hooks of these events."""
     assert component.spec is not None, "the caller has checked the spec"
-    defaults = read_defaults(component.spec, component.namespace, inputs.digest, component.annotations)
-    if isinstance(defaults, Fault):
-        return defaults
     fault, inventory = invalid(), component.status.inventory
     for fresh in (False, True):  # a kind that is unknown may have been installed a moment ago
         resources = await target.objects.resources(deadline, fresh)
@@ -148,12 +170,12 @@ async def _validate(
         if isinstance(hooks, Fault) or isinstance(objects, Fault):
             fault = hooks if isinstance(hooks, Fault) else fault
             continue
-        of_hooks = {(one["kind"], str(one["metadata"].get("name"))) for one in parts.hooks}
+        of_hooks = _names(parts.hooks)
         others = [item for item in inventory if not (is_wave_of_hook(item) and (item.kind, item.name) in of_hooks)]
         steps = {hook.key: hook for some in hooks.values() for hook in some}
         faulty = check_against(others, objects, component.namespace)
         faulty = faulty or size_fault(component.raw, (*inventory, *component.hooks), (*objects, *steps.values()))
-        return faulty or (inherit(objects, inventory, inputs.digest), hooks)
+        return faulty or (inherit(objects, inventory, defaults.component_digest), hooks)
     return fault
 
 
@@ -188,6 +210,7 @@ def build_job(component: Raw, files: Mapping[str, str | bytes], secrets: Secrets
         changes={name: entries for name, entries in changes.items() if entries},
         answers={},
         skip_templates=bool(spec.skipTemplates),
+        rollback_hooks=spec.rollback is not None,
         packaged=is_packaged(spec.sourceRef, files, folder),
         service=status.get("releaseService") or "",
         home=meta["namespace"],

@@ -5,6 +5,7 @@ from __future__ import annotations
 from hooks.meta.objects import Raw
 
 EVENTS = frozenset(f"{moment}-{what}" for moment in ("pre", "post") for what in ("install", "upgrade", "delete"))
+ROLLBACK_EVENTS = frozenset({"pre-rollback", "post-rollback"})
 BEFORE_CREATION, SUCCEEDED, FAILED = "before-hook-creation", "hook-succeeded", "hook-failed"
 
 

@@ -165,6 +165,32 @@ class TypeSelector(Part):
     """Kind; * for all."""
 
 
+class IgnoredFields(Part):
+    """Fields that the operator sets once, and then leaves as they are."""
+
+    paths: Annotated[tuple[Annotated[str, Field(max_length=500)], ...], Field(min_length=1, max_length=50)]
+    """JSON pointers such as /spec/replicas. A * stands for every item or key, and ~1 for a / in a key."""
+    kind: str | None = None
+    """Only objects of this kind."""
+    group: str | None = None
+    """Only objects of this API group; empty for the core group."""
+    name: str | None = None
+    """Only objects with this name."""
+    namespace: str | None = None
+    """Only objects in this Namespace."""
+
+
+class RollbackSpec(Part):
+    """Keeps the last revisions that were ready, and goes back to one if an upgrade fails."""
+
+    history: Annotated[int, Field(ge=1, le=10)] = 3
+    """Number of revisions that are kept, each in a Secret; the default is 3."""
+    retries: Annotated[int, Field(ge=0, le=100)] = 0
+    """How often a failed upgrade is tried again before the rollback; the default is 0."""
+    automatic: bool = True
+    """If false, only the command rollback goes back; the default is true."""
+
+
 class ComponentSpec(Part):
     """Manifests that the operator brings to the cluster, keeps there, and removes again."""
 
@@ -206,6 +232,8 @@ class ComponentSpec(Part):
     """Whether objects that already exist are taken over; the default is IfUnowned."""
     updatePolicy: UpdatePolicy | None = None
     """How existing objects are updated; the default is SsaOverride."""
+    ignoreFields: Annotated[tuple[IgnoredFields, ...], Field(max_length=100)] | None = None
+    """Fields that the operator sets once, and then leaves as they are."""
     deletePolicy: ComponentDeletePolicy | None = None
     """What happens to objects that are no longer needed; the default is Delete."""
     missingNamespacesPolicy: MissingNamespacesPolicy | None = None
@@ -216,6 +244,8 @@ class ComponentSpec(Part):
     """Time between two checks while the Component waits for other Components; the default is requeueInterval."""
     timeout: Duration | None = None
     """Time in which the objects should become ready; the default is requeueInterval. The operator continues later."""
+    rollback: RollbackSpec | None = None
+    """Keeps the last revisions that were ready, and goes back if an upgrade fails. An empty object is enough."""
     reapplyInterval: str | None = None
     """Time after which unchanged objects are applied again; the default is 60m."""
     suspend: bool | None = None

@@ -35,6 +35,8 @@ class Reason(StrEnum):
     ERROR = "Error"
     TIMEOUT = "Timeout"
     SUSPENDED = "Suspended"
+    ROLLING_BACK = "RollingBack"
+    ROLLED_BACK = "RolledBack"
     DELETION_RETRYING = "DeletionRetrying"
     DELETION_BLOCKED = "DeletionBlocked"
     DELETION_PROCESSING = "DeletionProcessing"
@@ -68,6 +70,7 @@ class Readiness(StrEnum):
 class OperationType(StrEnum):
     INSTALL = "Install"
     UPGRADE = "Upgrade"
+    ROLLBACK = "Rollback"
     DELETE = "Delete"
 
 
@@ -172,7 +175,7 @@ class Item(Part):
     due: bool = False
     """Set until the object is applied again, after the annotation reconcile-at has changed."""
     adopted: bool = False
-    """Set for a Namespace that existed before the Component took it over."""
+    """Set for a Namespace that existed before the Component took it over; with spec.rollback, for any object."""
     since: datetime | None = None
     """Time since when nothing needs the object any more."""
     hook: HookRun | None = None
@@ -231,11 +234,43 @@ class Takeover(Part):
     """The passwords that Helm has generated."""
 
 
+class Revision(Part):
+    """A revision that was ready."""
+
+    revision: int
+    """The revision in which its installation or upgrade began."""
+    readyAt: datetime | None = None
+    """Time when it became ready."""
+    sourceRevision: str | None = None
+    """Revision of its source."""
+    objects: int = 0
+    """Number of its objects."""
+    manifests: str = ""
+    """Short digest of their digests."""
+    secret: str | None = None
+    """The Secret with the manifests, unless they could not be stored."""
+    digest: str | None = None
+    """Digest of the content of that Secret."""
+    message: str | None = None
+    """Why the manifests could not be stored."""
+
+
+class Rollback(Part):
+    """Where a rollback leads, and why."""
+
+    to: int
+    """The revision whose manifests are applied."""
+    failure: str | None = None
+    """How the upgrade has failed. Not set if a person has asked for the rollback."""
+    intent: str = ""
+    """Short digest of the spec and the annotations. Another one ends the rollback."""
+
+
 class Operation(Part):
-    """The last installation, upgrade or deletion."""
+    """The last installation, upgrade, rollback or deletion."""
 
     type: OperationType
-    """Install until one has succeeded, then Upgrade, or Delete."""
+    """Install until one has succeeded, then Upgrade, Rollback or Delete."""
     stage: OperationStage = OperationStage.PRE_HOOKS
     """How far it is: PreHooks, Objects, PostHooks or Done."""
     revision: int
@@ -252,6 +287,15 @@ class Operation(Part):
     """The Namespaces of the chart's delete hooks; an empty text for cluster-scoped ones."""
     takeover: Takeover | None = None
     """Set if the chart was installed before the Component existed."""
+    retries: int = 0
+    """How often this upgrade was tried again."""
+    rollback: Rollback | None = None
+    """Set in a rollback. The digest is then that of the values and files that were given up."""
+
+    @property
+    def version(self) -> str:
+        """What has failed is tried again when this has changed."""
+        return f"{self.processingDigest}#{self.retries}" if self.retries else self.processingDigest or ""
 
     @property
     def release(self) -> int:
@@ -307,7 +351,11 @@ class ComponentStatus(Part):
     revisedAt: datetime | None = None
     """Time when this revision began, unless it is the first."""
     operation: Operation | None = None
-    """The last installation, upgrade or deletion."""
+    """The last installation, upgrade, rollback or deletion."""
+    history: tuple[Revision, ...] = ()
+    """With spec.rollback: the revisions that were ready. The one that was in use last is at the end."""
+    rollbackRequest: str | None = None
+    """The value of the annotation rollback that was handled last."""
     releaseService: str | None = None
     """What charts see as .Release.Service; Helm by default. A Component from SAP's operator keeps its name."""
     keyFingerprint: str | None = None

@@ -32,6 +32,7 @@ from hooks.component.planning.ports import (
     Impossible,
     OwnObjects,
     PlannedClusters,
+    PlannedHistory,
     PlannedHookStore,
     PlannedKube,
     PlannedSources,
@@ -109,6 +110,7 @@ class Planner:
             knows_key=lambda: not self._own.made_up_key,
             cascade=Cascade(self._own),
             hook_store=PlannedHookStore(self._own),
+            history=PlannedHistory(self._own.real),
         )
 
     async def aclose(self) -> None:

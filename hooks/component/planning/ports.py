@@ -11,6 +11,7 @@ from hashlib import sha256
 
 from hooks.clock import Clock
 from hooks.component.clusters.target import Clusters, Target
+from hooks.component.controllers.history_store import HistoryStore, Manifests, free_name
 from hooks.component.controllers.hook_store import HookStore, pack
 from hooks.component.controllers.seed import KEY_BYTES
 from hooks.component.engine.observe.kstatus import Assessment
@@ -142,6 +143,13 @@ class PlannedHookStore(HookStore):
 
     async def clear(self, component: Component, deadline: Deadline) -> None:
         return None
+
+
+class PlannedHistory(HistoryStore):
+    """Reads the stored revisions, and writes none."""
+
+    async def write(self, component: Component, manifests: Manifests, deadline: Deadline) -> tuple[str, str]:
+        return free_name(component), ""
 
 
 class Silent(Recorder):

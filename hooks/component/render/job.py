@@ -62,6 +62,7 @@ class Job(NamedTuple):
     """The digest, `release` and `revised` of the last operation. It goes on if its digest is empty, or is that of the
     values and files. Otherwise the two fields of the job describe the next one."""
     skip_templates: bool = False
+    rollback_hooks: bool = False
     packaged: bool = False
     """The folder is in the archive of a chart, where Helm does not apply `.helmignore`."""
     takeover: tuple[int, dict[str, tuple[str, str, str]]] | None = None

@@ -332,6 +332,37 @@ spec:
                     - Replace
                     - SsaMerge
                     - SsaOverride
+                ignoreFields:
+                  description: Fields that the operator sets once, and then leaves as they are.
+                  type: array
+                  maxItems: 100
+                  items:
+                    description: Fields that the operator sets once, and then leaves as they are.
+                    type: object
+                    properties:
+                      paths:
+                        description: JSON pointers such as /spec/replicas. A * stands for every item or key, and ~1 for
+                          a / in a key.
+                        type: array
+                        minItems: 1
+                        maxItems: 50
+                        items:
+                          type: string
+                          maxLength: 500
+                      kind:
+                        description: Only objects of this kind.
+                        type: string
+                      group:
+                        description: Only objects of this API group; empty for the core group.
+                        type: string
+                      name:
+                        description: Only objects with this name.
+                        type: string
+                      namespace:
+                        description: Only objects in this Namespace.
+                        type: string
+                    required:
+                      - paths
                 deletePolicy:
                   description: What happens to objects that are no longer needed; the default is Delete.
                   type: string
@@ -357,6 +388,26 @@ spec:
                     continues later.
                   type: string
                   pattern: ^([0-9]+(\.[0-9]+)?(ns|us|µs|ms|s|m|h))+$
+                rollback:
+                  description: Keeps the last revisions that were ready, and goes back if an upgrade fails. An empty object
+                    is enough.
+                  type: object
+                  properties:
+                    history:
+                      description: Number of revisions that are kept, each in a Secret; the default is 3.
+                      type: integer
+                      format: int32
+                      minimum: 1
+                      maximum: 10
+                    retries:
+                      description: How often a failed upgrade is tried again before the rollback; the default is 0.
+                      type: integer
+                      format: int32
+                      minimum: 0
+                      maximum: 100
+                    automatic:
+                      description: If false, only the command rollback goes back; the default is true.
+                      type: boolean
                 reapplyInterval:
                   description: Time after which unchanged objects are applied again; the default is 60m.
                   type: string
@@ -425,11 +476,11 @@ spec:
                   type: string
                   format: date-time
                 operation:
-                  description: The last installation, upgrade or deletion.
+                  description: The last installation, upgrade, rollback or deletion.
                   type: object
                   properties:
                     type:
-                      description: Install until one has succeeded, then Upgrade, or Delete.
+                      description: Install until one has succeeded, then Upgrade, Rollback or Delete.
                       type: string
                     stage:
                       description: 'How far it is: PreHooks, Objects, PostHooks or Done.'
@@ -492,9 +543,69 @@ spec:
                               - key
                       required:
                         - offset
+                    retries:
+                      description: How often this upgrade was tried again.
+                      type: integer
+                      format: int64
+                    rollback:
+                      description: Set in a rollback. The digest is then that of the values and files that were given up.
+                      type: object
+                      properties:
+                        to:
+                          description: The revision whose manifests are applied.
+                          type: integer
+                          format: int64
+                        failure:
+                          description: How the upgrade has failed. Not set if a person has asked for the rollback.
+                          type: string
+                        intent:
+                          description: Short digest of the spec and the annotations. Another one ends the rollback.
+                          type: string
+                      required:
+                        - to
                   required:
                     - type
                     - revision
+                history:
+                  description: 'With spec.rollback: the revisions that were ready. The one that was in use last is at the
+                    end.'
+                  type: array
+                  items:
+                    description: A revision that was ready.
+                    type: object
+                    properties:
+                      revision:
+                        description: The revision in which its installation or upgrade began.
+                        type: integer
+                        format: int64
+                      readyAt:
+                        description: Time when it became ready.
+                        type: string
+                        format: date-time
+                      sourceRevision:
+                        description: Revision of its source.
+                        type: string
+                      objects:
+                        description: Number of its objects.
+                        type: integer
+                        format: int64
+                      manifests:
+                        description: Short digest of their digests.
+                        type: string
+                      secret:
+                        description: The Secret with the manifests, unless they could not be stored.
+                        type: string
+                      digest:
+                        description: Digest of the content of that Secret.
+                        type: string
+                      message:
+                        description: Why the manifests could not be stored.
+                        type: string
+                    required:
+                      - revision
+                rollbackRequest:
+                  description: The value of the annotation rollback that was handled last.
+                  type: string
                 releaseService:
                   description: What charts see as .Release.Service; Helm by default. A Component from SAP's operator keeps
                     its name.
@@ -629,7 +740,8 @@ spec:
                         description: Set until the object is applied again, after the annotation reconcile-at has changed.
                         type: boolean
                       adopted:
-                        description: Set for a Namespace that existed before the Component took it over.
+                        description: Set for a Namespace that existed before the Component took it over; with spec.rollback,
+                          for any object.
                         type: boolean
                       since:
                         description: Time since when nothing needs the object any more.

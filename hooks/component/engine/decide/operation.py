@@ -28,7 +28,10 @@ def expected_inputs(last: Operation, status: ComponentStatus) -> str:
     """Returns the digest of values and files with which the last operation goes on; empty for any.
 
     Within one version of the Component it always does, also if another version of the operator makes other digests.
+    A rollback never does.
     """
+    if last.rollback:
+        return "unknown"
     return "" if last.processingDigest == status.processingDigest else last.digest or "unknown"
 
 

@@ -48,6 +48,8 @@ class Wishes(NamedTuple):
     created: datetime | None = None
     asks_consent: bool = False
     confirmed: frozenset[str] = frozenset()
+    keeps_history: bool = False
+    rolls_back: bool = False
 
 
 def wishes_of(component: Component) -> Wishes:
@@ -58,6 +60,8 @@ def wishes_of(component: Component) -> Wishes:
         created=parse_time(component.raw["metadata"].get("creationTimestamp")),
         asks_consent=kebab(annotations.get(PRUNE, "").strip()) not in ("", "default", kebab(PrunePolicy.AUTOMATIC)),
         confirmed=frozenset(confirmed(component)),
+        keeps_history=bool(component.spec and component.spec.rollback),
+        rolls_back=bool(component.status.operation and component.status.operation.rollback),
     )
 
 
@@ -75,7 +79,8 @@ def may_delete(purpose: Purpose, item: Item, live: Raw, wishes: Wishes, manifest
         return Verdict.YES
     if item.deletePolicy.keeps(deleting) or (wishes.orphan and not says_delete):
         return Verdict.NO
-    if kind == NAMESPACE and not says_delete and _existed_before(item, live, wishes):
+    taken_over = purpose is Purpose.PRUNE and wishes.rolls_back and item.adopted  # it existed before the upgrade
+    if taken_over or (kind == NAMESPACE and not says_delete and _existed_before(item, live, wishes)):
         return Verdict.NO
     # The claims of a StatefulSet outlive it, and many of its fields can change in no other way.
     precious = kind in WITH_DATA - {STATEFUL_SET} or any(policy is not DeletePolicy.DELETE for policy in own)

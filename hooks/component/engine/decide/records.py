@@ -24,7 +24,7 @@ def records_of(inventory: Sequence[Item], view: View) -> dict[Key, Item]:
                 records[key] = records[key].model_copy(update={"deletePolicy": DeletePolicy.ORPHAN})
     for key, dependent in view.dependents.items():
         # One that was left behind has lost its record, but still has the label.
-        live = view.live.get(key) if key[:2] == NAMESPACE else None
+        live = view.live.get(key) if key[:2] == NAMESPACE or view.wishes.keeps_history else None
         found = live is not None and (key not in before or not is_ours(live, view.owner))
         records[key] = record_of(dependent, before.get(key), found)
     return records

@@ -11,6 +11,7 @@ from collections.abc import Iterable, Sequence
 from itertools import groupby
 
 from hooks.component.engine.decide.drift import due_correction
+from hooks.component.engine.decide.ignored import with_live_values
 from hooks.component.engine.decide.order import Stage, apply_key, is_due
 from hooks.component.engine.decide.protection import Purpose, Verdict, Wishes, may_delete
 from hooks.component.engine.decide.records import records_of
@@ -80,7 +81,7 @@ class _Applying(Work):
             if reached and reached[-1].apply_order < order and self._complete(reached, reached[-1].apply_order):
                 return self.plan(store=True)
             for dependent in part:
-                self._advance(dependent)
+                self._advance(with_live_values(dependent, self._view.live.get(dependent.key)))
             reached += part
             self._faults += refusals(self._refused, self._view.owner)
             if self._busy:

@@ -5,6 +5,7 @@ from __future__ import annotations
 from datetime import timedelta
 from typing import NamedTuple
 
+from hooks.component.engine.read.pointers import Pointer
 from hooks.component.model.policies import AdoptionPolicy, DeletePolicy, ReconcilePolicy, UpdatePolicy
 from hooks.component.model.status import Key, ManagedType
 from hooks.meta.objects import Raw
@@ -38,6 +39,8 @@ class Dependent(NamedTuple):
     """A definition from a chart's folder `crds`. If another Component has it, this one only uses it."""
     held: bool = False
     """A Job or Pod that gets a finalizer, so that nothing removes it before its result is stored."""
+    ignored: tuple[Pointer, ...] = ()
+    """The fields that keep their live values."""
 
     def annotated(self, annotations: dict[str, str]) -> Dependent:
         """Returns it with further annotations, which are no part of its digest."""

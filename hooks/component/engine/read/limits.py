@@ -8,6 +8,7 @@ from typing import Any
 
 from hooks.component.archive import LONGEST, MIB
 from hooks.component.engine.read.dependent import Dependent
+from hooks.component.engine.read.pointers import pointer_faults
 from hooks.component.model.faults import Fault, invalid, shown
 from hooks.component.model.spec import ComponentSpec, ObjectRef, SecretRef
 from hooks.component.model.status import Item, Phase, Readiness
@@ -36,7 +37,7 @@ def spec_fault(spec: ComponentSpec) -> str:
                 else "name a Secret in this Namespace"
             )
             return f"{field} is {shown(name)}, but a name has no /: {hint}"
-    return ""
+    return next(pointer_faults(spec.ignoreFields or ()), "")
 
 
 def _names(spec: ComponentSpec) -> Iterator[tuple[str, str]]:

@@ -13,6 +13,7 @@ from hooks.component.engine.read.dependent import Dependent
 from hooks.component.engine.read.digest import object_digest
 from hooks.component.engine.read.hints import check_hints
 from hooks.component.engine.read.manifest import Manifest, read_manifest
+from hooks.component.engine.read.pointers import pointers_for
 from hooks.component.model import names
 from hooks.component.model.faults import Fault, invalid, shown
 from hooks.component.model.kinds import API_SERVICE, CRD, JOB, NAMESPACE, has_time_to_live, manages, selected_types
@@ -24,7 +25,7 @@ from hooks.component.model.policies import (
     ReconcilePolicy,
     UpdatePolicy,
 )
-from hooks.component.model.spec import ComponentSpec
+from hooks.component.model.spec import ComponentSpec, IgnoredFields
 from hooks.component.model.status import Item, Key, ManagedType
 from hooks.meta.objects import Raw
 from hooks.meta.resources import Resources
@@ -49,6 +50,7 @@ class Defaults(NamedTuple):
     additional_types: tuple[ManagedType, ...]
     """`additionalManagedTypes`. Their objects can be in the set before the API server knows their kinds."""
     drift: DriftPolicy
+    ignored: tuple[IgnoredFields, ...] = ()
 
 
 def read_defaults(
@@ -74,6 +76,7 @@ def read_defaults(
         reapply_interval=interval,
         additional_types=selected_types(spec.additionalManagedTypes or ()),
         drift=drift,
+        ignored=spec.ignoreFields or (),
     )
 
 
@@ -199,6 +202,7 @@ def _dependent(
         corrects_drift=corrects and reconcile is not ReconcilePolicy.ONCE and purge_order is None and not held,
         moved=read.flag(names.MOVED),
         held=held,
+        ignored=pointers_for(key, defaults.ignored),
     )
     return dependent, read.faults
 

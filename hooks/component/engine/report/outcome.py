@@ -11,7 +11,7 @@ from hooks.component.engine.read.component import Component
 from hooks.component.engine.read.location import Location, has_moved, refuse_move
 from hooks.component.model.faults import Cause, Fault
 from hooks.component.model.names import CONFIRM
-from hooks.component.model.status import Item, Key, Operation, Reason, SourceStatus, State
+from hooks.component.model.status import Item, Key, Operation, Reason, Revision, SourceStatus, State
 from hooks.meta.outcomes import KubeFailure
 from hooks.meta.text import NAMED, sentence
 
@@ -60,6 +60,11 @@ class Outcome(NamedTuple):
     """Says which objects wait for consent before they are pruned."""
     throttled: KubeFailure | None = None
     """The 429 that has ended the writes. The status still records those before it."""
+    history: tuple[Revision, ...] | None = None
+    request: str | None = None
+    """The new history, and the request for a rollback that is handled now; None if they stay."""
+    restarts: bool = False
+    """The time that `spec.timeout` limits begins again."""
 
 
 Result = Outcome | KubeFailure

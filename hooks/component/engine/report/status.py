@@ -91,10 +91,14 @@ def _with_due_objects(component: Component, outcome: Outcome) -> Outcome:
 
 
 def _inventory(component: Component | Unreadable, outcome: Outcome) -> Raw:
-    """Returns the inventory and the operation if they have changed. Otherwise they stay as they are stored."""
+    """Returns inventory, history and operation if they have changed. Otherwise they stay as they are stored."""
     if not isinstance(component, Component):
         return {}
     changes: Raw = {}
+    if outcome.history is not None:
+        changes["history"] = [_dumped(entry) for entry in outcome.history] or None
+    if outcome.request is not None:
+        changes["rollbackRequest"] = outcome.request or None
     if (operation := outcome.operation) is not None and operation != component.status.operation:
         changes["operation"] = _dumped(operation) | {"stage": str(operation.stage)}
     inventory = component.status.inventory if outcome.inventory is None else outcome.inventory
@@ -112,7 +116,8 @@ def _processing_since(status: Raw, outcome: Outcome, now: datetime) -> Any:
     """Returns the time since when objects are applied but not ready."""
     if outcome.state is State.READY or outcome.reason is Reason.SUSPENDED:
         return None
-    return status.get("processingSince") or (format_time(now) if outcome.waits_for_objects else None)
+    earlier = None if outcome.restarts else status.get("processingSince")
+    return earlier or (format_time(now) if outcome.waits_for_objects else None)
 
 
 def _timed_out(outcome: Outcome, since: datetime | None, timeout: timedelta, now: datetime) -> Outcome:

@@ -5,15 +5,15 @@ from __future__ import annotations
 from typing import Any
 
 from hooks.component.model import names
-from hooks.component.model.helm import EVENTS, words
+from hooks.component.model.helm import EVENTS, ROLLBACK_EVENTS, words
 from hooks.component.render.fault import BadInput
 
-_NEVER_RUN = frozenset({"test", "test-success", "pre-rollback", "post-rollback"})
+_KNOWN = EVENTS | ROLLBACK_EVENTS | {"test", "test-success"}
 
 
-def translated(objects: list[dict[str, Any]]) -> list[dict[str, Any]]:
-    """Returns the objects without tests and rollback hooks. Helm also skips a hook with an event that it lacks."""
-    kept = []
+def translated(objects: list[dict[str, Any]], rollback_hooks: bool) -> list[dict[str, Any]]:
+    """Returns the objects without the hooks that cannot run. Helm also skips a hook with an event that it lacks."""
+    kept, possible = [], EVENTS | ROLLBACK_EVENTS if rollback_hooks else EVENTS
     for item in objects:
         meta = item.get("metadata")
         if isinstance(meta, dict) and isinstance(given := meta.get("annotations"), dict):
@@ -24,7 +24,7 @@ def translated(objects: list[dict[str, Any]]) -> list[dict[str, Any]]:
                         "add it with spec.postBuild.patches"
                     )
             events = words(item, names.HOOK)
-            if events and (events.isdisjoint(EVENTS) or events - EVENTS - _NEVER_RUN):
+            if events and (events.isdisjoint(possible) or events - _KNOWN):
                 continue
             if "keep" in words(item, names.RESOURCE_POLICY):
                 given[names.DELETE_POLICY] = "orphan"

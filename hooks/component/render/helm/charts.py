@@ -84,7 +84,7 @@ def render_chart(
         meta = one.get("metadata")
         first.setdefault((one["kind"], str(meta.get("name") if isinstance(meta, dict) else None)), one)
     reads.crds = [name for kind, name in first if kind == "CustomResourceDefinition"]
-    return translated([*first.values(), *read_objects(manifests)])
+    return translated([*first.values(), *read_objects(manifests)], job.rollback_hooks)
 
 
 def _trimmed(text: str) -> str:

@@ -1,0 +1,85 @@
+"""Decides which revisions are kept, and when a rollback begins and ends."""
+
+from __future__ import annotations
+
+from collections.abc import Sequence
+from datetime import datetime, timedelta
+
+from hooks.component.engine.read.component import Component
+from hooks.component.engine.read.digest import digest
+from hooks.component.model.names import CONFIRM, ROLLBACK
+from hooks.component.model.status import Operation, OperationStage, OperationType, Revision, Rollback
+
+PATIENCE = timedelta(seconds=30)
+"""How long an upgrade must have failed. A webhook that restarts with it refuses objects only for a moment."""
+_QUOTED = 1000
+"""Characters of the failure that a rollback remembers."""
+
+
+def surplus(component: Component) -> list[Revision]:
+    """Returns the entries of the history that are too old, or that a newer one of the same revision replaces."""
+    history, operation = component.status.history, component.status.operation
+    wanted = component.spec.rollback if component.spec else None
+    most = wanted.history if wanted else int(bool(operation and operation.rollback))
+    kept: dict[int, Revision] = {}
+    for entry in reversed(history):
+        if len(kept) < most:
+            kept.setdefault(entry.revision, entry)
+    return [entry for entry in history if kept.get(entry.revision) is not entry]
+
+
+def find(history: Sequence[Revision], revision: int) -> Revision | None:
+    return next((entry for entry in reversed(history) if entry.revision == revision), None)
+
+
+def open_request(component: Component) -> str:
+    """Returns the annotation that asks for a rollback, unless that has begun. On a new Component it is a leftover."""
+    text, operation = component.annotations.get(ROLLBACK, ""), component.status.operation
+    return text if operation and operation.revision and text != component.status.rollbackRequest else ""
+
+
+def requested(request: str, history: Sequence[Revision]) -> Revision | str:
+    """Returns the revision that the annotation names, or what is wrong with it."""
+    number = request.partition("@")[0].strip()
+    found = next((entry for entry in reversed(history) if str(entry.revision) == number), None)
+    kept = sorted({entry.revision for entry in history if entry.secret})
+    choice = f"name one of {', '.join(map(str, kept))}, or remove it" if kept else "remove it"
+    return found or f"the annotation {ROLLBACK} names no revision in status.history: {choice}"
+
+
+def is_upgrading(operation: Operation) -> bool:
+    return operation.type is OperationType.UPGRADE and operation.stage is not OperationStage.DONE
+
+
+def has_failed_for_good(component: Component, now: datetime) -> bool:
+    """Says whether the stored status has shown an error for long enough."""
+    since = next((one.lastTransitionTime for one in component.status.conditions if one.status == "False"), None)
+    return since is not None and now >= since + min(PATIENCE, component.timeout)
+
+
+def rollback_to(target: Revision, last: Operation, component: Component, automatic: bool) -> Operation:
+    """Returns the operation. It keeps the stored hooks of the last one, until it has stored its own."""
+    status = component.status
+    failure = next((one.message or "" for one in status.conditions), "")[:_QUOTED] if automatic else None
+    changes = {
+        "type": OperationType.ROLLBACK,
+        "stage": OperationStage.PRE_HOOKS,
+        "revision": status.revision or last.revision,
+        "retries": 0,
+        "rollback": Rollback(to=target.revision, failure=failure, intent=_intent(component, automatic)),
+    }
+    return last.model_copy(update=changes)
+
+
+def is_overtaken(operation: Operation, component: Component, inputs: str) -> bool:
+    """Says whether a change ends the rollback. `inputs` is the digest of the present values and files."""
+    rollback = operation.rollback
+    assert rollback is not None, "only a rollback gets here"
+    return inputs != operation.digest or rollback.intent != _intent(component, rollback.failure is not None)
+
+
+def _intent(component: Component, automatic: bool) -> str:
+    """A consent or a pause is no new attempt. What a person has rolled back, no other annotation brings back."""
+    spec = {name: value for name, value in component.raw["spec"].items() if name != "suspend"}
+    names = component.annotations.keys() - {CONFIRM} if automatic else {ROLLBACK}
+    return digest([spec, {name: component.annotations.get(name) for name in names}])[:16]

@@ -1,0 +1,343 @@
+"""The history of a Component, and the way back after a failed upgrade or on request."""
+
+from __future__ import annotations
+
+import asyncio
+from base64 import b64encode
+from hashlib import shake_128
+
+import pytest
+
+from hooks.component.controllers.history_store import TYPE
+from hooks.component.model.names import PRUNE, ROLLBACK
+from tests.component.test_delete_hooks import secrets
+from tests.support.component.app import AppUser, confirm, deployment, manifest
+from tests.support.component.running import BEHIND, running_components, running_user
+from tests.support.component.runs import Runs, annotate, counted, hook_job
+from tests.support.component.user import Object, blueprint, component, config_map, definition, secret
+from tests.support.rendering import chart
+
+BACK = {"rollback": {}, "timeout": "20s"}
+LONG = 300
+
+
+def version(text: str, takes: str = "1s") -> list[str]:
+    web = deployment("web", ready_after=takes).replace("app:1", f"app:{text}")
+    return [config_map("a", text=text), config_map(f"only-{text}"), web]
+
+
+def claim(name: str, size: str = "1Gi", **annotations: object) -> str:
+    spec = {"accessModes": ["ReadWriteOnce"], "resources": {"requests": {"storage": size}}}
+    return manifest("PersistentVolumeClaim", name, spec=spec, **annotations)
+
+
+async def text_of(user: AppUser, name: str = "a") -> str:
+    return (await user.live("ConfigMap", name))["data"]["text"]
+
+
+async def stored(user: AppUser) -> list[Object]:
+    return [one for one in await secrets(user) if one.get("type") == TYPE]
+
+
+async def kept(user: AppUser) -> list[int]:
+    return [entry["revision"] for entry in (await user.status()).get("history", ())]
+
+
+async def ask(user: AppUser, value: str | None) -> None:
+    await user.patch("Component", "app", {"metadata": {"annotations": {ROLLBACK: value}}})
+
+
+async def rolled_back(user: AppUser, to: int = 1, state: str = "Error") -> str:
+    return await user.until_shown(f"{state}/RolledBack", f"Rolled back to revision {to},", within=LONG)
+
+
+async def with_versions(user: AppUser, count: int, **spec: object) -> None:
+    for number in range(1, count + 1):
+        await user.deploy(*version(str(number)), **BACK | spec)
+        await user.until_ready(number)
+
+
+@pytest.mark.quick
+async def test_an_upgrade_that_times_out_is_undone_until_the_next_change() -> None:
+    async with running_user() as user:
+        await with_versions(user, 1)
+        await user.provide(*version("2", takes="never"))
+        message = await rolled_back(user)
+        assert "because the upgrade has failed" in message
+        assert "Not finished within 20s. Deployment default/web is not ready" in message
+        assert (await text_of(user), await user.get("ConfigMap", "only-2")) == ("1", None)
+        await user.delete("ConfigMap", "only-1")
+        await user.until_live("ConfigMap", "only-1", within=700)
+        await user.provide(*version("3"))
+        await user.until_ready(3)
+        assert (await text_of(user), await kept(user)) == ("3", [1, 3])
+        await user.remove()
+        assert await stored(user) == []
+
+
+async def test_only_a_real_change_or_an_annotation_tries_again() -> None:
+    def files(text: str, takes: str, readme: str = "") -> Object:
+        return {"app/all.yaml": "---\n".join(version(text, takes)), "readme.txt": readme}
+
+    async with running_user() as user:
+        await user.deploy_files(files("1", "1s"), path="app", **BACK)
+        await user.until_ready()
+        await user.deploy_files(files("2", "never"), path="app", **BACK)
+        await rolled_back(user)
+        written = (await user.live("ConfigMap", "a"))["metadata"]["resourceVersion"]
+        await user.deploy_files(files("2", "never", "another commit"), path="app", **BACK)
+        for suspend in (True, False):
+            await asyncio.sleep(5)
+            await user.patch("Component", "app", {"spec": {"suspend": suspend}})
+        await rolled_back(user)
+        assert (await user.live("ConfigMap", "a"))["metadata"]["resourceVersion"] == written
+        await annotate(user)
+        await user.until_live("ConfigMap", "only-2")
+        await rolled_back(user)
+
+
+@pytest.mark.quick
+async def test_a_failed_hook_is_tried_again_and_the_old_chart_runs_its_rollback_hooks() -> None:
+    def files(text: str) -> Object:
+        return chart(
+            a=config_map("a", text=text),
+            check=hook_job("check", "post-upgrade", takes="failed"),
+            before=hook_job(f"before-{text}", "pre-rollback"),
+            after=hook_job(f"after-{text}", "post-rollback"),
+            end=hook_job(f"end-{text}", "pre-delete"),
+        )
+
+    async with counted() as (user, runs):
+        await user.deploy_files(files("1"), rollback={"retries": 2})
+        await user.until_ready()
+        await user.deploy_files(files("2"), rollback={"retries": 2})
+        assert "the post-upgrade hook Job default/check has failed" in (await rolled_back(user)).replace("The", "the")
+        assert (runs.taken(), await text_of(user)) == (["check"] * 3 + ["before-1", "after-1"], "1")
+        await user.remove()
+        assert runs.taken() == ["end-1"]
+
+
+async def test_a_refusal_that_ends_soon_is_no_failure() -> None:
+    async with running_user() as user:
+        await user.deploy(config_map("a"), rollback={}, missingNamespacesPolicy="DoNotCreate")
+        await user.until_ready()
+        await user.provide(config_map("a"), config_map("b", "later"))
+        await user.until_shown("Error", "Namespace later does not exist")
+        await asyncio.sleep(10)
+        await user.apply(manifest("Namespace", "later"))
+        await user.until_ready(2)
+
+
+async def test_an_outage_of_the_operator_is_no_failure() -> None:
+    async with running_components() as cluster:
+        user = cluster.user()
+        await with_versions(user, 1, timeout="60s")
+        await user.provide(deployment("web", ready_after="10s"), deployment("next", ready_after="50s", apply_order=1))
+        await user.until_shown("Processing", "Deployment default/web is not ready")
+        await user.patch("Component", "app", {"metadata": {"labels": {"seen": "yes"}}})
+        del cluster.net.hosts[BEHIND]
+        await asyncio.sleep(600)
+        cluster.net.hosts[BEHIND] = cluster.api.app
+        await user.until_ready(2, within=600)
+
+
+async def test_a_broken_version_after_an_unfinished_one_leads_back_too() -> None:
+    async with running_user() as user:
+        await with_versions(user, 1, timeout="1h")
+        await user.provide(*version("2", takes="never"))
+        await user.until_live("ConfigMap", "only-2")
+        await user.provide("{{ fail 'x' ")
+        assert "The present version cannot be applied" in await rolled_back(user)
+        assert await text_of(user) == "1"
+
+
+@pytest.mark.parametrize("spec", [{"rollback": {"automatic": False}}, {}])
+async def test_nothing_goes_back_unasked(spec: Object) -> None:
+    async with running_user() as user:
+        await user.deploy(*version("1"), timeout="20s", **spec)
+        await user.until_ready()
+        await user.provide(*version("2", takes="never"))
+        await asyncio.sleep(LONG)
+        await user.until_shown("Error/Timeout", within=0)
+        assert (await text_of(user), len(await stored(user))) == ("2", len(spec))
+
+
+async def test_a_rollback_obeys_the_guards_and_leaves_what_was_there_before() -> None:
+    async with running_user() as user:
+        await user.apply(claim("theirs"))
+        await user.provide(*version("1"), claim("grown"))
+        await user.apply(
+            component("app", **BACK) | {"metadata": {"name": "app", "annotations": {PRUNE: "confirm-data"}}}
+        )
+        await user.until_ready()
+        added = claim("theirs"), claim("new"), claim("grown", "2Gi"), config_map("kept", delete_policy="orphan")
+        await user.provide(*version("2", takes="never"), *added)
+        message = await rolled_back(user)
+        assert "PersistentVolumeClaim/default/new@" in message
+        assert "theirs" not in message
+        await confirm(user, message)
+        await user.until_gone("PersistentVolumeClaim", "new")
+        await rolled_back(user)
+        assert await text_of(user) == "1"
+        assert await user.get("PersistentVolumeClaim", "theirs")
+        assert await user.get("ConfigMap", "kept")
+        assert (await user.live("PersistentVolumeClaim", "grown"))["spec"]["resources"]["requests"]["storage"] == "2Gi"
+
+
+async def test_the_definitions_of_a_chart_stay_new() -> None:
+    old = definition("things.example")
+    new = old.replace("    singular:", "    shortNames: [wd]\n    singular:")
+    async with running_user() as user:
+        await user.deploy_files(chart(web=deployment("web", ready_after="1s")) | {"crds/a.yaml": old}, **BACK)
+        await user.until_ready()
+        await user.deploy_files(chart(web=deployment("other")) | {"crds/a.yaml": new}, **BACK)
+        await rolled_back(user)
+        assert (await user.live("CustomResourceDefinition", "widgets.things.example"))["spec"]["names"]["shortNames"]
+
+
+@pytest.mark.quick
+async def test_a_request_goes_back_without_the_source_and_holds_until_it_is_withdrawn() -> None:
+    async with running_user() as user:
+        await with_versions(user, 3, rollback={"history": 2})
+        await asyncio.sleep(1)
+        assert (await kept(user), len(await stored(user))) == ([2, 3], 2)
+        await ask(user, "1")
+        await user.until_shown("Error", "names no revision in status.history: name one of 2, 3, or remove it")
+        await user.patch("Component", "app", {"spec": {"valuesFrom": [{"name": "gone"}]}})
+        await ask(user, "2@now")
+        assert "Secret default/gone does not exist" in await rolled_back(user, 2, "Pending")
+        assert (await text_of(user), await user.get("ConfigMap", "only-3")) == ("2", None)
+        await user.apply(secret("gone", values="{}"))
+        await annotate(user)
+        await asyncio.sleep(60)
+        await rolled_back(user, 2, "Pending")
+        await ask(user, None)
+        await user.until_shown("Ready")
+        assert await text_of(user) == "3"
+
+
+async def test_a_failed_upgrade_goes_back_to_what_was_in_use_and_an_old_request_is_not_repeated() -> None:
+    async with running_user() as user:
+        await with_versions(user, 2)
+        await ask(user, "1")
+        await rolled_back(user, 1, "Pending")
+        await user.provide(*version("3", takes="never"))
+        await rolled_back(user, 1)
+        await user.provide(*version("4"))
+        await user.until_shown("Ready")
+        assert await text_of(user) == "4"
+
+
+async def test_each_request_runs_the_hooks_also_without_a_source() -> None:
+    async with counted() as (user, runs):
+        await user.deploy_files(chart(hook=hook_job("hook", "pre-rollback")), **BACK)
+        await user.until_ready()
+        await user.patch("Component", "app", {"spec": {"sourceRef": {"blueprint": {"name": "gone"}}}})
+        for token in "ab":
+            await ask(user, f"1@{token}")
+            await asyncio.sleep(30)
+            await rolled_back(user, 1, "Pending")
+            assert runs.taken() == ["hook"]
+
+
+async def test_a_request_on_a_new_component_is_a_leftover() -> None:
+    async with running_user() as user:
+        await user.provide(*version("1"))
+        await user.apply(component("app", **BACK) | {"metadata": {"name": "app", "annotations": {ROLLBACK: "1"}}})
+        await user.until_ready()
+        await asyncio.sleep(700)
+        await user.until_ready(within=0)
+
+
+async def test_a_changed_secret_is_never_applied_and_is_written_again() -> None:
+    async def spoil() -> None:
+        name = (await user.status())["history"][-1]["secret"]
+        await user.patch("Secret", name, {"data": {"manifests": b64encode(b"other").decode()}})
+
+    async with running_user() as user:
+        await with_versions(user, 1)
+        await spoil()
+        await asyncio.sleep(700)
+        [one] = await stored(user)
+        assert len(one["data"]["manifests"]) > 100
+        await spoil()
+        await user.provide(*version("2", takes="never"))
+        await user.until_shown("Error/Timeout", "of revision 1 is missing or changed", within=LONG)
+        await ask(user, "1")
+        await user.until_shown("Error", f"restore it. Or remove the annotation {ROLLBACK}")
+
+
+async def test_what_a_lookup_changes_within_a_revision_is_stored() -> None:
+    copy = config_map("a", text="TEXT").replace("TEXT", '{{ (lookup "v1" "ConfigMap" "default" "given").data.text }}')
+    async with running_user() as user:
+        await user.apply(config_map("given", text="first"))
+        await user.deploy_files(chart(a=copy), **BACK)
+        await user.until_ready()
+        await user.apply(config_map("given", text="second"))
+        await asyncio.sleep(700)
+        await user.deploy_files(chart(a=config_map("a"), web=deployment("web")), **BACK)
+        await rolled_back(user)
+        assert (await text_of(user), await kept(user), len(await stored(user))) == ("second", [1], 1)
+
+
+async def test_no_rollback_goes_past_a_revision_that_is_too_large() -> None:
+    noise = b64encode(shake_128(b"noise").digest(550_000)).decode()
+    async with running_user() as user:
+        await with_versions(user, 1)
+        await user.apply(*(secret(name, values=f"{name}: {noise[::step]}") for name, step in (("x", 1), ("z", -1))))
+        large = [config_map(name, text="TEXT").replace("TEXT", f"'{{{{ .{name} }}}}'") for name in "xz"]
+        spec = BACK | {"valuesFrom": [{"name": "x"}, {"name": "z"}]}
+        await user.deploy(*large, **spec)
+        await user.until_shown("Ready", "No rollback to this revision is possible: its manifests have")
+        await user.provide(*version("3", takes="never"))
+        await user.until_shown("Error/Timeout", "was not stored: its manifests have", within=LONG)
+
+
+async def test_the_secrets_go_when_no_history_is_wanted_and_with_an_orphaning_deletion() -> None:
+    async with running_user() as user:
+        await with_versions(user, 2)
+        await user.apply(component("app"))
+        await user.until_ready(3)
+        assert (await stored(user), await kept(user)) == ([], [])
+        await user.apply(component("app", **BACK))
+        await user.until_ready(4)
+        assert await kept(user) == [2]
+        path = "/apis/core.cs.sap.com/v1alpha1/namespaces/default/components/app"
+        await user.client.request("DELETE", path, json={"propagationPolicy": "Orphan"})
+        await user.until_gone("Component", "app")
+        assert (await stored(user), await text_of(user)) == ([], "2")
+
+
+PASSWORD = "apiVersion: v1\nkind: Secret\nmetadata: {name: db}\nstringData: {word: '{{ randAlphaNum %d }}'}\n"
+
+
+@pytest.mark.parametrize("is_chart", [True, False])
+async def test_the_old_objects_and_passwords_return_although_the_hooks_die_after_each_kind_of_write(is_chart) -> None:
+    def files(text: str, takes: str, length: int) -> Object:
+        parts = {"all": "---\n".join(version(text, takes)), "db": PASSWORD % length}
+        if is_chart:
+            return chart(**parts, up=hook_job("up", "pre-upgrade"), down=hook_job("down", "pre-rollback"))
+        return {f"{name}.yaml": one for name, one in parts.items()} | {
+            "kustomization.yaml": "resources: [all.yaml, db.yaml]"
+        }
+
+    async with running_components() as cluster:
+        user, runs, app, seen = cluster.user(), Runs(cluster), cluster.api.app, []
+
+        async def deadly(scope, receive, send) -> None:
+            await app(scope, receive, send)
+            write = scope["method"], scope["path"]
+            if scope["method"] != "GET" and "events" not in scope["path"] and seen[-1:] != [write]:
+                seen.append(write)
+                await cluster.restart_hooks()
+
+        cluster.net.hosts[BEHIND] = deadly
+        await user.deploy_files(files("1", "1s", 8), **BACK)
+        await user.until_ready(within=LONG)
+        password = (await user.live("Secret", "db"))["data"]
+        await user.apply(blueprint("app") | {"spec": {"files": files("2", "never", 9)}})
+        await user.until_live("Secret", "db", lambda one: one["data"] != password, within=LONG)
+        await rolled_back(user)
+        assert (await text_of(user), await user.get("ConfigMap", "only-2")) == ("1", None)
+        assert ((await user.live("Secret", "db"))["data"], len(await stored(user))) == (password, 1)
+        assert (runs.taken(), len(seen) > 8) == (["up", "down"] * is_chart, True)
