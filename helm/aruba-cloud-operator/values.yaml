@@ -307,7 +307,7 @@ admission:
     # the API server rejects `kubectl delete --cascade=orphan`, which would delete the dependents, too
     enabled: true
   names:
-    # `kubectl apply` warns about names and tags that the cloud rejects
+    # `kubectl apply` warns about names, tags and values that the cloud rejects
     enabled: true
   tenants:
     # the API server rejects tenants that the Namespace's annotation `arubacloud.com/tenants` does not list

@@ -4,13 +4,14 @@ from __future__ import annotations
 
 from collections.abc import AsyncIterator, Mapping
 from contextlib import AsyncExitStack, asynccontextmanager
+from functools import partial
 from typing import Any
 
 from hooks import stack
 from hooks.aruba.kinds import discover
 from hooks.aruba.manifests import crds, names
+from hooks.aruba.manifests.admission import impossible_values, warnings
 from hooks.aruba.model.annotations import DELETE_POLICY
-from hooks.aruba.model.naming import warnings
 from hooks.aruba.model.phases import GROUP
 from hooks.aruba.operator import METRICS, assemble
 from hooks.aruba.settings import Settings
@@ -36,7 +37,13 @@ async def local(options: LocalOptions, environ: Mapping[str, str]) -> AsyncItera
     async with AsyncExitStack() as opened:
         cloud = await served(opened, Simulator(clock, seed=options.seed, timings=load_timings(options.timings)).app)
         cluster = await open_cluster(
-            opened, options, clock, name="aruba-hooks-local", group=GROUP, no_orphans=NO_ORPHANS, warn=warnings
+            opened,
+            options,
+            clock,
+            name="aruba-hooks-local",
+            group=GROUP,
+            no_orphans=NO_ORPHANS,
+            warn=partial(warnings, impossible_values(discover())),
         )
         own = _without_earlier_session(environ)
         settings = load_settings(Settings, own, _defaults(cloud))

@@ -10,7 +10,7 @@ from typing import TYPE_CHECKING, Any, NamedTuple
 
 from hooks.meta.nesting import parsed
 from hooks.reading.causes import explained
-from hooks.reading.fault import A_LIST, A_VALUE, Parse, ParseFault, Unreadable
+from hooks.reading.fault import A_LIST, A_VALUE, REQUIRED, Parse, ParseFault, Unreadable
 from hooks.reading.run_together import run_together
 from hooks.reading.splitting import json_documents, split
 from hooks.reading.text import NOT_UTF8, WRONG_ENCODING, binary, plain, wrongly_encoded
@@ -170,7 +170,7 @@ def _opened(found: Any, outer: Raw | None = None) -> Iterator[Raw | str]:
     elif outer and outer["kind"] != "List":  # the items of a ConfigMapList need not say that they are ConfigMaps
         found = {"apiVersion": outer["apiVersion"], "kind": outer["kind"].removesuffix("List"), **found}
     if missing := [key for key in ("apiVersion", "kind") if not _is_name(found.get(key))]:
-        yield f"{' and '.join(missing)} must be set, as in every Kubernetes object"
+        yield f"{' and '.join(missing)} {REQUIRED}"
     elif found["kind"] == "List" and "items" not in found:
         yield "the List has no field items: restore the rest of the file"
     elif found["kind"].endswith("List") and "items" in found:

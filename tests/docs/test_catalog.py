@@ -8,6 +8,7 @@ from pathlib import Path
 
 import pytest
 
+from hooks.aruba.model.published import PUBLISHED
 from hooks.simulator.compute.flavors import FLAVORS
 from hooks.simulator.storage.volume import IMAGES
 from hooks.simulator.validation import ZONES
@@ -20,6 +21,11 @@ PAGE = Path(__file__).parents[2] / "docs" / "reference" / "catalog.md"
 def test_the_simulator_accepts_the_listed_values(title: str, values: Collection[str]) -> None:
     section = PAGE.read_text().split(f"\n## {title}\n")[1].split("\n## ")[0]
     assert sorted(re.findall(r"^\| `(.+?)`", section, re.MULTILINE)) == sorted(values)
+
+
+@pytest.mark.parametrize(("field", "values"), [("zone", ZONES), ("flavorName", FLAVORS), ("image", IMAGES)])
+def test_plans_and_messages_know_the_same_values(field: str, values: Collection[str]) -> None:
+    assert sorted(PUBLISHED[field].values) == sorted(values)
 
 
 def test_the_api_only_reads_load_balancers() -> None:

@@ -2,8 +2,8 @@
 
 from __future__ import annotations
 
-from tools.docs.site.markup import indent_lists, label_cells
-from tools.docs.site.navigation import expand
+from tools.docs.site.markup import copy_commands, indent_lists, label_cells
+from tools.docs.site.navigation import expand, search_weight
 from tools.docs.site.sources import collect, foreign
 
 
@@ -46,3 +46,15 @@ def test_a_list_item_keeps_its_paragraphs():
 def test_cells_know_their_columns():
     html = label_cells("<table><thead><th><b>A</b></th><th></th></thead><td>1\\|2</td><td>3</td><td>4</td></table>")
     assert '<td data-title="A">1|2</td><td data-title="">3</td><td data-title="A">4' in html
+
+
+def test_the_copy_button_copies_commands_without_prompts_and_output():
+    block = "<pre><code><b>$ </b>a \\\n  &quot;b&quot;\noutput\n$ c &lt;&lt;END\n$ d\nEND\nmore\n</code></pre>"
+    assert copy_commands(block).startswith('<pre><code data-copy="a \\\n  &quot;b&quot;\nc &lt;&lt;END\n$ d\nEND">')
+    assert "data-copy" not in copy_commands("<pre><code>price: $ 5\n</code></pre>")
+
+
+def test_a_search_puts_guides_first():
+    pages = "how-to/install.md", "reference/commands.md", "it/first-steps.md", "background/aruba-api.md"
+    guide, reference, *others = map(search_weight, pages)
+    assert guide > reference > max(others)

@@ -9,17 +9,18 @@ import pytest
 
 from hooks.aruba.engine.act.confidential import SECRET_TYPE
 from hooks.aruba.kinds import discover
+from hooks.aruba.manifests.admission import impossible_values, warnings
 from hooks.aruba.manifests.samples import stack
 from hooks.aruba.model.annotations import RESOURCE_ID, RESOURCE_NAME
-from hooks.aruba.model.naming import warnings
 from hooks.clock import seeded
-from hooks.http import Response
+from hooks.http import AsyncClient, Response
 from tests.e2e.controlplane.cluster import Cluster, apply
 from tests.e2e.system import ACCOUNT, NAMESPACE, install, real_system
 from tests.e2e.waiting import until
 from tests.manifests.chart.charted import BASE, objects, only
 from tests.support import kinds
 from tests.support.apply_and_delete import all_settled, delete_all
+from tests.support.impossible import CASES, changed
 from tests.support.manifests import make, name_of
 from tests.support.system import API
 from tests.support.tenants import MERGE
@@ -40,11 +41,11 @@ def warned(answer: Response, old: Any = None) -> int:
     """Checks that the write succeeded with the warnings of local mode, and counts them."""
     assert answer.is_success, answer.text
     texts = [text.partition(f"binding '{POLICY}': ")[2].rstrip('"') for text in answer.headers.get_list("warning")]
-    assert texts == list(warnings(answer.json(), old))
+    assert texts == list(warnings(impossible_values(discover()), answer.json(), old))
     return len(texts)
 
 
-async def test_other_names_and_tags_cause_a_warning_and_stay_valid(cluster: Cluster) -> None:
+async def test_other_names_tags_and_impossible_values_cause_a_warning_and_stay_valid(cluster: Cluster) -> None:
     wrong = make("Project", "db", {"tags": ["fine", "a b"]})
     async with cluster.client() as kube:
         await install(kube)
@@ -64,8 +65,22 @@ async def test_other_names_and_tags_cause_a_warning_and_stay_valid(cluster: Clus
             old = answer.json()
             answer = await kube.patch(f"{PROJECTS}/db", json={"spec": {"tags": tags}}, headers=MERGE)
             assert warned(answer, old) == count
+        await _impossible_values(kube)
         for path in (f"{PROJECTS}/db", *(f"{path}/{POLICY}" for path in ADMISSION.values())):
             assert (await kube.delete(path)).is_success
+
+
+async def _impossible_values(kube: AsyncClient) -> None:
+    for kind, change, field in CASES:
+        url = f"{API}/namespaces/default/{discover()[kind].names.plural}"
+        assert bool(warned(await kube.post(url, json=changed(kind, change), params=DRY))) == bool(field), change
+    url = f"{API}/namespaces/default/blockstorages"
+    answer = await kube.post(url, json=changed("BlockStorage", {}))
+    for change, count in (({"billingPeriod": "Month"}, 1), ({"sizeGB": 50}, 0), ({"billingPeriod": "Hour"}, 0)):
+        old = answer.json()
+        answer = await kube.patch(f"{url}/sample", json={"spec": change}, headers=MERGE)
+        assert warned(answer, old) == count
+    assert (await kube.delete(f"{url}/sample")).is_success
 
 
 async def test_the_samples_become_active_once_the_chart_allows_the_secret(cluster: Cluster, tmp_path: Path) -> None:

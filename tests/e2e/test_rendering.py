@@ -5,24 +5,31 @@
 
 from __future__ import annotations
 
+import json
 import os
 import subprocess
+from base64 import b64decode
 from collections.abc import Iterator
 from pathlib import Path
+from textwrap import indent
 from typing import Any
 
 import pytest
 
 from hooks.component.archive import unpack
+from hooks.component.render import parser as of_worker
 from hooks.component.render.documents import read_objects
 from hooks.component.render.helm.charts import chart_files, render_chart
 from hooks.component.render.helm.engine import Engine
 from hooks.component.render.job import Reads
 from hooks.component.render.sandbox import kubectl
+from hooks.reading import parser as of_commands
+from hooks.reading.documents import read_values
 from tests.e2e.programs import binary
 from tests.e2e.rendering.charts import CHARTS, hook
 from tests.e2e.rendering.compare import DIFFERENT, EQUAL, INVALID, RANDOM, Operator, compare, started
 from tests.e2e.rendering.trees import TREES
+from tests.support.forms import BODIES
 from tests.support.offline import write
 from tests.support.rendering import chart, engine, inside, job_of, showing
 
@@ -130,3 +137,23 @@ def test_a_tree_has_the_objects_of_kubectl_kustomize(name, operator, tmp_path):
     ours = operator.render(TREES[name], path="app")
     assert len(ours.objects) >= 2, ours.fault
     assert ours.objects == read_objects({"kubectl": theirs})
+
+
+@pytest.mark.parametrize("encoding", ["utf-8", "utf-8-sig"])
+@pytest.mark.parametrize("parse", [of_commands.parse, of_worker.parse], ids=["commands", "worker"])
+def test_values_files_are_read_and_merged_as_by_helm(encoding, parse, helm, tmp_path):
+    texts = {name: f"'{name}':\n" + indent(body, "  ") for name, body in BODIES.items()}
+    texts["first"] = "m: {a: 1, b: [1], c: {d: 1}}\nz: {a: 1}\n"
+    texts["JSON"] = json.dumps({"m": {"c": {"e": "è"}}}, indent="\t")
+    texts["documents"] = "m: {b: [2]}\nz: 1\n---\n# empty\n---\nm: {f: 2}\nz: {b: 2}\n"
+    files = {str(tmp_path / f"{name}.yaml"): text.encode(encoding) for name, text in texts.items()}
+    for path, content in files.items():
+        Path(path).write_bytes(content)
+    folder = write(tmp_path / "chart", chart(a=showing(".Values | toJson | b64enc")))
+    words = [helm, "template", folder, *(f"--values={path}" for path in files)]
+    (shown,) = read_objects({"helm": subprocess.run(words, capture_output=True, check=True).stdout})
+    (by_helm,) = shown["data"].values()
+    # Helm has only floats.
+    assert json.loads(json.dumps(read_values(files, parse)), parse_int=float) == json.loads(
+        b64decode(by_helm), parse_int=float
+    )

@@ -19,3 +19,180 @@ name:
 tag:
   pattern: '[A-Za-z0-9-]{4,30}'
   rule: but the cloud accepts 4 to 30 letters, digits and hyphens
+impossible:
+  - kinds:
+      - Backup
+      - CloudServer
+      - SecurityGroup
+      - SecurityRule
+      - Snapshot
+      - Subnet
+    when: has(self.projectReference) && [self.projectReference].exists(one, !one.name.matches('^([a-z0-9]([-a-z0-9.]*[a-z0-9])?|)$'))
+    text: 'spec.projectReference needs the name of an object: lowercase letters, digits, hyphens and dots'
+  - kinds:
+      - Backup
+      - Snapshot
+    when: has(self.volumeReference) && [self.volumeReference].exists(one, !one.name.matches('^([a-z0-9]([-a-z0-9.]*[a-z0-9])?)$'))
+    text: 'spec.volumeReference needs the name of an object: lowercase letters, digits, hyphens and dots'
+  - kinds:
+      - BlockStorage
+    when: size([(has(self.image) && self.image != ''), has(self.snapshotReference), has(self.backupReference)].filter(one,
+      one)) > 1
+    text: set only one of spec.image, spec.snapshotReference and spec.backupReference
+  - kinds:
+      - BlockStorage
+    when: (has(self.bootable) && self.bootable) && size([(has(self.image) && self.image != ''), has(self.snapshotReference),
+      has(self.backupReference)].filter(one, one)) == 0
+    text: spec.image is needed on a bootable volume, for example LU24-001
+  - kinds:
+      - BlockStorage
+    when: (has(self.image) && self.image != '') && !(has(self.bootable) && self.bootable)
+    text: 'spec.image needs spec.bootable: true'
+  - kinds:
+      - BlockStorage
+    when: self.billingPeriod != 'Hour'
+    text: spec.billingPeriod of a volume can only be Hour
+  - kinds:
+      - BlockStorage
+      - ElasticIP
+      - KeyPair
+      - VPC
+    when: has(self.projectReference) && [self.projectReference].exists(one, !one.name.matches('^([a-z0-9]([-a-z0-9.]*[a-z0-9])?)$'))
+    text: 'spec.projectReference needs the name of an object: lowercase letters, digits, hyphens and dots'
+  - kinds:
+      - BlockStorage
+    when: has(self.snapshotReference) && [self.snapshotReference].exists(one, !one.name.matches('^([a-z0-9]([-a-z0-9.]*[a-z0-9])?|)$'))
+    text: 'spec.snapshotReference needs the name of an object: lowercase letters, digits, hyphens and dots'
+  - kinds:
+      - BlockStorage
+    when: has(self.backupReference) && [self.backupReference].exists(one, !one.name.matches('^([a-z0-9]([-a-z0-9.]*[a-z0-9])?|)$'))
+    text: 'spec.backupReference needs the name of an object: lowercase letters, digits, hyphens and dots'
+  - kinds:
+      - CloudServer
+    when: has(self.dataVolumeReferences) && self.dataVolumeReferences.exists(one, one == self.bootVolumeReference)
+    text: 'spec.dataVolumeReferences contains the boot volume: remove it there'
+  - kinds:
+      - CloudServer
+      - SecurityGroup
+      - Subnet
+    when: has(self.vpcReference) && [self.vpcReference].exists(one, !one.name.matches('^([a-z0-9]([-a-z0-9.]*[a-z0-9])?)$'))
+    text: 'spec.vpcReference needs the name of an object: lowercase letters, digits, hyphens and dots'
+  - kinds:
+      - CloudServer
+    when: has(self.subnetReferences) && self.subnetReferences.exists(one, !one.name.matches('^([a-z0-9]([-a-z0-9.]*[a-z0-9])?)$'))
+    text: 'spec.subnetReferences needs the name of an object: lowercase letters, digits, hyphens and dots'
+  - kinds:
+      - CloudServer
+    when: has(self.subnetReferences) && size(self.subnetReferences) <= 100 && self.subnetReferences.exists(a, size(self.subnetReferences.filter(b,
+      a == b)) > 1)
+    text: spec.subnetReferences names an object more than once
+  - kinds:
+      - CloudServer
+    when: has(self.securityGroupReferences) && self.securityGroupReferences.exists(one, !one.name.matches('^([a-z0-9]([-a-z0-9.]*[a-z0-9])?)$'))
+    text: 'spec.securityGroupReferences needs the name of an object: lowercase letters, digits, hyphens and dots'
+  - kinds:
+      - CloudServer
+    when: has(self.securityGroupReferences) && size(self.securityGroupReferences) <= 100 && self.securityGroupReferences.exists(a,
+      size(self.securityGroupReferences.filter(b, a == b)) > 1)
+    text: spec.securityGroupReferences names an object more than once
+  - kinds:
+      - CloudServer
+    when: has(self.keyPairReference) && [self.keyPairReference].exists(one, !one.name.matches('^([a-z0-9]([-a-z0-9.]*[a-z0-9])?|)$'))
+    text: 'spec.keyPairReference needs the name of an object: lowercase letters, digits, hyphens and dots'
+  - kinds:
+      - CloudServer
+    when: has(self.bootVolumeReference) && [self.bootVolumeReference].exists(one, !one.name.matches('^([a-z0-9]([-a-z0-9.]*[a-z0-9])?)$'))
+    text: 'spec.bootVolumeReference needs the name of an object: lowercase letters, digits, hyphens and dots'
+  - kinds:
+      - CloudServer
+    when: has(self.dataVolumeReferences) && self.dataVolumeReferences.exists(one, !one.name.matches('^([a-z0-9]([-a-z0-9.]*[a-z0-9])?|)$'))
+    text: 'spec.dataVolumeReferences needs the name of an object: lowercase letters, digits, hyphens and dots'
+  - kinds:
+      - CloudServer
+    when: has(self.dataVolumeReferences) && size(self.dataVolumeReferences) <= 100 && self.dataVolumeReferences.exists(a,
+      size(self.dataVolumeReferences.filter(b, a == b)) > 1)
+    text: spec.dataVolumeReferences names an object more than once
+  - kinds:
+      - CloudServer
+    when: has(self.elasticIPReference) && [self.elasticIPReference].exists(one, !one.name.matches('^([a-z0-9]([-a-z0-9.]*[a-z0-9])?|)$'))
+    text: 'spec.elasticIPReference needs the name of an object: lowercase letters, digits, hyphens and dots'
+  - kinds:
+      - KeyPair
+    when: '!self.value.matches(''(ssh|ecdsa|sk)-[^ ]+[[:space:]]+AAAA'')'
+    text: 'spec.value is no public key of OpenSSH: use the line in the .pub file, never the private key'
+  - kinds:
+      - SecurityRule
+    when: self.protocol in ['ICMP', 'ALL'] && !string(self.port).matches('^((?i:ALL)|[*]|)$')
+    text: 'spec.port is not possible with the protocols ICMP and ALL: remove it'
+  - kinds:
+      - SecurityRule
+    when: self.protocol in ['TCP', 'UDP'] && !string(self.port).matches('^((?i:ALL)|[*])$') && !(string(self.port).matches('^([0-9]{1,5}(-[0-9]{1,5})?)$')
+      && [string(self.port).split('-').map(one, int(one))].all(ports, ports[0] >= 1 && ports.all(port, port >= ports[0]
+      && port <= 65535)))
+    text: spec.port must be a port from 1 to 65535, a range such as 80-90, or ALL
+  - kinds:
+      - SecurityRule
+    when: has(self.target) && has(self.target.value) && self.target.type == 'Ip' && !self.target.value.matches('^(((25[0-5]|2[0-4][0-9]|1[0-9][0-9]|[1-9]?[0-9])[.]){3}(25[0-5]|2[0-4][0-9]|1[0-9][0-9]|[1-9]?[0-9])(/(3[0-2]|[0-2]?[0-9])|/((25[0-5]|2[0-4][0-9]|1[0-9][0-9]|[1-9]?[0-9])[.]){3}(25[0-5]|2[0-4][0-9]|1[0-9][0-9]|[1-9]?[0-9]))?|[0-9a-fA-F]*:[0-9a-fA-F:.]+(/[0-9]{1,3})?)$')
+    text: spec.target.value is not an address range such as 0.0.0.0/0
+  - kinds:
+      - SecurityRule
+    when: has(self.target) && has(self.target.securityGroupReference) && [self.target.securityGroupReference].exists(one,
+      !one.name.matches('^([a-z0-9]([-a-z0-9.]*[a-z0-9])?|)$'))
+    text: 'spec.target.securityGroupReference needs the name of an object: lowercase letters, digits, hyphens and dots'
+  - kinds:
+      - SecurityRule
+    when: has(self.target) && has(self.target.elasticIPReference) && [self.target.elasticIPReference].exists(one, !one.name.matches('^([a-z0-9]([-a-z0-9.]*[a-z0-9])?|)$'))
+    text: 'spec.target.elasticIPReference needs the name of an object: lowercase letters, digits, hyphens and dots'
+  - kinds:
+      - SecurityRule
+    when: has(self.securityGroupReference) && [self.securityGroupReference].exists(one, !one.name.matches('^([a-z0-9]([-a-z0-9.]*[a-z0-9])?)$'))
+    text: 'spec.securityGroupReference needs the name of an object: lowercase letters, digits, hyphens and dots'
+  - kinds:
+      - SecurityRule
+    when: has(self.vpcReference) && [self.vpcReference].exists(one, !one.name.matches('^([a-z0-9]([-a-z0-9.]*[a-z0-9])?|)$'))
+    text: 'spec.vpcReference needs the name of an object: lowercase letters, digits, hyphens and dots'
+  - kinds:
+      - Subnet
+    when: has(self.cidr) && !self.cidr.matches('^(((25[0-5]|2[0-4][0-9]|1[0-9][0-9]|[1-9]?[0-9])[.]){3}(25[0-5]|2[0-4][0-9]|1[0-9][0-9]|[1-9]?[0-9])/(3[0-2]|[0-2]?[0-9]))$')
+    text: 'spec.cidr is not an IPv4 range such as 10.20.1.0/24: it needs four numbers up to 255, and one up to 32'
+  - kinds:
+      - Subnet
+    when: has(self.cidr) && self.cidr.matches('^(((25[0-5]|2[0-4][0-9]|1[0-9][0-9]|[1-9]?[0-9])[.]){3}(25[0-5]|2[0-4][0-9]|1[0-9][0-9]|[1-9]?[0-9])/(3[0-2]|[0-2]?[0-9]))$')
+      && !self.cidr.matches('^(10[.].*/(0?[89]|[1-3].)|172[.](1[6-9]|2.|3[01])[.].*/(1[2-9]|[23].)|192[.]168[.].*/(1[6-9]|[23].))$')
+    text: spec.cidr is not inside 10.0.0.0/8, 172.16.0.0/12 or 192.168.0.0/16
+  - kinds:
+      - Subnet
+    when: has(self.cidr) && self.cidr.matches('^(((25[0-5]|2[0-4][0-9]|1[0-9][0-9]|[1-9]?[0-9])[.]){3}(25[0-5]|2[0-4][0-9]|1[0-9][0-9]|[1-9]?[0-9])/(3[0-2]|[0-2]?[0-9]))$')
+      && [self.cidr.split('/')[0].split('.')].map(o, ((int(o[0]) * 256 + int(o[1])) * 256 + int(o[2])) * 256 + int(o[3]))[0]
+      % [4294967296, 2147483648, 1073741824, 536870912, 268435456, 134217728, 67108864, 33554432, 16777216, 8388608, 4194304,
+      2097152, 1048576, 524288, 262144, 131072, 65536, 32768, 16384, 8192, 4096, 2048, 1024, 512, 256, 128, 64, 32, 16,
+      8, 4, 2, 1][int(self.cidr.split('/')[1])] != 0
+    text: spec.cidr must begin with the first address of its range, as in 10.20.1.0/24
+  - kinds:
+      - Subnet
+    when: has(self.type) && self.type == 'Advanced' && !has(self.cidr)
+    text: spec.cidr is needed for spec.type Advanced, for example 10.20.1.0/24
+  - kinds:
+      - Subnet
+    when: has(self.dhcp) && (!has(self.cidr) || has(self.type) && self.type == 'Basic') && (has(self.dhcp.range) || has(self.dhcp.routes)
+      && size(self.dhcp.routes) > 0 || has(self.dhcp.dns) && size(self.dhcp.dns) > 0)
+    text: 'range, routes and dns in spec.dhcp need an Advanced subnet: set spec.cidr, and spec.type to Advanced'
+  - kinds:
+      - Subnet
+    when: has(self.cidr) && self.cidr.matches('^(((25[0-5]|2[0-4][0-9]|1[0-9][0-9]|[1-9]?[0-9])[.]){3}(25[0-5]|2[0-4][0-9]|1[0-9][0-9]|[1-9]?[0-9])/(3[0-2]|[0-2]?[0-9]))$')
+      && has(self.dhcp) && has(self.dhcp.range) && (!self.dhcp.range.start.matches('^(((25[0-5]|2[0-4][0-9]|1[0-9][0-9]|[1-9]?[0-9])[.]){3}(25[0-5]|2[0-4][0-9]|1[0-9][0-9]|[1-9]?[0-9]))$')
+      || [[self.dhcp.range.start.split('.')].map(o, ((int(o[0]) * 256 + int(o[1])) * 256 + int(o[2])) * 256 + int(o[3]))[0]
+      - [self.cidr.split('/')[0].split('.')].map(o, ((int(o[0]) * 256 + int(o[1])) * 256 + int(o[2])) * 256 + int(o[3]))[0]].exists(offset,
+      offset < 0 || offset + self.dhcp.range.count > [4294967296, 2147483648, 1073741824, 536870912, 268435456, 134217728,
+      67108864, 33554432, 16777216, 8388608, 4194304, 2097152, 1048576, 524288, 262144, 131072, 65536, 32768, 16384, 8192,
+      4096, 2048, 1024, 512, 256, 128, 64, 32, 16, 8, 4, 2, 1][int(self.cidr.split('/')[1])]))
+    text: spec.dhcp.range is not inside spec.cidr
+  - kinds:
+      - Subnet
+    when: has(self.dhcp) && has(self.dhcp.dns) && self.dhcp.dns.exists(one, !one.matches('^(((25[0-5]|2[0-4][0-9]|1[0-9][0-9]|[1-9]?[0-9])[.]){3}(25[0-5]|2[0-4][0-9]|1[0-9][0-9]|[1-9]?[0-9]))$'))
+    text: spec.dhcp.dns has an entry that is no IPv4 address
+  - kinds:
+      - Subnet
+    when: has(self.dhcp) && has(self.dhcp.routes) && self.dhcp.routes.exists(one, !one.address.matches('^(((25[0-5]|2[0-4][0-9]|1[0-9][0-9]|[1-9]?[0-9])[.]){3}(25[0-5]|2[0-4][0-9]|1[0-9][0-9]|[1-9]?[0-9])/(3[0-2]|[0-2]?[0-9]))$')
+      || !one.gateway.matches('^(((25[0-5]|2[0-4][0-9]|1[0-9][0-9]|[1-9]?[0-9])[.]){3}(25[0-5]|2[0-4][0-9]|1[0-9][0-9]|[1-9]?[0-9]))$'))
+    text: spec.dhcp.routes has an address that is no IPv4 range, or a gateway that is no IPv4 address

@@ -238,6 +238,11 @@ spec:
     - name: wrongTags
       expression: >-
         variables.objectTags.filter(tag, !(tag in variables.oldObjectTags) && !tag.matches('^{{ $kinds.tag.pattern }}$'))
+    # The new spec, and the old one if there is any. Nothing is checked if they are the same.
+    - name: specs
+      expression: >-
+        variables.adopts || !has(object.spec) || (oldObject != null && has(oldObject.spec) && oldObject.spec == object.spec)
+        ? [] : oldObject != null && has(oldObject.spec) ? [dyn(object.spec), dyn(oldObject.spec)] : [dyn(object.spec)]
   validations:
     - expression: >-
         variables.adopts || variables.objectName == variables.oldObjectName ||
@@ -247,6 +252,13 @@ spec:
     - expression: "(variables.adopts && oldObject == null) || size(variables.wrongTags) == 0"
       messageExpression: >-
         object.kind + " " + object.metadata.name + ": spec.tags has '" + variables.wrongTags[0] + "', {{ $kinds.tag.rule }}"
+    {{- range $kinds.impossible }}
+    - expression: >-
+        !(object.kind in {{ toJson .kinds }}) ||
+        !(variables.specs.map(self, {{ .when }}) in [[true], [true, false]])
+      messageExpression: >-
+        object.kind + " " + object.metadata.name + ": {{ .text }}"
+    {{- end }}
 ---
 apiVersion: admissionregistration.k8s.io/v1
 kind: ValidatingAdmissionPolicyBinding
@@ -256,6 +268,6 @@ metadata:
     {{- include "aruba.labels" . | nindent 4 }}
 spec:
   policyName: names.{{ $kinds.group }}
-  # Only warns: a resource that is adopted by its name, or restored, may have any name and tags.
+  # Only warns: a resource that is adopted by its name, or restored, may have any name, tags and values.
   validationActions: [Warn]
 {{- end }}

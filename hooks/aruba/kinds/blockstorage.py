@@ -7,7 +7,7 @@ from typing import Annotated, Any, Literal
 from pydantic import Field
 
 from hooks.aruba.kinds.elasticip import OLD_PERIODS, Period, holder
-from hooks.aruba.model.kind import Check, Collection, Holder, Kind, Names, Put
+from hooks.aruba.model.kind import Check, Collection, Holder, Impossible, Kind, Names, Put
 from hooks.aruba.model.live import Live
 from hooks.aruba.model.marks import At, CaseInsensitive, Column, Grows, Ignored, Seed, Seen, To, UsedBy
 from hooks.aruba.model.schema import CommonStatus, Ref, RegionalSpec
@@ -70,6 +70,16 @@ def hourly_only(spec: BlockStorageSpec) -> str | None:
     return f"spec.billingPeriod {spec.billingPeriod} is not possible for a volume: the cloud accepts only Hour"
 
 
+_IMAGE = "(has(self.image) && self.image != '')"
+_BOOTABLE = "(has(self.bootable) && self.bootable)"
+_SOURCES = f"size([{_IMAGE}, has(self.snapshotReference), has(self.backupReference)].filter(one, one))"
+IMPOSSIBLE = (
+    Impossible(f"{_SOURCES} > 1", "set only one of spec.image, spec.snapshotReference and spec.backupReference"),
+    Impossible(f"{_BOOTABLE} && {_SOURCES} == 0", "spec.image is needed on a bootable volume, for example LU24-001"),
+    Impossible(f"{_IMAGE} && !{_BOOTABLE}", "spec.image needs spec.bootable: true"),
+    Impossible("self.billingPeriod != 'Hour'", "spec.billingPeriod of a volume can only be Hour"),
+)
+
 BLOCK_STORAGE = Kind(
     names=Names("BlockStorage", "blockstorages", "bs", "arubs"),
     spec=BlockStorageSpec,
@@ -79,6 +89,7 @@ BLOCK_STORAGE = Kind(
     checks=(Check(("bootable", "image"), image_when_bootable), Check(("billingPeriod",), hourly_only)),
     # If a volume is deleted before its snapshots, they can never be deleted (api §8.8).
     held_by=(Holder("Aruba.Storage/snapshots", "volume"),),
+    impossible=IMPOSSIBLE,
     recreate=False,
     free_when={name: f"!has(self.spec.{name})" for name in ("snapshotReference", "backupReference")},
     sample={"sizeGB": 20, "projectReference": {"name": "shop-prod", "namespace": "default"}},

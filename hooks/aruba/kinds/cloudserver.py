@@ -7,7 +7,7 @@ from typing import Annotated, Any, Literal
 
 from pydantic import Field
 
-from hooks.aruba.model.kind import Action, Check, Collection, Kind, Names, ReferenceCheck, Refusal, Switch
+from hooks.aruba.model.kind import Action, Check, Collection, Impossible, Kind, Names, ReferenceCheck, Refusal, Switch
 from hooks.aruba.model.live import Ids, Live, last_segment
 from hooks.aruba.model.marks import Added, At, CaseInsensitive, Column, Confidential, Exclusive, Follows, Of, Seen, To
 from hooks.aruba.model.schema import CommonStatus, InVpcSpec, Ref, Schema, SecretKey
@@ -152,6 +152,12 @@ CLOUD_SERVER = Kind(
         Switch("powerState", {"On": "poweron", "Off": "poweroff"}),
     ),
     checks=(Check(("bootVolumeReference", "dataVolumeReferences"), boot_volume_is_no_data_volume),),
+    impossible=(
+        Impossible(
+            "has(self.dataVolumeReferences) && self.dataVolumeReferences.exists(one, one == self.bootVolumeReference)",
+            "spec.dataVolumeReferences contains the boot volume: remove it there",
+        ),
+    ),
     reference_checks=(ReferenceCheck("bootVolumeReference", boot_volume_must_be_bootable),),
     refusals=(Refusal(r"\bFlavorId:", flavor_of_account),),
     recreate=False,

@@ -6,7 +6,7 @@ from typing import Annotated
 
 from pydantic import Field
 
-from hooks.aruba.model.kind import Collection, Kind, Names
+from hooks.aruba.model.kind import Collection, Impossible, Kind, Names
 from hooks.aruba.model.marks import At
 from hooks.aruba.model.schema import CommonStatus, RegionalSpec
 from hooks.aruba.model.states import States
@@ -29,6 +29,12 @@ KEY_PAIR = Kind(
     status=KeyPairStatus,
     collection=Collection("/projects/{project}/providers/Aruba.Compute/keyPairs"),
     states=States.SHOWN_OR_EXISTS,
+    impossible=(
+        Impossible(
+            "!self.value.matches('(ssh|ecdsa|sk)-[^ ]+[[:space:]]+AAAA')",
+            "spec.value is no public key of OpenSSH: use the line in the .pub file, never the private key",
+        ),
+    ),
     sample={
         "value": "ssh-ed25519 AAAAC3NzaC1lZDI1NTE5AAAAIEXAMPLEEXAMPLEEXAMPLEEXAMPLEEXAMPLEEXAMPLE ops",
         "projectReference": {"name": "shop-prod", "namespace": "default"},

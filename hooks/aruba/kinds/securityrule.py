@@ -9,7 +9,8 @@ from typing import Annotated, Any, Literal
 
 from pydantic import BeforeValidator, WithJsonSchema
 
-from hooks.aruba.model.kind import Check, Collection, Kind, Names, Pointer, Put, Replace, Translation
+from hooks.aruba.model.impossible import ADDRESS, PREFIX, has, matches
+from hooks.aruba.model.kind import Check, Collection, Impossible, Kind, Names, Pointer, Put, Replace, Translation
 from hooks.aruba.model.live import Live, last_segment
 from hooks.aruba.model.marks import At, Column, Inherited, Supplies, To
 from hooks.aruba.model.schema import CommonStatus, InVpcSpec, Ref, Schema
@@ -153,6 +154,26 @@ def _port(text: Any, protocol: Any) -> Any:
     return "*" if str(text).upper() in ("ALL", "*") else str(text)
 
 
+_PORT, _ANY = "string(self.port)", "(?i:ALL)|[*]"
+_NUMBERS = f"{_PORT}.split('-').map(one, int(one))"
+IMPOSSIBLE = (
+    Impossible(
+        f"self.protocol in ['ICMP', 'ALL'] && !{matches(_PORT, f'{_ANY}|')}",
+        "spec.port is not possible with the protocols ICMP and ALL: remove it",
+    ),
+    Impossible(
+        f"self.protocol in ['TCP', 'UDP'] && !{matches(_PORT, _ANY)}"
+        f" && !({matches(_PORT, '[0-9]{1,5}(-[0-9]{1,5})?')}"
+        f" && [{_NUMBERS}].all(ports, ports[0] >= 1 && ports.all(port, port >= ports[0] && port <= 65535)))",
+        "spec.port must be a port from 1 to 65535, a range such as 80-90, or ALL",
+    ),
+    Impossible(
+        f"{has('target.value')} && self.target.type == 'Ip' && !"
+        + matches("self.target.value", f"{ADDRESS}(/{PREFIX}|/{ADDRESS})?|[0-9a-fA-F]*:[0-9a-fA-F:.]+(/[0-9]{{1,3}})?"),
+        "spec.target.value is not an address range such as 0.0.0.0/0",
+    ),
+)
+
 SECURITY_RULE = Kind(
     names=Names("SecurityRule", "securityrules", "sr", "arusr"),
     spec=SecurityRuleSpec,
@@ -170,6 +191,7 @@ SECURITY_RULE = Kind(
         )
     ),
     checks=(Check(("protocol", "port"), port_fits), Check(("target.type", "target.value"), target_fits)),
+    impossible=IMPOSSIBLE,
     pointers=(
         Pointer(target_group, "/projects/{project}/providers/Aruba.Network/vpcs/{vpc}/securityGroups", "target.value"),
     ),

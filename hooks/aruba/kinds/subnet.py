@@ -8,7 +8,8 @@ from typing import Annotated, Any, Literal
 
 from pydantic import Field
 
-from hooks.aruba.model.kind import Check, Collection, Kind, Names, Put, Sibling, Translation
+from hooks.aruba.model.impossible import ADDRESS, PREFIX, has, matches
+from hooks.aruba.model.kind import Check, Collection, Impossible, Kind, Names, Put, Sibling, Translation
 from hooks.aruba.model.live import Live
 from hooks.aruba.model.marks import Added, At, Column, Seen, To
 from hooks.aruba.model.schema import CommonStatus, InVpcSpec, Ref, Schema
@@ -160,6 +161,54 @@ def cidr_must_not_overlap(spec: SubnetSpec, other: Live) -> str | None:
     return f"spec.cidr {spec.cidr} overlaps {theirs} of subnet {other.name!r} ({other.id}) in the same VPC"
 
 
+def _number(address: str) -> str:
+    return f"[{address}.split('.')].map(o, ((int(o[0]) * 256 + int(o[1])) * 256 + int(o[2])) * 256 + int(o[3]))[0]"
+
+
+_RANGE = f"{ADDRESS}/{PREFIX}"
+_VALID = f"has(self.cidr) && {matches('self.cidr', _RANGE)}"
+_PRIVATE = "10[.].*/(0?[89]|[1-3].)|172[.](1[6-9]|2.|3[01])[.].*/(1[2-9]|[23].)|192[.]168[.].*/(1[6-9]|[23].)"
+_FIRST = _number("self.cidr.split('/')[0]")
+_SIZE = f"{[2**bits for bits in range(32, -1, -1)]}[int(self.cidr.split('/')[1])]"
+_OFFSET = f"{_number('self.dhcp.range.start')} - {_FIRST}"
+IMPOSSIBLE = (
+    Impossible(
+        f"has(self.cidr) && !{matches('self.cidr', _RANGE)}",
+        "spec.cidr is not an IPv4 range such as 10.20.1.0/24: it needs four numbers up to 255, and one up to 32",
+    ),
+    Impossible(
+        f"{_VALID} && !{matches('self.cidr', _PRIVATE)}",
+        "spec.cidr is not inside 10.0.0.0/8, 172.16.0.0/12 or 192.168.0.0/16",
+    ),
+    Impossible(
+        f"{_VALID} && {_FIRST} % {_SIZE} != 0",
+        "spec.cidr must begin with the first address of its range, as in 10.20.1.0/24",
+    ),
+    Impossible(
+        "has(self.type) && self.type == 'Advanced' && !has(self.cidr)",
+        "spec.cidr is needed for spec.type Advanced, for example 10.20.1.0/24",
+    ),
+    Impossible(
+        "has(self.dhcp) && (!has(self.cidr) || has(self.type) && self.type == 'Basic') && (has(self.dhcp.range)"
+        " || has(self.dhcp.routes) && size(self.dhcp.routes) > 0 || has(self.dhcp.dns) && size(self.dhcp.dns) > 0)",
+        "range, routes and dns in spec.dhcp need an Advanced subnet: set spec.cidr, and spec.type to Advanced",
+    ),
+    Impossible(
+        f"{_VALID} && {has('dhcp.range')} && (!{matches('self.dhcp.range.start', ADDRESS)}"
+        f" || [{_OFFSET}].exists(offset, offset < 0 || offset + self.dhcp.range.count > {_SIZE}))",
+        "spec.dhcp.range is not inside spec.cidr",
+    ),
+    Impossible(
+        f"{has('dhcp.dns')} && self.dhcp.dns.exists(one, !{matches('one', ADDRESS)})",
+        "spec.dhcp.dns has an entry that is no IPv4 address",
+    ),
+    Impossible(
+        f"{has('dhcp.routes')} && self.dhcp.routes.exists(one, "
+        f"!{matches('one.address', _RANGE)} || !{matches('one.gateway', ADDRESS)})",
+        "spec.dhcp.routes has an address that is no IPv4 range, or a gateway that is no IPv4 address",
+    ),
+)
+
 SUBNET = Kind(
     names=Names("Subnet", "subnets", "sn", "arusn"),
     spec=SubnetSpec,
@@ -170,6 +219,7 @@ SUBNET = Kind(
     # The PUT contains the complete dhcp, so that ranges, routes and name servers from the console stay.
     changes=(Put(("tags", "dhcp.enabled"), body=("type", "default", "network", "dhcp"), metadata=("name", "tags")),),
     checks=(Check(("cidr",), cidr_must_be_valid), Check(("dhcp.range.start",), dhcp_must_fit)),
+    impossible=IMPOSSIBLE,
     translation=Translation(with_defaults, without_chosen, dict),
     notes=(ignored_settings,),
     free_when={"cidr": "(has(oldSelf.spec.type) && oldSelf.spec.type == 'Basic')"},

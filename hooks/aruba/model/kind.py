@@ -128,6 +128,13 @@ class Check(NamedTuple):
     test: Callable[[Any], str | None]
 
 
+class Impossible(NamedTuple):
+    """A warning at `kubectl apply`. `when` is a CEL condition on the spec, `self`. `text` has no quotation marks."""
+
+    when: str
+    text: str
+
+
 class Refusal(NamedTuple):
     """Advice for a create that the cloud calls invalid with a text that `pattern` finds.
 
@@ -226,6 +233,8 @@ class Kind:
     notes: tuple[Callable[[Any, Live], str | None], ...] = ()
     """Warnings about a resource that is ready. Each receives the spec and the resource."""
     refusals: tuple[Refusal, ...] = ()
+    impossible: tuple[Impossible, ...] = ()
+    """Give one for each way to fail a check."""
 
     def __post_init__(self) -> None:
         kinds = {f.to.kind.lower() for f in self.fields if f.to is not None and not f.many}

@@ -7,12 +7,17 @@ from collections.abc import Collection, Iterable, Iterator, Mapping
 from copy import deepcopy
 
 from hooks.aruba.engine.customize import related
+from hooks.aruba.engine.decide.failures import CREATING
+from hooks.aruba.model.annotations import ADOPTION_POLICY, RESOURCE_ID, RESOURCE_NAME
 from hooks.aruba.model.catalog import Catalog
+from hooks.aruba.model.failure import Cause
 from hooks.aruba.model.kind import Kind
 from hooks.aruba.model.long_form import named_references
 from hooks.aruba.model.phases import API_VERSION
+from hooks.aruba.model.published import repeats
 from hooks.contract.replies import RelatedRule
 from hooks.contract.requests import Parent, Related
+from hooks.meta.conditions import by_type
 from hooks.meta.deadline import Deadline
 from hooks.meta.labels import selects
 from hooks.meta.objects import Raw
@@ -22,6 +27,10 @@ from hooks.runtime.ports import KubePort
 Key = tuple[str, str, str]
 """Plural, namespace, name."""
 LAST_APPLIED = "kubectl.kubernetes.io/last-applied-configuration"
+_CAUSES = (Cause.SEMANTIC, Cause.NOT_READY, Cause.TRANSIENT, Cause.CONFLICT, Cause.ACCOUNT, Cause.FORBIDDEN)
+_REFUSALS = frozenset(CREATING[cause].reason for cause in _CAUSES)
+_IDENTITY = (RESOURCE_ID, RESOURCE_NAME, ADOPTION_POLICY)
+"""With another value in one of these annotations, the operator sends another request."""
 
 
 class Objects(KubePort):
@@ -36,8 +45,14 @@ class Objects(KubePort):
         self.events: list[tuple[str, str]] = []
         self.deleted: list[Key] = []
         """The objects whose deletion this plan asks for, in that order."""
+        self.refused: dict[Key, int] = {}
+        """The generation that the cloud has refused."""
         for item in found:
             self._items[self.key(item)] = deepcopy(item)
+            status = item.get("status") or {}
+            ready = by_type(status.get("conditions")).get("Ready", {})
+            if ready.get("reason") in _REFUSALS and status.get("nextAttemptTime"):
+                self.refused[self.key(item)] = int(ready.get("observedGeneration") or 0)
 
     def key(self, item: Raw) -> Key:
         meta = item["metadata"]
@@ -59,10 +74,32 @@ class Objects(KubePort):
             for part in ("annotations", "labels"):
                 meta[part] = _merge(meta.get(part), given.get(part), (before.get("metadata") or {}).get(part))
             spec = _merge(old.get("spec"), deepcopy(manifest.get("spec")), before.get("spec"))
-            meta["generation"] = int(meta.get("generation") or 1) + (spec != old.get("spec"))
+            if self._is_same(manifest["kind"], spec, old.get("spec")):
+                spec = old.get("spec") or {}
+            else:
+                meta["generation"] = int(meta.get("generation") or 1) + 1
+                if key in self.refused and repeats(spec, old.get("spec") or {}, str(old["status"].get("message"))):
+                    self.refused[key] = meta["generation"]
+            if any(
+                meta["annotations"].get(one) != (old["metadata"].get("annotations") or {}).get(one) for one in _IDENTITY
+            ):
+                self.refused.pop(key, None)
             self._items[key] = {**old, "metadata": meta, "spec": spec}
         self._touch(key)
         return key
+
+    def _is_same(self, kind: str, spec: Raw, stored: Raw | None) -> bool:
+        """The API server fills in a default again that a manifest has dropped."""
+        model = self._catalog[kind].spec
+        try:
+            return spec == stored or model.model_validate(spec) == model.model_validate(stored)
+        except ValueError:
+            return False
+
+    def stays_refused(self, key: Key) -> bool:
+        """Whether the object would repeat a request that the real cloud has refused. Its copy would accept it."""
+        meta = self._items[key]["metadata"]
+        return key in self.refused and key not in self.deleted and self.refused[key] == meta.get("generation")
 
     def delete_all(self, manifests: Iterable[Raw], namespaces: Collection[str]) -> list[Key]:
         """Asks for deletions like `kubectl delete`. Dependents that are being deleted already take part."""
@@ -211,9 +248,16 @@ def applied_before(item: Raw) -> Raw:
 
 
 def _merge(old: Raw | None, new: Raw | None, before: Raw | None) -> Raw:
-    """Merges the new values into the old ones. Removes those that only the last applied manifest contains."""
+    """Merges the new values into the old ones at all levels. Removes those that only the last manifest had."""
     kept = {name: value for name, value in (old or {}).items() if name not in (before or {}) or name in (new or {})}
-    return {**kept, **(new or {})}
+    merged = {**kept, **(new or {})}
+    for name, value in (new or {}).items():
+        if value is None:
+            del merged[name]
+        elif isinstance(value, dict) and isinstance(kept.get(name), dict):
+            earlier = (before or {}).get(name)
+            merged[name] = _merge(kept[name], value, earlier if isinstance(earlier, dict) else None)
+    return merged
 
 
 def _is_selected(rule: RelatedRule, key: Key, item: Raw) -> bool:

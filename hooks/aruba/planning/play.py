@@ -104,7 +104,11 @@ class Player:
         """Runs one pass. Returns whether it changed anything, and the seconds until the next one."""
         kind, item = self._kinds[key[0]], self._objects.get(key)
         finalizing = key in self._objects.deleted
-        if item is None or (item["metadata"].get("deletionTimestamp") and not finalizing):
+        if (
+            item is None
+            or (item["metadata"].get("deletionTimestamp") and not finalizing)
+            or self._objects.stays_refused(key)
+        ):
             return False, QUIET.total_seconds()
         parent = Parent.model_validate(item)
         call = SyncCall(parent=parent, related=self._objects.related(kind, parent), finalizing=finalizing)

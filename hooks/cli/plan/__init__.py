@@ -9,7 +9,7 @@ import asyncio
 import os
 import sys
 from argparse import ArgumentParser, Namespace
-from collections.abc import Sequence
+from collections.abc import Iterator, Sequence
 from pathlib import Path
 
 import uvloop
@@ -19,8 +19,9 @@ from hooks.aruba import operator
 from hooks.aruba.kinds import discover
 from hooks.aruba.model.catalog import Catalog
 from hooks.aruba.model.phases import API_VERSION, GROUP
+from hooks.aruba.model.published import unpublished
 from hooks.aruba.planning import Objects, Resources, play
-from hooks.aruba.planning.play import ShadowClock
+from hooks.aruba.planning.play import Planned, ShadowClock, Verb
 from hooks.aruba.settings import Settings
 from hooks.cli.plan import components
 from hooks.cli.plan.admission import admit
@@ -28,7 +29,7 @@ from hooks.cli.plan.aruba import report
 from hooks.cli.plan.manifests import CannotPlan, checked
 from hooks.cli.plan.output import Report, as_json, as_markdown, as_text, exit_code, fitted
 from hooks.cli.shared.cloud import RetryingCloud
-from hooks.cli.shared.cluster import Cluster, add_kubeconfig, at, connection
+from hooks.cli.shared.cluster import Cluster, add_kubeconfig, at, connection, path_name
 from hooks.cli.shared.inputs import built, named_files
 from hooks.cli.shared.operators import missing
 from hooks.clock import SystemClock
@@ -160,7 +161,19 @@ async def plan_aruba(
     planned, outcomes = await play(catalog, objects, resources, time, operator.policy(settings), keys)
     if failures := resources.unreadable():
         raise CannotPlan(f"cannot read the cloud: {failures[0].text}")
-    return report(planned, outcomes, notes)
+    return report(planned, outcomes, [*notes, *_doubts(manifests, planned, objects)])
+
+
+def _doubts(manifests: list[Raw], planned: list[Planned], objects: Objects) -> Iterator[str]:
+    """Says why the real cloud may refuse a request that its copy has accepted."""
+    verbs = {(one.kind, one.path, one.verb) for one in planned}
+    for item in manifests:
+        kind, path = item["kind"], path_name(item)
+        added = (kind, path, Verb.ADD) in verbs
+        if added:
+            yield from (f"{kind} {path}: {text}" for _, text in unpublished(item.get("spec") or {}))
+        if objects.key(item) in objects.refused and (added or (kind, path, Verb.CHANGE) in verbs):
+            yield f"{kind} {path}: the cloud has refused its earlier spec, and only the cloud can check the new one"
 
 
 async def shadow(catalog: Catalog, cluster: Cluster, manifests: list[Raw]) -> Objects:

@@ -22,6 +22,7 @@ from hooks.component.render.sops.leftovers import check_objects, check_values
 from hooks.component.render.substitution import substitute
 from hooks.component.render.templates import IGNORE, Templates
 from hooks.component.render.values import given_values
+from hooks.reading.fault import REQUIRED
 
 LONGEST = 2000
 """Characters of a fault."""
@@ -91,6 +92,9 @@ def _render_folder(
     except BadInput as fault:
         if advice := wrong_folder(not_ignored(below(job.files, job.folder), IGNORE), job.folder):
             raise BadInput(f"{advice}. As a folder of manifests, it fails: {fault}") from None
+        if f"apiVersion and kind {REQUIRED}" in str(fault):
+            ignore = posixpath.join(job.folder, IGNORE)
+            raise BadInput(f"{fault}. List the files of other tools in {ignore}, or set spec.path") from None
         raise
     reads.blank = not objects and not templates.switched_off()
     return objects

@@ -61,11 +61,21 @@ def wrong_folder(files: Mapping[str, bytes], folder: str) -> str | None:
             return None
         if name in ("Chart.yaml", *NAMES) and not any(contains(other, inner) for other in found):
             found[inner] = name
+    if not found:
+        return _misspelt(paths, folder)
     places = [posixpath.join(folder, inner) for inner in found]
     if len(places) > 1:
         some = ", ".join(places[:NAMED]) + f" and {len(places) - NAMED} more" * (len(places) > NAMED)
         return f"there are charts or kustomizations in {some}: set spec.path to one of them"
-    return f"{places[0]} has a {found.popitem()[1]}: set spec.path to {places[0]}" if places else None
+    return f"{places[0]} has a {found.popitem()[1]}: set spec.path to {places[0]}"
+
+
+def _misspelt(paths: list[str], folder: str) -> str | None:
+    for path in paths:
+        if wrong := re.fullmatch(r"(chart|kustomization)\.ya?ml", path, re.IGNORECASE):
+            right = "Chart.yaml" if wrong[1].lower() == "chart" else NAMES[0]
+            return f"if {posixpath.join(folder, path)} describes the folder, call it {right}"
+    return None
 
 
 def _json_fields(text: str) -> tuple[dict[str, str], bool]:

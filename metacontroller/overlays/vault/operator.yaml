@@ -569,6 +569,11 @@ spec:
     - name: wrongTags
       expression: >-
         variables.objectTags.filter(tag, !(tag in variables.oldObjectTags) && !tag.matches('^[A-Za-z0-9-]{4,30}$'))
+    # The new spec, and the old one if there is any. Nothing is checked if they are the same.
+    - name: specs
+      expression: >-
+        variables.adopts || !has(object.spec) || (oldObject != null && has(oldObject.spec) && oldObject.spec == object.spec)
+        ? [] : oldObject != null && has(oldObject.spec) ? [dyn(object.spec), dyn(oldObject.spec)] : [dyn(object.spec)]
   validations:
     - expression: >-
         variables.adopts || variables.objectName == variables.oldObjectName ||
@@ -578,6 +583,186 @@ spec:
     - expression: "(variables.adopts && oldObject == null) || size(variables.wrongTags) == 0"
       messageExpression: >-
         object.kind + " " + object.metadata.name + ": spec.tags has '" + variables.wrongTags[0] + "', but the cloud accepts 4 to 30 letters, digits and hyphens"
+    - expression: >-
+        !(object.kind in ["Backup","CloudServer","SecurityGroup","SecurityRule","Snapshot","Subnet"]) ||
+        !(variables.specs.map(self, has(self.projectReference) && [self.projectReference].exists(one, !one.name.matches('^([a-z0-9]([-a-z0-9.]*[a-z0-9])?|)$'))) in [[true], [true, false]])
+      messageExpression: >-
+        object.kind + " " + object.metadata.name + ": spec.projectReference needs the name of an object: lowercase letters, digits, hyphens and dots"
+    - expression: >-
+        !(object.kind in ["Backup","Snapshot"]) ||
+        !(variables.specs.map(self, has(self.volumeReference) && [self.volumeReference].exists(one, !one.name.matches('^([a-z0-9]([-a-z0-9.]*[a-z0-9])?)$'))) in [[true], [true, false]])
+      messageExpression: >-
+        object.kind + " " + object.metadata.name + ": spec.volumeReference needs the name of an object: lowercase letters, digits, hyphens and dots"
+    - expression: >-
+        !(object.kind in ["BlockStorage"]) ||
+        !(variables.specs.map(self, size([(has(self.image) && self.image != ''), has(self.snapshotReference), has(self.backupReference)].filter(one, one)) > 1) in [[true], [true, false]])
+      messageExpression: >-
+        object.kind + " " + object.metadata.name + ": set only one of spec.image, spec.snapshotReference and spec.backupReference"
+    - expression: >-
+        !(object.kind in ["BlockStorage"]) ||
+        !(variables.specs.map(self, (has(self.bootable) && self.bootable) && size([(has(self.image) && self.image != ''), has(self.snapshotReference), has(self.backupReference)].filter(one, one)) == 0) in [[true], [true, false]])
+      messageExpression: >-
+        object.kind + " " + object.metadata.name + ": spec.image is needed on a bootable volume, for example LU24-001"
+    - expression: >-
+        !(object.kind in ["BlockStorage"]) ||
+        !(variables.specs.map(self, (has(self.image) && self.image != '') && !(has(self.bootable) && self.bootable)) in [[true], [true, false]])
+      messageExpression: >-
+        object.kind + " " + object.metadata.name + ": spec.image needs spec.bootable: true"
+    - expression: >-
+        !(object.kind in ["BlockStorage"]) ||
+        !(variables.specs.map(self, self.billingPeriod != 'Hour') in [[true], [true, false]])
+      messageExpression: >-
+        object.kind + " " + object.metadata.name + ": spec.billingPeriod of a volume can only be Hour"
+    - expression: >-
+        !(object.kind in ["BlockStorage","ElasticIP","KeyPair","VPC"]) ||
+        !(variables.specs.map(self, has(self.projectReference) && [self.projectReference].exists(one, !one.name.matches('^([a-z0-9]([-a-z0-9.]*[a-z0-9])?)$'))) in [[true], [true, false]])
+      messageExpression: >-
+        object.kind + " " + object.metadata.name + ": spec.projectReference needs the name of an object: lowercase letters, digits, hyphens and dots"
+    - expression: >-
+        !(object.kind in ["BlockStorage"]) ||
+        !(variables.specs.map(self, has(self.snapshotReference) && [self.snapshotReference].exists(one, !one.name.matches('^([a-z0-9]([-a-z0-9.]*[a-z0-9])?|)$'))) in [[true], [true, false]])
+      messageExpression: >-
+        object.kind + " " + object.metadata.name + ": spec.snapshotReference needs the name of an object: lowercase letters, digits, hyphens and dots"
+    - expression: >-
+        !(object.kind in ["BlockStorage"]) ||
+        !(variables.specs.map(self, has(self.backupReference) && [self.backupReference].exists(one, !one.name.matches('^([a-z0-9]([-a-z0-9.]*[a-z0-9])?|)$'))) in [[true], [true, false]])
+      messageExpression: >-
+        object.kind + " " + object.metadata.name + ": spec.backupReference needs the name of an object: lowercase letters, digits, hyphens and dots"
+    - expression: >-
+        !(object.kind in ["CloudServer"]) ||
+        !(variables.specs.map(self, has(self.dataVolumeReferences) && self.dataVolumeReferences.exists(one, one == self.bootVolumeReference)) in [[true], [true, false]])
+      messageExpression: >-
+        object.kind + " " + object.metadata.name + ": spec.dataVolumeReferences contains the boot volume: remove it there"
+    - expression: >-
+        !(object.kind in ["CloudServer","SecurityGroup","Subnet"]) ||
+        !(variables.specs.map(self, has(self.vpcReference) && [self.vpcReference].exists(one, !one.name.matches('^([a-z0-9]([-a-z0-9.]*[a-z0-9])?)$'))) in [[true], [true, false]])
+      messageExpression: >-
+        object.kind + " " + object.metadata.name + ": spec.vpcReference needs the name of an object: lowercase letters, digits, hyphens and dots"
+    - expression: >-
+        !(object.kind in ["CloudServer"]) ||
+        !(variables.specs.map(self, has(self.subnetReferences) && self.subnetReferences.exists(one, !one.name.matches('^([a-z0-9]([-a-z0-9.]*[a-z0-9])?)$'))) in [[true], [true, false]])
+      messageExpression: >-
+        object.kind + " " + object.metadata.name + ": spec.subnetReferences needs the name of an object: lowercase letters, digits, hyphens and dots"
+    - expression: >-
+        !(object.kind in ["CloudServer"]) ||
+        !(variables.specs.map(self, has(self.subnetReferences) && size(self.subnetReferences) <= 100 && self.subnetReferences.exists(a, size(self.subnetReferences.filter(b, a == b)) > 1)) in [[true], [true, false]])
+      messageExpression: >-
+        object.kind + " " + object.metadata.name + ": spec.subnetReferences names an object more than once"
+    - expression: >-
+        !(object.kind in ["CloudServer"]) ||
+        !(variables.specs.map(self, has(self.securityGroupReferences) && self.securityGroupReferences.exists(one, !one.name.matches('^([a-z0-9]([-a-z0-9.]*[a-z0-9])?)$'))) in [[true], [true, false]])
+      messageExpression: >-
+        object.kind + " " + object.metadata.name + ": spec.securityGroupReferences needs the name of an object: lowercase letters, digits, hyphens and dots"
+    - expression: >-
+        !(object.kind in ["CloudServer"]) ||
+        !(variables.specs.map(self, has(self.securityGroupReferences) && size(self.securityGroupReferences) <= 100 && self.securityGroupReferences.exists(a, size(self.securityGroupReferences.filter(b, a == b)) > 1)) in [[true], [true, false]])
+      messageExpression: >-
+        object.kind + " " + object.metadata.name + ": spec.securityGroupReferences names an object more than once"
+    - expression: >-
+        !(object.kind in ["CloudServer"]) ||
+        !(variables.specs.map(self, has(self.keyPairReference) && [self.keyPairReference].exists(one, !one.name.matches('^([a-z0-9]([-a-z0-9.]*[a-z0-9])?|)$'))) in [[true], [true, false]])
+      messageExpression: >-
+        object.kind + " " + object.metadata.name + ": spec.keyPairReference needs the name of an object: lowercase letters, digits, hyphens and dots"
+    - expression: >-
+        !(object.kind in ["CloudServer"]) ||
+        !(variables.specs.map(self, has(self.bootVolumeReference) && [self.bootVolumeReference].exists(one, !one.name.matches('^([a-z0-9]([-a-z0-9.]*[a-z0-9])?)$'))) in [[true], [true, false]])
+      messageExpression: >-
+        object.kind + " " + object.metadata.name + ": spec.bootVolumeReference needs the name of an object: lowercase letters, digits, hyphens and dots"
+    - expression: >-
+        !(object.kind in ["CloudServer"]) ||
+        !(variables.specs.map(self, has(self.dataVolumeReferences) && self.dataVolumeReferences.exists(one, !one.name.matches('^([a-z0-9]([-a-z0-9.]*[a-z0-9])?|)$'))) in [[true], [true, false]])
+      messageExpression: >-
+        object.kind + " " + object.metadata.name + ": spec.dataVolumeReferences needs the name of an object: lowercase letters, digits, hyphens and dots"
+    - expression: >-
+        !(object.kind in ["CloudServer"]) ||
+        !(variables.specs.map(self, has(self.dataVolumeReferences) && size(self.dataVolumeReferences) <= 100 && self.dataVolumeReferences.exists(a, size(self.dataVolumeReferences.filter(b, a == b)) > 1)) in [[true], [true, false]])
+      messageExpression: >-
+        object.kind + " " + object.metadata.name + ": spec.dataVolumeReferences names an object more than once"
+    - expression: >-
+        !(object.kind in ["CloudServer"]) ||
+        !(variables.specs.map(self, has(self.elasticIPReference) && [self.elasticIPReference].exists(one, !one.name.matches('^([a-z0-9]([-a-z0-9.]*[a-z0-9])?|)$'))) in [[true], [true, false]])
+      messageExpression: >-
+        object.kind + " " + object.metadata.name + ": spec.elasticIPReference needs the name of an object: lowercase letters, digits, hyphens and dots"
+    - expression: >-
+        !(object.kind in ["KeyPair"]) ||
+        !(variables.specs.map(self, !self.value.matches('(ssh|ecdsa|sk)-[^ ]+[[:space:]]+AAAA')) in [[true], [true, false]])
+      messageExpression: >-
+        object.kind + " " + object.metadata.name + ": spec.value is no public key of OpenSSH: use the line in the .pub file, never the private key"
+    - expression: >-
+        !(object.kind in ["SecurityRule"]) ||
+        !(variables.specs.map(self, self.protocol in ['ICMP', 'ALL'] && !string(self.port).matches('^((?i:ALL)|[*]|)$')) in [[true], [true, false]])
+      messageExpression: >-
+        object.kind + " " + object.metadata.name + ": spec.port is not possible with the protocols ICMP and ALL: remove it"
+    - expression: >-
+        !(object.kind in ["SecurityRule"]) ||
+        !(variables.specs.map(self, self.protocol in ['TCP', 'UDP'] && !string(self.port).matches('^((?i:ALL)|[*])$') && !(string(self.port).matches('^([0-9]{1,5}(-[0-9]{1,5})?)$') && [string(self.port).split('-').map(one, int(one))].all(ports, ports[0] >= 1 && ports.all(port, port >= ports[0] && port <= 65535)))) in [[true], [true, false]])
+      messageExpression: >-
+        object.kind + " " + object.metadata.name + ": spec.port must be a port from 1 to 65535, a range such as 80-90, or ALL"
+    - expression: >-
+        !(object.kind in ["SecurityRule"]) ||
+        !(variables.specs.map(self, has(self.target) && has(self.target.value) && self.target.type == 'Ip' && !self.target.value.matches('^(((25[0-5]|2[0-4][0-9]|1[0-9][0-9]|[1-9]?[0-9])[.]){3}(25[0-5]|2[0-4][0-9]|1[0-9][0-9]|[1-9]?[0-9])(/(3[0-2]|[0-2]?[0-9])|/((25[0-5]|2[0-4][0-9]|1[0-9][0-9]|[1-9]?[0-9])[.]){3}(25[0-5]|2[0-4][0-9]|1[0-9][0-9]|[1-9]?[0-9]))?|[0-9a-fA-F]*:[0-9a-fA-F:.]+(/[0-9]{1,3})?)$')) in [[true], [true, false]])
+      messageExpression: >-
+        object.kind + " " + object.metadata.name + ": spec.target.value is not an address range such as 0.0.0.0/0"
+    - expression: >-
+        !(object.kind in ["SecurityRule"]) ||
+        !(variables.specs.map(self, has(self.target) && has(self.target.securityGroupReference) && [self.target.securityGroupReference].exists(one, !one.name.matches('^([a-z0-9]([-a-z0-9.]*[a-z0-9])?|)$'))) in [[true], [true, false]])
+      messageExpression: >-
+        object.kind + " " + object.metadata.name + ": spec.target.securityGroupReference needs the name of an object: lowercase letters, digits, hyphens and dots"
+    - expression: >-
+        !(object.kind in ["SecurityRule"]) ||
+        !(variables.specs.map(self, has(self.target) && has(self.target.elasticIPReference) && [self.target.elasticIPReference].exists(one, !one.name.matches('^([a-z0-9]([-a-z0-9.]*[a-z0-9])?|)$'))) in [[true], [true, false]])
+      messageExpression: >-
+        object.kind + " " + object.metadata.name + ": spec.target.elasticIPReference needs the name of an object: lowercase letters, digits, hyphens and dots"
+    - expression: >-
+        !(object.kind in ["SecurityRule"]) ||
+        !(variables.specs.map(self, has(self.securityGroupReference) && [self.securityGroupReference].exists(one, !one.name.matches('^([a-z0-9]([-a-z0-9.]*[a-z0-9])?)$'))) in [[true], [true, false]])
+      messageExpression: >-
+        object.kind + " " + object.metadata.name + ": spec.securityGroupReference needs the name of an object: lowercase letters, digits, hyphens and dots"
+    - expression: >-
+        !(object.kind in ["SecurityRule"]) ||
+        !(variables.specs.map(self, has(self.vpcReference) && [self.vpcReference].exists(one, !one.name.matches('^([a-z0-9]([-a-z0-9.]*[a-z0-9])?|)$'))) in [[true], [true, false]])
+      messageExpression: >-
+        object.kind + " " + object.metadata.name + ": spec.vpcReference needs the name of an object: lowercase letters, digits, hyphens and dots"
+    - expression: >-
+        !(object.kind in ["Subnet"]) ||
+        !(variables.specs.map(self, has(self.cidr) && !self.cidr.matches('^(((25[0-5]|2[0-4][0-9]|1[0-9][0-9]|[1-9]?[0-9])[.]){3}(25[0-5]|2[0-4][0-9]|1[0-9][0-9]|[1-9]?[0-9])/(3[0-2]|[0-2]?[0-9]))$')) in [[true], [true, false]])
+      messageExpression: >-
+        object.kind + " " + object.metadata.name + ": spec.cidr is not an IPv4 range such as 10.20.1.0/24: it needs four numbers up to 255, and one up to 32"
+    - expression: >-
+        !(object.kind in ["Subnet"]) ||
+        !(variables.specs.map(self, has(self.cidr) && self.cidr.matches('^(((25[0-5]|2[0-4][0-9]|1[0-9][0-9]|[1-9]?[0-9])[.]){3}(25[0-5]|2[0-4][0-9]|1[0-9][0-9]|[1-9]?[0-9])/(3[0-2]|[0-2]?[0-9]))$') && !self.cidr.matches('^(10[.].*/(0?[89]|[1-3].)|172[.](1[6-9]|2.|3[01])[.].*/(1[2-9]|[23].)|192[.]168[.].*/(1[6-9]|[23].))$')) in [[true], [true, false]])
+      messageExpression: >-
+        object.kind + " " + object.metadata.name + ": spec.cidr is not inside 10.0.0.0/8, 172.16.0.0/12 or 192.168.0.0/16"
+    - expression: >-
+        !(object.kind in ["Subnet"]) ||
+        !(variables.specs.map(self, has(self.cidr) && self.cidr.matches('^(((25[0-5]|2[0-4][0-9]|1[0-9][0-9]|[1-9]?[0-9])[.]){3}(25[0-5]|2[0-4][0-9]|1[0-9][0-9]|[1-9]?[0-9])/(3[0-2]|[0-2]?[0-9]))$') && [self.cidr.split('/')[0].split('.')].map(o, ((int(o[0]) * 256 + int(o[1])) * 256 + int(o[2])) * 256 + int(o[3]))[0] % [4294967296, 2147483648, 1073741824, 536870912, 268435456, 134217728, 67108864, 33554432, 16777216, 8388608, 4194304, 2097152, 1048576, 524288, 262144, 131072, 65536, 32768, 16384, 8192, 4096, 2048, 1024, 512, 256, 128, 64, 32, 16, 8, 4, 2, 1][int(self.cidr.split('/')[1])] != 0) in [[true], [true, false]])
+      messageExpression: >-
+        object.kind + " " + object.metadata.name + ": spec.cidr must begin with the first address of its range, as in 10.20.1.0/24"
+    - expression: >-
+        !(object.kind in ["Subnet"]) ||
+        !(variables.specs.map(self, has(self.type) && self.type == 'Advanced' && !has(self.cidr)) in [[true], [true, false]])
+      messageExpression: >-
+        object.kind + " " + object.metadata.name + ": spec.cidr is needed for spec.type Advanced, for example 10.20.1.0/24"
+    - expression: >-
+        !(object.kind in ["Subnet"]) ||
+        !(variables.specs.map(self, has(self.dhcp) && (!has(self.cidr) || has(self.type) && self.type == 'Basic') && (has(self.dhcp.range) || has(self.dhcp.routes) && size(self.dhcp.routes) > 0 || has(self.dhcp.dns) && size(self.dhcp.dns) > 0)) in [[true], [true, false]])
+      messageExpression: >-
+        object.kind + " " + object.metadata.name + ": range, routes and dns in spec.dhcp need an Advanced subnet: set spec.cidr, and spec.type to Advanced"
+    - expression: >-
+        !(object.kind in ["Subnet"]) ||
+        !(variables.specs.map(self, has(self.cidr) && self.cidr.matches('^(((25[0-5]|2[0-4][0-9]|1[0-9][0-9]|[1-9]?[0-9])[.]){3}(25[0-5]|2[0-4][0-9]|1[0-9][0-9]|[1-9]?[0-9])/(3[0-2]|[0-2]?[0-9]))$') && has(self.dhcp) && has(self.dhcp.range) && (!self.dhcp.range.start.matches('^(((25[0-5]|2[0-4][0-9]|1[0-9][0-9]|[1-9]?[0-9])[.]){3}(25[0-5]|2[0-4][0-9]|1[0-9][0-9]|[1-9]?[0-9]))$') || [[self.dhcp.range.start.split('.')].map(o, ((int(o[0]) * 256 + int(o[1])) * 256 + int(o[2])) * 256 + int(o[3]))[0] - [self.cidr.split('/')[0].split('.')].map(o, ((int(o[0]) * 256 + int(o[1])) * 256 + int(o[2])) * 256 + int(o[3]))[0]].exists(offset, offset < 0 || offset + self.dhcp.range.count > [4294967296, 2147483648, 1073741824, 536870912, 268435456, 134217728, 67108864, 33554432, 16777216, 8388608, 4194304, 2097152, 1048576, 524288, 262144, 131072, 65536, 32768, 16384, 8192, 4096, 2048, 1024, 512, 256, 128, 64, 32, 16, 8, 4, 2, 1][int(self.cidr.split('/')[1])]))) in [[true], [true, false]])
+      messageExpression: >-
+        object.kind + " " + object.metadata.name + ": spec.dhcp.range is not inside spec.cidr"
+    - expression: >-
+        !(object.kind in ["Subnet"]) ||
+        !(variables.specs.map(self, has(self.dhcp) && has(self.dhcp.dns) && self.dhcp.dns.exists(one, !one.matches('^(((25[0-5]|2[0-4][0-9]|1[0-9][0-9]|[1-9]?[0-9])[.]){3}(25[0-5]|2[0-4][0-9]|1[0-9][0-9]|[1-9]?[0-9]))$'))) in [[true], [true, false]])
+      messageExpression: >-
+        object.kind + " " + object.metadata.name + ": spec.dhcp.dns has an entry that is no IPv4 address"
+    - expression: >-
+        !(object.kind in ["Subnet"]) ||
+        !(variables.specs.map(self, has(self.dhcp) && has(self.dhcp.routes) && self.dhcp.routes.exists(one, !one.address.matches('^(((25[0-5]|2[0-4][0-9]|1[0-9][0-9]|[1-9]?[0-9])[.]){3}(25[0-5]|2[0-4][0-9]|1[0-9][0-9]|[1-9]?[0-9])/(3[0-2]|[0-2]?[0-9]))$') || !one.gateway.matches('^(((25[0-5]|2[0-4][0-9]|1[0-9][0-9]|[1-9]?[0-9])[.]){3}(25[0-5]|2[0-4][0-9]|1[0-9][0-9]|[1-9]?[0-9]))$'))) in [[true], [true, false]])
+      messageExpression: >-
+        object.kind + " " + object.metadata.name + ": spec.dhcp.routes has an address that is no IPv4 range, or a gateway that is no IPv4 address"
 ---
 apiVersion: admissionregistration.k8s.io/v1
 kind: ValidatingAdmissionPolicyBinding
@@ -591,7 +776,7 @@ metadata:
     app.kubernetes.io/part-of: aruba-cloud-operator
 spec:
   policyName: names.arubacloud.com
-  # Only warns: a resource that is adopted by its name, or restored, may have any name and tags.
+  # Only warns: a resource that is adopted by its name, or restored, may have any name, tags and values.
   validationActions: [Warn]
 ---
 apiVersion: v1

@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+import asyncio
 import json
 from importlib.resources import files
 
@@ -120,3 +121,47 @@ def test_user_data_is_hidden():
 def test_no_value_escapes_from_markdown():
     made = Report(["+ a\n```\x1b"], "Plan", {}, True, True)
     assert as_markdown(made) == "**Plan**\n\n````diff\n+ a\\n```\\x1b\n````"
+
+
+def volume(**spec):
+    head = {"apiVersion": "arubacloud.com/v1alpha1", "kind": "BlockStorage"}
+    meta = {"name": "boot", "namespace": "default"}
+    return {**head, "metadata": meta, "spec": {"projectReference": {"name": "shop"}, "bootable": True, **spec}}
+
+
+async def test_what_the_cloud_has_refused_stays_refused_until_the_manifest_changes():
+    async with running_system() as system:
+        owner, wrong = project(namespace="default"), volume(image="ubuntu-24.04", region="Bergamo")
+        made = await plan(system, owner, wrong)
+        assert [note.partition(", which has ")[0] for note in made.data["notes"]] == [
+            "BlockStorage default/boot: spec.region 'Bergamo' is not in the catalog",
+            "BlockStorage default/boot: spec.image 'ubuntu-24.04' is not in the catalog",
+        ]
+        spelt_out = volume(
+            image="ubuntu-24.04", region="Bergamo", projectReference={"name": "shop", "namespace": "default"}
+        )
+        await system.apply(owner, spelt_out)
+        for seconds in (30, 3500):  # the second time, the operator would soon try again
+            await asyncio.sleep(seconds)
+            made = await plan(system, wrong)
+            assert (made.lines[0], codes(made)) == ("! BlockStorage default/boot would be Failed, not Ready", (1, 1))
+            assert "spec.region 'Bergamo' is not in the catalog, which has ITBG-Bergamo" in made.lines[1]
+        assert codes(await plan(system, wrong, delete=True))[0] == 0
+        assert codes(await plan(system, volume(image="LU24-001", region="Bergamo"))) == (1, 1)
+
+        made = await plan(system, volume(image="lu24-001", region="ITBG-Bergamo"))
+        assert codes(made) == (0, 2)
+        assert ["has refused its earlier spec" in note for note in made.data["notes"]] == [True]
+
+
+async def test_a_refused_change_is_not_planned_as_a_success():
+    async with running_system() as system:
+        owner = project(namespace="default")
+        await system.apply(owner)
+        await system.until(system.all_active)
+        await system.faults({"match": {"method": "PUT"}, "then": {"status": 400, "body": {"title": "No"}}})
+        owner["spec"]["description"] = "new"
+        await system.patch("Project", "shop", {"spec": owner["spec"]})
+        await asyncio.sleep(30)
+        made = await plan(system, owner)
+        assert (made.lines[0].startswith("! Project default/shop"), codes(made)) == (True, (1, 1))

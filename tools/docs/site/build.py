@@ -9,8 +9,8 @@ from mkdocs.exceptions import PluginError
 from mkdocs.structure.files import File, Files, InclusionLevel
 from mkdocs.structure.pages import Page
 
-from tools.docs.site.markup import indent_lists, label_cells
-from tools.docs.site.navigation import expand
+from tools.docs.site.markup import copy_commands, indent_lists, label_cells
+from tools.docs.site.navigation import expand, search_weight
 from tools.docs.site.sources import collect, foreign
 
 
@@ -25,12 +25,13 @@ def on_files(files: Files, config: MkDocsConfig) -> Files:
     return files
 
 
-def on_page_markdown(markdown: str, **_: object) -> str:
+def on_page_markdown(markdown: str, page: Page, **_: object) -> str:
+    page.meta["search"] = {"boost": search_weight(page.file.src_uri)}
     return indent_lists(markdown)
 
 
 def on_page_content(html: str, **_: object) -> str:
-    return label_cells(html)
+    return copy_commands(label_cells(html))
 
 
 def on_post_page(output: str, page: Page, config: MkDocsConfig) -> str:

@@ -1,8 +1,9 @@
-"""Adapts lists and tables, which are written for GitHub, to MkDocs and to phones."""
+"""Adapts lists, tables and commands, which are written for GitHub, to MkDocs and to phones."""
 
 from __future__ import annotations
 
 import re
+import shlex
 from html import escape, unescape
 from itertools import cycle
 
@@ -30,3 +31,33 @@ def label_cells(html: str) -> str:
         )
 
     return re.sub("<table>.*?</table>", label, html, flags=re.DOTALL)
+
+
+def copy_commands(html: str) -> str:
+    """Makes the copy button of a block with prompts copy only the commands, without prompts and output."""
+
+    def mark(block: re.Match[str]) -> str:
+        commands = _commands(unescape(re.sub("<.*?>", "", block[0])))
+        return block[0].replace("<code", f'<code data-copy="{escape(commands)}"', 1) if commands else block[0]
+
+    return re.sub(r"<pre\b.*?</pre>", mark, html, flags=re.DOTALL)
+
+
+def _commands(text: str) -> str:
+    commands: list[str] = []
+    for line in text.splitlines():
+        if commands and _goes_on(commands[-1]):
+            commands[-1] += f"\n{line}"
+        elif line.startswith("$ "):
+            commands.append(line[2:])
+    return "\n".join(commands)
+
+
+def _goes_on(command: str) -> bool:
+    if here := re.search(r"<<-?\s*['\"]?(\w+)", command):
+        return not command.endswith(f"\n{here[1]}")
+    try:
+        shlex.split(command, comments=True)
+    except ValueError:  # an open quote, or a backslash at the end
+        return True
+    return command.endswith(("|", "&&"))

@@ -34,3 +34,10 @@ def _replaced(item: Any, matches: dict[str, list[str]]) -> Any:
     for child in item:
         made += matches.get(child, [child]) if isinstance(child, str) else [_replaced(child, matches)]
     return made
+
+
+def search_weight(page: str) -> float:
+    """Puts guides first among the results of a search. Most who search want to do something, and read English."""
+    if page.startswith(("how-to/", "tutorial/")):
+        return 2
+    return 0.02 if page.startswith(("it/", "background/", "design.md", "repository/C")) else 1

@@ -16,6 +16,7 @@ from hooks.aruba.engine.read.validation import validation_message
 from hooks.aruba.engine.report.creating import CREATE_FAILED, in_progress, repeated_later
 from hooks.aruba.engine.report.progress import Progress, next_poll, retry_cloud, unchanged
 from hooks.aruba.engine.report.wording import seen_at, show_value
+from hooks.aruba.model import published
 from hooks.aruba.model.annotations import (
     ADOPTION_POLICY,
     ON_EXTERNAL_DELETE,
@@ -83,10 +84,12 @@ def request_failed(ctx: Assessment, failure: Failure) -> Progress | RetryLater:
 
 def _explained(ctx: Assessment, failure: Failure) -> tuple[Failure, str]:
     """Returns a refused create with the class and the advice that the kind knows for it."""
-    for refusal in ctx.kind.refusals if failure.cause is Cause.SEMANTIC and not ctx.previous.resource_id else ():
+    if failure.cause is not Cause.SEMANTIC or ctx.previous.resource_id:
+        return failure, ""
+    for refusal in ctx.kind.refusals:
         if re.search(refusal.pattern, failure.text, re.IGNORECASE) and (advice := refusal.advice(ctx.references.spec)):
             return failure._replace(cause=Cause.NOT_READY) if refusal.temporary else failure, advice
-    return failure, ""
+    return failure, published.advice(ctx.parent.spec, failure.text)
 
 
 def _assumption(ctx: Assessment, failure: Failure) -> str:

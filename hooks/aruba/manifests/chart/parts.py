@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+from hooks.aruba.manifests.admission import impossible_values
 from hooks.aruba.manifests.chart.prose import AFTER, BEFORE
 from hooks.aruba.manifests.chart.values import VALUES
 from hooks.aruba.manifests.crd import crd
@@ -44,6 +45,7 @@ def _names(catalog: Catalog) -> Raw:
         "plurals": [kind.names.plural for kind in catalog],
         "name": {"pattern": naming.NAME_PATTERN.pattern, "rule": naming.NAME_RULE},
         "tag": {"pattern": naming.TAG_PATTERN.pattern, "rule": naming.TAG_RULE},
+        "impossible": impossible_values(catalog),
     }
 
 

@@ -151,7 +151,12 @@ _AROUND = (
         FLAG,
         "the API server rejects `kubectl delete --cascade=orphan`, which would delete the dependents, too",
     ),
-    Value("admission.names.enabled", True, FLAG, "`kubectl apply` warns about names and tags that the cloud rejects"),
+    Value(
+        "admission.names.enabled",
+        True,
+        FLAG,
+        "`kubectl apply` warns about names, tags and values that the cloud rejects",
+    ),
     Value(
         "admission.tenants.enabled",
         False,

@@ -188,3 +188,15 @@ async def test_a_slow_kustomization_names_the_limit(monkeypatch, tmp_path):
     place = (tmp_path / TRACE_FILE).read_text()
     assert place == IN_KUSTOMIZE
     assert "kustomize, which handles about 1,200 objects" in (await Pool([Slow()]).run(job_of({}))).fault
+
+
+@pytest.mark.parametrize(
+    ("files", "advice"),
+    [
+        ({"docker-compose.yml": "services: {}"}, "List the files of other tools in .component-ignore"),
+        ({"Chart.yml": "name: a", "templates/a.yaml": "{{ .Values.a.b }}"}, "describes the folder, call it Chart.yaml"),
+        ({"Kustomization.yaml": "resources: []"}, "call it kustomization.yaml"),
+    ],
+)
+def test_a_file_that_is_no_manifest_is_named_with_the_way_out(files, advice):
+    assert advice in fault_of(files)

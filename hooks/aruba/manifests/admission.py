@@ -1,0 +1,46 @@
+"""The warnings about impossible values, as the chart's admission policy has them and as local mode gives them."""
+
+from __future__ import annotations
+
+from collections.abc import Iterator
+
+from hooks.aruba.model import naming
+from hooks.aruba.model.annotations import RESOURCE_ID
+from hooks.aruba.model.catalog import Catalog
+from hooks.aruba.model.fields import raw_at
+from hooks.aruba.model.impossible import impossible
+from hooks.aruba.model.phases import API_VERSION
+from hooks.meta.objects import Raw
+
+
+def impossible_values(catalog: Catalog) -> list[Raw]:
+    """Returns each rule once, with the kinds that have it."""
+    kinds: dict[tuple[str, str], list[str]] = {}
+    for kind in catalog:
+        for rule in impossible(kind):
+            kinds.setdefault(rule, []).append(kind.names.kind)
+    return [{"kinds": names, "when": when, "text": text} for (when, text), names in kinds.items()]
+
+
+def warnings(rules: list[Raw], new: Raw, old: Raw | None) -> Iterator[str]:
+    """Yields the warnings about what this write makes wrong. A resource that is adopted may have any values."""
+    yield from naming.warnings(new, old)
+    if new.get("apiVersion") != API_VERSION or RESOURCE_ID in (raw_at(new, "metadata.annotations") or {}):
+        return
+    spec, before = new.get("spec") or {}, (old or {}).get("spec")
+    for rule in rules if spec and spec != before else ():
+        if (
+            new["kind"] in rule["kinds"]
+            and _holds(rule["when"], spec)
+            and not (before and _holds(rule["when"], before))
+        ):
+            yield f"{new['kind']} {new['metadata']['name']}: {rule['text']}"
+
+
+def _holds(condition: str, spec: Raw) -> bool:
+    import cel  # noqa: PLC0415 - only local mode needs it, and the image leaves it out
+
+    try:
+        return bool(cel.evaluate(condition, cel.Context(variables={"self": spec}, functions={"split": str.split})))
+    except (KeyError, TypeError, ValueError, RuntimeError, OverflowError):  # the policy ignores a failure too
+        return False

@@ -1,0 +1,114 @@
+"""Files with which a new user has had trouble, given to the commands with a running local cluster and cloud."""
+
+from __future__ import annotations
+
+import os
+import re
+import subprocess
+import sys
+
+import pytest
+
+from hooks.__main__ import main
+from tests.process.local.command import Local
+from tests.support.offline import write
+from tests.support.shared import shared
+
+PROJECT = "apiVersion: arubacloud.com/v1alpha1\nkind: Project\nmetadata: {{name: {}}}\nspec: {{description: {}}}\n"
+
+
+@pytest.fixture(scope="module")
+def local(tmp_path_factory):
+    folder = tmp_path_factory.mktemp("local")
+    running = Local(folder)
+    running.exports = dict(re.findall(r"(?m)^export (\w+)='?(.*?)'?$", (folder / "state" / "env").read_text()))
+    yield running
+    assert running.stop() == 0
+
+
+@pytest.fixture
+def run(local, monkeypatch, capsys):
+    for name in ("HTTP_PROXY", "http_proxy", "ALL_PROXY", "all_proxy"):
+        monkeypatch.delenv(name, raising=False)
+    for name, value in local.exports.items():
+        monkeypatch.setenv(name, value)
+
+    def command(words, code=0):
+        ended, said = main(words.split()), capsys.readouterr()
+        assert ended == code, said
+        return " ".join((said.out + said.err).split())
+
+    return command
+
+
+@pytest.fixture
+def inputs(monkeypatch):
+    monkeypatch.chdir(shared("findings/inputs"))
+
+
+@pytest.mark.usefixtures("inputs")
+@pytest.mark.parametrize(
+    ("words", "code", "said"),
+    [
+        ("plan -f plan-utf16.yaml", 0, r"description: Web shop of the team .* 2 to add"),
+        ("plan -f plan-tabs.json", 0, r"\+ Project default/jsonp"),
+        ("plan -f plan-kustomization", 0, r"kustomization.yaml is left out.*: use -k plan-kustomization "),
+        ("plan -k plan-kustomization", 0, r"\+ Project default/prod-shop"),
+        ("import --list --secret-dir api-key-bom", 0, r""),
+        ("render -f values-two-documents.yaml --files chart", 0, r"text: ciao"),
+        ("render -f values-utf16.yaml --files chart", 0, r"text: ciao"),
+        ("render -f component.yaml --files utf16-source", 0, r"name: plain .* name: utf16"),
+        ("render -f component.yaml --files bom-in-second-document", 0, r"name: one .* name: two"),
+        ("render -f component.yaml --files skipped-files", 0, r"name: upper .* name: plain .* name: json"),
+        ("render -f component.yaml --files repo-root", 0, r"name: plain"),
+        ("render -f component.yaml --files chart-one-level-down", 1, r"app has a Chart.yaml: set spec.path to app"),
+        ("render -f lost-separator.yaml", 0, r"name: database .* name: logs"),
+    ],
+)
+def test_each_file_gives_its_result_or_the_cause(run, words, code, said):
+    assert re.search(said, run(words, code))
+
+
+def test_a_lost_separator_is_named(run, tmp_path):
+    text = shared("findings/inputs/lost-separator.yaml").read_text()
+    write(tmp_path, {"inner.yaml": text.replace("      ---\n", ""), "outer.yaml": text.replace("\n---\n", "\n")})
+    assert "disks.yaml, document 1, near line 5: the key apiVersion is" in run(f"render -f {tmp_path}/inner.yaml", 1)
+    assert "the key apiVersion is repeated" in run(f"plan -f {tmp_path}/outer.yaml", 1)
+
+
+@pytest.mark.usefixtures("inputs")
+def test_a_refused_volume_fails_the_plan(run, local):
+    local.kubectl("apply", "-f", "-", text=PROJECT.format("blog", "a"))
+    local.kubectl("wait", "--for=condition=Ready", "project/blog", "--timeout=100s")
+    assert "spec.image 'ubuntu-24.04' is not in the catalog" in run("plan -f plan-refused-image.yaml")
+    local.kubectl("apply", "-f", "plan-refused-image.yaml")
+    local.kubectl("wait", "--for=condition=Stalled", "blockstorage/boot", "--timeout=100s")
+    assert "! BlockStorage default/boot would be Failed" in run("plan -f plan-refused-image.yaml", 1)
+
+
+def test_an_impossible_value_gets_a_warning(local):
+    volume = shared("findings/inputs/plan-refused-image.yaml").read_text().replace(", image: ubuntu-24.04", "")
+    words = "create", "--dry-run=server", "--warnings-as-errors", "-f", "-"
+    assert "spec.image is needed" in local.kubectl(*words, text=volume.replace("boot}", "other}"), fails=True)
+
+
+def test_nothing_in_a_folder_is_left_out_in_silence(run, tmp_path, monkeypatch):
+    files = {"one.yaml": "aaaa", "TWO.YAML": "bbbb", "inner/deep/three.yml": "cccc"}
+    monkeypatch.chdir(write(tmp_path, {path: PROJECT.format(name, "12:30") for path, name in files.items()}))
+    said = run("plan -f .")
+    assert re.search(r"12:30 .*left out: inner. Name them with -f, or add -R.*left out: TWO.YAML.* 1 to add", said)
+    assert "2 to add" in run("plan -R -f .")
+    assert "folders are left out: inner/deep" in run("plan -f inner", 1)
+    assert "unable to find one of 'kustomization.yaml'" in run("plan -k inner", 1)
+    assert "with -f or -k" in run("plan", 1)
+    write(tmp_path, {"a.yaml": "a:\n\tb: 1", "b.json": "{"})
+    assert re.search(r"a.yaml.* line 2: .* a tab.*b.json", run("plan -f .", 1))
+
+
+@pytest.mark.usefixtures("run")
+def test_accents_work_in_an_ascii_locale(tmp_path):
+    write(tmp_path, {"città/a.yaml": PROJECT.format("accent", "caffè"), "città/però/a.yaml": ""})
+    ascii_only = {"LC_ALL": "C", "PYTHONUTF8": "0", "PYTHONCOERCECLOCALE": "0", "PYTHONIOENCODING": "ascii"}
+    words = [sys.executable, "-m", "hooks", "plan", "-f", str(tmp_path / "città")]
+    said = subprocess.run(words, env=os.environ | ascii_only, capture_output=True, check=True).stdout.decode()
+    assert re.search(r"(?s)description: caffè.*città/però", said)

@@ -1,0 +1,84 @@
+"""Changes of the kinds' samples, each with the field that a warning at apply must name; none for a possible one."""
+
+from __future__ import annotations
+
+from hooks.aruba.kinds import discover
+
+CATALOG = discover()
+
+
+def changed(kind, change):
+    spec = {name: value for name, value in {**CATALOG[kind].sample, **change}.items() if value is not None}
+    return {"apiVersion": "arubacloud.com/v1alpha1", "kind": kind, "metadata": {"name": "sample"}, "spec": spec}
+
+
+def _each(kind, field, wrong, right, change=None):
+    change = change or (lambda value: {field: value})
+    return [(kind, change(one), field) for one in wrong] + [(kind, change(one), "") for one in right]
+
+
+def _ref(name):
+    return {"name": name, "namespace": "default"}
+
+
+def _dhcp(field, wrong, right):
+    return _each("Subnet", f"dhcp.{field}", wrong, right, lambda value: {"dhcp": {field: value}})
+
+
+def _range(start, count):
+    return {"start": f"10.20.{start}", "count": count}
+
+
+CASES = [
+    *((kind.names.kind, change, "") for kind in CATALOG for change in ({}, dict(kind.full_sample))),
+    *(
+        (kind.names.kind, {field.name: [_ref("My_Net")] if field.many else _ref("My_Net")}, field.name)
+        for kind in CATALOG
+        for field in kind.references
+        if "." not in field.name
+    ),
+    *_each(
+        "Subnet",
+        "cidr",
+        "10.0.300.0/24 10.0.0.0/33 10.0.01.0/24 10.0.0.1/24 10.0.1.0/23 8.8.8.0/24 10.0.0.0/7 172.32.0.0/16".split()
+        + "172.16.0.0/11 192.168.0.0/15 192.169.0.0/24 0.0.0.0/0 110.0.0.0/8".split(),
+        "10.0.0.0/8 10.255.255.255/32 172.16.0.0/12 172.31.2.0/23 192.168.0.0/16".split(),
+    ),
+    ("Subnet", {"cidr": None, "type": "Advanced"}, "cidr"),
+    ("Subnet", {"cidr": None, "dhcp": {"dns": ["10.0.0.1"]}}, "dhcp"),
+    ("Subnet", {"cidr": None, "dhcp": {"enabled": True, "dns": []}}, ""),
+    ("Subnet", {"type": "Basic", "dhcp": {"range": _range("1.10", 5)}}, "dhcp"),
+    *_dhcp("range", [_range("0.255", 2), _range("1.200", 57), _range("1.300", 1)], [_range("1.200", 56)]),
+    *_dhcp("dns", [["1.1.1.1", "1.1.1.256"]], [["1.1.1.255"]]),
+    *_dhcp(
+        "routes",
+        [[{"address": a, "gateway": g}] for a, g in (("1.0.0.0/40", "1.1.1.1"), ("1.0.0.0/8", "1.1.1.999"))],
+        [],
+    ),
+    *_each(
+        "SecurityRule",
+        "port",
+        ["70000", 70000, 0, -1, "90-80", "80-65536", "80,443", "http", "80-", "", None, "9" * 30],
+        [1, "65535", "80-80", "1-65535", "all", "*"],
+    ),
+    *_each("SecurityRule", "port", ["80", 0], [None, "ALL"], lambda port: {"protocol": "ICMP", "port": port}),
+    *_each(
+        "SecurityRule",
+        "target.value",
+        ["10.0.300.0/24", "0.0.0.0/33", "any", "", "10.0.0/8"],
+        ["1.2.3.4", "10.0.0.1/8", "::/0", "2001:db8::/32", "10.0.0.0/255.0.0.0"],
+        lambda value: {"target": {"type": "Ip", "value": value}},
+    ),
+    ("BlockStorage", {"bootable": True}, "image"),
+    ("BlockStorage", {"bootable": True, "image": ""}, "image"),
+    ("BlockStorage", {"bootable": False, "image": "LU24-001"}, "bootable"),
+    ("BlockStorage", {"bootable": True, "snapshotReference": _ref("a")}, ""),
+    ("BlockStorage", {"backupReference": _ref("a"), "snapshotReference": _ref("a")}, "backupReference"),
+    *_each("BlockStorage", "billingPeriod", ["Month"], ["Hour"]),
+    *_each(
+        "CloudServer", "dataVolumeReferences", [[_ref("shop-web1-boot")], [_ref("a")] * 2], [[_ref("a"), _ref("b")]]
+    ),
+    *_each("CloudServer", "elasticIPReference", [], [_ref("")]),
+    *_each("VPC", "projectReference", [_ref("")], []),
+    *_each("KeyPair", "value", ["~/.ssh/id_rsa.pub", "AAAAC3Nz", "-----BEGIN"], ["ecdsa-sha2-nistp256 AAAAE2Vj\n"]),
+]

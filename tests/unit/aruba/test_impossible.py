@@ -1,0 +1,39 @@
+"""The warnings at apply agree with the operator's own checks. tests/e2e gives the same cases to a real API server."""
+
+from __future__ import annotations
+
+from hooks.aruba.manifests.admission import impossible_values, warnings
+from hooks.aruba.model.annotations import RESOURCE_ID
+from tests.support.impossible import CASES, CATALOG, changed
+
+RULES = impossible_values(CATALOG)
+
+
+def stored(kind, change):
+    item = changed(kind, change)
+    return item | {"spec": CATALOG[kind].spec.model_validate(item["spec"]).model_dump(mode="json", exclude_none=True)}
+
+
+def test_each_impossible_value_is_named_and_no_other():
+    said = set()
+    for kind, change, field in CASES:
+        item = stored(kind, change)
+        texts = list(warnings(RULES, item, None))
+        assert any(f"spec.{field}" in text for text in texts) if field else not texts, (kind, change, texts)
+        spec = CATALOG[kind].spec.model_validate(item["spec"])
+        assert field or not any(check.test(spec) for check in CATALOG[kind].checks), change
+        said |= {text.partition(": ")[2] for text in texts}
+    untried = {rule["text"] for rule in RULES} - said
+    assert all("needs the name of an object" in text or "more than once" in text for text in untried), untried
+
+
+def test_each_kind_with_checks_has_warnings():
+    assert all(len(kind.impossible) >= len(kind.checks) for kind in CATALOG)
+
+
+def test_only_the_write_that_makes_it_wrong_is_warned_and_no_adoption():
+    right, wrong = stored("BlockStorage", {}), stored("BlockStorage", {"bootable": True})
+    assert list(warnings(RULES, wrong, right))
+    assert not list(warnings(RULES, stored("BlockStorage", {"bootable": True, "sizeGB": 99}), wrong))
+    wrong["metadata"]["annotations"] = {RESOURCE_ID: "1"}
+    assert not list(warnings(RULES, wrong, None))
