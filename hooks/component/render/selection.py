@@ -58,7 +58,7 @@ def wrong_folder(files: Mapping[str, bytes], folder: str) -> str | None:
     found: dict[str, str] = {}
     for inner, name in map(posixpath.split, paths):
         if not inner and name.startswith(NAMES):  # also with the suffix of a template
-            return None
+            return None if name in NAMES else _misspelt([name], folder)
         if name in ("Chart.yaml", *NAMES) and not any(contains(other, inner) for other in found):
             found[inner] = name
     if not found:
