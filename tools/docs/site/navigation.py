@@ -40,4 +40,4 @@ def search_weight(page: str) -> float:
     """Puts guides first among the results of a search. Most who search want to do something, and read English."""
     if page.startswith(("how-to/", "tutorial/")):
         return 2
-    return 0.02 if page.startswith(("it/", "background/", "design.md", "repository/C")) else 1
+    return 0.02 if page.startswith(("it/", "background/", "design.md", "repository/C", "repository/tests/")) else 1
