@@ -16,7 +16,7 @@ unexport PYTHONDONTWRITEBYTECODE
 RUN := $(VENV)/bin/python
 BIN := $(VENV)/bin
 PYTEST = $(RUN) -m pytest -n $(WORKERS) --dist worksteal
-COMMANDS := $(BIN)/aruba-hooks $(BIN)/kubectl-aruba $(BIN)/kubectl_complete-aruba
+COMMANDS := $(addprefix $(BIN)/,aruba-hooks kubectl-aruba kubectl_complete-aruba kubectl-component kubectl_complete-component)
 INSTALL := $(RUN) -m pip install --quiet --disable-pip-version-check --require-hashes
 
 .DEFAULT_GOAL := help

@@ -10,7 +10,7 @@ from __future__ import annotations
 import re
 import sys
 from argparse import SUPPRESS, ArgumentParser, RawDescriptionHelpFormatter
-from collections.abc import Sequence
+from collections.abc import Container, Sequence
 from importlib import import_module
 from keyword import iskeyword
 from pathlib import Path
@@ -27,7 +27,7 @@ GROUPS = MappingProxyType(
         "daily use": {
             "tree": "print objects with phase and reason, dependents below their owners",
             "why": "find the root cause of an object that is not Ready, and say what to do",
-            "reconcile": "make the operator read the cloud and retry now",
+            "reconcile": "make the operator read the cloud, or apply the objects of a Component, and retry now",
             "suspend": "stop the operator's work on objects",
             "resume": "let the operator continue with suspended objects",
             "undelete": "take back a deletion that has not reached the cloud",
@@ -61,6 +61,8 @@ GROUPS = MappingProxyType(
 )
 """Commands with their help. The module has underscores for hyphens, and a trailing one if the name is a keyword."""
 COMMANDS = MappingProxyType({name: text for group in GROUPS.values() for name, text in group.items()})
+_NOT_FOR_COMPONENTS = ("undelete", "import", "simulator", "probe", "release", "completion", "generate", "new-kind")
+"""The commands that `kubectl component` lacks."""
 _PLUGIN = re.compile(r"kubectl(?P<completes>_complete)?-(?P<name>[a-z]+)")
 """The names under which kubectl calls a plugin, and asks it to complete arguments. pyproject.toml lists ours."""
 _WITH_VALUE = ("-n", "--namespace", "--context", "--kubeconfig", "-o", "--output", "--operator")
@@ -74,30 +76,35 @@ def main(argv: Sequence[str] | None = None) -> int:
     words = list(sys.argv[1:] if argv is None else argv)
     plugin = _PLUGIN.fullmatch(Path(sys.argv[0]).name)
     program = f"kubectl {plugin['name']}" if plugin else "aruba-hooks"
+    components = program == "kubectl component"
+    offered = {name: text for name, text in COMMANDS.items() if not (components and name in _NOT_FOR_COMPONENTS)}
+    about = "Commands for Components" if components else "Kubernetes operators for Aruba Cloud and for Components"
     parser = ArgumentParser(
         prog=program,
         usage="%(prog)s [-h] [--version] COMMAND ...",
-        description=f"Kubernetes operators for Aruba Cloud and for Components\n\n{_overview()}",
+        description=f"{about}\n\n{_overview(offered)}",
         epilog="Each command has examples: %(prog)s COMMAND --help",
         formatter_class=RawDescriptionHelpFormatter,
     )
     parser.add_argument("--version", action="version", version=f"%(prog)s {__version__}")
     parser.set_defaults(program=program)
     commands = parser.add_subparsers(dest="command", required=True, metavar="COMMAND", prog=program, help=SUPPRESS)
-    subparsers = {name: commands.add_parser(name, description=text) for name, text in COMMANDS.items()}
+    subparsers = {name: commands.add_parser(name, description=text) for name, text in offered.items()}
     for_kubectl = bool(plugin and plugin["completes"])
     if for_kubectl or words[:1] == ["__complete"]:
         words = words if for_kubectl else words[1:]
         words = _command_first(words[:-1]) + words[-1:]
-        if words[1:] and words[0] in COMMANDS:
+        if words[1:] and words[0] in offered:
             parser = subparsers[words[0]]
             _load(words[0], parser)
         return complete(parser, words, for_kubectl=for_kubectl)
     words = _command_first(words)
-    if not words or words[0] not in COMMANDS:
+    if not words or words[0] not in offered:
         parser.parse_args(words)
         return 2
     module = _load(words[0], subparsers[words[0]])
+    if components:
+        subparsers[words[0]].set_defaults(operator="component")
     try:
         args = parser.parse_args(words)
     except SystemExit as ended:
@@ -105,7 +112,7 @@ def main(argv: Sequence[str] | None = None) -> int:
     return int(module.run(args))
 
 
-def _overview() -> str:
+def _overview(offered: Container[str]) -> str:
     """Returns the commands by group. argparse can only list them in one block."""
     width = max(get_terminal_size().columns - 2, 40)
     return "\n\n".join(
@@ -113,8 +120,10 @@ def _overview() -> str:
         + "\n".join(
             fill(text, width, initial_indent=f"    {name:13}", subsequent_indent=" " * 17)
             for name, text in group.items()
+            if name in offered
         )
         for title, group in GROUPS.items()
+        if any(name in offered for name in group)
     )
 
 

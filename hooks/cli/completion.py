@@ -1,7 +1,7 @@
 """`completion`: prints a script that completes commands, options and their choices in a shell.
 
 The scripts ask `aruba-hooks __complete WORDS`, so they stay valid after an upgrade. kubectl asks the program
-`kubectl_complete-aruba` in the same way.
+`kubectl_complete-NAME` in the same way.
 """
 
 from __future__ import annotations
@@ -35,7 +35,9 @@ SCRIPTS = MappingProxyType({"bash": _BASH, "zsh": _ZSH, "fish": _FISH})
 
 
 def add_arguments(parser: ArgumentParser) -> None:
-    parser.add_argument("shell", choices=tuple(SCRIPTS), help="`kubectl aruba` needs only kubectl's own completion")
+    parser.add_argument(
+        "shell", choices=tuple(SCRIPTS), help="the plugins of kubectl need only kubectl's own completion"
+    )
 
 
 def run(args: Namespace) -> int:

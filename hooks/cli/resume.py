@@ -4,12 +4,12 @@ from __future__ import annotations
 
 from argparse import Namespace
 
-from hooks.aruba.model.annotations import SUSPEND
 from hooks.cli.shared import asking
 from hooks.cli.shared.arguments import run_with
 from hooks.cli.shared.objects import Objects, reconciled
 
 EXAMPLES = """
+%(prog)s component/shop
 %(prog)s cloudserver/web1
 %(prog)s --all -n shop
 """
@@ -22,6 +22,4 @@ def run(args: Namespace) -> int:
 
 async def work(objects: Objects, namespace: str, args: Namespace) -> int:
     chosen = await asking.choose(objects, namespace, args)
-    return await asking.ask(
-        objects, chosen, {SUSPEND: None, **objects.new_pass()}, None if args.no_wait else reconciled
-    )
+    return await asking.ask(objects, chosen, None if args.no_wait else reconciled, suspend=False)

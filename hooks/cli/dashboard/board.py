@@ -3,19 +3,18 @@
 from __future__ import annotations
 
 import asyncio
-from collections.abc import Iterator
 from typing import NamedTuple
 
 from hooks.aruba.kinds import discover
-from hooks.aruba.model.phases import API_VERSION, GROUP
+from hooks.aruba.model.phases import API_VERSION
 from hooks.cli.dashboard.mirror import Mirror
 from hooks.cli.shared.cluster import OURS, at, meta
-from hooks.cli.shared.hierarchy import Family, Member
+from hooks.cli.shared.forest import Forest, Node
+from hooks.cli.shared.hierarchy import Family, Member, component_member
 from hooks.clock import Clock
 from hooks.component.model.resources import COMPONENT
 from hooks.http import AsyncClient
 from hooks.kube.wire import path_of
-from hooks.meta.conditions import by_type
 from hooks.meta.objects import Raw
 
 NEWEST = 100
@@ -70,8 +69,8 @@ class Board:
         """Returns all objects, each owner before its dependents."""
         if self._rows is None:
             family = Family(self._catalog, (item for mirror in self._cloud for item in mirror.items.values()))
-            components = sorted(list(_component(item)) for item in self._components.items.values())
-            self._rows = [row for rows in components for row in rows] + [_resource(*one) for one in family.walk()]
+            components = map(component_member, self._components.items.values())
+            self._rows = list(map(_row, Forest((*components, *family.members.values())).walk()))
         return self._rows
 
     def state(self) -> Raw:
@@ -95,20 +94,10 @@ class Board:
         return list(dict.fromkeys(found)) if found or used else [NO_KINDS]
 
 
-def _resource(depth: int, one: Member) -> Row:
-    return Row(depth, *one.key, one.phase, one.ready, one.message or at(one.raw, "status", "address") or "")
-
-
-def _component(item: Raw) -> Iterator[Row]:
-    """Yields a Component and its objects, except cloud resources: those have their own tree."""
-    state = at(item, "status", "state") or "Pending"
-    message = at(by_type(at(item, "status", "conditions")), "Ready", "message") or ""
-    yield Row(0, COMPONENT.kind, meta(item)["namespace"], meta(item)["name"], state, state == "Ready", message)
-    for one in at(item, "status", "inventory") or ():
-        if one.get("group") != GROUP:
-            kind, namespace, name, phase = (one.get(part, "") for part in ("kind", "namespace", "name", "phase"))
-            shown = "Pending" if phase.startswith("Scheduled") else phase
-            yield Row(1, kind, namespace, name, shown, phase in ("Ready", "Completed"), "")
+def _row(node: Node) -> Row:
+    one = node.one
+    address = at(one.raw, "status", "address") if isinstance(one, Member) else None
+    return Row(node.depth, *one.key[:3], one.phase, one.ready, one.message or address or "")
 
 
 def _time(event: Raw) -> str:

@@ -6,14 +6,15 @@ import sys
 from argparse import ArgumentParser, Namespace
 from collections.abc import Iterator
 
-from hooks.aruba.model.catalog import Catalog
-from hooks.aruba.model.long_form import named_references
+from hooks.aruba.model.phases import GROUP
 from hooks.cli.graph.drawing import MISSING, UNREAD, Edge, Picture, untangle, write
 from hooks.cli.shared.arguments import add_scope, run_with
-from hooks.cli.shared.cluster import OURS, Cluster, at, meta
-from hooks.cli.shared.hierarchy import Key
+from hooks.cli.shared.cluster import at
+from hooks.cli.shared.hierarchy import Key, Member
+from hooks.cli.shared.inventory import dependencies, records, source
 from hooks.cli.shared.objects import Objects
-from hooks.kube.wire import path_of
+from hooks.cli.shared.reader import Reader
+from hooks.meta.conditions import by_type
 from hooks.meta.objects import Raw
 from hooks.meta.outcomes import KubeFailure
 
@@ -36,59 +37,48 @@ def run(args: Namespace) -> int:
 
 
 async def work(objects: Objects, namespace: str, args: Namespace) -> int:
-    picture = await gather(objects.cluster, objects.catalog, namespace)
+    reader = Reader(objects)
+    picture, incomplete = await gather(reader, namespace), (await reader.survey(namespace)).incomplete
     for line in picture.unread:
         print(f"graph: {line}", file=sys.stderr)
-    if picture.nodes or not picture.unread:
+    if picture.nodes or not incomplete:
         attached = {kind.names.kind for kind in objects.catalog if kind.used_by is not None}
         print(write(untangle(picture, attached), args.format))
-    return 1 if picture.unread else 0
+    return 1 if incomplete else 0
 
 
-async def gather(cluster: Cluster, catalog: Catalog, namespace: str = "") -> Picture:
-    """Reads all objects and those that they refer to."""
-    found = await cluster.objects(catalog, namespace)
+async def gather(reader: Reader, namespace: str = "") -> Picture:
+    """Reads the objects of both operators, and those that they refer to."""
+    survey = await reader.survey(namespace)
     nodes: dict[Key, str] = {}
     edges: list[Edge] = []
-    errors: dict[str, list[str]] = {}
-    for kind, items in found.items():
-        if isinstance(items, KubeFailure):
-            errors.setdefault(items.text, []).append(kind)
-    unread = [f"{', '.join(kinds)}: {text}" for text, kinds in errors.items()]
-    for kind, items in found.items():
-        for item in items if isinstance(items, list) else ():
-            key = Key(kind, str(meta(item).get("namespace", "")), str(meta(item).get("name", "")))
-            nodes[key] = _phase(item)
-            edges += _edges(catalog, key, item)
+    for key, one in survey.members.items():
+        if key.is_component:
+            contents = [record for record in records(one) if record.key != key]
+            nodes |= {record.key: record.phase for record in contents}
+            edges += (Edge(key, record.key) for record in contents)
+        edges += _references(one)
+    nodes |= {key: _phase(key, one.raw) for key, one in survey.members.items()}
     for end in sorted({end for edge in edges for end in edge[:2]} - set(nodes)):
-        outside = bool(namespace) and end.namespace != namespace
-        nodes[end] = await _phase_elsewhere(cluster, catalog, end) if outside else _missing_or_unread(found[end.kind])
-    return Picture(dict(sorted(nodes.items())), sorted(edges), unread)
+        refused = survey.unread.get(end.kind) if namespace in ("", end.namespace) else None
+        found = refused or await reader.get(end)
+        nodes[end] = MISSING if found is None else UNREAD if isinstance(found, KubeFailure) else _phase(end, found)
+    return Picture(dict(sorted(nodes.items())), sorted(edges), survey.problems)
 
 
-def _phase(item: Raw) -> str:
-    return str(at(item, "status", "phase") or "no status yet")
+def _phase(key: Key, item: Raw) -> str:
+    if key.group == GROUP or key.is_component:
+        return str(at(item, "status", "state" if key.is_component else "phase") or "no status yet")
+    ready = at(by_type(at(item, "status", "conditions")), "Ready", "status")  # a source; a Blueprint has no conditions
+    return "Ready" if ready in (None, "True") else "not ready"
 
 
-def _edges(catalog: Catalog, key: Key, item: Raw) -> Iterator[Edge]:
-    kind, spec = catalog[key.kind], item.get("spec")
-    for field, ref in named_references(kind, spec if isinstance(spec, dict) else {}, key.namespace, item.get("status")):
-        target = Key(field.to.kind if field.to is not None else "", ref.namespace, ref.name)
-        if kind.owner is not None and field.name == kind.owner.name:
-            yield Edge(target, key)
+def _references(one: Member) -> Iterator[Edge]:
+    if one.key.is_component:
+        yield from (Edge(one.key, other, "dependency") for other in dependencies(one) if other != one.key)
+        yield from (Edge(one.key, other, "source") for other in (source(one),) if other)
+    for field, other in one.references:
+        if other == one.owner:
+            yield Edge(other, one.key)
         else:
-            yield Edge(key, target, field.name.removesuffix("s").removesuffix("Reference"))
-
-
-def _missing_or_unread(listed: list[Raw] | KubeFailure | None) -> str:
-    return UNREAD if isinstance(listed, KubeFailure) else MISSING
-
-
-async def _phase_elsewhere(cluster: Cluster, catalog: Catalog, key: Key) -> str:
-    """Returns the phase of an object in another namespace."""
-    try:
-        path = path_of(OURS, catalog[key.kind].names.plural, key.namespace, key.name)
-    except ValueError:
-        return MISSING
-    item = await cluster.get(path)
-    return _missing_or_unread(None) if item is None else UNREAD if isinstance(item, KubeFailure) else _phase(item)
+            yield Edge(one.key, other, field.removesuffix("s").removesuffix("Reference"))

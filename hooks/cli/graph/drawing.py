@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+from collections import Counter
 from collections.abc import Callable, Container, Iterator
 from types import MappingProxyType
 from typing import NamedTuple
@@ -25,6 +26,10 @@ STYLES = MappingProxyType(
 _BY_PHASE = MappingProxyType(
     {
         Phase.ACTIVE.value: "active",
+        "Ready": "active",
+        "Completed": "active",
+        "Error": "failed",
+        "DeletionPending": "leaving",
         Phase.DELETING.value: "leaving",
         Phase.DELETED.value: "leaving",
         Phase.FAILED.value: "failed",
@@ -63,7 +68,8 @@ def untangle(picture: Picture, attached: Container[str]) -> Picture:
     into: dict[Key, set[Edge]] = {key: set() for key in picture.nodes}
     for edge in edges:
         into[edge.end].add(edge)
-    for edge in sorted(edges, key=lambda edge: (not edge.label, edge)):
+    ways = Counter(edge.start for edge in edges)
+    for edge in sorted((edge for edge in edges if ways[edge.start] > 1), key=lambda edge: (not edge.label, edge)):
         into[edge.end].remove(edge)
         if edge.start not in _before(edge.end, into):
             into[edge.end].add(edge)
@@ -138,7 +144,8 @@ def _dot(picture: Picture) -> Iterator[str]:
 
 
 def _label(key: Key, phase: str, escape: Callable[[str], str], line_break: str) -> str:
-    return line_break.join(escape(part) for part in (f"{key.namespace}/{key.name}", f"{key.kind} - {phase}"))
+    name = f"{key.namespace}/{key.name}" if key.namespace else key.name
+    return line_break.join(escape(part) for part in (name, f"{key.kind} - {phase}", key.cluster) if part)
 
 
 def mermaid_text(text: str) -> str:

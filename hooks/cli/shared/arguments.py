@@ -4,15 +4,17 @@ from __future__ import annotations
 
 import sys
 from argparse import ArgumentParser, Namespace
-from collections.abc import Awaitable, Callable, Iterable, Sequence
+from collections.abc import Awaitable, Callable, Iterable, Iterator, Sequence
 from difflib import get_close_matches
 
 from hooks.aruba.kinds import discover
 from hooks.aruba.model.catalog import Catalog
 from hooks.aruba.model.phases import GROUP
 from hooks.cli.shared.cluster import OURS, Cluster, add_kubeconfig, with_cluster
-from hooks.cli.shared.hierarchy import Member
+from hooks.cli.shared.components import is_component
+from hooks.cli.shared.hierarchy import Key, Member
 from hooks.cli.shared.objects import CommandError, Objects
+from hooks.component.model.resources import COMPONENT
 from hooks.kube.config import Unusable
 from hooks.kube.wire import path_of
 from hooks.meta.text import one_line, some_of
@@ -26,6 +28,10 @@ def add_scope(parser: ArgumentParser) -> None:
     add_kubeconfig(parser)
     parser.add_argument("-n", "--namespace", default="", help="namespace (default: that of the context)")
     parser.add_argument("-A", "--all-namespaces", action="store_true", help="look in all namespaces")
+
+
+def add_output(parser: ArgumentParser) -> None:
+    parser.add_argument("-o", "--output", choices=("text", "json"), default="text", help="format (default: text)")
 
 
 def add_timeout(parser: ArgumentParser) -> None:
@@ -60,32 +66,52 @@ def place(namespace: str) -> str:
     return f"in namespace {namespace}" if namespace else "in any namespace"
 
 
+def for_components(args: Namespace) -> bool:
+    """Says whether the command was called as `kubectl component`."""
+    return getattr(args, "program", "") == "kubectl component"
+
+
 def select(
     catalog: Catalog, among: Iterable[Member], words: Sequence[str], namespace: str, *, unique: bool = False
 ) -> list[Member]:
-    """Returns the objects that the words name. `unique`: refuses a name that several objects have."""
+    """Returns the cloud objects that the words name. `unique`: refuses a name that several objects have."""
     known = [one for one in among if namespace in ("", one.key.namespace)]
-    if len(words) > 1 and _kind(catalog, words[0]):
+    chosen: dict[Key, Member] = {}
+    for kind, name in kinds_and_names(catalog, words):
+        if kind == COMPONENT.kind:
+            raise CommandError("this command takes only cloud objects, and no Component")
+        chosen |= {one.key: one for one in pick(known, kind, name, namespace, unique=unique)}
+    return list(chosen.values())
+
+
+def kinds_and_names(catalog: Catalog, words: Sequence[str], default: str = "") -> Iterator[tuple[str, str]]:
+    """`default` is the kind of a bare name. With one, the name of another kind is a name like any other."""
+    if len(words) > 1 and (first := _kind(catalog, words[0])) and default in ("", first):
         words = [f"{words[0]}/{name}" for name in words[1:]]
-    chosen: list[Member] = []
     for word in words:
         prefix, _, name = word.rpartition("/")
         kind = _kind(catalog, prefix)
         if prefix and not kind:
-            raise CommandError(f"{prefix!r} is not a kind of this operator: write {NAMES}, and -n for the namespace")
-        candidates = [one for one in known if kind in ("", one.key.kind)]
-        found = [one for one in candidates if one.key.name == name]
-        if not found:
-            close = get_close_matches(name, [one.key.name for one in candidates], 1)
-            hint = f"Did you mean {close[0]}?" if close else "To see all objects, run: kubectl aruba tree -A"
-            raise CommandError(f"there is no {kind or 'object'} {name!r} {place(namespace)}. {hint}")
-        if unique and len(found) > 1:
-            choices = some_of([one.key.arguments for one in found])
-            raise CommandError(f"{len(found)} objects are named {name!r}. Choose one: {choices}")
-        chosen += [one for one in found if one not in chosen]
-    return chosen
+            raise CommandError(f"{prefix!r} is not a kind of these operators: write {NAMES}, and -n for the namespace")
+        yield kind or default, name
+
+
+def pick(among: Iterable[Member], kind: str, name: str, namespace: str, *, unique: bool) -> list[Member]:
+    """Returns the objects with this name, of which there must be one. An empty kind stands for any."""
+    candidates = [one for one in among if kind in ("", one.key.kind)]
+    found = [one for one in candidates if one.key.name == name]
+    if not found:
+        close = get_close_matches(name, [one.key.name for one in candidates], 1)
+        hint = f"Did you mean {close[0]}?" if close else "To see all objects, run: kubectl aruba tree -A"
+        raise CommandError(f"there is no {kind or 'object'} {name!r} {place(namespace)}. {hint}")
+    if unique and len(found) > 1:
+        choices = some_of([one.key.arguments for one in found])
+        raise CommandError(f"{len(found)} objects are named {name!r}. Choose one: {choices}")
+    return found
 
 
 def _kind(catalog: Catalog, word: str) -> str:
+    if is_component(word):
+        return COMPONENT.kind
     wanted = word.lower().removesuffix(f".{GROUP}")
     return next((kind.names.kind for kind in catalog if wanted in map(str.lower, kind.names)), "")

@@ -23,10 +23,12 @@ from hooks.clock import Clock, SystemClock
 from hooks.http import AsyncClient, InvalidURL, Response
 from hooks.kube.answers import body, refused_precondition, stale, trouble
 from hooks.kube.config import ACCOUNT, Unusable, client_for, connect
+from hooks.kube.discovery import Discovery
 from hooks.kube.wire import JSON, MERGE_PATCH, Wire, path_of
 from hooks.meta.deadline import Deadline
 from hooks.meta.objects import Raw
 from hooks.meta.outcomes import KubeFailure, Patched, Stale
+from hooks.meta.resources import Resources
 
 OURS = f"/apis/{API_VERSION}"
 CONTROLLERS = "/apis/metacontroller.k8s.io/v1alpha1"
@@ -54,9 +56,13 @@ class Cluster:
         deadline = Deadline(self.clock.monotonic() + REQUEST_TIMEOUT)
         return await self._wire.ask(method, path, deadline, what="", **request)
 
-    async def get(self, path: str) -> Raw | KubeFailure | None:
+    async def resources(self) -> Resources | KubeFailure:
+        """Returns the kinds that the API server serves."""
+        return await Discovery().resources(self._wire, Deadline(self.clock.monotonic() + REQUEST_TIMEOUT))
+
+    async def get(self, path: str, headers: Mapping[str, str] | None = None) -> Raw | KubeFailure | None:
         """Returns the JSON at a path, or None for a 404: the object does not exist, or its kind is not served."""
-        answer = await self.ask("GET", path)
+        answer = await self.ask("GET", path, headers=headers)
         if isinstance(answer, KubeFailure):
             return answer
         if answer.status_code == 404:

@@ -1,4 +1,4 @@
-"""Arranges objects as a tree, with dependents below their owners. No I/O."""
+"""Reads the state of the operators' objects, and arranges cloud objects below their owners. No I/O."""
 
 from __future__ import annotations
 
@@ -9,26 +9,48 @@ from typing import NamedTuple
 from hooks.aruba.model.catalog import Catalog
 from hooks.aruba.model.kind import Kind
 from hooks.aruba.model.long_form import named_references
-from hooks.aruba.model.phases import Phase, Reason
+from hooks.aruba.model.phases import GROUP, Phase, Reason
 from hooks.aruba.model.states import StateClass, States, classify_state
+from hooks.component.model.resources import COMPONENT
+from hooks.component.model.status import State
 from hooks.meta.conditions import by_type
 from hooks.meta.objects import Raw
 
 
 class Key(NamedTuple):
-    """Identifies an object. As text, it has the form that the operator's messages use."""
+    """Identifies an object. As text, it has the form that the operators' messages use."""
 
     kind: str
     namespace: str
     name: str
+    group: str = GROUP
+    cluster: str = ""
+    """Set for an object that a Component has in another cluster."""
 
     def __str__(self) -> str:
-        return f"{self.kind} {self.namespace}/{self.name}"
+        return f"{self.kind} {self.namespace}/{self.name}" if self.namespace else f"{self.kind} {self.name}"
+
+    @property
+    def is_component(self) -> bool:
+        return (self.group, self.kind, self.cluster) == (COMPONENT.group, COMPONENT.kind, "")
 
     @property
     def arguments(self) -> str:
         """The words that name the object in a command."""
         return f"{self.kind.lower()}/{self.name} -n {self.namespace}"
+
+    def command(self, name: str) -> str:
+        """Returns one of our commands for this object."""
+        if self.is_component:
+            return f"kubectl component {name} {self.name} -n {self.namespace}"
+        return f"kubectl aruba {name} {self.arguments}"
+
+    def as_json(self) -> Raw:
+        return {part: getattr(self, part) for part in ("group", "kind", "namespace", "name", "cluster")}
+
+
+def component_key(namespace: str, name: str) -> Key:
+    return Key(COMPONENT.kind, namespace, name, COMPONENT.group)
 
 
 class Member(NamedTuple):
@@ -62,6 +84,16 @@ class Member(NamedTuple):
         return self.reason == "Suspended"
 
     @property
+    def behind(self) -> bool:
+        """Whether the status is about an earlier version of the spec."""
+        seen = _mapping(self.raw.get("status")).get("observedGeneration")
+        return bool(seen != self.raw["metadata"].get("generation"))
+
+    @property
+    def fine(self) -> bool:
+        return self.ready and not (self.suspended or self.deleting or self.behind)
+
+    @property
     def uid(self) -> str:
         return str(self.raw["metadata"].get("uid", ""))
 
@@ -88,12 +120,6 @@ class Family:
         """Returns the objects that this one owns; without a key, the roots."""
         return self._children.get(key, [])
 
-    def walk(self, key: Key | None = None, depth: int = 0) -> Iterator[tuple[int, Member]]:
-        """Yields the objects below this one, or all, with their depth. An owner comes before its dependents."""
-        for child in self.children(key):
-            yield depth, child
-            yield from self.walk(child.key, depth + 1)
-
     def owners(self, key: Key) -> Iterator[Key]:
         """Yields the owner of an object, the owner's owner, and so on."""
         while key in self.members and (owner := self.members[key].owner) is not None:
@@ -105,7 +131,7 @@ class Family:
 
 
 def member(kind: Kind, raw: Raw) -> Member:
-    """Reads one object."""
+    """Reads a cloud object."""
     data, spec, status = (_mapping(raw.get(part)) for part in ("metadata", "spec", "status"))
     key = Key(kind.names.kind, str(data.get("namespace", "")), str(data.get("name", "")))
     references = tuple(
@@ -126,6 +152,19 @@ def member(kind: Kind, raw: Raw) -> Member:
         references=references,
         raw=raw,
     )
+
+
+def component_member(raw: Raw) -> Member:
+    data, status = raw["metadata"], _mapping(raw.get("status"))
+    ready, state = by_type(status.get("conditions")).get("Ready", {}), str(status.get("state") or State.PENDING)
+    reason, message = (str(ready.get(part) or "") for part in ("reason", "message"))
+    key = component_key(data["namespace"], data["name"])
+    return Member(key, state, state == State.READY, reason, message, None, (), raw)
+
+
+def member_of(catalog: Catalog, key: Key, raw: Raw) -> Member:
+    """Reads an object of either operator."""
+    return component_member(raw) if key.is_component else member(catalog[key.kind], raw)
 
 
 def _mapping(value: object) -> Raw:

@@ -57,7 +57,7 @@ TOGETHER = OPERATORS["aruba"]._replace(
 
 def add_operator(parser: ArgumentParser, *more: str) -> None:
     """Adds the option `--operator`. `more` are further choices."""
-    parser.add_argument("--operator", choices=(*OPERATORS, *more), default="aruba", help="default: aruba")
+    parser.add_argument("--operator", choices=(*OPERATORS, *more), default="aruba", help="default: %(default)s")
 
 
 def part(operator: str, module: str) -> ModuleType:

@@ -2,15 +2,31 @@
 
 from __future__ import annotations
 
+import re
 import shutil
 import textwrap
 
 from hooks.cli.shared.hierarchy import Member
 from hooks.meta.text import one_line
 
+_PREAMBLE = re.compile(
+    r"^validation failed: |^Waiting: |\[[A-Z]\w+\] |^(?:Create|Change|Delete) failed: (?:.*?Validation: )?"
+    r"|^\w+ took longer than \S+ without progress\. |^Not finished within \S+\. |^Cannot render the manifests: "
+    r"|^condition \w+ is \w+ \("
+)
+"""What the operators put before the field and the cause. The reason says the same."""
+
 
 def width() -> int:
     return shutil.get_terminal_size((120, 24)).columns
+
+
+def gist(message: str, room: int) -> str:
+    """Fits a message into one cell. One that is too long starts at its field and its cause."""
+    text, before = one_line(message, 4096), ""
+    while len(text) > room and text != before:
+        text, before = _PREAMBLE.sub("", text), text
+    return one_line(text, room)
 
 
 def state(one: Member) -> str:

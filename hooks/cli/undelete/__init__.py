@@ -116,7 +116,7 @@ async def _confirm(objects: Objects, old: Member) -> bool:
         return new.suspended if suspended else reconciled(new) and found
 
     if not suspended and (live := await objects.get(old.key)):
-        await objects.annotate(live, objects.new_pass())
+        await objects.annotate(live, objects.new_pass(live.key))
     new = await objects.until(old.key, settled)
     if new is None:
         print(f"{old.key} was deleted again: stop the program that deletes it.")

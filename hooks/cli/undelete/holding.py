@@ -67,7 +67,7 @@ async def hold(objects: Objects, target: Member) -> tuple[list[Member], list[Key
 async def in_time(objects: Objects, deleting: list[Member]) -> dict[Key, Member]:
     """Puts these on hold, and returns those for which no DELETE was sent. The others continue."""
     for one in deleting:
-        await objects.change(one, lambda live: _on_hold(live, objects.new_pass()))
+        await objects.change(one, lambda live: _on_hold(live, objects.new_pass(live.key)))
     held: dict[Key, Member] = {}
     for one in deleting:
         live = await objects.until(one.key, reconciled)

@@ -12,6 +12,8 @@ from hooks.cli.graph import gather
 from hooks.cli.graph.drawing import MISSING, UNREAD, Edge, Picture, dot_text, mermaid_text, style, untangle, write
 from hooks.cli.shared.cluster import Cluster
 from hooks.cli.shared.hierarchy import Key
+from hooks.cli.shared.objects import Objects
+from hooks.cli.shared.reader import Reader
 from hooks.http import AsyncClient
 from tests.support import kinds
 from tests.support.manifests import TARGETS, project, references, vpc
@@ -33,7 +35,7 @@ def world_of(*items: Object) -> Installed:
 
 async def draw(world: Installed, namespace: str = "") -> Picture:
     async with AsyncClient(transport=world, base_url="http://kube.test") as client:
-        return await gather(Cluster(client, LoopClock()), discover(), namespace)
+        return await gather(Reader(Objects(Cluster(client, LoopClock()), discover(), 0)), namespace)
 
 
 def shown(item: Object, phase: str) -> Object:

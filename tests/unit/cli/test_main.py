@@ -72,6 +72,18 @@ def test_examples_use_only_options_that_exist(name, capsys):
         assert set(re.findall(r"--[\w-]+", words)) <= set(re.findall(r"--[\w-]+", options))
 
 
+def test_the_plugin_for_components_has_their_commands_and_their_operator(capsys, monkeypatch):
+    monkeypatch.setattr("sys.argv", ["/bin/kubectl-component"])
+    for words in (["--help"], ["undelete", "--help"]):
+        with pytest.raises(SystemExit):
+            main(words)
+    said = capsys.readouterr()
+    assert [f"    {name} " in said.out for name in ("why", "render", "undelete", "probe")] == [True, True, False, False]
+    assert "invalid choice: 'undelete'" in said.err
+    monkeypatch.setattr("hooks.cli.controllers.run", lambda args: args.operator == "component")
+    assert main(["controllers", "--base-url", "https://hooks.example"]) == 1
+
+
 def test_the_plugin_prints_the_version_of_the_package(capsys, monkeypatch, pytestconfig):
     monkeypatch.setattr("sys.argv", ["/bin/kubectl-aruba", "--version"])
     with pytest.raises(SystemExit):
@@ -87,6 +99,8 @@ def test_the_plugin_prints_the_version_of_the_package(capsys, monkeypatch, pytes
         ("aruba-hooks __complete plan --de", "--delete --detailed-exitcode"),
         ("kubectl_complete-aruba plan -o ", "text json markdown :4"),
         ("kubectl_complete-aruba plan -f ", ":0"),
+        ("kubectl_complete-component su", "suspend :4"),
+        ("kubectl_complete-component und", ":0"),
         ("kubectl_complete-aruba -n tree plan -o ", "text json markdown :4"),
     ],
 )

@@ -1,0 +1,213 @@
+"""`tree`, `why`, `graph`, `reconcile`, `suspend` and `resume` with Components."""
+
+from __future__ import annotations
+
+import asyncio
+import json
+
+import pytest
+import yaml
+
+from hooks.cli.shared.objects import CommandError
+from tests.component.test_environment import both
+from tests.component.test_other_clusters import REMOTE, add_cluster, kubeconfig
+from tests.component.test_rollback import rolled_back, text_of, version, with_versions
+from tests.support.component import pod_states
+from tests.support.component.app import deployment
+from tests.support.component.commands import Commands
+from tests.support.component.running import HOOKS, running_components, running_user
+from tests.support.component.runs import counted, hook_job
+from tests.support.component.user import blueprint, component, config_map, secret
+from tests.support.manifests import project, vpc
+from tests.support.rendering import chart
+
+CLOUD = [yaml.safe_dump(project()), yaml.safe_dump(vpc(tenant="ARU-000009"))]
+
+
+@pytest.fixture(autouse=True)
+def _terminal(monkeypatch):
+    monkeypatch.setenv("COLUMNS", "120")
+
+
+@pytest.mark.quick
+async def test_reconcile_repairs_drift_and_runs_no_hook() -> None:
+    hook = hook_job("migrate", "pre-install,pre-upgrade,post-upgrade")
+    files = chart(hook=hook, a=config_map("a"))
+    async with counted() as (user, runs):
+        kubectl = Commands(user)
+        await user.deploy_files(files)
+        await user.until_ready()
+        for _ in range(2):
+            await user.patch("ConfigMap", "a", {"data": {"text": "edited"}})
+            assert (await kubectl("component reconcile app")).startswith("Component default/app is Ready\n")
+            assert await text_of(user, "a") == "hello"
+        assert runs.taken() == ["migrate"]
+        assert not any(item.get("due") for item in (await user.status())["inventory"])
+        await user.patch("ConfigMap", "a", {"data": {"text": "edited"}})
+        await asyncio.sleep(700)
+        assert await text_of(user, "a") == "edited"
+
+
+async def test_a_request_outlasts_the_wait_for_an_earlier_wave() -> None:
+    async with running_user() as user:
+        await user.deploy(deployment("web"), config_map("a", apply_order=1), config_map("b", reconcile_policy="once"))
+        await user.until_shown("Processing", "web")
+        await user.run_deployment("web")
+        await user.until_ready()
+        await user.set_status("Deployment", "web", readyReplicas=0)
+        await user.until_shown("Processing", "web")
+        assert "Deployment/web  InProgress  False" in await Commands(user)("component tree")
+        for name in "ab":
+            await user.patch("ConfigMap", name, {"data": {"text": "edited"}})
+        assert "Deployment default/web is not ready" in await Commands(user)("component reconcile app")
+        await user.run_deployment("web")
+        await user.until_shown("Ready")
+        assert [await text_of(user, name) for name in "ab"] == ["hello", "edited"]
+        assert not any(item.get("due") for item in (await user.status())["inventory"])
+
+
+async def test_why_finds_the_pod_of_a_failed_hook_and_reconcile_runs_it_again() -> None:
+    async with counted() as (user, runs):
+        kubectl = Commands(user)
+        await user.deploy_files(chart(hook=hook_job("migrate", "pre-install", takes="failed"), a=config_map("a")))
+        await user.until_shown("Error", "has failed")
+        uid = (await user.live("Job", "migrate"))["metadata"]["uid"]
+        owner = {"apiVersion": "batch/v1", "kind": "Job", "name": "migrate", "uid": uid}
+        meta = {"name": "run", "ownerReferences": [owner], "annotations": {"simulated/ready-after": "never"}}
+        spec = {"nodeName": "one", "containers": [{"name": "main", "image": pod_states.IMAGE}]}
+        await user.apply({"apiVersion": "v1", "kind": "Pod", "metadata": meta, "spec": spec})
+        status = pod_states.placed("Failed", pod_states.container(pod_states.ended(3)))
+        path, headers = "/api/v1/namespaces/default/pods/run/status", {"Content-Type": "application/merge-patch+json"}
+        (await user.client.patch(path, json={"status": status}, headers=headers)).raise_for_status()
+        assert (await kubectl("component why app")).endswith(
+            "  because Job default/migrate is Failed (BackoffLimitExceeded)\n"
+            "    because Pod default/run is Failed (Error)\n"
+            "      The container main has ended with exit code 3\n"
+            "      For its log, run:\n"
+            "        kubectl logs run -n default -c main\n"
+        )
+        kubectl.forbidden = ("/pods",)
+        assert "The search ends here" in (await kubectl.root_causes("component why app"))["Job/migrate"]["message"]
+        runs.taken()
+        await kubectl("component reconcile app")
+        assert runs.taken() == ["migrate"]
+
+
+async def test_a_suspension_lasts_although_another_component_has_the_object() -> None:
+    inner = yaml.safe_dump_all([blueprint("inner", config_map("a")), component("inner")])
+    async with running_components() as cluster:
+        user, kubectl = cluster.user(), Commands(cluster.user())
+        await user.deploy(inner)
+        await user.until_ready()
+        assert await kubectl("aruba suspend inner") == "Component default/inner is Pending (Suspended)\n"
+        await user.patch("ConfigMap", "a", {"data": {"text": "edited"}})
+        assert "kubectl component resume inner -n default" in await kubectl("component reconcile --all", 1)
+        assert (await user.live("Component", "inner"))["spec"]["suspend"] is True
+        assert list(await kubectl.root_causes("component why app")) == ["Component/inner"]
+        assert "\n   └─ ConfigMap/a " in await kubectl("component tree inner app")
+        assert await text_of(user, "a") == "edited"
+        await kubectl("component resume components inner")
+        assert await text_of(user, "a") == "hello"
+        cluster.net.cut(HOOKS)
+        with pytest.raises(CommandError, match=r"within 5s\. Run: kubectl component doctor"):
+            await kubectl("component reconcile app --timeout 5s")
+
+
+async def test_reconcile_tries_a_failed_upgrade_again_and_resume_does_not() -> None:
+    async with running_user() as user:
+        kubectl = Commands(user)
+        await with_versions(user, 1)
+        await user.provide(*version("2", takes="never"))
+        await rolled_back(user)
+        assert "kubectl component reconcile app -n default" in await kubectl("component why app")
+        await kubectl("component suspend app")
+        assert "(RolledBack)" in await kubectl("component resume app")
+        await kubectl("component reconcile app")
+        assert await text_of(user, "a") == "2"
+
+
+async def test_why_follows_sources_dependencies_cycles_and_deletions() -> None:
+    async with running_user() as user:
+        kubectl, same = Commands(user), {"sourceRef": {"blueprint": {"name": "app"}}}
+        await user.deploy(config_map("{{ name }}"), dependencies=[{"name": "bass"}, {"name": "base"}])
+        await user.apply(component("base", sourceRef={"blueprint": {"name": "ap"}}))
+        await user.apply(*(component(a, dependencies=[{"name": b}], **same) for a, b in ("xy", "yx")))
+        await asyncio.sleep(5)
+        roots = await kubectl.root_causes("component why app")
+        assert [(name, one["advice"].partition("Did you mean ")[2]) for name, one in roots.items()] == [
+            ("Component/bass", "Component default/base?"),
+            ("Blueprint/ap", "Blueprint default/app?"),
+        ]
+        assert (await kubectl("component why x")).endswith("    because of Component default/x: see above\n")
+        graph = await kubectl("component graph")
+        assert "default/bass<br/>Component - missing" in graph
+        await user.delete("Component", "base")
+        await user.until_state("DeletionPending", "base")
+        assert "remove base from" in (await kubectl.root_causes("component why base"))["Component/app"]["advice"]
+
+
+async def test_objects_in_another_cluster_are_not_looked_up_here() -> None:
+    async with running_components() as cluster:
+        user, kubectl = cluster.user(), Commands(cluster.user())
+        add_cluster(cluster)
+        await user.apply(secret("far", value=kubeconfig()))
+        await user.deploy(deployment("web"), kubeConfig=REMOTE)
+        await user.until_shown("Processing", "web")
+        found = (await kubectl.root_causes("component why app"))["Deployment/web"]
+        assert (found["cluster"], found["phase"]) == ("http://far.test", "Creating")
+        assert not any("deployments" in path for path in kubectl.requests)
+
+
+async def test_cloud_objects_are_below_their_component_and_lead_to_the_cause() -> None:
+    async with both() as (user, system):
+        kubectl = Commands(user)
+        await user.apply(blueprint("prj-a", *CLOUD), component("prj-a"))
+        await system.apply(vpc("net-b", "team"))
+        await asyncio.sleep(20)
+        assert (await kubectl.root_causes("component why prj-a"))["VPC/net-a"]["reason"] == "TenantMismatch"
+        tree = json.loads(await kubectl("aruba tree -o json"))
+        assert [(one["depth"], one["kind"]) for one in tree["objects"]] == [
+            (0, "Component"),
+            (1, "Project"),
+            (2, "VPC"),
+        ]
+        assert tree["elsewhere"] == {"team": 1}
+        assert "1 more in team" in await kubectl("aruba tree project/prj-a")
+
+        # Scripts that name cloud objects keep their meaning.
+        assert (await kubectl("aruba suspend prj-a")).startswith("Project default/prj-a")
+        assert "leaves out the Components" in await kubectl("aruba suspend --all")
+        assert "suspend" not in (await user.live("Component", "prj-a"))["spec"]
+
+
+async def test_what_cannot_be_read_is_not_taken_for_absent() -> None:
+    async with both() as (user, _):
+        kubectl = Commands(user)
+        await user.apply(blueprint("app", *CLOUD), component("app"))
+        await asyncio.sleep(20)
+        kubectl.forbidden = ("/components",)
+        assert "cannot list Component" in await kubectl("aruba tree")
+        assert "VPC" in await kubectl("aruba graph")
+        for line in ("aruba why app", "aruba why component/app -A", "component why app", "component tree"):
+            with pytest.raises(CommandError, match=r"cannot .* 403"):
+                await kubectl(line)
+        kubectl.forbidden = ("arubacloud.com/v1alpha1/",)
+        assert "VPC/net-a" in await kubectl("component tree")
+        assert (await kubectl.root_causes("aruba why app"))["VPC/net-a"]["phase"] == "Unreadable"
+        kubectl.forbidden = ("/subnets",)
+        assert "cannot list Subnet" in await kubectl("aruba tree", 1)
+        with pytest.raises(CommandError, match="cannot list Subnet"):
+            await kubectl("aruba suspend net-a")
+        kubectl.forbidden = ("v1alpha1/vpcs",)
+        assert "may have more dependents" in await kubectl("aruba tree")
+
+
+async def test_more_objects_need_no_more_requests() -> None:
+    async with running_user() as user:
+        kubectl, counts = Commands(user), []
+        for size in (5, 25):
+            await user.deploy(*(deployment(f"web-{number}") for number in range(size)))
+            await asyncio.sleep(3)
+            assert len(await kubectl.root_causes("component why app")) == size
+            counts.append(len(kubectl.requests))
+        assert counts[0] == counts[1]

@@ -1,0 +1,99 @@
+"""`why` and `reconcile` with the real controllers for workloads. The test writes what kubelet and scheduler would."""
+
+from __future__ import annotations
+
+from pathlib import Path
+
+import pytest
+import yaml
+
+from hooks.kube.wire import MERGE_PATCH
+from tests.e2e.components import real_components
+from tests.e2e.controlplane.cluster import Cluster
+from tests.support.component import pod_states as states
+from tests.support.component.app import AppUser, manifest
+from tests.support.component.commands import Commands
+from tests.support.component.user import Object, config_map
+from tests.support.rights import named
+
+pytestmark = pytest.mark.real_time
+
+PODS = "/api/v1/namespaces/why/pods"
+CLAIM = {"accessModes": ["ReadWriteOnce"], "resources": {"requests": {"storage": "1Gi"}}, "storageClassName": "none"}
+FAR = {"nodeName": "far", "terminationGracePeriodSeconds": 0}
+"""No kubelet has this node, and none must confirm a deletion."""
+STATES = {
+    "image": states.BAD_IMAGE,
+    "crash": states.placed("Running", states.crashing(137, "OOMKilled")),
+    "mount": states.CREATING,
+    "disk": states.UNBOUND,
+    "run": states.placed("Failed", states.container(states.ended(3))),
+}
+
+
+def workload(kind: str, name: str, spec: Object | None = None, **pod: object) -> str:
+    labels, containers = {"app": name}, [{"name": "main", "image": states.IMAGE}]
+    template = {"metadata": {"labels": labels}, "spec": {"containers": containers, **FAR, **pod}}
+    selector = {} if kind == "Job" else {"selector": {"matchLabels": labels}}
+    version = "batch/v1" if kind == "Job" else "apps/v1"
+    return manifest(kind, name, version, {"template": template, **selector, **(spec or {})})
+
+
+async def report(user: AppUser) -> None:
+    """Gives each Pod its status, and an Event to those that cannot get their image."""
+    for pod in (await user.client.get(PODS)).json()["items"]:
+        meta, app = pod["metadata"], pod["metadata"]["labels"]["app"]
+        path, headers = f"{PODS}/{meta['name']}/status", {"Content-Type": MERGE_PATCH}
+        (await user.client.patch(path, json={"status": STATES[app]}, headers=headers)).raise_for_status()
+        if app == "image":
+            about = {"kind": "Pod", "namespace": "why", "name": meta["name"], "uid": meta["uid"]}
+            said = {"type": "Warning", "reason": "Failed", "message": f"Failed to pull image: {states.NO_IMAGE}"}
+            await user.apply(named("Event", meta["name"], "why") | said | {"involvedObject": about})
+
+
+async def test_why_reaches_each_root_cause(cluster: Cluster, tmp_path: Path) -> None:
+    disk = [{"name": "data", "persistentVolumeClaim": {"claimName": "data"}}]
+    manifests = (
+        workload("Deployment", "image", {"replicas": 3}),
+        workload("StatefulSet", "crash"),
+        workload("Deployment", "mount", volumes=[{"name": "key", "secret": {"secretName": "absent"}}]),
+        workload("Deployment", "disk", volumes=disk, nodeName=""),
+        workload("Deployment", "refused", serviceAccountName="absent"),
+        workload("StatefulSet", "refused", serviceAccountName="absent"),
+        workload("Job", "run", {"backoffLimit": 0}, restartPolicy="Never"),
+        config_map("text"),
+    )
+    wanted = {
+        "Pod/image": (states.NO_IMAGE, "2 more Pods are in this state"),
+        "Pod/crash": ("exit code 137 (OOMKilled)", "kubectl logs crash-0 -n why -c main --previous"),
+        "Secret/absent": ("NotFound",),
+        "PersistentVolumeClaim/data": ("No volume is bound",),
+        "ReplicaSet/refused": ('serviceaccount "absent" not found',),
+        "StatefulSet/refused": ('serviceaccount "absent" not found',),
+        "Pod/run": ("exit code 3",),
+    }
+    async with real_components(cluster, tmp_path) as user:
+        kubectl = Commands(user)
+        claim = yaml.safe_load(manifest("PersistentVolumeClaim", "data", spec=CLAIM))
+        await user.apply(named("Namespace", "why"), claim | named("PersistentVolumeClaim", "data", "why"))
+        await user.deploy(*manifests, namespace="why")
+
+        async def created() -> bool:
+            return len((await user.client.get(PODS)).json()["items"]) == 7
+
+        async def explained() -> bool:
+            found = await kubectl.root_causes("component why app")
+            roots = {name.partition("-")[0]: " ".join(map(str, one.values())) for name, one in found.items()}
+            return roots.keys() == wanted.keys() and all(text in roots[name] for name in roots for text in wanted[name])
+
+        await user.until(created)
+        await report(user)
+        await user.until(explained)
+
+        await user.patch("ConfigMap", "text", {"data": {"text": "edited"}}, "why")
+        assert "is Processing" in await kubectl("component reconcile app")
+        assert (await user.live("ConfigMap", "text", "why"))["data"] == {"text": "hello"}
+        assert "(Suspended)" in await kubectl("component suspend app")
+        assert "is Processing" in await kubectl("component resume app")
+        await user.remove()
+        await user.delete("Namespace", "why")

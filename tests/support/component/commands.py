@@ -1,0 +1,55 @@
+"""Runs the everyday commands as `kubectl component` or `kubectl aruba`, on any API server."""
+
+from __future__ import annotations
+
+import io
+import json
+from argparse import ArgumentParser
+from contextlib import redirect_stderr, redirect_stdout
+from importlib import import_module
+from typing import Any
+
+from hooks.aruba.kinds import discover
+from hooks.cli.shared.cluster import Cluster
+from hooks.cli.shared.objects import Objects
+from hooks.http import Response
+from tests.support.component.user import User
+
+
+class Commands:
+    """The API server refuses each request whose path has one of the texts in `forbidden`."""
+
+    def __init__(self, user: User) -> None:
+        self._user = user
+        self.forbidden: tuple[str, ...] = ()
+        self.requests: list[str] = []
+        """The paths that the last command has asked for."""
+
+    async def __call__(self, line: str, code: int = 0) -> str:
+        """Runs a line such as `component why app`, and returns all that it prints."""
+        outer = self
+
+        class Watched(Cluster):
+            async def ask(self, method: str, path: str, **request: Any) -> Any:
+                outer.requests.append(path)
+                if any(text in path for text in outer.forbidden):
+                    return Response(403, json={"message": "not you"})
+                return await super().ask(method, path, **request)
+
+        plugin, name, *words = line.split()
+        module, parser = import_module(f"hooks.cli.{name}"), ArgumentParser()
+        module.add_arguments(parser)
+        parser.set_defaults(program=f"kubectl {plugin}")
+        args, self.requests = parser.parse_args(words), []
+        await self._user.clock.sleep(0.01)
+        objects = Objects(Watched(self._user.client, self._user.clock), discover(), getattr(args, "timeout", 0.0))
+        with redirect_stdout(io.StringIO()) as said, redirect_stderr(said):
+            ended = await module.work(objects, "" if args.all_namespaces else args.namespace or "default", args)
+        assert ended == code, said.getvalue()
+        return said.getvalue()
+
+    async def root_causes(self, line: str) -> dict[str, Any]:
+        """Returns what `why -o json` says about each root cause, by `Kind/name`."""
+        answer = json.loads(await self(f"{line} -o json"))
+        roots = [one for one in answer["objects"] if any(key.items() <= one.items() for key in answer["rootCauses"])]
+        return {f"{one['kind']}/{one['name']}": one for one in roots}

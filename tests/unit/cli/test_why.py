@@ -1,0 +1,71 @@
+"""What the commands read from the status of a Pod, and from the messages of the operators."""
+
+from __future__ import annotations
+
+import pytest
+
+from hooks.cli.shared.inventory import without_waits
+from hooks.cli.shared.text import gist
+from hooks.cli.why.pod import configuration, holds_up, trouble
+from tests.support.component import pod_states as states
+from tests.support.component.pod_states import container, crashing, ended, placed, waiting
+
+RUNS, LATER = {"running": {}}, container(waiting("PodInitializing"))
+SPEC = {"nodeName": "one", "initContainers": [{"name": "proxy", "restartPolicy": "Always"}, {"name": "setup"}]}
+
+
+@pytest.mark.parametrize(
+    ("status", "reason", "text"),
+    [
+        (states.BAD_IMAGE, "ImagePullBackOff", f"cannot get its image {states.IMAGE}"),
+        (states.NO_SECRET, "CreateContainerConfigError", 'secret "absent" not found'),
+        (states.CREATING, "ContainerCreating", "has not been created yet"),
+        (states.unschedulable("3 Insufficient cpu"), "Unschedulable", "3 Insufficient cpu.$"),
+        (placed("Running", container(RUNS, "first"), crashing(3)), "CrashLoopBackOff", "exit code 3. Restarts: 4"),
+        (placed("Running", crashing(137, "OOMKilled")), "CrashLoopBackOff", "exit code 137 (OOMKilled)"),
+        (placed("Running", container(RUNS, lastState=ended(2))), "NotReady", "last run ended with exit code 2"),
+        (placed("Pending", LATER, init=(crashing(1, name="setup"),)), "CrashLoopBackOff", "init container setup"),
+        (placed("Pending", LATER, init=(container(RUNS, "setup"),)), "NotReady", "setup has not ended yet"),
+        (placed("Failed", container(ended(7)), init=(container(ended(143), "proxy"),)), "Error", "exit code 7"),
+        ({"phase": "Failed", "reason": "Evicted", "message": "The node was low"}, "Evicted", "The node was low"),
+        ({}, "NotReady", "Its node has not reported"),
+    ],
+)
+def test_the_trouble_of_a_pod(status, reason, text):
+    found = trouble({"spec": SPEC, "status": status})
+    assert found.reason == reason
+    assert text in f"{found.text}$"
+
+
+def test_only_a_job_waits_for_a_pod_that_has_failed():
+    pod = {"status": placed("Failed", container(ended(1)))}
+    assert (holds_up(pod, job=True), holds_up(pod, job=False)) == (True, False)
+
+
+def test_a_pod_does_not_need_what_is_optional():
+    volumes = [{"secret": {"secretName": "a"}}, {"projected": {"sources": [{"configMap": {"name": "b"}}]}}]
+    env = [{"value": "x"}, {"valueFrom": {"secretKeyRef": {"name": "c", "optional": True}}}]
+    spec = {"volumes": volumes, "containers": [{"env": env, "envFrom": [{"secretRef": {"name": "d"}}]}]}
+    assert configuration({"spec": spec}) == [("Secret", "a"), ("ConfigMap", "b"), ("Secret", "d")]
+
+
+@pytest.mark.parametrize(
+    ("message", "shown"),
+    [
+        ("validation failed: [Short] spec.a", "validation failed: [Short] spec.a"),
+        ("validation failed: [ZoneMustMatchBootVolume] spec.zone is 'ITBG-2'", "spec.zone is 'ITBG-2'"),
+        ("Create failed: One or more validation errors occurred: Validation: Image: not found", "Image: not found"),
+        (
+            "Creating took longer than 1m0s without progress. Create failed: the zone has no capacity",
+            "the zone has no capacity",
+        ),
+    ],
+)
+def test_a_message_that_is_cut_starts_at_field_and_cause(message, shown):
+    assert gist(message, 35) == shown
+
+
+def test_the_waits_of_a_component_are_left_to_its_objects():
+    waits = "VPC a/b is not ready: bad. Correct it; then go on; Job a/c is not ready: it has not started; and 2 more"
+    message = f"Not finished within 1m0s. {waits}. Held back until wave 0 is ready: Service a/d"
+    assert without_waits(message) == "Not finished within 1m0s. Held back until wave 0 is ready: Service a/d"
