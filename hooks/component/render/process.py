@@ -7,6 +7,7 @@ import json
 import os
 import shutil
 import signal
+import site
 import sys
 from asyncio.subprocess import PIPE, Process
 from collections.abc import Sequence
@@ -25,16 +26,17 @@ IDLE_BYTES = 200 * 2**20
 """A worker that holds more memory after a job is replaced."""
 
 # -I ignores the working directory and PYTHONPATH, so the worker is told where this package is. It searches there for
-# nothing else.
+# nothing else. -I also ignores the packages of `pip install --user`, so it is told about those too.
 _START = """
 import sys
 sys.path.insert(0, sys.argv[1])
 import hooks
-del sys.path[0]
+sys.path[:1] = sys.argv[2:]
 from hooks.component.render.worker import main
 main()
 """
-COMMAND = (sys.executable, "-I", "-c", _START, str(Path(hooks.__file__).parents[1]))
+_OF_USER = tuple(folder for folder in sys.path if folder == site.USER_SITE)
+COMMAND = (sys.executable, "-I", "-c", _START, str(Path(hooks.__file__).parents[1]), *_OF_USER)
 _FEW_THREADS = {"GOMAXPROCS": "2", "MALLOC_ARENA_MAX": "1"}
 """On a machine with many cores, idle threads would use up the address space."""
 _NO_MEMORY = ("out of memory", "cannot allocate memory", "MemoryError", "stack overflow", "pthread_create failed")
@@ -189,7 +191,7 @@ def _why_stopped(errors: str) -> str:
     lines = errors.split("\n")
     said = next((line for line in lines if line.startswith(("fatal error: ", "panic: "))), lines[-1])
     if said.startswith("ModuleNotFoundError"):
-        said += ". Install aruba-cloud-operator[component], or use the image of the Component operator"
+        said += ". Install this package with its extra `component`, or use the image of the Component operator"
     return f"the render process stopped: {one_line(said)}"
 
 
