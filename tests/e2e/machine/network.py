@@ -20,6 +20,7 @@ HOST = "127.0.0.1"
 LAG = 1.0
 """Seconds for which a list of endpoints is cached."""
 _HEAD = re.compile(rb"^(\S+) (?:https?://)?([^/: ]+)(?::(\d+))?")
+_REQUEST = re.compile(rb"[A-Z]+ http://([^/: ]+)\S* HTTP/1.1\r\n")
 _SERVICE = re.compile(r"([-a-z0-9]+)\.([-a-z0-9]+)\.svc(?:\.cluster\.local)?\.?")
 SLICES = "/apis/discovery.k8s.io/v1/namespaces/{}/endpointslices"
 Streams = tuple[asyncio.StreamReader, asyncio.StreamWriter]
@@ -66,24 +67,33 @@ class Network:
         """Reads the destination, connects to it, and copies all data in both directions."""
         try:
             head = await caller[0].readuntil(b"\r\n\r\n")
-            method, host, port = _HEAD.match(head).groups()  # type: ignore[union-attr]
-            target = await self._resolve(host.decode(), int(port or 80))
-            if target is None:
-                caller[1].write(b"HTTP/1.1 502 No endpoint\r\nContent-Length: 0\r\nConnection: close\r\n\r\n")
-                return
-            called = await asyncio.open_connection(*target)
-            if method == b"CONNECT":
-                caller[1].write(b"HTTP/1.1 200 OK\r\n\r\n")
-            else:
-                called[1].write(head)
-            try:
-                await asyncio.gather(_copy(caller[0], called[1]), _copy(called[0], caller[1]))
-            finally:
-                called[1].close()
+            while head:
+                head = await self._relay(caller, head)
         except (OSError, asyncio.IncompleteReadError):
             pass
         finally:
             caller[1].close()
+
+    async def _relay(self, caller: Streams, head: bytes) -> bytes:
+        """Returns the start of a request for another host: Go uses one connection to a proxy for all of them."""
+        method, host, port = _HEAD.match(head).groups()  # type: ignore[union-attr]
+        target = await self._resolve(host.decode(), int(port or 80))
+        if target is None:
+            caller[1].write(b"HTTP/1.1 502 No endpoint\r\nContent-Length: 0\r\nConnection: close\r\n\r\n")
+            return b""
+        called = await asyncio.open_connection(*target)
+        if method == b"CONNECT":
+            caller[1].write(b"HTTP/1.1 200 OK\r\n\r\n")
+        else:
+            called[1].write(head)
+        replies = asyncio.ensure_future(_copy(called[0], caller[1]))
+        try:
+            if not (following := await _copy(caller[0], called[1], b"" if method == b"CONNECT" else host)):
+                await replies
+            return following
+        finally:
+            replies.cancel()
+            called[1].close()
 
     async def _resolve(self, host: str, port: int) -> Target | None:
         if host in self._pods:
@@ -117,11 +127,17 @@ class Network:
         return kept[1], kept[2]
 
 
-async def _copy(source: asyncio.StreamReader, sink: asyncio.StreamWriter) -> None:
-    """Copies until the source ends or the connection breaks, and then closes the sink."""
+async def _copy(source: asyncio.StreamReader, sink: asyncio.StreamWriter, host: bytes = b"") -> bytes:
+    """Copies until the source ends or the connection breaks, and then closes the sink.
+
+    It stops at a request that is not for `host`, and returns what it has read of it.
+    """
     with suppress(OSError):
         while data := await source.read(65536):
+            if host and (asked := _REQUEST.match(data)) and asked[1] != host:
+                return data
             sink.write(data)
             await sink.drain()
     with suppress(OSError, RuntimeError):
         sink.close()
+    return b""
