@@ -40,6 +40,10 @@ Load = Callable[[Sequence[str]], Mapping[str, bytes]]
 """Returns those of these files of the source that exist."""
 
 
+class Outside(BadInput):
+    """A path leads out of the source. `deploy` then takes the folder above as the source."""
+
+
 def kustomization_in(tree: Mapping[str, bytes], folder: str) -> str | None:
     return next((path for name in NAMES if (path := posixpath.join(folder, name)) in tree), None)
 
@@ -133,7 +137,8 @@ class Collector(NamedTuple):
             return path
         rows = enumerate(as_text(self.tree[file]).split("\n"), 1)
         line = next((number for number, row in rows if entry in row), None)
-        raise BadInput(f'{file}{f", line {line}" if line else ""}: "{entry}" in {field} {wrong}')
+        fault = Outside if path is None and not (_URL.match(entry) or _GIT.match(entry)) else BadInput
+        raise fault(f'{file}{f", line {line}" if line else ""}: "{entry}" in {field} {wrong}')
 
 
 def _entries(content: Any, fields: tuple[str, ...]) -> Iterator[tuple[str, str]]:

@@ -1,0 +1,117 @@
+"""`deploy`: turns a chart, a kustomization or plain files into a Blueprint and a Component, and applies them."""
+
+from __future__ import annotations
+
+import re
+import sys
+from argparse import ArgumentParser, ArgumentTypeError, BooleanOptionalAction, Namespace
+from functools import partial
+from pathlib import Path
+from shlex import quote
+
+from hooks.cli.deploy.bundle import Bundle, bundle
+from hooks.cli.deploy.sending import Refused, send
+from hooks.cli.deploy.values import given_values
+from hooks.cli.deploy.waves import follow
+from hooks.cli.render import as_yaml
+from hooks.cli.shared.cluster import Cluster, add_kubeconfig, with_cluster
+from hooks.cli.shared.operators import missing
+from hooks.component.model.names import OBJECT_NAME
+from hooks.component.render.fault import BadInput
+from hooks.meta.text import one_line
+from hooks.meta.times import parse_duration
+from hooks.reading.fault import Unreadable
+
+EXAMPLES = """
+%(prog)s web ./chart --values production.yaml --set image.tag=1.4
+%(prog)s shop overlays/production -n shop --service-account deployer
+%(prog)s web web-1.4.0.tgz -o yaml > web.yaml
+"""
+
+
+def add_arguments(parser: ArgumentParser) -> None:
+    parser.add_argument("name", type=_name, metavar="NAME", help="of the Component, its Blueprint and the release")
+    parser.add_argument(
+        "folder", type=Path, metavar="FOLDER", help="a chart, also as .tgz, a kustomization, or plain manifests"
+    )
+    for flags, form, text in (
+        (("-f", "--values"), "FILE", "values as YAML; - is stdin"),
+        (("--set",), "KEY=VALUE", "values as in Helm: a.b=1,c[0]=x,d={y,z}"),
+        (("--set-string",), "KEY=VALUE", "as --set, but each value is a text"),
+        (("--set-file",), "KEY=FILE", "as --set, but each value is the content of a file"),
+    ):
+        parser.add_argument(*flags, action="append", default=[], metavar=form, help=f"{text}; repeatable")
+    parser.add_argument(
+        "--templates",
+        action=BooleanOptionalAction,
+        help="the files of a folder that is no chart are Go templates (default: only with a .component-config.yaml)",
+    )
+    parser.add_argument("--service-account", metavar="NAME", help="the objects are applied with its rights")
+    parser.add_argument("-o", "--output", choices=("yaml",), help="print the two objects, and use no cluster")
+    parser.add_argument("-n", "--namespace", type=_name, help="namespace (default: that of the context)")
+    add_kubeconfig(parser)
+    parser.add_argument(
+        "--timeout", type=parse_duration, default="5m", help="longest wait until Ready; 0s: do not wait (default: 5m)"
+    )
+
+
+def run(args: Namespace) -> int:
+    """Returns 0 if the Component is Ready, 1 if it fails, 2 if the input is wrong, and 3 after the timeout."""
+    if lacking := missing("component"):
+        _say(lacking)
+        return 2
+    from hooks.cli.deploy.packing import pack  # noqa: PLC0415 - it needs the extra
+
+    try:
+        values = given_values(args.values, args.set, args.set_string, args.set_file)
+        source = pack(args.folder, args.templates, [Path(name) for name in args.values])
+        _say(*(f"note: {note}" for note in source.notes))
+        made = bundle(args.name, source, values, args.service_account)
+    except (BadInput, Unreadable) as fault:
+        _say(*fault.args)
+        return 2
+    if args.output:
+        sys.stdout.buffer.write(as_yaml(made.objects(args.namespace)).encode())
+        return 0
+    try:
+        return with_cluster("deploy", args, partial(_deploy, made, args))
+    except KeyboardInterrupt:
+        _say("interrupted. The operator goes on with what it has received; run the command again to follow it")
+        return 130
+
+
+async def _deploy(made: Bundle, args: Namespace, cluster: Cluster) -> int:
+    namespace = args.namespace or cluster.namespace
+    print(one_line(f"Component {namespace}/{made.name} at {cluster.server}: {made.summary}"), flush=True)
+    try:
+        component = await send(made, namespace, cluster, args.templates is not None, _say)
+    except Refused as fault:
+        _say(str(fault))
+        return 1
+    if not args.timeout:
+        return 0
+    code, text = await follow(component, cluster, args.timeout)
+    if code:
+        _say(text, f"for the cause, run: kubectl component why {made.name} -n {namespace}{_connection(args)}")
+    else:
+        print(one_line(text))
+    return code
+
+
+def _connection(args: Namespace) -> str:
+    """Returns the options with which another command reaches the same cluster."""
+    given = {"--kubeconfig": args.kubeconfig, "--context": args.context}
+    return " --local" * bool(args.local) + "".join(
+        f" {flag} {quote(str(value))}" for flag, value in given.items() if value
+    )
+
+
+def _say(*lines: str) -> None:
+    for line in lines:
+        print(f"deploy: {one_line(line, 4096)}", file=sys.stderr)
+
+
+def _name(text: str) -> str:
+    if not OBJECT_NAME.fullmatch(text) or re.search(r"\.[-.]|-\.", text):
+        raise ArgumentTypeError(f"{text!r} is no valid name: use lower-case letters, digits and hyphens")
+    return text

@@ -1,0 +1,136 @@
+"""`deploy` with a running operator."""
+
+from __future__ import annotations
+
+import asyncio
+from datetime import timedelta
+
+import pytest
+from starlette.responses import JSONResponse
+
+from hooks.cli.deploy.bundle import Source, bundle
+from hooks.cli.deploy.sending import Refused, send
+from hooks.cli.deploy.waves import follow
+from hooks.cli.shared.cluster import Cluster
+from tests.support.component.cluster import KUBE
+from tests.support.component.running import running_components, running_user
+from tests.support.component.user import blueprint, component, config_map
+
+
+async def deploy(user, *manifests, values=None, literal=False, chosen=False):
+    files = {f"file-{number}.yaml": text.encode() for number, text in enumerate(manifests)}
+    made = bundle("app", Source("files", files, literal=literal), values or {}, None)
+    cluster = Cluster(user.client, user.clock)
+    return await follow(await send(made, "default", cluster, chosen, print), cluster, timedelta(seconds=30))
+
+
+async def text(user, name):
+    return (await user.live("ConfigMap", name))["data"]["text"]
+
+
+def before_each_write(cluster, step):
+    """`step` gets the kind's plural when `deploy` writes, and can return a response in place of the API server."""
+
+    async def app(scope, receive, reply):
+        query = scope["query_string"]
+        answer = await step(scope["path"].split("/")[6]) if b"deploy" in query and b"dryRun" not in query else None
+        await (answer or cluster.api.app)(scope, receive, reply)
+
+    cluster.net.hosts[KUBE] = app
+
+
+@pytest.mark.quick
+async def test_a_second_run_removes_files_and_values_of_anybody_and_keeps_the_other_fields(capsys):
+    async with running_user() as user:
+        await user.apply(blueprint("app", config_map("old")), component("app", values={"old": 1}, timeout="1h"))
+        await user.until_ready()
+        first, second = config_map("a", apply_order=2), config_map("b", text="{{ .new }}", apply_order=1)
+        assert await deploy(user, first, second, values={"new": "x", "none": None}) == (
+            0,
+            "Ready: All objects are ready (2)",
+        )
+        spec = (await user.live("Component", "app"))["spec"]
+        assert (spec["values"], spec["timeout"]) == ({"new": "x", "none": None}, "1h")
+        assert (await text(user, "b"), await user.get("ConfigMap", "old")) == ("x", None)
+        said = " ".join(capsys.readouterr().out.split())
+        assert "are no longer set: old wave 1 Ready ConfigMap default/b wave 2 Ready ConfigMap default/a" in said
+        assert said.endswith("Removed ConfigMap default/old")
+
+
+@pytest.mark.parametrize("by_hand", [False, True])
+async def test_files_never_meet_the_values_of_another_run(by_hand):
+    async with running_components() as cluster:
+        user, seen = cluster.user(), set()
+        old, new = (config_map("a", text=f"{age} files, {{{{ .age }}}} values") for age in ("old", "new"))
+        if by_hand:
+            await user.deploy(old, values={"age": "old"})
+        else:
+            await deploy(user, old, values={"age": "old"})
+
+        async def slowly(_plural):
+            await asyncio.sleep(10)
+            seen.add(await text(user, "a"))
+
+        before_each_write(cluster, slowly)
+        assert (await deploy(user, new, values={"age": "new"}))[0] == 0
+        assert (seen, await text(user, "a")) == ({"old files, old values"}, "new files, new values")
+
+
+async def test_if_the_files_are_refused_the_component_is_as_before():
+    async with running_components() as cluster:
+        user = cluster.user()
+        await deploy(user, config_map("a"))
+        before = (await user.live("Component", "app"))["spec"]
+
+        async def refuse(plural):
+            return JSONResponse({"message": "request is too large"}, 500) if plural == "blueprints" else None
+
+        before_each_write(cluster, refuse)
+        with pytest.raises(Refused, match=r"cannot write the Blueprint: .*too large"):
+            await deploy(user, config_map("b"), values={"a": 1})
+        assert (await user.live("Component", "app"))["spec"] == before
+
+
+async def test_the_exit_code_is_about_this_run(capsys):
+    async with running_user() as user:
+        assert (await deploy(user, config_map("a")))[0] == 0
+        code, said = await deploy(user, '{{ fail "on purpose" }}')
+        assert (code, said.endswith("on purpose")) == (1, True)
+        await user.patch("Component", "app", {"spec": {"dependencies": [{"name": "absent"}]}})
+        code, said = await deploy(user, config_map("a"))
+        assert (code, "default/absent" in said) == (3, True)
+        assert capsys.readouterr().out.count("default/absent") == 1, "it says early, and once, what it waits for"
+        await user.patch("Component", "app", {"spec": {"suspend": True}})
+        assert await deploy(user, config_map("a")) == (1, "Pending: Nothing is applied while spec.suspend is true")
+
+
+@pytest.mark.quick
+async def test_what_belongs_to_something_else_is_not_replaced():
+    async with running_user() as user:
+        await user.apply(blueprint("app", config_map("theirs")))
+        with pytest.raises(Refused, match="was not made by this command"):
+            await deploy(user, config_map("a"))
+        await user.apply(component("app", sourceRef={"blueprint": {"name": "other"}}))
+        with pytest.raises(Refused, match="has another source"):
+            await deploy(user, config_map("a"))
+        assert list((await user.live("Blueprint", "app"))["spec"]["files"]) == ["0.yaml"]
+
+
+async def test_it_comes_back_after_the_component_was_deleted():
+    async with running_user() as user:
+        await deploy(user, config_map("a"))
+        await user.delete("Component", "app")
+        with pytest.raises(Refused, match="is being deleted"):
+            await deploy(user, config_map("a"))
+        await user.until_gone("Component", "app")
+        assert (await deploy(user, config_map("a")))[0] == 0
+
+
+async def test_templates_become_plain_text_only_on_request():
+    async with running_user() as user:
+        password = config_map("a", text="{{ randAlpha 8 }}")
+        await deploy(user, password)
+        with pytest.raises(Refused, match="--no-templates"):
+            await deploy(user, password, literal=True)
+        await deploy(user, password, literal=True, chosen=True)
+        assert await text(user, "a") == "{{ randAlpha 8 }}"

@@ -1,0 +1,158 @@
+"""What `deploy` makes of a folder and of values. tests/component/test_deploy.py sends it to an operator."""
+
+from __future__ import annotations
+
+import os
+from base64 import b64decode
+from pathlib import Path
+
+import pytest
+import yaml
+
+from hooks.__main__ import main
+from hooks.cli.deploy.values import given_values
+from hooks.reading.fault import Unreadable
+from tests.support.artifacts import pack
+from tests.support.component.user import config_map
+from tests.support.helm_set import READ, REFUSED, VALUES
+
+CHART = {"app/Chart.yaml": "{apiVersion: v2, name: app, version: 1.0.0}", "app/templates/a.yaml": config_map("a")}
+
+
+@pytest.fixture
+def deploy(tmp_path, monkeypatch, capsys):
+    """Writes files, where a Path is a link. Returns the packed files, the Component's spec and stderr."""
+    monkeypatch.chdir(tmp_path)
+
+    def run(files, *words, folder="app", code=0):
+        for name, content in files.items():
+            Path(name).parent.mkdir(parents=True, exist_ok=True)
+            if isinstance(content, Path):
+                Path(name).symlink_to(content)
+            else:
+                Path(name).write_bytes(content.encode() if isinstance(content, str) else content)
+        ended = main(["deploy", "web", folder, "-o", "yaml", *words])
+        out, err = capsys.readouterr()
+        assert ended == code, err
+        if code:
+            assert out == ""
+            return err
+        blueprint, component = (one["spec"] for one in yaml.safe_load_all(out))
+        packed = {name: text.encode() for name, text in blueprint.get("files", {}).items()}
+        packed |= {name: b64decode(text) for name, text in blueprint.get("binaryFiles", {}).items()}
+        return packed, component, err
+
+    return run
+
+
+@pytest.mark.parametrize("line", [*READ, *REFUSED], ids=lambda line: line[:20])
+def test_set_is_read_as_helm_does(line, tmp_path):
+    (file := tmp_path / "values.yaml").write_text(VALUES)
+    if line in READ:
+        assert given_values([str(file)], [line], [], []) == yaml.safe_load(VALUES) | READ[line]
+        return
+    with pytest.raises(Unreadable) as refused:
+        given_values([str(file)], [line], [], [])
+    assert REFUSED[line] in str(refused.value)
+
+
+def test_values_are_merged_in_the_order_of_helm(deploy):
+    files = {"1.yaml": "{a: 1, m: {x: 1}}", "2.yaml": "m: {z: 2}\nb: è\n".encode("utf-16"), "key": "one\ntwo\n"}
+    words = "--set-string c=1 --set c=2,a=null --set-file d=key -f 1.yaml,2.yaml".split()
+    _, component, _ = deploy(CHART | files, *words)
+    assert component["values"] == {"a": None, "m": {"x": 1, "z": 2}, "b": "è", "c": "1", "d": "one\ntwo\n"}
+
+
+def test_each_byte_of_a_chart_arrives(deploy):
+    odd = {"charts/sub.tgz": b"\x1f\x8b\0\xff", "è": "è".encode("latin-1"), "crlf": b"\xef\xbb\xbfa \r\n", "empty": b""}
+    packed, component, _ = deploy(CHART | {f"app/{name}": content for name, content in odd.items()})
+    assert odd.items() <= packed.items()
+    assert set(component) == {"sourceRef", "digest"}
+
+
+def test_what_is_ignored_is_named_and_not_even_read(deploy):
+    ignored = {"app/.helmignore": "old/\n", "app/.component-ignore": "*.env\n", "app/a.env": "", "app/old/b": Path("x")}
+    git = {"app/.git/config": "", "app/sub/.git": "", "app/link": Path(".git")}
+    packed, _, said = deploy(CHART | ignored | git)
+    assert set(packed) == {"Chart.yaml", "templates/a.yaml", ".helmignore", ".component-ignore"}
+    assert "left out by .component-ignore: a.env\n" in said
+    assert "left out by .helmignore: old/\n" in said
+
+
+def test_links_are_followed_with_a_note(deploy):
+    packed, _, said = deploy(CHART | {"shared/b.yaml": "b", "app/templates/more": Path("../../shared")})
+    assert packed["templates/more/b.yaml"] == b"b"
+    assert "packed from outside the folder: shared/b.yaml" in said
+
+
+@pytest.mark.parametrize("files", [CHART, {"app/a.yaml": config_map("a")}], ids=["chart", "plain"])
+def test_a_file_that_cannot_be_read_is_not_taken_for_removed(deploy, files):
+    Path("app").mkdir()
+    os.mkfifo("app/pipe.yaml")
+    said = deploy(files | {"app/gone.yaml": Path("nowhere"), "app/loop": Path()}, code=2)
+    assert [line.split()[3] for line in said.splitlines()] == ["app/gone.yaml:", "app/loop:", "app/pipe.yaml:"]
+
+
+def test_a_packed_chart_keeps_what_its_helmignore_names(deploy):
+    packed, _, _ = deploy({"app.tgz": pack(CHART | {"app/.helmignore": "a.yaml"})}, folder="app.tgz")
+    assert set(packed) == {"Chart.yaml", "templates/a.yaml"}
+
+
+def test_plain_files_are_no_templates_unless_the_user_asks(deploy):
+    files = {"app/a.yaml": config_map("a", text="{{ .x }}"), "app/README.md": "", "app/package.json": "{}"}
+    packed, component, said = deploy(files)
+    assert (list(packed), component["skipTemplates"]) == (["a.yaml"], True)
+    assert "they are no manifests: README.md, package.json" in said
+    assert "add --templates" in deploy({}, "--set", "x=1", code=2)
+    packed, component, _ = deploy({"app/v.yaml": "x: 1"}, "--templates", "-f", "app/v.yaml")
+    assert "v.yaml" not in packed
+    assert (component["values"], "skipTemplates" in component) == ({"x": 1}, False)
+
+
+def test_templates_bring_what_they_include_and_read(deploy):
+    files = {
+        "app/.component-config.yaml": "{includedFiles: [../logo], includedKustomizations: [../base]}",
+        "app/.component-ignore": "*.txt",
+        "app/a.yaml": '{{ readFile "read.txt" }}',
+        **dict.fromkeys(("app/read.txt", "app/private.txt", "logo", "base/b.yaml"), ""),
+    }
+    packed, component, _ = deploy(files | {"unrelated": ""})
+    assert (set(packed), component["path"]) == (set(files) - {"app/private.txt"}, "app")
+
+
+def test_a_kustomization_brings_its_bases_and_nothing_else(deploy):
+    files = {
+        "overlays/app/kustomization.yaml": "{resources: [../../base], configMapGenerator: [{name: c, envs: [c.env]}]}",
+        "overlays/app/c.env": "a=b",
+        "base/kustomization.yaml": "resources: [a.yaml]",
+        "base/a.yaml": config_map("a"),
+    }
+    packed, component, said = deploy(files | {"overlays/app/key": "", "base/key": ""}, folder="overlays/app")
+    assert (set(packed), component["path"], component["skipTemplates"]) == (set(files), "overlays/app", True)
+    assert "no kustomization names them: key\n" in said
+    assert "outside the folder: base/kustomization.yaml, base/a.yaml\n" in said
+    assert '"../../base" in resources is an absolute path, or outside the git repository' in deploy(
+        {"overlays/.git": ""}, folder="overlays/app", code=2
+    )
+
+
+@pytest.mark.parametrize(
+    ("files", "folder", "said"),
+    [
+        ({}, "app", "cannot read app: No such file"),
+        ({"app/notes.txt": ""}, "app", "no Kubernetes objects"),
+        (CHART, ".", "app has a Chart.yaml: deploy"),
+        (CHART, "app/Chart.yaml", "name its folder, app"),
+        ({"a.tgz": pack({"a.yaml": ""})}, "a.tgz", "is no packed chart"),
+        ({"a.tgz": pack(CHART)[:-9]}, "a.tgz", "the archive is damaged"),
+        ({"app/a.yaml": "name: {{ .x }}"}, "app", "add --templates"),
+        ({"app/kustomization.yaml": "resources: [/a.yaml]"}, "app", '"/a.yaml" in resources is an absolute path'),
+        ({"app/kustomization.yaml": "resources: [../b]"}, "app", "is neither a file nor a folder"),
+        ({"app/kustomization.yaml": "resources: [../.git/a]", ".git/a": ""}, "app", "is neither a file nor a folder"),
+        (CHART | {"app/big": "<" * 250_000}, "app", "look at big (1464 KiB)"),
+        (CHART | {"app/big": b"\0" * 1_110_000}, "app", "httpRepository"),
+    ],
+    ids=lambda value: value if isinstance(value, str) else "",
+)
+def test_a_wrong_folder_is_refused_with_its_cause(deploy, files, folder, said):
+    assert said in deploy(files, folder=folder, code=2)
