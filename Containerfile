@@ -15,8 +15,8 @@ RUN python -m venv --without-pip /opt/aruba-hooks \
  && python -m pip --python /opt/aruba-hooks/bin/python install --no-compile \
         --require-hashes --only-binary :all: --requirement requirements/${REQUIREMENTS}.txt \
  && python -m pip install --no-compile --require-hashes --only-binary :all: --requirement requirements/build.txt
-COPY pyproject.toml README.md LICENSE ./
-COPY hooks hooks
+# All that .dockerignore admits: the wheel carries the CRDs and charts too.
+COPY . .
 # Compiled here, once, without time stamps: nothing is written when it runs, and the same sources give the same bytes.
 RUN python -m hatchling build --target wheel --directory /wheel \
  && python -m pip --python /opt/aruba-hooks/bin/python install --no-compile --no-deps --no-index /wheel/*.whl \

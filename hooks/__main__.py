@@ -7,6 +7,7 @@ chosen command is imported. Its text `EXAMPLES` ends its help; write `%(prog)s` 
 
 from __future__ import annotations
 
+import os
 import re
 import sys
 from argparse import SUPPRESS, ArgumentParser, RawDescriptionHelpFormatter
@@ -25,6 +26,7 @@ from hooks.cli.shared.utf8 import use_utf8
 GROUPS = MappingProxyType(
     {
         "daily use": {
+            "deploy": "turn a chart, a kustomization or plain files into a Component, and wait until it is Ready",
             "tree": "print objects with phase and reason, dependents below their owners",
             "why": "find the root cause of an object that is not Ready, and say what to do",
             "reconcile": "make the operator read the cloud, or apply the objects of a Component, and retry now",
@@ -41,10 +43,11 @@ GROUPS = MappingProxyType(
         },
         "try it on this machine": {
             "demo": "run an example on this machine, from apply to deletion",
-            "local": "run an operator on this machine, with a small Kubernetes API",
+            "local": "run the operators on this machine, with a small Kubernetes API",
             "simulator": "run a simulated Aruba Cloud on this machine",
         },
         "install and operate": {
+            "manifests": "print or write the CRDs, controllers, charts and examples that this package carries",
             "doctor": "check an installation and print a fix for each problem",
             "probe": "check with your account which of the operator's assumptions about Aruba Cloud hold",
             "controllers": "print CompositeControllers for hooks that use TLS or authenticate their callers",
@@ -109,6 +112,12 @@ def main(argv: Sequence[str] | None = None) -> int:
         args = parser.parse_args(words)
     except SystemExit as ended:
         raise SystemExit(ended.code and getattr(module, "USAGE_ERROR", ended.code)) from None
+    if hasattr(args, "local"):
+        from hooks.cli.shared.local_cluster import choose  # noqa: PLC0415 - only for commands that use a cluster
+
+        if fault := choose(args, os.environ):
+            print(f"{args.command}: {fault}", file=sys.stderr)
+            return int(getattr(module, "USAGE_ERROR", 2))
     return int(module.run(args))
 
 

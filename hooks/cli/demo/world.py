@@ -15,12 +15,23 @@ from itertools import combinations
 from pathlib import Path
 from typing import NamedTuple
 
+from hooks.cli.shared.installation import PACKAGE
 from hooks.clock import Clock
 from hooks.http import AsyncClient
 from hooks.meta.objects import Raw
 
 START_WITHIN = 60.0
 STOP_WITHIN = 10.0
+_START = """
+import sys
+sys.path.insert(0, sys.argv.pop(1))
+import hooks
+del sys.path[0]
+from hooks.__main__ import main
+sys.exit(main())
+"""
+PROGRAM = (sys.executable, "-P", "-c", _START, str(PACKAGE.parent))
+"""This program again. `python -m hooks` would import from the current folder, which may have its own hooks.py."""
 
 
 class DemoFailed(Exception):
@@ -42,10 +53,10 @@ async def local_stack(
 ) -> AsyncIterator[Endpoints]:
     """Runs `hooks local` with these options while the block runs, and yields its addresses once they answer."""
     ready, log = folder / "ready.json", folder / "local.log"
-    words = ["-m", "hooks", "local", "--state-dir", str(folder / "state"), "--ready-file", str(ready), *options]
+    words = ["local", "--state-dir", str(folder / "state"), "--ready-file", str(ready), *options]
     with log.open("wb") as errors:
         process = await asyncio.create_subprocess_exec(
-            sys.executable,
+            *PROGRAM,
             *words,
             stdout=asyncio.subprocess.DEVNULL,
             stderr=errors,
@@ -98,7 +109,7 @@ class Kubectl:
         beside = Path(sys.executable).parent / "kubectl"
         found = str(beside) if beside.exists() else shutil.which("kubectl")
         if found is None:
-            raise DemoFailed("kubectl is missing: install the `local` group of this package")
+            raise DemoFailed("kubectl is missing: install it, or install this package with its dependencies")
         self._path = found
         self._shown = shown
         self._environ = {**os.environ, "KUBECONFIG": kubeconfig}

@@ -135,10 +135,11 @@ def at(item: Any, *steps: str | int) -> Any:
 
 
 def add_kubeconfig(parser: ArgumentParser) -> None:
-    """Adds --kubeconfig and --context."""
-    default = "$KUBECONFIG, then ~/.kube/config, then the pod's service account"
+    """Adds --kubeconfig, --context and --local. `hooks.__main__` turns the last one into variables."""
+    default = "$KUBECONFIG, then ~/.kube/config, then the pod's service account or a running `local`"
     parser.add_argument("--kubeconfig", type=Path, help=f"kubeconfig file (default: {default})")
     parser.add_argument("--context", default="", help="context of the kubeconfig (default: its current context)")
+    parser.add_argument("--local", action="store_true", help="use the cluster that the command `local` runs")
 
 
 def connection(args: Namespace, user_agent: str = NAME, *, lean: bool = False) -> tuple[AsyncClient, str]:
@@ -148,6 +149,8 @@ def connection(args: Namespace, user_agent: str = NAME, *, lean: bool = False) -
         return client_for(access, user_agent, lean=lean), namespace
     if args.context:
         raise Unusable(f"--context {args.context} needs a kubeconfig, but there is none: pass --kubeconfig FILE")
+    if not os.environ.get("KUBERNETES_SERVICE_HOST"):
+        raise Unusable("there is no kubeconfig: pass --kubeconfig FILE, or start a cluster with: aruba-hooks local")
     own = ACCOUNT / "namespace"
     return connect(None, user_agent, lean=lean), own.read_text("utf-8").strip() if own.is_file() else "default"
 

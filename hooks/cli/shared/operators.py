@@ -11,6 +11,8 @@ from importlib.util import find_spec
 from types import MappingProxyType, ModuleType
 from typing import NamedTuple
 
+from hooks.cli.shared.installation import install_command
+
 
 class Entry(NamedTuple):
     """What commands need to know about an operator before they import it."""
@@ -72,4 +74,4 @@ def missing(operator: str) -> str:
     lacking = [name for name in OPERATORS[operator].needs if find_spec(name) is None]
     if not lacking:
         return ""
-    return f"the {operator} operator needs {', '.join(lacking)}: pip install 'aruba-cloud-operator[{operator}]'"
+    return f"the {operator} operator needs {', '.join(lacking)}. To install it, run: {install_command(operator)}"

@@ -9,6 +9,7 @@ import pytest
 import yaml
 
 from hooks.__main__ import main
+from hooks.cli.shared.installation import install_command
 from hooks.cli.shared.operators import OPERATORS, part
 
 PARTS = {
@@ -46,7 +47,7 @@ def test_a_missing_package_is_named_in_one_line(command, monkeypatch, capsys):
     assert main([*words, "--operator", "component"]) == 2
     (line,) = capsys.readouterr().err.splitlines()
     assert line == (
-        f"{words[0]}: the component operator needs helm_python: pip install 'aruba-cloud-operator[component]'"
+        f"{words[0]}: the component operator needs helm_python. To install it, run: {install_command('component')}"
     )
 
 

@@ -15,6 +15,7 @@ import pytest
 from hooks.__main__ import main
 from hooks.cli.demo.component import CHART, MANIFESTS
 from hooks.cli.render import Folder, as_yaml
+from hooks.cli.shared.installation import install_command
 from hooks.component.render.documents import read_objects
 from tests.support.offline import component, write
 from tests.support.rendering import chart, showing
@@ -98,4 +99,4 @@ def test_kubernetes_reads_the_same_values_back():
 def test_without_the_extra_the_command_says_what_to_install():
     done = subprocess.run([sys.executable, "-c", WITHOUT_EXTRA], capture_output=True, text=True, check=False)
     assert done.returncode == 2, done.stderr
-    assert done.stderr.endswith("pip install 'aruba-cloud-operator[component]'\n")
+    assert done.stderr.endswith(f"run: {install_command('component')}\n")

@@ -1,0 +1,67 @@
+"""`local`: runs the operators on this machine, to try them with kubectl."""
+
+from __future__ import annotations
+
+import os
+import sys
+from argparse import ArgumentParser, Namespace
+from pathlib import Path
+
+from hooks.cli.shared.local_cluster import claimed, default_state
+from hooks.cli.shared.operators import BOTH, OPERATORS, missing
+from hooks.kube import Unusable
+from hooks.local.guard import NotOurs
+
+EXAMPLES = """
+aruba-hooks local
+aruba-hooks local --live
+aruba-hooks local --state-dir .local-state --ready-file ready.json 2>log.jsonl
+"""
+
+
+def add_arguments(parser: ArgumentParser) -> None:
+    parser.add_argument(
+        "--operator", choices=(*OPERATORS, BOTH), help="default: all that are installed; with --state-dir, aruba"
+    )
+    parser.add_argument(
+        "--state-dir",
+        type=Path,
+        help="directory for kubeconfig, env, endpoints.json (default: ~/.local/state/aruba-hooks/local, with the log)",
+    )
+    parser.add_argument(
+        "--timings",
+        default="fast",
+        help="speed of the simulated cloud: fast, realistic, or a YAML file (default: fast)",
+    )
+    parser.add_argument("--seed", type=int, default=0, help="seed for the IDs in the simulated cloud (default: 0)")
+    parser.add_argument("--kubernetes", default="builtin", help="builtin, or the kubeconfig of an empty test cluster")
+    parser.add_argument(
+        "--metacontroller",
+        choices=("builtin", "external"),
+        default="builtin",
+        help="external: run this command, apply Metacontroller's CRDs with the kubeconfig, then start Metacontroller",
+    )
+    parser.add_argument("--ready-file", type=Path, help="JSON file with all addresses, written once they answer")
+    parser.add_argument(
+        "--live", action="store_true", help="show the phases, serve the live page, and log to a file instead of stderr"
+    )
+
+
+def run(args: Namespace) -> int:
+    """Returns 0 after a regular stop; 2, with one line on stderr, if it cannot start."""
+    if args.operator is None and args.state_dir is None and (lacking := missing(BOTH)):
+        sys.stderr.write(f"local: note: only the Aruba operator runs, because {lacking}\n")
+    operator = args.operator or ("aruba" if args.state_dir or missing(BOTH) else BOTH)
+    if lacking := missing(operator):
+        sys.stderr.write(f"local: {lacking}\n")
+        return 2
+    state = args.state_dir or default_state(os.environ)
+    try:
+        with claimed(state) as announce:
+            # The import is slow. Once the directory is claimed, a command in the next line of a script waits for us.
+            from hooks.cli.local.running import stay_up  # noqa: PLC0415 - see above
+
+            return stay_up(operator, state, args, announce)
+    except (ValueError, OSError, Unusable, NotOurs) as fault:
+        sys.stderr.write(f"local: {fault}\n")
+        return 2

@@ -1,0 +1,112 @@
+"""`manifests`: prints or writes the files that the package carries, so that nobody needs a checkout."""
+
+from __future__ import annotations
+
+import sys
+from argparse import ArgumentParser, Namespace
+from collections.abc import Iterable, Iterator, Sequence
+from pathlib import Path
+from types import MappingProxyType
+
+from hooks.cli.shared.installation import PACKAGE, top
+from hooks.cli.shared.operators import BOTH, OPERATORS
+from hooks.meta.text import some_of
+
+EXAMPLES = """
+%(prog)s --to operators      # all parts; then: helm install aruba operators/helm/aruba-cloud-operator ...
+%(prog)s crds --operator component | kubectl apply --server-side -f -
+%(prog)s examples --operator aruba > first-steps.yaml
+"""
+PRINTED = MappingProxyType(
+    {
+        "crds": {"aruba": "crds/*.yaml", "component": "component-operator/crds/*.yaml"},
+        "controllers": {"aruba": "metacontroller/*.yaml", "component": "component-operator/metacontroller/*.yaml"},
+        "examples": {"aruba": "hooks/cli/first-steps.yaml", "component": "hooks/cli/first-component.yaml"},
+    }
+)
+"""The files of each part and operator, by their path in a checkout."""
+WRITTEN = MappingProxyType(
+    {
+        "crds": PRINTED["crds"],
+        "controllers": {
+            "aruba": "metacontroller/**/*",
+            "component": "component-operator/metacontroller/* component-operator/overlay/*",
+        },
+        "charts": {"aruba": "helm/aruba-cloud-operator/**/*", "component": "helm/component-operator/**/*"},
+        "examples": {
+            "aruba": "hooks/cli/first-steps.yaml hooks/cli/demo/shop.yaml docs/reference/samples/*",
+            "component": "hooks/cli/first-component.yaml hooks/cli/demo/environment.yaml hooks/cli/demo/component.yaml "
+            "hooks/cli/demo/chart/**/* docs/reference/component-operator/samples/*",
+        },
+    }
+)
+IMAGE = "image"
+"""What the Containerfile needs. It builds the wheel, so that includes all other parts."""
+_FOR_IMAGE = (
+    "Containerfile .dockerignore pyproject.toml README.md LICENSE hooks/**/* "
+    "requirements/build.txt requirements/runtime.txt requirements/runtime-component.txt"
+)
+
+
+def add_arguments(parser: ArgumentParser) -> None:
+    parser.add_argument(
+        "part",
+        nargs="?",
+        choices=(*WRITTEN, IMAGE),
+        help="controllers come with their RBAC; image is what builds the images (default with --to: all of these)",
+    )
+    parser.add_argument("--operator", choices=(*OPERATORS, BOTH), default=BOTH, help="default: %(default)s")
+    parser.add_argument(
+        "--to", type=Path, metavar="DIR", help="write files, with the paths that they have in a checkout"
+    )
+    parser.add_argument("--force", action="store_true", help="overwrite files that differ")
+
+
+def run(args: Namespace) -> int:
+    """Returns 0, 1 if a file cannot be written, or 2 if the arguments do not fit."""
+    operators = tuple(OPERATORS) if args.operator == BOTH else (args.operator,)
+    if args.to:
+        return _write(dict(carried(_patterns(args.part, operators))), args.to, args.force)
+    if args.part not in PRINTED:
+        print(f"manifests: name a part to print ({', '.join(PRINTED)}), or write files with --to DIR", file=sys.stderr)
+        return 2
+    for _, file in carried(PRINTED[args.part][operator] for operator in operators):
+        if file.name != "kustomization.yaml":
+            sys.stdout.buffer.write(b"---\n" + file.read_bytes())
+    return 0
+
+
+def _patterns(part: str | None, operators: Sequence[str]) -> list[str]:
+    if part and part != IMAGE:
+        return [WRITTEN[part][operator] for operator in operators]
+    if part is None and len(operators) == 1:
+        return [files[operators[0]] for files in WRITTEN.values()]
+    return [_FOR_IMAGE, *(patterns for files in WRITTEN.values() for patterns in files.values())]
+
+
+def carried(patterns: Iterable[str]) -> Iterator[tuple[str, Path]]:
+    """Yields each file with its path in a checkout."""
+    for pattern in " ".join(patterns).split():
+        root = PACKAGE.parent if pattern.startswith("hooks/") else top()
+        for file in sorted(root.glob(pattern)):
+            path = file.relative_to(root)
+            if file.is_file() and "__pycache__" not in path.parts and not path.is_relative_to("hooks/carried"):
+                yield path.as_posix(), file
+
+
+def _write(files: dict[str, Path], folder: Path, force: bool) -> int:
+    try:
+        there = {name for name in files if (folder / name).exists()}
+        differing = sorted(name for name in there if (folder / name).read_bytes() != files[name].read_bytes())
+        if differing and not force:
+            advice = "name an empty folder in --to, or overwrite them with --force"
+            print(f"manifests: {folder} has other versions of {some_of(differing)}: {advice}", file=sys.stderr)
+            return 1
+        for name in (files.keys() - there) | set(differing):
+            (folder / name).parent.mkdir(parents=True, exist_ok=True)
+            (folder / name).write_bytes(files[name].read_bytes())
+    except OSError as fault:
+        print(f"manifests: cannot write {fault.filename}: {fault.strerror}", file=sys.stderr)
+        return 1
+    print(f"Wrote {len(files)} files to {folder}: {' '.join(sorted({name.partition('/')[0] for name in files}))}")
+    return 0

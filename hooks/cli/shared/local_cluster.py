@@ -1,0 +1,95 @@
+"""Lets only one `local` run in a state directory, and lets other commands find it.
+
+`local` locks two files: `running` for its whole life, and `starting` until it answers. The system releases both when
+the process ends, so files that are left over mean nothing.
+"""
+
+from __future__ import annotations
+
+import json
+import sys
+from argparse import Namespace
+from collections.abc import Callable, Iterator, Mapping, MutableMapping
+from contextlib import contextmanager
+from fcntl import LOCK_EX, LOCK_NB, LOCK_SH, LOCK_UN, flock
+from pathlib import Path
+from shlex import quote
+from typing import IO
+
+from hooks.cli.shared.kubeconfigs import find_files
+
+Variables = Mapping[str, str]
+"""The environment that leads a command to a local cluster and its simulated cloud."""
+
+
+def default_state(environ: Mapping[str, str]) -> Path:
+    """The same in every folder. The current one could be a chart, or a repository."""
+    given = Path(environ.get("XDG_STATE_HOME", ""))
+    base = given if given.is_absolute() else Path(environ.get("HOME") or "/") / ".local" / "state"
+    return base / "aruba-hooks" / "local"
+
+
+@contextmanager
+def claimed(state: Path) -> Iterator[Callable[[Variables], None]]:
+    """Yields the function that announces the cluster. Raises ValueError if another process has this directory."""
+    state.mkdir(parents=True, exist_ok=True)
+    with (state / "starting").open("a") as starting, (state / "running").open("a", encoding="utf-8") as running:
+        flock(starting, LOCK_EX)
+        if not _locks(running):
+            raise ValueError(
+                f"it is already running in {state}. To use it, run: source {quote(str(state.absolute() / 'env'))}. "
+                "To start anew, stop it first; for a second one, pass another --state-dir"
+            )
+        running.truncate(0)
+
+        def announce(variables: Variables) -> None:
+            print(json.dumps(variables), file=running, flush=True)
+            flock(starting, LOCK_UN)
+
+        yield announce
+
+
+def find(state: Path) -> Variables | None:
+    """Returns None if no `local` runs there. Waits for one that is starting."""
+    try:
+        with (state / "starting").open() as starting, (state / "running").open(encoding="utf-8") as running:
+            flock(starting, LOCK_SH)
+            return None if _locks(running, LOCK_SH) else dict(json.load(running))
+    except (OSError, ValueError):
+        return None
+
+
+def choose(args: Namespace, environ: MutableMapping[str, str]) -> str:
+    """Leads a command to the local cluster: with `--local`, or if nothing else is configured. Returns what is wrong."""
+    if args.local and (args.kubeconfig or args.context):
+        return "--local excludes --kubeconfig and --context: remove one of them"
+    if not args.local and (args.kubeconfig or args.context or environ.get("KUBECONFIG")):
+        return ""
+    variables = find(default_state(environ))
+    if variables is None:
+        return "--local: no local cluster is running. Start it with: aruba-hooks local" if args.local else ""
+    if not args.local and _is_configured(args, environ):
+        print(
+            f"{args.command}: note: using your own configuration. For the local cluster, add --local", file=sys.stderr
+        )
+        return ""
+    if not args.local:
+        print(f"{args.command}: note: there is no kubeconfig, so the local cluster is used", file=sys.stderr)
+    environ.update(variables)
+    return ""
+
+
+def _is_configured(args: Namespace, environ: Mapping[str, str]) -> bool:
+    """The settings of a cloud count for commands that read one: the simulated cloud must not take its place."""
+    cloud = hasattr(args, "secret_dir") and (
+        args.secret_dir or args.config_dir or any(name.startswith("ARUBA_") for name in environ)
+    )
+    return bool(cloud or find_files(None, environ) or environ.get("KUBERNETES_SERVICE_HOST"))
+
+
+def _locks(file: IO[str], kind: int = LOCK_EX) -> bool:
+    try:
+        flock(file, kind | LOCK_NB)
+    except BlockingIOError:
+        return False
+    return True

@@ -1,0 +1,106 @@
+"""Uses the installed package in another folder, without a checkout."""
+
+from __future__ import annotations
+
+import os
+import subprocess
+import sys
+import zipfile
+from pathlib import Path
+
+import pytest
+
+from hooks.cli.deploy.bundle import LARGEST
+from tests.e2e.programs import binary
+from tests.e2e.site import site
+from tests.e2e.waiting import PATIENCE
+from tests.supply.test_image_runs import build_wheel, install
+from tests.support.pages import TOP
+
+pytestmark = pytest.mark.real_time
+
+HARMFUL = "raise SystemExit('a file of the user was imported')"
+OPERATORS = """
+aruba-hooks manifests --to carried
+one="--create-namespace --wait --set hookAuth.mode=none,controller.replicas=1"
+helm install aruba carried/helm/aruba-cloud-operator -n aruba-system $one -f cloud.yaml \\
+    --set metacontroller.enabled=true,image.repository=aruba-cloud-operator,config.existingSecret=key \\
+    --set "metacontroller.args={--discovery-interval=1s,--client-go-qps=100,--client-go-burst=200}"
+helm install component carried/helm/component-operator -n component-system $one \\
+    --set image.repository=component-operator,metacontroller.namespace=aruba-system \\
+    --set metacontroller.serviceAccount=metacontroller
+"""
+CHART = """
+helm create app && helm create sub && helm package sub -d app/charts
+cat > app/templates/values.yaml <<'END'
+{apiVersion: v1, kind: ConfigMap, metadata: {name: values}, data: {text: "{{ .Values.number }} {{ .Values.image }}"}}
+END
+"""
+VALUES = "--set replicaCount=0,sub.replicaCount=0,number=12,image.pullPolicy=null"
+
+
+def sh(script: str, folder: Path, environ: dict[str, str] | None = None) -> str:
+    words = ["bash", "-euc", script]
+    done = subprocess.run(
+        words, cwd=folder, env=environ, capture_output=True, text=True, timeout=3 * PATIENCE, check=False
+    )
+    assert done.returncode == 0, done.stdout + done.stderr
+    return done.stdout
+
+
+def test_from_a_git_url_three_commands_lead_to_a_ready_component(tmp_path: Path) -> None:
+    """The repository has only the files of the sdist, so that must be complete too."""
+    sh(f"{sys.executable} -m hatchling build --target sdist --directory {tmp_path}", TOP)
+    commit = "git -c user.name=test -c user.email=test@example.com commit -qm all"
+    sh(f"mkdir git; cd git; tar xf ../*.tar.gz --strip-components=1; git init -q; git add -f .; {commit}", tmp_path)
+    python = install(tmp_path / "venv", f"git+file://{tmp_path}/git")
+    (work := tmp_path / "work/hooks").mkdir(parents=True)
+    for name in ("__init__.py", "../hooks.py", "../yaml.py", "../json.py"):
+        (work / name).write_text(HARMFUL)
+    path = [python.parent, Path(sys.executable).parent, binary("helm").parent, os.environ["PATH"]]
+    script = """
+        helm create myapp
+        aruba-hooks local > welcome & trap 'kill $!; wait' EXIT
+        until grep -q Ctrl-C welcome; do kill -0 $!; sleep 0.1; done
+        aruba-hooks deploy myapp ./myapp
+        aruba-hooks local 2>&1 || echo "exit code $?"
+        aruba-hooks demo --operator component
+        aruba-hooks manifests --to ../context
+    """
+    said = sh(script, work.parent, {"HOME": str(tmp_path), "PATH": ":".join(map(str, path))})
+    assert "Deployment default/myapp\nReady: All objects are ready (3)\nlocal: it is already running" in said
+    assert "exit code 2" in said
+
+    sh(f"{sys.executable} -m hatchling build --target wheel --directory ../again", tmp_path / "context")
+    with zipfile.ZipFile(next(tmp_path.glob("again/*"))) as again, zipfile.ZipFile(build_wheel(tmp_path)) as first:
+        assert again.namelist() == first.namelist(), "the written files must be enough to build the image"
+
+
+async def test_both_operators_are_installed_from_the_wheel(tmp_path: Path) -> None:
+    python = install(tmp_path / "venv", build_wheel(tmp_path))
+    async with site(tmp_path) as here:
+        await here.sh("rm -r bin helm crds metacontroller component-operator")
+        here.environ = here.environ | {"PATH": f"{python.parent}:{here.environ['PATH']}", "PYTHONPATH": ""}
+        here.keys()
+        here.write("cloud.yaml", here.with_cloud("{}"))
+        await here.sh("kubectl create namespace aruba-system")
+        await here.sh(
+            "kubectl -n aruba-system create secret generic key --from-file=client-id --from-file=client-secret"
+        )
+        await here.sh(OPERATORS)
+
+        here.write(
+            "project.yaml", "{apiVersion: arubacloud.com/v1alpha1, kind: Project, metadata: {name: shop}, spec: {}}"
+        )
+        assert "Ready      Project default/shop" in await here.sh("aruba-hooks deploy cloud project.yaml")
+        assert len(await here.resources()) == 1
+
+        await here.sh(CHART)
+        here.write("app/large", "x" * (LARGEST - 40_000))
+        assert "Deployment default/app-sub" in await here.sh(f"aruba-hooks deploy app app {VALUES}")
+        text = await here.sh("kubectl get configmap values -o jsonpath={.data.text}")
+        assert f'"{text}"' in await here.sh(f"helm template app app {VALUES}")
+        await here.sh("rm -r app/charts app/large")
+        assert "Removed    Deployment default/app-sub" in await here.sh(
+            "aruba-hooks deploy app app --set replicaCount=0"
+        )

@@ -1,0 +1,104 @@
+"""Finding the local cluster, the hint for a missing extra, and the files that the package carries."""
+
+from __future__ import annotations
+
+import json
+from argparse import Namespace
+from concurrent.futures import ThreadPoolExecutor
+
+import pytest
+import yaml
+
+from hooks.__main__ import main
+from hooks.cli.shared.installation import install_command
+from hooks.cli.shared.local_cluster import choose, claimed, default_state, find
+
+LOCAL = {"KUBECONFIG": "local"}
+
+
+def chosen(environ, **options):
+    """Returns what is wrong, or the kubeconfig that the command then sees."""
+    args = Namespace(**{"command": "tree", "local": False, "kubeconfig": None, "context": ""} | options)
+    environ = dict(environ)
+    return choose(args, environ) or environ.get("KUBECONFIG")
+
+
+def test_the_local_cluster_counts_only_while_it_runs(tmp_path):
+    home = {"HOME": str(tmp_path)}
+    with ThreadPoolExecutor() as pool, claimed(default_state(home)) as announce:
+        early = pool.submit(find, default_state(home))
+        announce(LOCAL)
+        assert early.result() == LOCAL
+        with pytest.raises(ValueError, match="already running"), claimed(default_state(home)):
+            pass
+        assert chosen(home) == "local"
+    assert chosen(home) is None
+    assert "no local cluster is running" in chosen(home, local=True)
+
+
+def test_it_never_takes_the_place_of_what_the_user_has_configured(tmp_path, capsys):
+    home, cloud = {"HOME": str(tmp_path)}, {"secret_dir": None, "config_dir": None}
+    with claimed(default_state(home)) as announce:
+        announce(LOCAL)
+        assert chosen(home | {"KUBECONFIG": "own"}) == "own"
+        assert chosen(home | {"KUBECONFIG": "own"}, local=True) == "local"
+        assert chosen(home, kubeconfig="own") is chosen(home, context="own") is None
+        assert "excludes" in chosen(home, context="own", local=True)
+        assert chosen(home | {"KUBERNETES_SERVICE_HOST": "127.0.0.1"}) is None
+        assert chosen(home | {"ARUBA_CLIENT_ID": "own"}, **cloud) is chosen(home, secret_dir="own") is None
+        (tmp_path / ".kube").mkdir()
+        (tmp_path / ".kube/config").touch()
+        capsys.readouterr()
+        assert chosen(home) is None
+        assert "add --local" in capsys.readouterr().err
+
+
+GIT = {"url": "https://example.com/a.git", "vcs_info": {"vcs": "git", "commit_id": "abc"}}
+
+
+@pytest.mark.parametrize(
+    ("marker", "record", "command"),
+    [
+        ("", {"url": "file://TOP/my%20checkout"}, "TOP/bin/python -m pip install 'TOP/my checkout[x]'"),
+        ("pyvenv.cfg", {"url": "file://TOP/gone.whl"}, "uv pip install --python TOP/bin/python 'needed>=1'"),
+        ("uv-receipt.toml", {"url": "file://TOP/my%20checkout"}, "uv tool install --force 'TOP/my checkout[x]'"),
+        (
+            "pipx_metadata.json",
+            GIT,
+            "pipx install --force 'aruba-cloud-operator[x] @ git+https://example.com/a.git@abc'",
+        ),
+        ("pipx_metadata.json", {}, "pipx runpip tool install 'needed>=1'"),
+        ("", None, "TOP/bin/python -m pip install --requirement TOP/requirements/x.txt"),
+    ],
+)
+def test_the_hint_fits_the_installation_and_asks_no_index_for_this_package(marker, record, command, tmp_path):
+    top = tmp_path / "tool"
+    (top / "my checkout").mkdir(parents=True)
+    (top / (marker or "other")).write_text("uv = 1\n")
+    if record is not None:
+        (info := top / "aruba_cloud_operator-1.dist-info").mkdir()
+        (info / "METADATA").write_text("Requires-Dist: other\nRequires-Dist: needed>=1; extra == 'x'\n")
+        (info / "direct_url.json").write_text(json.dumps(record).replace("TOP", str(top)))
+    assert install_command("x", top / "hooks", top) == command.replace("TOP", str(top))
+
+
+@pytest.mark.parametrize(
+    ("part", "kind"),
+    [("crds", "CustomResourceDefinition"), ("controllers", "CompositeController"), ("examples", "Blueprint")],
+)
+def test_printed_parts_are_objects(part, kind, capsys):
+    assert main(["manifests", part, "--operator", "component"]) == 0
+    kinds = {one["kind"] for one in yaml.load_all(capsys.readouterr().out, yaml.CSafeLoader) if one}
+    assert kind in kinds
+    assert "Kustomization" not in kinds
+
+
+def test_an_edited_file_is_overwritten_only_with_force(tmp_path, capsys):
+    words = ["manifests", "crds", "--to", str(tmp_path)]
+    assert main(words) == main(words) == 0
+    (tmp_path / "crds/vpcs.yaml").write_text("mine")
+    assert main(words) == 1
+    assert "crds/vpcs.yaml" in capsys.readouterr().err
+    assert (tmp_path / "crds/vpcs.yaml").read_text() == "mine"
+    assert main([*words, "--force"]) == 0
+    assert (tmp_path / "crds/vpcs.yaml").read_text() != "mine"
