@@ -8,6 +8,8 @@ import json
 import pytest
 import yaml
 
+from hooks.cli.dashboard.board import Board
+from hooks.cli.dashboard.page import meanwhile
 from hooks.cli.shared.objects import CommandError
 from tests.component.test_environment import both
 from tests.component.test_other_clusters import REMOTE, add_cluster, kubeconfig
@@ -146,6 +148,15 @@ async def test_why_follows_sources_dependencies_cycles_and_deletions() -> None:
         assert "remove base from" in (await kubectl.root_causes("component why base"))["Component/app"]["advice"]
 
 
+async def test_a_component_that_contains_itself_is_shown_once() -> None:
+    async with running_user() as user:
+        kubectl = Commands(user)
+        await user.deploy(yaml.safe_dump(component("app")), deployment("web"))
+        await user.until_shown("Processing", "web")
+        assert (await kubectl("aruba tree")).count("Component/app") == 1
+        assert list(await kubectl.root_causes("aruba why app -A")) == ["Deployment/web"]
+
+
 async def test_objects_in_another_cluster_are_not_looked_up_here() -> None:
     async with running_components() as cluster:
         user, kubectl = cluster.user(), Commands(cluster.user())
@@ -172,6 +183,10 @@ async def test_cloud_objects_are_below_their_component_and_lead_to_the_cause() -
             (2, "VPC"),
         ]
         assert tree["elsewhere"] == {"team": 1}
+        async with meanwhile((board := Board(user.client, user.clock)).follow()):
+            await asyncio.sleep(1)
+            shown = [(row.depth, row.name) for row in board.rows()]
+        assert shown == [(0, "prj-a"), (1, "prj-a"), (2, "net-a"), (2, "net-b")]
         assert "1 more in team" in await kubectl("aruba tree project/prj-a")
 
         # Scripts that name cloud objects keep their meaning.

@@ -2,8 +2,9 @@
 
 from __future__ import annotations
 
-from collections import Counter
+from collections import deque
 from collections.abc import Callable, Container, Iterator
+from itertools import islice
 from types import MappingProxyType
 from typing import NamedTuple
 
@@ -12,6 +13,8 @@ from hooks.cli.shared.hierarchy import Key
 from hooks.meta.text import one_line
 
 MISSING, UNREAD = "missing", "not readable"
+SEARCHED = 500
+"""Lines that the search for a longer way follows. Without a limit, its time would grow with the square of all."""
 STYLES = MappingProxyType(
     {
         "active": "#d1e7dd",
@@ -65,14 +68,13 @@ def untangle(picture: Picture, attached: Container[str]) -> Picture:
         Edge(end, start, label) if label and end.kind not in attached else Edge(start, end, label)
         for start, end, label in picture.edges
     }
-    into: dict[Key, set[Edge]] = {key: set() for key in picture.nodes}
-    for edge in edges:
-        into[edge.end].add(edge)
-    ways = Counter(edge.start for edge in edges)
-    for edge in sorted((edge for edge in edges if ways[edge.start] > 1), key=lambda edge: (not edge.label, edge)):
-        into[edge.end].remove(edge)
-        if edge.start not in _before(edge.end, into):
-            into[edge.end].add(edge)
+    into: dict[Key, dict[Edge, None]] = {key: {} for key in picture.nodes}  # ordered, so that a search is repeatable
+    for edge in sorted(edges):
+        into[edge.end][edge] = None
+    for edge in sorted(edges, key=lambda edge: (not edge.label, edge)):
+        del into[edge.end][edge]
+        if edge.start not in islice(_before(edge.end, into), SEARCHED):
+            into[edge.end][edge] = None
     kept = sorted(edge for some in into.values() for edge in some)
     return picture._replace(nodes={key: picture.nodes[key] for key in _depth_first(picture, kept)}, edges=kept)
 
@@ -92,13 +94,15 @@ def _depth_first(picture: Picture, edges: list[Edge]) -> list[Key]:
     return list(found)
 
 
-def _before(key: Key, into: dict[Key, set[Edge]]) -> set[Key]:
-    """Returns the nodes from which lines lead to this one."""
-    found: set[Key] = set()
-    level = {key}
-    while level := {edge.start for end in level for edge in into[end]} - found:
-        found |= level
-    return found
+def _before(key: Key, into: dict[Key, dict[Edge, None]]) -> Iterator[Key]:
+    """Yields the start of each line that leads to this node, the nearest first."""
+    found, queue = {key}, deque([key])
+    while queue:
+        for edge in into[queue.popleft()]:
+            yield edge.start
+            if edge.start not in found:
+                found.add(edge.start)
+                queue.append(edge.start)
 
 
 def write(picture: Picture, form: str) -> str:

@@ -35,7 +35,7 @@ class Forest:
             together = one.owner in self._members and (holder is None or holders.get(one.owner) == holder)
             self._below[one.owner if together else holder].append(one)
         for key, some in inventories.items():
-            self._below[key] += (record for record in some if holders.get(record.key) != key)
+            self._below[key] += (record for record in some if key not in (record.key, holders.get(record.key)))
             self._below[key].sort(key=lambda one: one.key)
 
     def _holders(self, inventories: dict[Key, list[Record]]) -> dict[Key, Key]:
