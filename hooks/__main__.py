@@ -32,6 +32,8 @@ GROUPS = MappingProxyType(
             "reconcile": "make the operator read the cloud, or apply the objects of a Component, and retry now",
             "suspend": "stop the operator's work on objects",
             "resume": "let the operator continue with suspended objects",
+            "history": "print the revisions that a Component can go back to",
+            "rollback": "bring the objects of a Component back to an earlier revision",
             "undelete": "take back a deletion that has not reached the cloud",
             "dashboard": "serve a page on this machine that shows objects and Events as they change",
             "graph": "print a diagram of all objects and their references",

@@ -12,6 +12,7 @@ from hooks.component.clusters.target import Clusters
 from hooks.component.controllers import controllers
 from hooks.component.controllers.cascade import Cascade
 from hooks.component.controllers.dependencies import Dependencies
+from hooks.component.controllers.health import Health
 from hooks.component.controllers.history_store import HistoryStore
 from hooks.component.controllers.hook_store import HookStore
 from hooks.component.controllers.ports import Ports
@@ -122,6 +123,7 @@ def assemble(  # noqa: PLR0913 - tests replace each part
             Cascade(objects),
             HookStore(objects),
             HistoryStore(objects),
+            Health(renderer.pool, clock),
         )
     )
     return stack.assemble(

@@ -206,6 +206,12 @@ narrow:
         - update
         - delete
     - apiGroups:
+        - ''
+      resources:
+        - configmaps
+      verbs:
+        - get
+    - apiGroups:
         - batch
       resources:
         - jobs

@@ -15,7 +15,7 @@ from hooks.component.engine.report.status import poll_after
 from hooks.component.model.names import OWNER_ID
 from hooks.component.model.resources import COMPONENT, WORKLOADS
 from hooks.component.sources.resolve import DISCOVERY_TIME, POLL, is_polled
-from hooks.component.sources.secrets import SECRET, secret_names
+from hooks.component.sources.secrets import KINDS, referred
 from hooks.contract.replies import CustomizeReply, RelatedRule
 from hooks.contract.requests import CustomizeCall, Related
 from hooks.meta.deadline import Deadline
@@ -38,8 +38,8 @@ async def customize(ports: Ports, call: CustomizeCall) -> CustomizeReply:
     else:
         rules += await ports.sources.watched(component.namespace, spec.sourceRef)
         rules += _by_name(COMPONENT, ports.dependencies.of(component.raw))
-        if SECRET.plural in ports.options().watched:
-            rules += _by_name(SECRET, (Name(component.namespace, name) for name in secret_names(spec)))
+        for kind in (one for one in KINDS.values() if one.plural in ports.options().watched):
+            rules += _by_name(kind, (Name(component.namespace, name) for of, name in referred(spec) if of == kind.kind))
     return CustomizeReply(relatedResources=rules)
 
 

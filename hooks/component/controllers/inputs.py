@@ -54,6 +54,5 @@ async def learn_secrets(component: Component, ports: Ports, deadline: Deadline) 
         return invalid(component.fault)
     secrets = await read_secrets(component.namespace, component.spec, ports.objects, deadline)
     if isinstance(secrets, Secrets):
-        documents = (content for _, content in secrets.values)
-        component.hider.learn_texts((*documents, *secrets.variables.values(), *secrets.keys.values()))
+        component.hider.learn_texts(secrets.hidden)
     return secrets

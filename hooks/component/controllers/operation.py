@@ -2,12 +2,15 @@
 
 from __future__ import annotations
 
+from collections.abc import Mapping
+
 from hooks.component.clusters.target import Target
 from hooks.component.controllers.ports import Ports
 from hooks.component.controllers.rendering import Desired
 from hooks.component.engine.act.rollout import Rollout
 from hooks.component.engine.decide.hook_steps import Event, is_settled
 from hooks.component.engine.decide.steps import Plan
+from hooks.component.engine.observe.readiness import Assess, assess
 from hooks.component.engine.read.component import Component
 from hooks.component.engine.read.digest import digest
 from hooks.component.engine.read.hook_waves import as_hooks
@@ -15,8 +18,9 @@ from hooks.component.engine.read.release import DELETE_EVENTS, HOOK_WAVE
 from hooks.component.engine.report.outcome import STORING, Outcome, Result, after_apply, during_hooks, stopped
 from hooks.component.model.faults import Fault
 from hooks.component.model.names import APPLY_ORDER
-from hooks.component.model.status import HookResult, Operation, OperationStage
+from hooks.component.model.status import HookResult, Key, Operation, OperationStage
 from hooks.meta.deadline import Deadline
+from hooks.meta.objects import Raw
 from hooks.meta.outcomes import KubeFailure
 from hooks.meta.text import some_of
 
@@ -25,8 +29,15 @@ _PENDING = "pending"
 
 async def roll_out(component: Component, desired: Desired, target: Target, ports: Ports, deadline: Deadline) -> Result:
     """Runs the hooks, applies the objects wave by wave, and prunes, as far as this pass can."""
-    listener = ports.recorder.listener(component, target)
-    rollout = Rollout(target.objects, ports.kube, deadline, desired.operation.version, listener, ports.readiness)
+
+    async def judges(live: Mapping[Key, Raw]) -> Assess | Fault | KubeFailure:
+        found = await ports.health.readiness(component, deadline, live)
+        return found if isinstance(found, Fault | KubeFailure) else ports.readiness(found)
+
+    if isinstance(wrong := await judges({}), Fault | KubeFailure):  # before a hook runs
+        return stopped(wrong)
+    listener, version = ports.recorder.listener(component, target), desired.operation.version
+    rollout = Rollout(target.objects, ports.kube, deadline, version, listener, ports.readiness(assess), judges)
     outcome = await _perform(component, desired, rollout, ports)
     if isinstance(outcome, KubeFailure) or outcome.inventory is None:
         return outcome

@@ -8,9 +8,10 @@ from typing import NamedTuple
 from hooks.component.clusters.target import Clusters
 from hooks.component.controllers.cascade import Cascade
 from hooks.component.controllers.dependencies import Dependencies
+from hooks.component.controllers.health import Health
 from hooks.component.controllers.history_store import HistoryStore
 from hooks.component.controllers.hook_store import HookStore
-from hooks.component.engine.observe.readiness import Assess, assess
+from hooks.component.engine.observe.readiness import Assess
 from hooks.component.model.options import Options
 from hooks.component.monitoring.recorder import Recorder
 from hooks.component.render.renderer import Renderer
@@ -35,7 +36,8 @@ class Ports(NamedTuple):
     cascade: Cascade
     hook_store: HookStore
     history: HistoryStore
-    readiness: Assess = assess
+    health: Health
+    readiness: Callable[[Assess], Assess] = lambda assess: assess
     """The command `plan` takes all objects for ready."""
     knows_key: Callable[[], bool] = lambda: True
     """The command `plan` makes up the random key if its user may not read it."""

@@ -27,7 +27,7 @@ from hooks.component.model.faults import Fault, invalid
 from hooks.component.model.spec import ComponentSpec, PostBuild
 from hooks.component.model.status import ComponentStatus, Key, Operation, OperationStage
 from hooks.component.render.fault import BadInput
-from hooks.component.render.files import entry_folder, selected
+from hooks.component.render.files import entry_folder, selected, values_files
 from hooks.component.render.job import Job
 from hooks.component.render.packages import is_packaged
 from hooks.component.render.process import Rendered
@@ -185,7 +185,7 @@ def _of_operations(status: Raw) -> ComponentStatus:
 
 
 def build_job(component: Raw, files: Mapping[str, str | bytes], secrets: Secrets, now: datetime) -> Job:
-    """Returns the job for a Component with a valid spec. Raises BadInput if `spec.path` is wrong."""
+    """Returns the job for a Component with a valid spec. Raises BadInput if a path in it is wrong."""
     meta, status, spec = component["metadata"], component["status"], ComponentSpec.model_validate(component["spec"])
     folder, post_build = entry_folder(files, spec.path or ""), spec.postBuild or PostBuild()
     created = parse_time(meta.get("creationTimestamp")) or now
@@ -203,6 +203,7 @@ def build_job(component: Raw, files: Mapping[str, str | bytes], secrets: Secrets
         created=created.timestamp(),
         revised=(following.startedAt or created).timestamp(),
         now=now.timestamp(),
+        values_files=values_files(files, folder, spec.valuesFiles or ()),
         values_from=secrets.values,
         values=spec.values,
         keys=secrets.keys if spec.decryption else None,

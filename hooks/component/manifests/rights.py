@@ -46,7 +46,10 @@ def narrow_rules(names: OperatorNames) -> dict[str, list[Raw]]:
         "key": [rule("", ["secrets"], ["get"]) | {"resourceNames": [KEY_SECRET]}, rule("", ["secrets"], ["create"])],
         "components": [
             rule("", ["serviceaccounts"], ["impersonate"]),
-            rule("", ["secrets"], ["get", "create", "update", "delete"]),  # it writes only those with a chart's hooks
+            rule(
+                "", ["secrets"], ["get", "create", "update", "delete"]
+            ),  # it writes only those with hooks and revisions
+            rule("", ["configmaps"], ["get"]),
             # For the finalizer of a hook, when the deletion of the Namespace has taken the account's rights.
             rule("batch", ["jobs"], ["get", "patch"]),
             rule("", ["pods"], ["get", "patch"]),

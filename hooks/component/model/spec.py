@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from typing import Annotated, Any
+from typing import Annotated, Any, Literal
 
 from pydantic import BaseModel, ConfigDict, Field
 
@@ -46,6 +46,22 @@ class SecretKeyRef(SecretRef):
 
     key: Name | None = None
     """Key in the Secret."""
+
+
+class DataRef(Part):
+    """A reference to a Secret or a ConfigMap in the Component's Namespace."""
+
+    name: Name
+    """Name of the Secret or ConfigMap."""
+    kind: Literal["Secret", "ConfigMap"] = "Secret"
+    """Kind of the object; the default is Secret."""
+
+
+class DataKeyRef(DataRef):
+    """A reference to a key of a Secret or a ConfigMap in the Component's Namespace."""
+
+    key: Name | None = None
+    """Key in the Secret or ConfigMap."""
 
 
 class HttpRepository(Part):
@@ -141,8 +157,8 @@ class PostBuild(Part):
 
     substitute: Texts = None
     """Values for variables of the form ${name} in the rendered objects."""
-    substituteFrom: tuple[SecretRef, ...] | None = None
-    """Secrets whose keys are further variables. Values in substitute take precedence."""
+    substituteFrom: tuple[DataRef, ...] | None = None
+    """Secrets and ConfigMaps whose keys are further variables. Values in substitute take precedence."""
     patches: tuple[Patch, ...] | None = None
     """Patches, applied after the substitution."""
     images: tuple[Image, ...] | None = None
@@ -180,6 +196,24 @@ class IgnoredFields(Part):
     """Only objects in this Namespace."""
 
 
+Expression = Annotated[str, Field(min_length=1, max_length=2000)]
+
+
+class HealthCheck(Part):
+    """Says in CEL when the objects of a kind are ready. The variables are their top fields, such as status."""
+
+    apiVersion: Name
+    """API group and version of the kind. Only the group must match."""
+    kind: Name
+    """Kind."""
+    current: Expression
+    """True if the object is ready."""
+    inProgress: Expression | None = None
+    """True if the object is on its way. It is evaluated first."""
+    failed: Expression | None = None
+    """True if the object has failed. It is evaluated before current."""
+
+
 class RollbackSpec(Part):
     """Keeps the last revisions that were ready, and goes back to one if an upgrade fails."""
 
@@ -210,8 +244,10 @@ class ComponentSpec(Part):
     """Release name for charts and templates; the default is the name of the Component."""
     values: Annotated[Any, Field(json_schema_extra={"x-kubernetes-preserve-unknown-fields": True})] = None
     """Parameters for charts and templates, as an object."""
-    valuesFrom: tuple[SecretKeyRef, ...] | None = None
-    """Secrets with further parameters as YAML; later ones take precedence, and values over all of them. Without a key, the first of values, values.yaml and values.yml counts."""  # noqa: E501 - one text, shown whole by kubectl explain
+    valuesFiles: Annotated[tuple[Name, ...], Field(max_length=100)] | None = None
+    """Files of the source with parameters, relative to path, or with a leading / to its top folder. Later ones take precedence, and valuesFrom and values over all of them."""  # noqa: E501 - one text, shown whole by kubectl explain
+    valuesFrom: tuple[DataKeyRef, ...] | None = None
+    """Secrets and ConfigMaps with further parameters as YAML; later ones take precedence, and values over all of them. Without a key, the first of values, values.yaml and values.yml counts."""  # noqa: E501 - one text, shown whole by kubectl explain
     decryption: Decryption | None = None
     """How encrypted files of the source are decrypted."""
     postBuild: PostBuild | None = None
@@ -244,6 +280,8 @@ class ComponentSpec(Part):
     """Time between two checks while the Component waits for other Components; the default is requeueInterval."""
     timeout: Duration | None = None
     """Time in which the objects should become ready; the default is requeueInterval. The operator continues later."""
+    healthCheckExprs: Annotated[tuple[HealthCheck, ...], Field(max_length=50)] | None = None
+    """CEL expressions that say when objects are ready, in place of the built-in rules for their kind."""
     rollback: RollbackSpec | None = None
     """Keeps the last revisions that were ready, and goes back if an upgrade fails. An empty object is enough."""
     reapplyInterval: str | None = None

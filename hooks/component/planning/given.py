@@ -21,7 +21,7 @@ from hooks.component.model.status import Key
 from hooks.component.planning.diff import LAST_APPLIED
 from hooks.component.planning.ports import Impossible, OwnObjects
 from hooks.component.sources.resolve import blueprint_of
-from hooks.component.sources.secrets import SECRET, secret_names
+from hooks.component.sources.secrets import CONFIG_MAP, SECRET, referred
 from hooks.kube.answers import body, trouble
 from hooks.kube.wire import path_of
 from hooks.meta.deadline import Deadline
@@ -30,7 +30,7 @@ from hooks.meta.outcomes import KubeFailure
 from hooks.meta.resources import Resource
 from hooks.meta.times import format_time
 
-KINDS = {(one.group, one.kind): one for one in (COMPONENT, BLUEPRINT, SECRET, NAMESPACES)}
+KINDS = {(one.group, one.kind): one for one in (COMPONENT, BLUEPRINT, SECRET, CONFIG_MAP, NAMESPACES)}
 
 
 async def put(manifest: Manifest, namespace: str, own: OwnObjects, deadline: Deadline) -> Raw:
@@ -43,7 +43,7 @@ async def put(manifest: Manifest, namespace: str, own: OwnObjects, deadline: Dea
         obj["spec"] = await _accepted(resource, obj, own, deadline)
         live = await own.get(resource, key.namespace, key.name, deadline) or {}
     else:
-        _check_data(obj)
+        _check_data(obj, "binaryData" if resource == CONFIG_MAP else "data")
         live = {}
         with suppress(Impossible):  # a user without the right to read a Secret can give it as a file
             live = await own.get(resource, key.namespace, key.name, deadline) or {}
@@ -66,12 +66,13 @@ def _applied_before(live: Raw, part: str) -> Raw:
         return {}
 
 
-def _check_data(obj: Raw) -> None:
+def _check_data(obj: Raw, field: str) -> None:
     try:
-        for value in (obj.get("data") or {}).values():
+        for value in (obj.get(field) or {}).values():
             b64decode(value or "")
     except ValueError:
-        raise Impossible(f"{Key.of(obj)}: a value in `data` is not base64: encode it, or use `stringData`") from None
+        plain = "stringData" if field == "data" else "data"
+        raise Impossible(f"{Key.of(obj)}: a value in `{field}` is not base64: encode it, or use `{plain}`") from None
 
 
 async def _accepted(resource: Resource, obj: Raw, own: OwnObjects, deadline: Deadline) -> Raw:
@@ -98,11 +99,11 @@ async def _accepted(resource: Resource, obj: Raw, own: OwnObjects, deadline: Dea
 
 
 def refers_to(raw: Raw, given: Sequence[Raw]) -> bool:
-    """Says whether a Component uses one of these Blueprints or Secrets."""
+    """Says whether a Component uses one of these Blueprints, Secrets or ConfigMaps."""
     one = read_component(raw)
     if not isinstance(one, Component) or one.spec is None or one.deleting:
         return False
-    used = {(SECRET.kind, one.namespace, name) for name in secret_names(one.spec)}
+    used = {(kind, one.namespace, name) for kind, name in referred(one.spec)}
     if blueprint := blueprint_of(one.namespace, one.spec.sourceRef):
         used.add((BLUEPRINT.kind, *blueprint))
     return any(Key.of(obj)[1:] in used for obj in given)

@@ -5,12 +5,14 @@ from __future__ import annotations
 from collections.abc import AsyncIterator, Iterable, Iterator, Sequence
 from dataclasses import dataclass, field, replace
 from datetime import timedelta
+from functools import partial
 
 from hooks.clock import Clock
 from hooks.component.clusters.remotes import Connect, Remotes
 from hooks.component.controllers.cascade import Cascade
 from hooks.component.controllers.component import apply_component
 from hooks.component.controllers.dependencies import Dependencies, Found
+from hooks.component.controllers.health import Health
 from hooks.component.controllers.ports import Ports
 from hooks.component.engine.decide.dependencies import Name, needs, source_of
 from hooks.component.engine.observe.ownership import is_foreign, owner_id
@@ -111,6 +113,7 @@ class Planner:
             cascade=Cascade(self._own),
             hook_store=PlannedHookStore(self._own),
             history=PlannedHistory(self._own.real),
+            health=Health(workers, clock),
         )
 
     async def aclose(self) -> None:
@@ -170,7 +173,7 @@ class Planner:
 
     async def _passes(self, raw: Raw, planned: Planned) -> tuple[Outcome, dict[Key, Item]]:
         """Returns the last outcome, and the last record of each object that the inventory ever had."""
-        ports = self._ports._replace(readiness=self._own.seen.assess)
+        ports = self._ports._replace(readiness=lambda assess: partial(self._own.seen.assess, assess))
         items: dict[Key, Item] = {}
         for _ in range(PASSES):
             component = read_component(raw)

@@ -15,7 +15,7 @@ from hooks.component.controllers.history_store import HistoryStore, Manifests, f
 from hooks.component.controllers.hook_store import HookStore, pack
 from hooks.component.controllers.seed import KEY_BYTES
 from hooks.component.engine.observe.kstatus import Assessment
-from hooks.component.engine.observe.readiness import assess
+from hooks.component.engine.observe.readiness import Assess
 from hooks.component.engine.read.component import Component
 from hooks.component.engine.read.hints import HintFault
 from hooks.component.engine.read.location import LOCAL
@@ -63,7 +63,7 @@ class Seen:
     """Whether the templates use random functions."""
     unready: dict[Key, str] = field(default_factory=dict)
 
-    def assess(self, live: Raw, now: datetime) -> Assessment | HintFault:
+    def assess(self, assess: Assess, live: Raw, now: datetime) -> Assessment | HintFault:
         """Takes each object for ready, so that the plan reaches all waves."""
         found = assess(live, now)
         if isinstance(found, HintFault) or found.ready:

@@ -56,6 +56,20 @@ def entry_folder(files: Mapping[str, object], path: str) -> str:
     return folder
 
 
+def values_files(files: Mapping[str, str | bytes], folder: str, paths: Iterable[str]) -> tuple[tuple[str, bytes], ...]:
+    """Returns the entries of `spec.valuesFiles` with their path in the source."""
+    found: list[tuple[str, bytes]] = []
+    for index, given in enumerate(paths):
+        path = resolved("" if given.startswith("/") else folder, given.lstrip("/"))
+        if path is None or path not in files:
+            where = "leads out of the source" if path is None else f'means "{path}", which is no file of the source'
+            raise BadInput(f'spec.valuesFiles[{index}] {where}: name a file relative to spec.path, or begin with "/"')
+        found += named(files, [path]).items()
+    if sum(len(content) for _, content in found) > MOST_BYTES:
+        raise BadInput(f"spec.valuesFiles have more than {MOST_BYTES >> 20} MiB: name smaller files")
+    return tuple(found)
+
+
 def as_text(content: bytes) -> str:
     """Decodes a file without loss: `as_bytes` restores bytes that are no UTF-8."""
     return content.decode(errors="surrogateescape")

@@ -15,6 +15,8 @@ Question = tuple[str, ...]
 Answer = tuple[Any, str]
 """The value, or None and why there is none."""
 Hooks = Callable[[Question], Answer | None]
+Checks = tuple[list[dict[str, str]], list[tuple[int, str]]]
+"""The entries of `spec.healthCheckExprs`; and for each object, the index of its entry and its JSON."""
 HOME = "home"
 """In place of the kubeconfig of a lookup: the cluster of the Component. Empty text means that of its dependents."""
 UNAVAILABLE = "Unavailable"
@@ -68,6 +70,14 @@ class Job(NamedTuple):
     takeover: tuple[int, dict[str, tuple[str, str, str]]] | None = None
     """For a release that was there before: the offset of its revisions, and where the values are that it has generated.
     That is the Namespace, name and key of a Secret, by the fingerprint of the value that it replaces."""
+    values_files: tuple[tuple[str, bytes], ...] = ()
+    """The path in the source and the content of each entry of `spec.valuesFiles`."""
+    checks: Checks | None = None
+    """If set, the job evaluates these, and renders nothing."""
+
+
+def checking(checks: Checks, home: str) -> Job:
+    return Job("", {}, "", "", 0, "", 0.0, 0.0, 0.0, (), None, None, {}, {}, {}, home=home, checks=checks)
 
 
 class Unanswered(BadInput):

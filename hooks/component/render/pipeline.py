@@ -16,7 +16,7 @@ from hooks.component.render.files import below, not_ignored
 from hooks.component.render.frames import REPLY_BYTES
 from hooks.component.render.helm.charts import CHART, chart_files, render_chart
 from hooks.component.render.helm.engine import Engine
-from hooks.component.render.job import Hooks, Job, Reads, values_digest
+from hooks.component.render.job import Checks, Hooks, Job, Reads, values_digest
 from hooks.component.render.selection import wrong_folder
 from hooks.component.render.sops.leftovers import check_objects, check_values
 from hooks.component.render.substitution import substitute
@@ -39,7 +39,7 @@ def answer(request: bytes, engine: Engine, hooks: Hooks | None = None) -> bytes:
         return json.dumps(result | read).encode()
 
     try:
-        objects = _objects(job, reads, engine)
+        objects = _objects(job, reads, engine) if job.checks is None else _readiness(job.checks)
         about = {"blank": reads.blank, "unavailable": reads.unavailable, "inputs": reads.inputs, "crds": reads.crds}
         whole = reply(objects=objects, values=reads.values, **about)
     except BadInput as fault:
@@ -50,6 +50,12 @@ def answer(request: bytes, engine: Engine, hooks: Hooks | None = None) -> bytes:
     return whole
 
 
+def _readiness(checks: Checks) -> list[dict[str, Any]]:
+    from hooks.component.render.expressions import evaluate  # noqa: PLC0415 - few Components need this library
+
+    return evaluate(checks)
+
+
 def _objects(job: Job, reads: Reads, engine: Engine) -> list[dict[str, Any]]:
     def decrypted(files: Mapping[str, bytes]) -> dict[str, bytes]:
         return dict(files) if job.keys is None else sops.decrypt(files, job.keys, reads.secrets)
@@ -58,12 +64,15 @@ def _objects(job: Job, reads: Reads, engine: Engine) -> list[dict[str, Any]]:
         used.update(found := decrypted(reads.ask(*question)))
         return found
 
-    job, values = job._replace(files=decrypted(job.files)), given_values(job)
+    plain = decrypted(dict(job.values_files))
+    values = given_values(job, [(path, plain[path]) for path, _ in job.values_files])
+    job = job._replace(files=decrypted(job.files))
     if posixpath.join(job.folder, CHART) in job.files:
         used, reads.values = chart_files(job), values_digest(values)
         reads.inputs = _digest(job, values, used)
         objects = render_chart(_continued(job, reads.inputs), used, values, reads, engine)
     else:
+        job = job._replace(files={path: one for path, one in job.files.items() if path not in plain})
         # Only the render shows which other folders are used, so the time of the last operation is tried first.
         used, tried = dict(job.files), _continued(job, None)
         objects = _render_folder(tried, values, reads, engine, load)

@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+from collections.abc import Sequence
 from functools import reduce
 from typing import Any
 
@@ -11,12 +12,12 @@ from hooks.component.render.job import Job
 from hooks.reading.documents import merged
 
 
-def given_values(job: Job) -> dict[str, Any]:
-    """Returns the entries of `spec.valuesFrom` in their order, with `spec.values` on top."""
+def given_values(job: Job, files: Sequence[tuple[str, bytes]]) -> dict[str, Any]:
+    """Merges the decrypted `spec.valuesFiles`, the entries of `spec.valuesFrom` and `spec.values`, in this order."""
     if not isinstance(job.values, dict | None):
         raise BadInput("spec.values must be an object with names and values")
     values: dict[str, Any] = {}
-    for origin, content in job.values_from:
+    for origin, content in (*files, *job.values_from):
         # As Helm does, this merges the documents of one file first.
         values = merged(values, reduce(merged, read_maps(origin, content, secret=True), {}))
     return merged(values, job.values or {})

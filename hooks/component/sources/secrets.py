@@ -1,14 +1,14 @@
-"""Reads the Secrets that a Component refers to. No message shows one of their values."""
+"""Reads the Secrets and ConfigMaps that a Component refers to. No message shows one of their values."""
 
 from __future__ import annotations
 
-from base64 import b64decode
+from base64 import b64decode, b64encode
 from collections.abc import Iterator, Mapping
 from typing import NamedTuple, Protocol
 
 from hooks.component.model.faults import Fault, missing, refused
 from hooks.component.model.gojson import checksum, sha256
-from hooks.component.model.spec import ComponentSpec, SecretKeyRef, SecretRef
+from hooks.component.model.spec import ComponentSpec, SecretKeyRef
 from hooks.meta.deadline import Deadline
 from hooks.meta.objects import Raw
 from hooks.meta.outcomes import KubeFailure
@@ -16,19 +16,25 @@ from hooks.meta.resources import Resource
 from hooks.reading.text import decoded
 
 SECRET = Resource("", "v1", "Secret", "secrets", namespaced=True)
+CONFIG_MAP = Resource("", "v1", "ConfigMap", "configmaps", namespaced=True)
+KINDS = {one.kind: one for one in (SECRET, CONFIG_MAP)}
 VALUES_KEYS = ("values", "values.yaml", "values.yml")
 KUBECONFIG_KEYS = ("value", "value.yaml", "value.yml")
+Named = tuple[str, str]
+"""A kind and a name."""
 
 
 class Secrets(NamedTuple):
     values: tuple[tuple[str, bytes], ...]
     """For each item of `spec.valuesFrom`: its name for messages, and its YAML."""
     variables: dict[str, str]
-    """The keys of `spec.postBuild.substituteFrom`; a later Secret wins."""
+    """The keys of `spec.postBuild.substituteFrom`; a later object wins."""
     keys: dict[str, bytes]
     """The keys of `spec.decryption.secretRef`."""
     digests: dict[str, str]
     """Digest of what each reference gives, by its field. They are part of the Component's digest."""
+    hidden: tuple[str | bytes, ...] = ()
+    """Those of the texts that come from Secrets."""
 
 
 class Reader(Protocol):
@@ -42,20 +48,27 @@ class Reader(Protocol):
 async def read_secrets(
     namespace: str, spec: ComponentSpec, objects: Reader, deadline: Deadline
 ) -> Secrets | Fault | KubeFailure:
-    """Reads each Secret once from the API server, in the Namespace of the Component."""
+    """Reads each object once from the API server, in the Namespace of the Component."""
     if spec.decryption and spec.decryption.provider not in (None, "", "sops"):
         return refused(f"spec.decryption.provider is {spec.decryption.provider!r}, which is unknown: set it to sops")
-    data: dict[str, Mapping[str, str]] = {}
-    for field, ref in _references(spec):
-        if ref.name in data:
+    data: dict[Named, Mapping[str, str]] = {}
+    for field, (kind, name) in _references(spec):
+        if (kind, name) in data:
             continue
-        live = await objects.get(SECRET, namespace, ref.name, deadline)
+        live = await objects.get(KINDS[kind], namespace, name, deadline)
         if isinstance(live, KubeFailure):
             return live
         if live is None:
-            return missing(f"Secret {namespace}/{ref.name} does not exist: create it, or change {field}")
-        data[ref.name] = live.get("data") or {}
+            return missing(f"{kind} {namespace}/{name} does not exist: create it, or change {field}")
+        data[kind, name] = _in_base64(live) if kind == CONFIG_MAP.kind else live.get("data") or {}
     return _decoded(namespace, spec, data)
+
+
+def _in_base64(config_map: Raw) -> dict[str, str]:
+    """Returns all keys of a ConfigMap as a Secret has them. kubectl puts a file in UTF-16 into `binaryData`."""
+    texts = config_map.get("data") or {}
+    encoded = {key: b64encode((text or "").encode(errors="replace")).decode() for key, text in texts.items()}
+    return encoded | dict(config_map.get("binaryData") or {})
 
 
 async def read_kubeconfig(
@@ -73,41 +86,46 @@ async def read_kubeconfig(
     return missing(f"{secret} has no key {' or '.join(wanted)}: add it, or change {field}.key")
 
 
-def secret_names(spec: ComponentSpec) -> set[str]:
-    """Returns the names of all Secrets that the spec refers to."""
-    names = {ref.name for _, ref in _references(spec)}
-    return names | {spec.kubeConfig.secretRef.name} if spec.kubeConfig else names
+def referred(spec: ComponentSpec) -> set[Named]:
+    """Returns all Secrets and ConfigMaps that the spec refers to."""
+    names = {named for _, named in _references(spec)}
+    return names | {(SECRET.kind, spec.kubeConfig.secretRef.name)} if spec.kubeConfig else names
 
 
-def _references(spec: ComponentSpec) -> Iterator[tuple[str, SecretRef]]:
-    yield from ((f"spec.valuesFrom[{index}]", ref) for index, ref in enumerate(spec.valuesFrom or ()))
+def _references(spec: ComponentSpec) -> Iterator[tuple[str, Named]]:
+    yield from ((f"spec.valuesFrom[{index}]", (ref.kind, ref.name)) for index, ref in enumerate(spec.valuesFrom or ()))
     yield from _substitutes(spec)
     if spec.decryption:
-        yield "spec.decryption.secretRef", spec.decryption.secretRef
+        yield "spec.decryption.secretRef", (SECRET.kind, spec.decryption.secretRef.name)
 
 
-def _substitutes(spec: ComponentSpec) -> Iterator[tuple[str, SecretRef]]:
+def _substitutes(spec: ComponentSpec) -> Iterator[tuple[str, Named]]:
     refs = spec.postBuild.substituteFrom if spec.postBuild else None
-    return ((f"spec.postBuild.substituteFrom[{index}]", ref) for index, ref in enumerate(refs or ()))
+    return ((f"spec.postBuild.substituteFrom[{index}]", (ref.kind, ref.name)) for index, ref in enumerate(refs or ()))
 
 
-def _decoded(namespace: str, spec: ComponentSpec, data: Mapping[str, Mapping[str, str]]) -> Secrets | Fault:
-    digests = {field: sha256(data[ref.name] or None) for field, ref in _references(spec)}
+def _decoded(namespace: str, spec: ComponentSpec, data: Mapping[Named, Mapping[str, str]]) -> Secrets | Fault:
+    digests = {field: sha256(data[named] or None) for field, named in _references(spec)}
     values: list[tuple[str, bytes]] = []
+    hidden: list[str | bytes] = []
     for index, item in enumerate(spec.valuesFrom or ()):
-        field, secret = f"spec.valuesFrom[{index}]", f"Secret {namespace}/{item.name}"
-        wanted = (item.key,) if item.key else VALUES_KEYS
-        key = next((key for key in wanted if key in data[item.name]), None)
+        field, origin = f"spec.valuesFrom[{index}]", f"{item.kind} {namespace}/{item.name}"
+        wanted, found = (item.key,) if item.key else VALUES_KEYS, data[item.kind, item.name]
+        key = next((key for key in wanted if key in found), None)
         if key is None:
-            return missing(f"{secret} has no key {' or '.join(wanted)}: add it, or change {field}.key")
-        values.append((f"{secret}, key {key}", b64decode(data[item.name][key] or "")))
-        digests[field] = checksum(values[-1][1])  # the other keys do not matter
+            return missing(f"{origin} has no key {' or '.join(wanted)}: add it, or change {field}.key")
+        content = b64decode(found[key] or "")
+        values.append((f"{origin}, key {key}", content))
+        hidden += [content] * (item.kind == SECRET.kind)
+        digests[field] = checksum(content)  # the other keys do not matter
     variables: dict[str, str] = {}
-    for field, ref in _substitutes(spec):
-        for name, value in data[ref.name].items():
+    for field, (kind, name) in _substitutes(spec):
+        for key, value in data[kind, name].items():
             try:
-                variables[name] = b64decode(value or "").decode()
+                variables[key] = b64decode(value or "").decode()
             except UnicodeDecodeError:
-                return refused(f"key {name} of Secret {namespace}/{ref.name} is no text: remove it, or change {field}")
-    keys = data[spec.decryption.secretRef.name] if spec.decryption else {}
-    return Secrets(tuple(values), variables, {name: b64decode(value or "") for name, value in keys.items()}, digests)
+                return refused(f"key {key} of {kind} {namespace}/{name} is no text: remove it, or change {field}")
+            hidden += [variables[key]] * (kind == SECRET.kind)
+    given = data[SECRET.kind, spec.decryption.secretRef.name] if spec.decryption else {}
+    keys = {name: b64decode(value or "") for name, value in given.items()}
+    return Secrets(tuple(values), variables, keys, digests, (*hidden, *keys.values()))

@@ -152,20 +152,34 @@ spec:
                 values:
                   description: Parameters for charts and templates, as an object.
                   x-kubernetes-preserve-unknown-fields: true
+                valuesFiles:
+                  description: Files of the source with parameters, relative to path, or with a leading / to its top folder.
+                    Later ones take precedence, and valuesFrom and values over all of them.
+                  type: array
+                  maxItems: 100
+                  items:
+                    type: string
+                    minLength: 1
                 valuesFrom:
-                  description: Secrets with further parameters as YAML; later ones take precedence, and values over all
-                    of them. Without a key, the first of values, values.yaml and values.yml counts.
+                  description: Secrets and ConfigMaps with further parameters as YAML; later ones take precedence, and values
+                    over all of them. Without a key, the first of values, values.yaml and values.yml counts.
                   type: array
                   items:
-                    description: A reference to a key of a Secret in the Component's Namespace.
+                    description: A reference to a key of a Secret or a ConfigMap in the Component's Namespace.
                     type: object
                     properties:
                       name:
-                        description: Name of the Secret.
+                        description: Name of the Secret or ConfigMap.
                         type: string
                         minLength: 1
+                      kind:
+                        description: Kind of the object; the default is Secret.
+                        type: string
+                        enum:
+                          - Secret
+                          - ConfigMap
                       key:
-                        description: Key in the Secret.
+                        description: Key in the Secret or ConfigMap.
                         type: string
                         minLength: 1
                     required:
@@ -201,16 +215,22 @@ spec:
                       additionalProperties:
                         type: string
                     substituteFrom:
-                      description: Secrets whose keys are further variables. Values in substitute take precedence.
+                      description: Secrets and ConfigMaps whose keys are further variables. Values in substitute take precedence.
                       type: array
                       items:
-                        description: A reference to a Secret in the Component's Namespace.
+                        description: A reference to a Secret or a ConfigMap in the Component's Namespace.
                         type: object
                         properties:
                           name:
-                            description: Name of the Secret.
+                            description: Name of the Secret or ConfigMap.
                             type: string
                             minLength: 1
+                          kind:
+                            description: Kind of the object; the default is Secret.
+                            type: string
+                            enum:
+                              - Secret
+                              - ConfigMap
                         required:
                           - name
                     patches:
@@ -388,6 +408,43 @@ spec:
                     continues later.
                   type: string
                   pattern: ^([0-9]+(\.[0-9]+)?(ns|us|µs|ms|s|m|h))+$
+                healthCheckExprs:
+                  description: CEL expressions that say when objects are ready, in place of the built-in rules for their
+                    kind.
+                  type: array
+                  maxItems: 50
+                  items:
+                    description: Says in CEL when the objects of a kind are ready. The variables are their top fields, such
+                      as status.
+                    type: object
+                    properties:
+                      apiVersion:
+                        description: API group and version of the kind. Only the group must match.
+                        type: string
+                        minLength: 1
+                      kind:
+                        description: Kind.
+                        type: string
+                        minLength: 1
+                      current:
+                        description: True if the object is ready.
+                        type: string
+                        minLength: 1
+                        maxLength: 2000
+                      inProgress:
+                        description: True if the object is on its way. It is evaluated first.
+                        type: string
+                        minLength: 1
+                        maxLength: 2000
+                      failed:
+                        description: True if the object has failed. It is evaluated before current.
+                        type: string
+                        minLength: 1
+                        maxLength: 2000
+                    required:
+                      - apiVersion
+                      - kind
+                      - current
                 rollback:
                   description: Keeps the last revisions that were ready, and goes back if an upgrade fails. An empty object
                     is enough.

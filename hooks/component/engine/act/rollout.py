@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 from collections import Counter
-from collections.abc import Callable, Iterator, Mapping, Sequence
+from collections.abc import Awaitable, Callable, Iterator, Mapping, Sequence
 from typing import NamedTuple
 
 from hooks.component.engine.act.apply import Applied, ApplyListener, Writer
@@ -17,6 +17,7 @@ from hooks.component.engine.observe.ownership import OwnerId, is_foreign, is_our
 from hooks.component.engine.observe.readiness import Assess, assess
 from hooks.component.engine.read.component import Component
 from hooks.component.engine.read.dependent import Dependent
+from hooks.component.model.faults import Fault
 from hooks.component.model.names import GROUP, OBJECT_NAME, OWNER_ID
 from hooks.component.model.policies import MissingNamespacesPolicy
 from hooks.component.model.resources import COMPONENT
@@ -32,6 +33,9 @@ WRITES = 5
 """How often one pass makes the same write to an object."""
 UNDONE = "is changed after each write: exclude it from the webhook or controller that does this"
 
+Judges = Callable[[Mapping[Key, Raw]], Awaitable[Assess | Fault | KubeFailure]]
+"""Returns what assesses these live objects."""
+
 
 class Rollout(NamedTuple):
     """Plans and writes in turn, until all is done or something must be waited for. Each method returns the last plan.
@@ -45,6 +49,8 @@ class Rollout(NamedTuple):
     version: str
     listener: ApplyListener | None = None
     readiness: Assess = assess
+    """For hooks, and for the other objects unless there is `judges`."""
+    judges: Judges | None = None
 
     async def advance(
         self, component: Component, dependents: Mapping[Key, Dependent], until: int | None = None
@@ -56,7 +62,7 @@ class Rollout(NamedTuple):
         def planner(inventory: Sequence[Item], view: View) -> Plan:
             return plan(inventory, view._replace(moved=moved, until=until))
 
-        return await self._repeat(component, component.status.inventory, dependents, planner)
+        return await self._repeat(component, component.status.inventory, dependents, planner, self.judges)
 
     async def run_hooks(self, component: Component, event: Event) -> Plan | KubeFailure:
         """Runs the hooks of an event. The plan's inventory has the records of hooks."""
@@ -76,6 +82,7 @@ class Rollout(NamedTuple):
         inventory: Sequence[Item],
         dependents: Mapping[Key, Dependent],
         planner: Callable[[Sequence[Item], View], Plan],
+        judges: Judges | None = None,
     ) -> Plan | KubeFailure:
         objects, kube, deadline = self.objects, self.kube, self.deadline
         cluster = await _cluster(component, objects, kube, deadline)
@@ -93,10 +100,13 @@ class Rollout(NamedTuple):
         )
         writer = Writer(objects, resources, owner, create_namespaces, kube, deadline)
         written: Counter[tuple[Key, Action]] = Counter()
-        view = View(dependents, live, owner, component.deleting, component.additional_types, now, self.readiness)
+        view = View(dependents, live, owner, component.deleting, component.additional_types, now)
         view = view._replace(wishes=wishes_of(component), version=self.version)
         while True:
-            planned = planner(inventory, view)
+            readiness = await judges(view.live) if judges else self.readiness
+            if isinstance(readiness, Fault | KubeFailure):
+                return Plan(tuple(inventory), faults=(readiness.text,)) if isinstance(readiness, Fault) else readiness
+            planned = planner(inventory, view._replace(readiness=readiness))
             if planned.faults:
                 found = (view.live[key] for key in dependents if key in view.live)
                 foreign = (one for one in found if is_foreign(one, owner) and not is_user(one, owner))

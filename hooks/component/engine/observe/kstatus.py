@@ -56,7 +56,7 @@ def _malformed(text: str) -> Assessment:
 
 def compute(obj: Raw, now: datetime) -> Assessment:
     """Applies the rules for all kinds, then those for the kind of this object."""
-    known = _from_metadata(obj)
+    known = from_metadata(obj)
     if known is not None:
         return known
     conditions = _conditions(obj)
@@ -77,7 +77,7 @@ def group_kind(obj: Raw) -> tuple[str, str]:
     return group, kind if isinstance(kind, str) else ""
 
 
-def _from_metadata(obj: Raw) -> Assessment | None:
+def from_metadata(obj: Raw) -> Assessment | None:
     """Returns the result for an object that is being deleted, or whose status is older than its spec."""
     deleted = _typed(obj, "metadata.deletionTimestamp", str)
     if isinstance(deleted, Assessment):

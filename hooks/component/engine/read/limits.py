@@ -10,7 +10,7 @@ from hooks.component.archive import LONGEST, MIB
 from hooks.component.engine.read.dependent import Dependent
 from hooks.component.engine.read.pointers import pointer_faults
 from hooks.component.model.faults import Fault, invalid, shown
-from hooks.component.model.spec import ComponentSpec, ObjectRef, SecretRef
+from hooks.component.model.spec import ComponentSpec, DataRef, ObjectRef
 from hooks.component.model.status import Item, Phase, Readiness
 from hooks.meta.nesting import DEPTH, too_deep
 from hooks.meta.objects import Raw
@@ -44,7 +44,7 @@ def _names(spec: ComponentSpec) -> Iterator[tuple[str, str]]:
     for kind, source in spec.sourceRef:
         if isinstance(source, ObjectRef):
             yield from ((f"spec.sourceRef.{kind}.{part}", name or "") for part, name in source)
-    lists: dict[str, Sequence[SecretRef] | None] = {
+    lists: dict[str, Sequence[DataRef] | None] = {
         "valuesFrom": spec.valuesFrom,
         "postBuild.substituteFrom": spec.postBuild.substituteFrom if spec.postBuild else None,
     }

@@ -1,0 +1,120 @@
+"""`rollback`: asks the operator to apply an earlier revision of a Component, and waits for it."""
+
+from __future__ import annotations
+
+from argparse import ArgumentParser, Namespace
+from collections.abc import Callable
+
+from hooks.cli.shared.arguments import add_scope, add_timeout, run_with
+from hooks.cli.shared.cluster import Cluster
+from hooks.cli.shared.components import NAME, component_path, named_component
+from hooks.cli.shared.objects import CommandError, Objects
+from hooks.cli.shared.revisions import in_use, kept, with_history
+from hooks.component.engine.read.component import Component, read_component
+from hooks.component.model.names import ROLLBACK
+from hooks.component.model.status import Reason, Revision, State
+from hooks.meta.outcomes import KubeFailure, Stale
+from hooks.meta.text import one_line
+from hooks.meta.times import format_precise
+
+EXAMPLES = """
+%(prog)s shop                   # to the revision before the one in use
+%(prog)s shop --to-revision 4
+%(prog)s shop --undo            # apply the source again
+"""
+MANAGER = "aruba-hooks"
+"""Not a name of kubectl: Flux would remove the annotation."""
+POLL = 0.5
+
+
+def add_arguments(parser: ArgumentParser) -> None:
+    parser.add_argument("names", nargs="+", metavar="NAME", help=NAME)
+    add_scope(parser)
+    choice = parser.add_mutually_exclusive_group()
+    choice.add_argument("--to-revision", type=int, metavar="N", help="a revision that `history` lists")
+    choice.add_argument("--undo", action="store_true", help="end a rollback that this command has made")
+    parser.add_argument("--no-wait", action="store_true", help="do not wait for the operator")
+    add_timeout(parser)
+
+
+def run(args: Namespace) -> int:
+    return run_with("rollback", args, work)
+
+
+async def work(objects: Objects, namespace: str, args: Namespace) -> int:
+    cluster = objects.cluster
+    component = with_history(await named_component(cluster, args.names, namespace))
+    name = f"Component {component.namespace}/{component.name}"
+    if component.deleting:
+        raise CommandError(f"{name} is being deleted")
+    if component.spec is None or component.fault:
+        raise CommandError(f"{name}: {component.fault}")
+    if component.spec.suspend:
+        raise CommandError(f"{name} is suspended, so nothing would be applied: resume it first")
+    if args.undo:
+        return await _undo(cluster, component, args)
+    target = _target(component, args.to_revision)
+    request = f"{target.revision}@{format_precise(cluster.now())}"
+    await _annotate(cluster, component, request)
+    print(f"{name} goes back to revision {target.revision}")
+
+    def done(live: Component) -> bool:
+        reasons = [one.reason for one in live.status.conditions]
+        return live.status.rollbackRequest == request and reasons == [Reason.ROLLED_BACK]
+
+    return 0 if args.no_wait else await _wait(cluster, component, done, args.timeout)
+
+
+def _target(component: Component, wanted: int | None) -> Revision:
+    """Without a choice: during an upgrade the revision that was in use last, otherwise the one before it."""
+    entries, present = kept(component), in_use(component)
+    if wanted is not None:
+        found = [one for one in entries if one.revision == wanted]
+    elif present is None:
+        found = list(component.status.history)
+    else:
+        found = [one for one in entries if one.revision < present.revision]
+    if not found:
+        what = "no earlier revision" if wanted is None else f"no revision {wanted}"
+        raise CommandError(f"the history has {what}, only: {', '.join(str(one.revision) for one in entries) or 'none'}")
+    if not found[-1].secret:
+        raise CommandError(f"revision {found[-1].revision} was not stored: {found[-1].message}")
+    return found[-1]
+
+
+async def _undo(cluster: Cluster, component: Component, args: Namespace) -> int:
+    if ROLLBACK not in component.annotations:
+        raise CommandError("nobody has asked for a rollback. To try a failed upgrade again, use the command reconcile")
+    await _annotate(cluster, component, None)
+    print(f"Component {component.namespace}/{component.name} applies its source again")
+
+    def done(live: Component) -> bool:
+        return live.status.rollbackRequest is None and live.status.state is State.READY
+
+    return 0 if args.no_wait else await _wait(cluster, component, done, args.timeout)
+
+
+async def _annotate(cluster: Cluster, component: Component, request: str | None) -> None:
+    change = {"metadata": {"uid": component.uid, "annotations": {ROLLBACK: request}}}
+    result = await cluster.patch(component_path(component.namespace, component.name), change, MANAGER)
+    if isinstance(result, Stale | KubeFailure):
+        raise CommandError(f"cannot annotate the Component: {result.text}")
+
+
+async def _wait(cluster: Cluster, component: Component, done: Callable[[Component], bool], seconds: float) -> int:
+    """Prints each new message of the Component."""
+    end, shown = cluster.clock.monotonic() + seconds, [one.message for one in component.status.conditions]
+    while True:
+        raw = await cluster.get(component_path(component.namespace, component.name))
+        if raw is None or (isinstance(raw, KubeFailure) and raw.permanent):
+            raise CommandError(f"cannot follow the Component: {raw.text if raw else 'it is gone'}")
+        if isinstance(raw, dict) and isinstance(live := read_component(raw), Component):
+            messages = [one.message for one in live.status.conditions]
+            if messages != shown or done(live):
+                print(*(one_line(text or "", 4096) for text in messages), flush=True)
+            if done(live):
+                return 0
+            shown = messages
+        if cluster.clock.monotonic() >= end:
+            raise CommandError(f"not finished within {seconds:g} s. The operator goes on; the command why says more")
+        await cluster.clock.sleep(POLL)

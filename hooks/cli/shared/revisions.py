@@ -1,0 +1,32 @@
+"""The history of a Component, for the commands `history` and `rollback`."""
+
+from __future__ import annotations
+
+from hooks.cli.shared.objects import CommandError
+from hooks.component.engine.decide.history import find
+from hooks.component.engine.read.component import Component, read_component
+from hooks.component.model.status import Revision
+from hooks.meta.objects import Raw
+
+
+def with_history(raw: Raw) -> Component:
+    """Raises `CommandError` if the Component has no history and asks for none."""
+    component, name = read_component(raw), f"Component {raw['metadata']['namespace']}/{raw['metadata']['name']}"
+    if not isinstance(component, Component):
+        raise CommandError(f"{name}: {component.text}")
+    if not component.status.history and "rollback" not in (raw.get("spec") or {}):
+        raise CommandError(f"{name} keeps no history: add `rollback: {{}}` to its spec, before the next upgrade")
+    return component
+
+
+def kept(component: Component) -> list[Revision]:
+    """Returns the latest entry of each revision, the oldest revision first."""
+    return sorted({one.revision: one for one in component.status.history}.values(), key=lambda one: one.revision)
+
+
+def in_use(component: Component) -> Revision | None:
+    """Returns None during an upgrade."""
+    operation = component.status.operation
+    if operation is None:
+        return None
+    return find(component.status.history, operation.rollback.to if operation.rollback else operation.revision)
