@@ -444,12 +444,11 @@ spec:
                       - kind
                       - current
                 rollback:
-                  description: Keeps the last revisions that were ready, and goes back if an upgrade fails. An empty object
-                    is enough.
+                  description: Keeps the last revisions that were ready, and goes back if an upgrade fails.
                   type: object
                   properties:
                     history:
-                      description: Number of revisions that are kept, each in a Secret; the default is 3.
+                      description: Number of revisions that are kept, each in a Secret.
                       type: integer
                       format: int32
                       minimum: 1
@@ -463,6 +462,8 @@ spec:
                     automatic:
                       description: If false, only the command rollback goes back; the default is true.
                       type: boolean
+                  required:
+                    - history
                 reapplyInterval:
                   description: Time after which unchanged objects are applied again; the default is 60m.
                   type: string

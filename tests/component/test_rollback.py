@@ -3,11 +3,17 @@
 from __future__ import annotations
 
 import asyncio
+import json
+from argparse import ArgumentParser
 from base64 import b64encode
 from hashlib import shake_128
+from types import SimpleNamespace
 
 import pytest
 
+from hooks.cli import history, rollback
+from hooks.cli.shared.cluster import Cluster
+from hooks.cli.shared.objects import CommandError
 from hooks.component.controllers.history_store import TYPE
 from hooks.component.model.names import PRUNE, ROLLBACK
 from tests.component.test_delete_hooks import secrets
@@ -17,7 +23,7 @@ from tests.support.component.runs import Runs, annotate, counted, hook_job
 from tests.support.component.user import Object, blueprint, component, config_map, definition, secret
 from tests.support.rendering import chart
 
-BACK = {"rollback": {}, "timeout": "20s"}
+BACK = {"rollback": {"history": 3}, "timeout": "20s"}
 LONG = 300
 
 
@@ -108,9 +114,9 @@ async def test_a_failed_hook_is_tried_again_and_the_old_chart_runs_its_rollback_
         )
 
     async with counted() as (user, runs):
-        await user.deploy_files(files("1"), rollback={"retries": 2})
+        await user.deploy_files(files("1"), rollback={"history": 3, "retries": 2})
         await user.until_ready()
-        await user.deploy_files(files("2"), rollback={"retries": 2})
+        await user.deploy_files(files("2"), rollback={"history": 3, "retries": 2})
         assert "the post-upgrade hook Job default/check has failed" in (await rolled_back(user)).replace("The", "the")
         assert (runs.taken(), await text_of(user)) == (["check"] * 3 + ["before-1", "after-1"], "1")
         await user.remove()
@@ -119,7 +125,7 @@ async def test_a_failed_hook_is_tried_again_and_the_old_chart_runs_its_rollback_
 
 async def test_a_refusal_that_ends_soon_is_no_failure() -> None:
     async with running_user() as user:
-        await user.deploy(config_map("a"), rollback={}, missingNamespacesPolicy="DoNotCreate")
+        await user.deploy(config_map("a"), rollback={"history": 3}, missingNamespacesPolicy="DoNotCreate")
         await user.until_ready()
         await user.provide(config_map("a"), config_map("b", "later"))
         await user.until_shown("Error", "Namespace later does not exist")
@@ -151,7 +157,7 @@ async def test_a_broken_version_after_an_unfinished_one_leads_back_too() -> None
         assert await text_of(user) == "1"
 
 
-@pytest.mark.parametrize("spec", [{"rollback": {"automatic": False}}, {}])
+@pytest.mark.parametrize("spec", [{"rollback": {"history": 3, "automatic": False}}, {}])
 async def test_nothing_goes_back_unasked(spec: Object) -> None:
     async with running_user() as user:
         await user.deploy(*version("1"), timeout="20s", **spec)
@@ -341,3 +347,52 @@ async def test_the_old_objects_and_passwords_return_although_the_hooks_die_after
         assert (await text_of(user), await user.get("ConfigMap", "only-2")) == ("1", None)
         assert ((await user.live("Secret", "db"))["data"], len(await stored(user))) == (password, 1)
         assert (runs.taken(), len(seen) > 8) == (["up", "down"] * is_chart, True)
+
+
+async def command(user: AppUser, line: str) -> int:
+    name, *words = line.split()
+    module, parser = {"history": history, "rollback": rollback}[name], ArgumentParser()
+    module.add_arguments(parser)
+    return await module.work(
+        SimpleNamespace(cluster=Cluster(user.client, user.clock)), "default", parser.parse_args(words)
+    )
+
+
+async def test_the_commands_list_the_revisions_and_go_back_step_by_step(capsys: pytest.CaptureFixture[str]) -> None:
+    async with running_user() as user:
+        await with_versions(user, 3)
+        for text in "21":
+            assert (await command(user, "rollback app"), await text_of(user)) == (0, text)
+        assert "Rolled back to revision 1, as requested" in capsys.readouterr().out
+        await command(user, "history component/app")
+        rows = [line.split() for line in capsys.readouterr().out.splitlines()[1:4]]
+        assert [[row[0], *row[2:]] for row in rows] == [
+            ["1", "generation:1", "3", "in", "use"],
+            ["2", "generation:2", "3"],
+            ["3", "generation:3", "3"],
+        ]
+        with pytest.raises(CommandError, match="the history has no earlier revision, only: 1, 2, 3"):
+            await command(user, "rollback app")
+        assert (await command(user, "rollback app --to-revision 2"), await text_of(user)) == (0, "2")
+        assert (await command(user, "rollback app --undo"), await text_of(user)) == (0, "3")
+        capsys.readouterr()
+        await command(user, "history app -o json")
+        assert [one["inUse"] for one in json.loads(capsys.readouterr().out)["revisions"]] == [False, False, True]
+
+
+async def test_the_command_ends_an_upgrade_that_hangs_and_says_what_it_cannot_do() -> None:
+    async with running_user() as user:
+        await with_versions(user, 2, timeout="1h")
+        await user.provide(*version("3", takes="never"))
+        await user.until_live("ConfigMap", "only-3")
+        with pytest.raises(CommandError, match="not finished within 1 s"):
+            await command(user, "rollback app --timeout 1s")
+        await rolled_back(user, 2, "Pending")
+        await user.patch("Component", "app", {"spec": {"suspend": True}})
+        with pytest.raises(CommandError, match="is suspended"):
+            await command(user, "rollback app")
+        await user.deploy(config_map("a"))
+        await user.patch("Component", "app", {"spec": {"suspend": False}})
+        await user.until_shown("Ready")
+        with pytest.raises(CommandError, match="keeps no history: set spec"):
+            await command(user, "history app")

@@ -15,7 +15,7 @@ def with_history(raw: Raw) -> Component:
     if not isinstance(component, Component):
         raise CommandError(f"{name}: {component.text}")
     if not component.status.history and "rollback" not in (raw.get("spec") or {}):
-        raise CommandError(f"{name} keeps no history: add `rollback: {{}}` to its spec, before the next upgrade")
+        raise CommandError(f"{name} keeps no history: set spec.rollback.history, before the next upgrade")
     return component
 
 

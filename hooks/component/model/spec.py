@@ -217,8 +217,9 @@ class HealthCheck(Part):
 class RollbackSpec(Part):
     """Keeps the last revisions that were ready, and goes back to one if an upgrade fails."""
 
-    history: Annotated[int, Field(ge=1, le=10)] = 3
-    """Number of revisions that are kept, each in a Secret; the default is 3."""
+    # Required, because the API server refuses a server-side apply that leaves an object empty.
+    history: Annotated[int, Field(ge=1, le=10)]
+    """Number of revisions that are kept, each in a Secret."""
     retries: Annotated[int, Field(ge=0, le=100)] = 0
     """How often a failed upgrade is tried again before the rollback; the default is 0."""
     automatic: bool = True
@@ -283,7 +284,7 @@ class ComponentSpec(Part):
     healthCheckExprs: Annotated[tuple[HealthCheck, ...], Field(max_length=50)] | None = None
     """CEL expressions that say when objects are ready, in place of the built-in rules for their kind."""
     rollback: RollbackSpec | None = None
-    """Keeps the last revisions that were ready, and goes back if an upgrade fails. An empty object is enough."""
+    """Keeps the last revisions that were ready, and goes back if an upgrade fails."""
     reapplyInterval: str | None = None
     """Time after which unchanged objects are applied again; the default is 60m."""
     suspend: bool | None = None

@@ -29,7 +29,7 @@ class Victim:
         self.kills = 0
         self.replica = Replica(kube, http)
         self._chance = Random(seed)  # noqa: S311 - repeatable test data
-        kube.event_hooks["response"].append(self._answered)
+        self._ask, kube.cluster.ask = kube.cluster.ask, self._ask_and_die
 
     async def __call__(self, scope: Any, receive: Any, send: Any) -> None:
         reply = []
@@ -44,9 +44,11 @@ class Victim:
         for message in reply:
             await send(message)
 
-    async def _answered(self, answer: Answer) -> None:
-        if answer.request.method != "GET" and await self._kill(AFTER_A_WRITE):
+    async def _ask_and_die(self, method: str, *request: Any) -> Answer:
+        answer = await self._ask(method, *request)
+        if method != "GET" and await self._kill(AFTER_A_WRITE):
             await asyncio.sleep(0)  # the pass ends here, and does not see the answer
+        return answer
 
     async def _kill(self, share: float) -> bool:
         if self._chance.random() >= share:
@@ -71,7 +73,7 @@ class Router:
     @asynccontextmanager
     async def killing(self, namespace: str, seed: int) -> AsyncIterator[Victim]:
         account = await self._cluster.account(NAMESPACE, ACCOUNT)
-        async with self._cluster.client(account) as kube, stack.pool() as http:
+        async with self._cluster.client(account, lean=True) as kube, stack.pool() as http:
             victim = self._victims[namespace] = Victim(kube, http, seed)
             try:
                 yield victim

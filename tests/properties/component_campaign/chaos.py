@@ -38,7 +38,7 @@ THIEF = "somebody-else"
 """Value of the owner label on objects that a person has given to another owner."""
 _NO_DEPENDENT = re.compile(
     r"^/(apis?|version)$|/core\.cs\.sap\.com/|/events|/kube-system$|/secrets/far$|/namespaces/default/leases"
-    rf"|/secrets/{KEY_SECRET}$"
+    rf"|/secrets/{KEY_SECRET}$|/secrets/component-history-"
 )
 
 
@@ -164,6 +164,8 @@ class Chaos:
         if _NO_DEPENDENT.search(scope["path"]):
             return
         name, request = ABOUT.get()["name"], f"{scope['method']} {scope['path']}"
+        if self._setup.upgrader and request == "POST /api/v1/namespaces/default/secrets":
+            return  # it may store a revision
         self._setup.check_request(
             name, observer, dict(scope["headers"]).get(b"impersonate-user", b"").decode(), request
         )

@@ -10,6 +10,7 @@ from collections import defaultdict
 from contextvars import ContextVar
 from typing import NamedTuple
 
+from hooks.component.controllers.history_store import TYPE
 from hooks.component.model.names import MOVED, UPDATE_POLICY
 from hooks.component.model.status import Key
 from hooks.local.kubernetes.registry.store import Change, Store
@@ -31,6 +32,8 @@ class Wish(NamedTuple):
     deleted: bool = False
     orphans: bool = False
     """The deletion had `--cascade=orphan`."""
+    earlier: dict[Key, Object] | None = None
+    """The manifests that a rollback goes back to."""
 
 
 class Start(NamedTuple):
@@ -51,6 +54,7 @@ class Losses:
         self._marked: dict[str, str] = {}
         """By UID, why an object must stay for good."""
         self._passwords: dict[Key, Object] = {}
+        self._generations: dict[tuple[str, int], dict[Key, Object]] = {}
         # Before the controllers, which empty a Namespace as soon as it is deleted.
         home.observers.insert(0, self._wish_changed)
         store.observers.insert(0, self._object_changed)
@@ -68,14 +72,16 @@ class Losses:
         if kind == "Component":
             orphans = wish.orphans or "orphan" in meta.get("finalizers", ())
             wish = wish._replace(spec=change.new["spec"], deleted="deletionTimestamp" in meta, orphans=orphans)
+            wish = wish._replace(earlier=self._generations.get((meta["name"], generation_in_use(change.new))))
         elif change.old is None or change.old["spec"] != change.new["spec"]:
             wish = wish._replace(manifests={key_of(one): one for one in self._meant[meta["name"]]})
+            self._generations[meta["name"], meta["generation"]] = wish.manifests
         if wish != wishes[-1]:
             wishes.append(wish)
 
     def _object_changed(self, _table: str, change: Change) -> None:
         live, actor = change.new, ABOUT.get()
-        if live.get("kind") in INTERNAL:
+        if live.get("kind") in INTERNAL or live.get("type") == TYPE:
             return
         key, uid = Key.of(live), live["metadata"]["uid"]
         if key.name.endswith(PASSWORD) and self._passwords.setdefault(key, live["data"]) != live["data"]:
@@ -115,7 +121,8 @@ class Losses:
         wishes = self._since_start(name)
         if all(wish.orphans for wish in wishes):
             return "--cascade=orphan keeps"
-        reasons = [_objection(key, one.manifests.get(key), other) for one in wishes for other in wishes]
+        versions = [some for one in wishes for some in (one.manifests, one.earlier) if some is not None]
+        reasons = [_objection(key, some.get(key), wish) for some in versions for wish in wishes]
         return reasons[-1] if all(reasons) else ""
 
     def _why_it_holds(self, name: str, container: Key, live: Object) -> str:
@@ -128,6 +135,14 @@ class Losses:
 
     def _since_start(self, name: str) -> list[Wish]:
         return self._wishes[name][self._start.get().wishes.get(name, 0) :]
+
+
+def generation_in_use(component: Object) -> int | None:
+    """Returns the generation of the Blueprint that a rollback goes back to."""
+    status = component.get("status", {})
+    to = status.get("operation", {}).get("rollback", {}).get("to")
+    found = (one["sourceRevision"] for one in status.get("history", ()) if one["revision"] == to)
+    return next((int(text.removeprefix("generation:")) for text in found), None)
 
 
 def _objection(key: Key, manifest: Object | None, wish: Wish) -> str:

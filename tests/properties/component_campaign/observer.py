@@ -5,6 +5,7 @@ from __future__ import annotations
 from collections import defaultdict
 from typing import Any
 
+from hooks.component.controllers.history_store import TYPE
 from hooks.component.engine.observe.ownership import owner_id
 from hooks.component.model.names import DELETE_POLICY, OWNER_ID, RESOURCE_POLICY
 from hooks.component.model.policies import DeletePolicy
@@ -13,6 +14,8 @@ from hooks.component.model.status import Item, Key
 from hooks.local.kubernetes.registry.store import Change, Store
 
 Object = dict[str, Any]
+MOST_REVISIONS = 4
+"""No user keeps more than three, and a new one is stored before the oldest goes."""
 INTERNAL = {"Event", "Lease", "Component", "Blueprint", "BlueprintVersion"}
 KEEP = ((DELETE_POLICY, "orphan"), (RESOURCE_POLICY, "keep"))
 """The annotations with which the users of the campaign keep an object."""
@@ -86,6 +89,8 @@ class Observer:
             self._released.discard(key)
             return
         self.objects[key] = change.new
+        if change.new.get("type") == TYPE and int(key.name.rpartition("-")[2]) > MOST_REVISIONS:
+            self.problems.append(f"{key} is one stored revision too many")
         for base in filter(None, map(self.objects.get, containers_of(key))):
             if is_kept(change.new) or after not in ("", owner_of(base)):
                 self._shelters.add(base["metadata"]["uid"])

@@ -18,12 +18,12 @@ _ACCESS: tuple[Object, ...] = ({}, {"serviceAccountName": ACCOUNT}, {"kubeConfig
 class Setup:
     """`access` has a part of each Component's spec. A `plain` trial has one cluster and no dependencies."""
 
-    def __init__(self, cluster: RunningCluster, chance: Random, keeper: bool) -> None:
-        self.keeper = keeper
-        self.plain = keeper or chance.random() < 0.25
+    def __init__(self, cluster: RunningCluster, chance: Random, keeper: bool, upgrader: bool) -> None:
+        self.keeper, self.upgrader = keeper, upgrader
+        self.plain = keeper or upgrader or chance.random() < 0.25
         names = ("one", "two") if self.plain else ("one", "two", "three")
         self.access = {name: {} if self.plain else chance.choice(_ACCESS) for name in names}
-        if keeper:
+        if keeper or upgrader:
             self.access = {name: chance.choice(_ACCESS[:2]) for name in names}
         self.far = KubernetesApi(cluster.clock, seeded(2))
         self.here = Observer(cluster.api._store, cluster.api._store)

@@ -6,6 +6,7 @@ import asyncio
 import json
 
 from hooks.clock import Random, seeded
+from hooks.component.controllers.history_store import TYPE
 from tests.properties.campaign.chaos import Lagging
 from tests.properties.campaign.result import Result
 from tests.properties.campaign.traffic import Traffic
@@ -13,11 +14,14 @@ from tests.properties.component_campaign.chaos import Chaos
 from tests.properties.component_campaign.keeper import FAVOURITES, Keeper
 from tests.properties.component_campaign.order import Order
 from tests.properties.component_campaign.setup import Setup
+from tests.properties.component_campaign.upgrader import Upgrader
 from tests.properties.component_campaign.user import User
 from tests.support.component.running import RunningCluster
 
 PATIENCE = 900.0
 """Seconds without faults after which all Components must be settled. After an error, a pass follows within 300."""
+UPGRADES = 4
+"""One of so many seeds has failed upgrades and rollbacks."""
 
 
 def favourite_of(seed: int) -> str:
@@ -35,7 +39,8 @@ async def trial(seed: int) -> Result:
         result.story.append(f"{cluster.clock.monotonic():8.2f} {event}")
 
     traffic = Traffic(cluster.net)
-    setup, order = Setup(cluster, chance, bool(favourite_of(seed))), Order(cluster)
+    upgrades = seed % UPGRADES == UPGRADES - 1
+    setup, order = Setup(cluster, chance, bool(favourite_of(seed)), upgrades), Order(cluster)
     note(f"Components: {setup.access}")
     await setup.grant()
     await setup.renew_kubeconfig()
@@ -43,7 +48,7 @@ async def trial(seed: int) -> Result:
     if setup.keeper:  # with its own dice, so that a change of the operator changes few of its actions
         user: User = Keeper(cluster, setup, seeded(seed + 10**9), note, chaos, favourite_of(seed))
     else:
-        user = User(cluster, setup, chance, note, chaos.pause)
+        user = (Upgrader if upgrades else User)(cluster, setup, chance, note, chaos.pause)
     try:
         await user.begin()
         await _live(cluster, chaos, user, order, result, chance)
@@ -53,6 +58,7 @@ async def trial(seed: int) -> Result:
     for observer in (setup.here, setup.there):
         result.problems += observer.problems
         result.problems += [f"left behind: {key}" for key in sorted(observer.labelled())]
+        result.problems += [f"left behind: {key}" for key, one in observer.objects.items() if one.get("type") == TYPE]
     errors = [line for line in cluster.log.getvalue().splitlines() if json.loads(line)["level"] == "ERROR"]
     result.problems += [f"hooks logged {line[:2000]}" for line in errors[:3]]
     result.figures = f"{cluster.clock.monotonic():.0f} s, {cluster.api._store.version} writes"

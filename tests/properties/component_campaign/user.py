@@ -78,14 +78,16 @@ class User:
             for one in self._observer.components.values()
             if one.get("status", {}).get("state") != "Ready"
         ]
-        for name, manifests in self._wanted.items():
-            label = self._observer.label("default", name)
-            for manifest in manifests:
-                live = self._setup.observer(name).objects.get(key_of(manifest))
-                if is_purged(manifest) is not (live is None):
-                    found.append(f"{key_of(manifest)} {'does not exist' if live is None else 'is not purged'}")
-                elif live is not None and not _matches(live, manifest, label):
-                    found.append(f"{key_of(manifest)} is not as in the manifest")
+        return found + [one for name, manifests in self._wanted.items() for one in self._differences(name, manifests)]
+
+    def _differences(self, name: str, manifests: list[Object]) -> list[str]:
+        found, label = [], self._observer.label("default", name)
+        for manifest in manifests:
+            live = self._setup.observer(name).objects.get(key_of(manifest))
+            if is_purged(manifest) is not (live is None):
+                found.append(f"{key_of(manifest)} {'does not exist' if live is None else 'is not purged'}")
+            elif live is not None and not _matches(live, manifest, label):
+                found.append(f"{key_of(manifest)} is not as in the manifest")
         return found
 
     async def _write(self, name: str, final: bool = False) -> None:

@@ -8,13 +8,19 @@ import socket
 import subprocess
 import sys
 from contextlib import aclosing
+from math import inf
 
 import pytest
 
+from hooks.clock import SystemClock
+from hooks.component.controllers.health import TOO_COSTLY, Health
+from hooks.component.engine.read.component import read_component
+from hooks.component.model.status import Key
 from hooks.component.monitoring.health import sandbox_warning
 from hooks.component.render.pool import Pool
 from hooks.component.render.process import COMMAND, WorkerProcess
 from hooks.component.render.sandbox import WITH_PORTS, landlock_version
+from hooks.meta.deadline import Deadline
 from tests.support.rendering import chart, engine, fault_of, job_of, objects_of, showing
 from tests.support.sops import age_key, encrypted, pgp_key
 
@@ -131,6 +137,23 @@ async def test_all_libraries_and_kustomize_work_inside_the_sandbox():
     async with aclosing(Pool([WorkerProcess()], seconds=120)) as pool:
         result = await pool.run(job_of(files)._replace(keys={"a.agekey": age.private, "b.asc": pgp.private}))
     assert (result.fault, [item["data"] for item in result.objects]) == ("", [{"text": "age pgp 60"}])
+
+
+@pytest.mark.sweep
+@pytest.mark.real_time
+async def test_an_expression_runs_inside_the_sandbox_and_a_costly_one_is_stopped():
+    async def judged(pool, expression):
+        rules = [{"apiVersion": "v1", "kind": "Thing", "current": expression}]
+        spec = {"sourceRef": {}, "healthCheckExprs": rules}
+        component = read_component({"metadata": {"namespace": "a", "uid": "b"}, "spec": spec})
+        live = {"apiVersion": "v1", "kind": "Thing", "metadata": {"name": "c"}, "all": list(range(1000))}
+        found = await Health(pool, SystemClock()).readiness(component, Deadline(inf), {Key.of(live): live})
+        return found(live, None).ready if callable(found) else found.text
+
+    endless = "all.all(a, all.all(b, all.all(c, all.all(d, d >= 0))))"
+    async with aclosing(Pool([WorkerProcess()], seconds=120)) as pool:
+        assert await judged(pool, "all.size() == 1000") is True
+        assert await judged(Pool(pool.workers, 0.5, trace=0.5), endless) == TOO_COSTLY
 
 
 def test_a_schema_reads_no_other_document(tmp_path):

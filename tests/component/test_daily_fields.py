@@ -1,0 +1,165 @@
+"""Ignored fields, values from ConfigMaps and files, and readiness by expressions."""
+
+from __future__ import annotations
+
+import asyncio
+from base64 import b64encode
+
+import pytest
+
+from hooks.component.model.names import DRIFT
+from tests.support.component.app import manifest
+from tests.support.component.plans import plan
+from tests.support.component.running import running_components, running_user
+from tests.support.component.runs import counted, hook_job
+from tests.support.component.scenarios_daily import SCENARIOS
+from tests.support.component.scenarios_rendering import until_text
+from tests.support.component.user import Object, blueprint, component, config_map, secret
+from tests.support.rendering import chart, inside, showing
+from tests.support.sops import age_key, encrypted
+
+
+def holding(name: str, **data: str) -> Object:
+    return {"apiVersion": "v1", "kind": "ConfigMap", "metadata": {"name": name}, "data": data}
+
+
+def checked(current: str, kind: str = "ConfigMap", version: str = "v1") -> Object:
+    return {"healthCheckExprs": [{"apiVersion": version, "kind": kind, "current": current}]}
+
+
+@pytest.mark.parametrize("name", SCENARIOS)
+async def test_scenario(name: str) -> None:
+    async with running_user() as user:
+        await SCENARIOS[name](user, name)
+
+
+@pytest.mark.quick
+async def test_an_ignored_field_is_set_once_and_is_no_drift() -> None:
+    rules = [{"name": "a", "paths": ["/data/text", "/metadata/annotations/example.com~1mark"]}]
+    async with running_components() as cluster:
+        user = cluster.user()
+        await user.provide(config_map("a"), config_map("b"))
+        await user.apply(component("app", ignoreFields=rules))
+        await user.patch("Component", "app", {"metadata": {"annotations": {DRIFT: "correct"}}})
+        await user.until_shown("Ready")
+        for name in "ab":
+            await user.patch(
+                "ConfigMap", name, {"data": {"text": "mine"}, "metadata": {"annotations": {"example.com/mark": "x"}}}
+            )
+        await user.until_live("ConfigMap", "b", lambda live: live["data"] == {"text": "hello"})
+        await asyncio.sleep(30)
+        cluster.requests.clear()
+        await asyncio.sleep(30)
+        assert [one for one in cluster.requests if one[0] != "GET"] == []
+        await user.provide(manifest("ConfigMap", "a"), config_map("c"))
+        await user.until_gone("ConfigMap", "b")
+        live = await user.live("ConfigMap", "a")
+        assert (live["data"], live["metadata"]["annotations"]["example.com/mark"]) == ({"text": "mine"}, "x")
+
+
+@pytest.mark.parametrize(
+    ("path", "says"),
+    [
+        *((one, "write a JSON pointer") for one in ("spec.replicas", "", "/", "/a//b", "/a~2")),
+        *((one, "which the operator needs") for one in ("/metadata", "/metadata/name", "/metadata/*", "/*", "/kind")),
+    ],
+)
+async def test_a_wrong_pointer_is_refused(path: str, says: str) -> None:
+    async with running_user() as user:
+        await user.deploy(config_map("a"), ignoreFields=[{"paths": [path]}])
+        assert "spec.ignoreFields[0].paths" in (await user.until_shown("Error", says)).replace("Spec", "spec")
+
+
+@pytest.mark.quick
+@pytest.mark.parametrize("is_chart", [True, False])
+async def test_values_come_from_files_then_from_objects_then_from_the_spec(is_chart: bool) -> None:
+    prefix = ".Values" * is_chart
+    shown = showing("cat " + " ".join(f"{prefix}.{name}" for name in "abcde"))
+    own = chart(a=shown) if is_chart else {"a.yaml": shown}
+    files = inside("app", own | {"base.yaml": "{a: 1, b: 1, c: 1, d: 1, e: 1}"}) | {"env/live.yaml": "{b: 2, c: 2}"}
+    refs = [{"kind": "ConfigMap", "name": "same"}, {"name": "same"}]
+    spec = {"path": "app", "valuesFiles": ["base.yaml", "/env/live.yaml"], "valuesFrom": refs, "values": {"e": 5}}
+    async with running_user() as user:
+        await user.apply(secret("same", values="{d: 4, e: 4}"))
+        await user.deploy_files(files, **spec)
+        await user.until_shown("Pending", "ConfigMap default/same does not exist: create it")
+        await user.apply(holding("same", values="{c: 3, d: 3}"))
+        await until_text(user, "1 2 3 4 5")
+        await user.deploy_files(files | {"env/live.yaml": "b: 9"}, **spec)
+        await until_text(user, "1 9 3 4 5")
+        assert (await plan(user, holding("same", values="c: 7"))).verbs == {"shown": "change"}
+        binary = {"data": None, "binaryData": {"values": b64encode("c: 8".encode("utf-16")).decode()}}
+        await user.patch("ConfigMap", "same", binary)
+        await until_text(user, "1 9 8 4 5", within=700)
+
+
+@pytest.mark.parametrize(
+    ("path", "says"),
+    [("../../x.yaml", "leads out of the source"), ("gone.yaml", 'means "app/gone.yaml", which is no file')],
+)
+async def test_a_values_file_that_is_not_there_changes_nothing(path: str, says: str) -> None:
+    async with running_user() as user:
+        await user.deploy_files({"app/a.yaml": config_map("a")}, path="app", valuesFiles=[path])
+        await user.until_shown("Error", f"valuesFiles[0] {says}")
+
+
+async def test_a_values_file_is_decrypted() -> None:
+    key = age_key()
+    files = inside("app", chart(a=showing(".Values.word"))) | {
+        "v.yaml": encrypted("v.yaml", "word: hidden", key).decode()
+    }
+    async with running_user() as user:
+        await user.apply(secret("keys", **{"a.agekey": key.private.decode()}))
+        await user.deploy_files(files, path="app", valuesFiles=["../v.yaml"])
+        await user.until_shown("Error", "spec.decryption")
+        await user.deploy_files(
+            files, path="app", valuesFiles=["../v.yaml"], decryption={"secretRef": {"name": "keys"}}
+        )
+        await until_text(user, "hidden")
+
+
+async def test_variables_come_from_a_watched_config_map() -> None:
+    async with running_user() as user:
+        await user.restart_hooks(watched=("configmaps",))
+        await user.apply(holding("variables", word="first"))
+        spec = {"postBuild": {"substituteFrom": [{"kind": "ConfigMap", "name": "variables"}]}}
+        await user.deploy(config_map("shown", text="${word}"), **spec)
+        await until_text(user, "first")
+        await user.until_shown("Ready")
+        await user.apply(holding("variables", word="second"))
+        await until_text(user, "second", within=5)
+
+
+async def test_a_wrong_expression_is_refused_before_any_hook() -> None:
+    async with counted() as (user, runs):
+        await user.deploy_files(chart(a=config_map("a"), hook=hook_job("hook", "pre-install")), **checked("data.a =="))
+        await user.until_shown("Error", "healthCheckExprs[0].current is not valid CEL, at 1:10")
+        assert runs.taken() == []
+
+
+@pytest.mark.parametrize(
+    ("expression", "state", "says"),
+    [
+        ("data.text", "Error", "gives neither true nor false"),
+        ("isUp(data)", "Error", "calls isUp, which is unknown"),
+        ("spec.size > 1", "Processing", "the object has no field spec"),
+        ("has(status.phase) || data.text.matches('^h')", "Ready", ""),
+    ],
+)
+async def test_what_an_expression_can_give(expression: str, state: str, says: str) -> None:
+    async with running_user() as user:
+        await user.deploy(config_map("a"), **checked(expression))
+        await user.until_shown(state, says)
+
+
+async def test_an_expression_does_not_end_a_hook_and_a_plan_uses_it() -> None:
+    files = chart(a=config_map("a"), hook=hook_job("hook", "pre-install", takes="never"))
+    async with running_user() as user:
+        await user.deploy_files(files, **checked("true", "Job", "batch/v1"))
+        await asyncio.sleep(30)
+        assert await user.get("ConfigMap", "a") is None
+        await user.deploy_files(chart(a=config_map("a")), **checked("false"))
+        await user.until_shown("Processing", "current is false", within=700)
+        assert (await plan(user, blueprint("app") | {"spec": {"files": chart(a=config_map("a"))}})).says(
+            "current is false"
+        )

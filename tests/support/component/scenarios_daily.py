@@ -1,0 +1,120 @@
+"""Rollbacks, ignored fields and expressions, on any API server. Each scenario gets a name for all its objects."""
+
+from __future__ import annotations
+
+from base64 import b64encode
+from collections.abc import Awaitable, Callable
+
+import yaml
+
+from hooks.component.model.names import DRIFT, RECONCILE_AT
+from tests.support.component.app import AppUser, deployment, manifest
+from tests.support.component.runs import hook_job
+from tests.support.component.scenarios_edits import another, texts, workload
+from tests.support.component.scenarios_protection import remove
+from tests.support.component.user import Object, blueprint, component, definition, instance
+from tests.support.rendering import chart
+
+LONG = 240.0
+
+
+async def deploy_files(user: AppUser, name: str, files: Object, **spec: object) -> None:
+    await user.apply(blueprint(name) | {"spec": {"files": files}}, component(name, **spec))
+
+
+async def an_image_that_never_starts(user: AppUser, name: str, is_chart: bool) -> None:
+    """The upgrade also changes the generated password, and adds an object."""
+
+    def files(version: int, takes: str) -> Object:
+        web = deployment(name, ready_after="0s").replace("app:1", f"app:{version}")
+        web = web.replace("      labels:\n", f"      annotations: {{simulated/ready-after: {takes}}}\n      labels:\n")
+        web = web.replace("simulated/ready-after: 0s", f"simulated/ready-after: {takes}")
+        word = f"stringData: {{word: '{{{{ randAlphaNum {version + 8} }}}}'}}\n"
+        parts = {"web": web, "db": manifest("Secret", name) + word, "more": manifest("ConfigMap", f"{name}-{version}")}
+        if is_chart:
+            return chart(**parts, hook=hook_job(f"{name}-back-{version}", "post-rollback", takes="0s"))
+        listed = {f"{part}.yaml": text for part, text in parts.items()}
+        return listed | {"kustomization.yaml": yaml.safe_dump({"resources": list(listed)})}
+
+    await deploy_files(user, name, files(1, "0s"), rollback={"history": 3, "retries": 1}, timeout="3s")
+    await user.until_state("Ready", name, within=LONG)
+    password = (await user.live("Secret", name))["data"]
+    await deploy_files(user, name, files(2, "never"), rollback={"history": 3}, timeout="3s")
+    await user.until_live("Secret", name, lambda live: live["data"] != password, LONG)
+    await user.until_state("Error/RolledBack", name, f"Deployment default/{name} is not ready", LONG)
+    pod = (await user.live("Deployment", name))["spec"]["template"]["spec"]
+    assert (pod["containers"][0]["image"], (await user.live("Secret", name))["data"]) == ("example.org/app:1", password)
+    assert [bool(await user.get("ConfigMap", f"{name}-{version}")) for version in (1, 2)] == [True, False]
+    assert [bool(await user.get("Job", f"{name}-back-{version}")) for version in (1, 2)] == [is_chart, False]
+    [entry] = (await user.live("Component", name))["status"]["history"]
+    await user.delete("Component", name)
+    await user.until_gone("Component", name, within=LONG)
+    assert await user.get("Secret", entry["secret"]) is None
+
+
+async def fields_of_others_stay(user: AppUser, name: str, policy: str) -> None:
+    """As an autoscaler and cert-manager do, others change fields that the manifests have too."""
+    group, ours, theirs = f"{name}.example", b64encode(b"placeholder").decode(), b64encode(b"injected").decode()
+
+    def objects(version: int) -> Object:
+        rules = [{"apiGroups": [group], "apiVersions": ["v1"], "operations": ["CREATE"], "resources": ["nothings"]}]
+        common = {"sideEffects": "None", "admissionReviewVersions": ["v1"], "rules": rules, "timeoutSeconds": version}
+        config = {"url": "https://hook.example/", "caBundle": ours}
+        hooks = [{"name": f"{one}.{group}", "clientConfig": config, **common} for one in ["b", "a"][:version][::-1]]
+        head = {"apiVersion": "admissionregistration.k8s.io/v1", "kind": "ValidatingWebhookConfiguration"}
+        web = workload(name, main={"image": f"example.org/app:{version}"}, paused=False)
+        return {"all.yaml": "---\n".join(texts(head | {"metadata": {"name": name}, "webhooks": hooks}, web))}
+
+    async def seen() -> tuple[object, ...]:
+        web, hooks = await user.live("Deployment", name), await user.live("ValidatingWebhookConfiguration", name)
+        bundles = {one["name"][0]: one["clientConfig"]["caBundle"] for one in hooks["webhooks"]}
+        return web["spec"]["replicas"], web["spec"]["template"]["spec"]["containers"][0]["image"][-1], bundles
+
+    ignored = [{"kind": "Deployment", "paths": ["/spec/replicas"]}, {"paths": ["/webhooks/*/clientConfig/caBundle"]}]
+    never = [{"apiVersion": "apps/v1", "kind": "Deployment", "current": "true"}]
+    spec = {"ignoreFields": ignored, "updatePolicy": policy, "healthCheckExprs": never}
+    await deploy_files(user, name, objects(1), **spec)
+    await user.until_state("Ready", name)
+    assert await seen() == (0, "1", {"b": ours})
+    [hook] = (await user.live("ValidatingWebhookConfiguration", name))["webhooks"]
+    hook["clientConfig"]["caBundle"] = theirs
+    await another(user).patch("ValidatingWebhookConfiguration", name, {"webhooks": [hook]})
+    await user.patch("Deployment", name, {"spec": {"replicas": 1}})
+    await user.patch("Component", name, {"metadata": {"annotations": {DRIFT: "correct", RECONCILE_AT: "now"}}})
+    await deploy_files(user, name, objects(2), **spec)
+
+    async def upgraded() -> bool:
+        status = (await user.live("Component", name))["status"]
+        return (status["state"], status.get("lastAppliedRevision")) == ("Ready", "generation:2")
+
+    await user.until(upgraded)
+    assert await seen() == (1, "2", {"a": ours, "b": theirs})
+    await remove(user, name)
+
+
+async def an_expression_says_when_it_is_ready(user: AppUser, name: str) -> None:
+    group = f"{name}.example"
+    rule = {"apiVersion": f"{group}/v9", "kind": "Pool", "failed": "status.phase == 'Broken'"}
+    rule["current"] = "status.members.filter(one, one.up).size() >= 2"
+    files = {"crd.yaml": definition(group, "Pool"), "pool.yaml": instance(group, name, "Pool")}
+    await deploy_files(user, name, files, healthCheckExprs=[rule])
+    await user.until_state("Processing", name, "[0].failed cannot be evaluated: the object has no field phase")
+    path, merge = f"/apis/{group}/v1/namespaces/default/pools/{name}/status", "application/merge-patch+json"
+    for phase, up, state, text in (
+        ("Broken", 2, "Processing", "spec.healthCheckExprs[0].failed is true"),
+        ("Up", 1, "Processing", "spec.healthCheckExprs[0].current is false"),
+        ("Up", 2, "Ready", ""),
+    ):
+        status = {"phase": phase, "members": [{"up": index < up} for index in range(3)]}
+        assert (await user.client.patch(path, json={"status": status}, headers={"Content-Type": merge})).is_success
+        await user.until_state(state, name, text)
+    await remove(user, name)
+
+
+SCENARIOS: dict[str, Callable[[AppUser, str], Awaitable[None]]] = {
+    "chart-back": lambda user, name: an_image_that_never_starts(user, name, True),
+    "kustomization-back": lambda user, name: an_image_that_never_starts(user, name, False),
+    "ignored-apply": lambda user, name: fields_of_others_stay(user, name, "SsaOverride"),
+    "ignored-replace": lambda user, name: fields_of_others_stay(user, name, "Replace"),
+    "expression": an_expression_says_when_it_is_ready,
+}
