@@ -6,6 +6,7 @@ from argparse import ArgumentParser, Namespace
 from collections.abc import Callable
 
 from hooks.cli.shared.arguments import add_scope, add_timeout, run_with
+from hooks.cli.shared.asking import MANAGER
 from hooks.cli.shared.cluster import Cluster
 from hooks.cli.shared.components import NAME, component_path, named_component
 from hooks.cli.shared.objects import CommandError, Objects
@@ -22,8 +23,6 @@ EXAMPLES = """
 %(prog)s shop --to-revision 4
 %(prog)s shop --undo            # apply the source again
 """
-MANAGER = "aruba-hooks"
-"""Not a name of kubectl: Flux would remove the annotation."""
 POLL = 0.5
 
 

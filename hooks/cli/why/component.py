@@ -100,7 +100,10 @@ async def _object(inquiry: Inquiry, record: Record) -> Cause | None:
         return unreadable(key, found, record.message)
     if found is None:  # a failed hook may have been deleted by its policy
         return None if record.phase == Phase.DELETING else Finding(key, NOT_FOUND, message=record.message)
-    return None if _is_fine(inquiry, key, found) else Suspect(key, found)
+    if not _is_fine(inquiry, key, found):
+        return Suspect(key, found)
+    by_expression = "spec.healthCheckExprs" in record.message  # only the operator evaluates those
+    return Finding(key, record.phase, record.reason, record.message) if by_expression else None
 
 
 def _is_fine(inquiry: Inquiry, key: Key, raw: Raw) -> bool:

@@ -53,7 +53,7 @@ BLUEPRINTS = {
     "full": _sample(
         "Blueprint",
         {
-            "files": {"shop/greeting.yaml": _GREETING, "shop/web.yaml": _SHOP},
+            "files": {"shop/greeting.yaml": _GREETING, "shop/web.yaml": _SHOP, "production.yaml": "replicas: 3\n"},
             "binaryFiles": {"shop/icon.gif": "R0lGODlhAQABAAAAADs="},
         },
     ),
@@ -70,7 +70,11 @@ COMPONENTS = {
             "namespace": "shop",
             "name": "shop",
             "values": {"replicas": 2},
-            "valuesFrom": [{"name": "shop-values", "key": "values.yaml"}],
+            "valuesFiles": ["/production.yaml"],
+            "valuesFrom": [
+                {"kind": "ConfigMap", "name": "shop-settings"},
+                {"name": "shop-values", "key": "values.yaml"},
+            ],
             "decryption": {"provider": "sops", "secretRef": {"name": "shop-keys"}},
             "postBuild": {
                 "substitute": {"region": "it"},
@@ -88,6 +92,9 @@ COMPONENTS = {
             "requeueInterval": "10m",
             "retryInterval": "1m",
             "timeout": "5m",
+            "rollback": {"history": 3, "retries": 1, "automatic": True},
+            "ignoreFields": [{"kind": "Deployment", "paths": ["/spec/replicas"]}],
+            "healthCheckExprs": [{"apiVersion": "example.com/v1", "kind": "Pool", "current": "status.phase == 'Up'"}],
             "reapplyInterval": "60m",
             "suspend": False,
             "skipHooks": False,

@@ -30,5 +30,7 @@ spec:
             containers:
               - name: web
                 image: nginx
+    production.yaml: |
+      replicas: 3
   binaryFiles:
     shop/icon.gif: R0lGODlhAQABAAAAADs=

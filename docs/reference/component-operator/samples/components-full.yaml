@@ -16,7 +16,11 @@ spec:
   name: shop
   values:
     replicas: 2
+  valuesFiles:
+    - /production.yaml
   valuesFrom:
+    - kind: ConfigMap
+      name: shop-settings
     - name: shop-values
       key: values.yaml
   decryption:
@@ -54,6 +58,18 @@ spec:
   requeueInterval: 10m
   retryInterval: 1m
   timeout: 5m
+  rollback:
+    history: 3
+    retries: 1
+    automatic: true
+  ignoreFields:
+    - kind: Deployment
+      paths:
+        - /spec/replicas
+  healthCheckExprs:
+    - apiVersion: example.com/v1
+      kind: Pool
+      current: status.phase == 'Up'
   reapplyInterval: 60m
   suspend: false
   skipHooks: false
