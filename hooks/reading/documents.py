@@ -71,14 +71,6 @@ def find_objects(
     return result
 
 
-def read_maps(name: str, content: Content, parse: Parse = _parse, *, secret: bool = False) -> list[Raw]:
-    """Reads a map from each document. A parser's own words may quote a value, so they are not shown for a `secret`."""
-    found = [(line, _read(document, parse, secret)) for line, document in split(_text(name, content))]
-    if faults := [f"{name}{_near(one, line)}: {one.text}" for line, one in found if isinstance(one, ParseFault)]:
-        raise Unreadable(*faults)
-    return [one for _, one in found if isinstance(one, dict)]
-
-
 def read_map(name: str, content: Content, parse: Parse = _parse) -> Raw:
     """Reads a file with one map. As in a kubeconfig or a Chart.yaml, further documents do not count."""
     text = _text(name, content)
@@ -105,7 +97,7 @@ def read_values(files: Mapping[str, Content], parse: Parse = _parse, *, secret: 
     faults: list[str] = []
     for name, content in files.items():
         try:
-            values = merged(values, reduce(merged, read_maps(name, content, parse, secret=secret), {}))
+            values = merged(values, reduce(merged, _maps(name, content, parse, secret), {}))
         except Unreadable as fault:
             faults += fault.args
     if faults:
@@ -125,6 +117,14 @@ def check_separated(name: str, content: bytes, parse: Parse = _parse) -> None:
     for line, document in () if binary(text) else split(NOT_UTF8.sub(_LOST, text)):
         if fault := run_together(document, parse):
             raise Unreadable(f"{name}{_near(fault, line)}: {fault.text}")
+
+
+def _maps(name: str, content: Content, parse: Parse, secret: bool) -> list[Raw]:
+    """Reads a map from each document. A parser's own words may quote a value, so they are not shown for a `secret`."""
+    found = [(line, _read(document, parse, secret)) for line, document in split(_text(name, content))]
+    if faults := [f"{name}{_near(one, line)}: {one.text}" for line, one in found if isinstance(one, ParseFault)]:
+        raise Unreadable(*faults)
+    return [one for _, one in found if isinstance(one, dict)]
 
 
 def _text(name: str, content: Content) -> str:

@@ -46,8 +46,8 @@ def read_map(name: str, content: bytes) -> Raw:
 
 
 @_as_bad_input()
-def read_maps(name: str, content: bytes, secret: bool = False) -> list[Raw]:
-    return documents.read_maps(name, content, parse, secret=secret)
+def read_values(files: Mapping[str, Content]) -> Raw:
+    return documents.read_values(files, parse, secret=True)
 
 
 @_as_bad_input()

@@ -5,11 +5,14 @@ from __future__ import annotations
 import pytest
 
 from hooks.component.render import parser as of_worker
+from hooks.component.render.fault import BadInput
+from hooks.component.render.values import given_values
 from hooks.reading import parser as of_commands
 from hooks.reading.documents import read_json, read_map, read_objects, read_values
 from hooks.reading.fault import Unreadable
 from hooks.reading.files import read_files
 from tests.support.forms import HEAD
+from tests.support.rendering import job_of
 
 BOMB = "a0: &a0 [x, x]\n" + "".join(f"a{n}: &a{n} [*a{n - 1}, *a{n - 1}]\n" for n in range(1, 40))
 
@@ -82,3 +85,12 @@ def test_with_notes_only_what_is_meant_as_an_object_must_be_one():
 def test_every_unicode_encoding_is_read(encoding):
     content = '{\r\n\t"a": "è😀"\r\n}\r\n'.encode(encoding)
     assert read_map("a", content) == read_json("a", content) == read_values({"a": content}) == {"a": "è😀"}
+
+
+def test_a_component_names_all_faulty_values_and_takes_a_repeated_entry_last():
+    def job(*entries):
+        return job_of({})._replace(values_from=entries)
+
+    assert given_values(job(("a", b"x: 1"), ("b", b"x: 2"), ("a", b"x: 1")), ()) == {"x": 1}
+    with pytest.raises(BadInput, match=r"^file, near line 2: .* a tab, .*; secret: this is no valid YAML object$"):
+        given_values(job(("secret", b"x: !!int hidden")), [("file", b"x:\n\ty: 1")])
