@@ -11,7 +11,7 @@ from shlex import quote
 
 from hooks.cli.deploy.bundle import Bundle, bundle
 from hooks.cli.deploy.sending import Refused, send
-from hooks.cli.deploy.values import given_values
+from hooks.cli.deploy.values import given_values, large_numbers
 from hooks.cli.deploy.waves import follow
 from hooks.cli.render import as_yaml
 from hooks.cli.shared.cluster import Cluster, add_kubeconfig, with_cluster
@@ -65,7 +65,7 @@ def run(args: Namespace) -> int:
     try:
         values = given_values(args.values, args.set, args.set_string, args.set_file)
         source = pack(args.folder, args.templates, [Path(name) for name in args.values])
-        _say(*(f"note: {note}" for note in source.notes))
+        _say(*(f"note: {note}" for note in (*source.notes, *large_numbers(args.set))))
         made = bundle(args.name, source, values, args.service_account)
     except (BadInput, Unreadable) as fault:
         _say(*fault.args)
@@ -92,7 +92,7 @@ async def _deploy(made: Bundle, args: Namespace, cluster: Cluster) -> int:
         return 0
     code, text = await follow(component, cluster, args.timeout)
     if code:
-        _say(text, f"for the cause, run: kubectl component why {made.name} -n {namespace}{_connection(args)}")
+        _say(text, f"for the cause, run: {args.program} why component/{made.name} -n {namespace}{_connection(args)}")
     else:
         print(one_line(text))
     return code

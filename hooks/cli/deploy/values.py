@@ -45,6 +45,13 @@ def given_values(files: Sequence[str], typed: Sequence[str], texts: Sequence[str
     return values
 
 
+def large_numbers(lines: Sequence[str]) -> Iterator[str]:
+    """Yields notes. Helm's `--set` makes integers, but the values of a Component reach templates as floats."""
+    for steps, value in (one for line in lines for one in _assignments(_checked(line), _typed)):
+        if any(isinstance(one, int) and abs(one) >= 10**6 for one in (value if isinstance(value, list) else [value])):
+            yield f"a template may print the number in {_path(steps)} like 1e+06. For a tag or an ID, use --set-string"
+
+
 def _assignments(line: str, convert: Callable[[str], Any]) -> Iterator[tuple[Steps, Any]]:
     at = 0
     while at < len(line):

@@ -63,6 +63,11 @@ def test_values_are_merged_in_the_order_of_helm(deploy):
     assert component["values"] == {"a": None, "m": {"x": 1, "z": 2}, "b": "è", "c": "1", "d": "one\ntwo\n"}
 
 
+def test_a_number_that_helm_would_print_differently_gets_a_note(deploy):
+    _, _, said = deploy(CHART, "--set", "port=65535,image.tag=20260101")
+    assert ("in image.tag like 1e+06" in said, "port" in said) == (True, False)
+
+
 def test_each_byte_of_a_chart_arrives(deploy):
     odd = {"charts/sub.tgz": b"\x1f\x8b\0\xff", "è": "è".encode("latin-1"), "crlf": b"\xef\xbb\xbfa \r\n", "empty": b""}
     packed, component, _ = deploy(CHART | {f"app/{name}": content for name, content in odd.items()})
