@@ -20,7 +20,7 @@ class Health(NamedTuple):
 
 def script() -> str:
     """Returns the Lua script in the page's ConfigMap."""
-    (block,) = re.findall(r"```yaml\n(.*?)```", PAGE.read_text(), re.DOTALL)
+    (block,) = (one for one in re.findall(r"```yaml\n(.*?)```", PAGE.read_text(), re.DOTALL) if "health.lua" in one)
     customizations = yaml.safe_load(yaml.safe_load(block)["data"]["resource.customizations"])
     assert [*customizations] == ["arubacloud.com/*"]
     return str(customizations["arubacloud.com/*"]["health.lua"])
