@@ -51,6 +51,7 @@ def _origin(installed: Distribution, extra: str) -> str | None:
     if path and not git:
         return f"{path}[{extra}]"
     if git:
+        url = url.replace("file:///", "file://localhost/", 1)  # pip 23 refuses a URL without a host after a name
         url = f"{git['vcs']}+{url}@{git['commit_id']}"
     folder = f"#subdirectory={record['subdirectory']}" if "subdirectory" in record else ""
     return f"{NAME}[{extra}] @ {url}{folder}"

@@ -53,7 +53,7 @@ def test_it_never_takes_the_place_of_what_the_user_has_configured(tmp_path, caps
         assert "add --local" in capsys.readouterr().err
 
 
-GIT = {"url": "https://example.com/a.git", "vcs_info": {"vcs": "git", "commit_id": "abc"}}
+GIT = {"url": "file:///a.git", "vcs_info": {"vcs": "git", "commit_id": "abc"}}
 
 
 @pytest.mark.parametrize(
@@ -65,7 +65,7 @@ GIT = {"url": "https://example.com/a.git", "vcs_info": {"vcs": "git", "commit_id
         (
             "pipx_metadata.json",
             GIT,
-            "pipx install --force 'aruba-cloud-operator[x] @ git+https://example.com/a.git@abc'",
+            "pipx install --force 'aruba-cloud-operator[x] @ git+file://localhost/a.git@abc'",
         ),
         ("pipx_metadata.json", {}, "pipx runpip tool install 'needed>=1'"),
         ("", None, "TOP/bin/python -m pip install --requirement TOP/requirements/x.txt"),
