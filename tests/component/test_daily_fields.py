@@ -8,13 +8,14 @@ from base64 import b64encode
 import pytest
 
 from hooks.component.model.names import DRIFT
-from tests.support.component.app import manifest
+from tests.support.component.app import GROUP, manifest, widget
 from tests.support.component.plans import plan
 from tests.support.component.running import running_components, running_user
 from tests.support.component.runs import counted, hook_job
 from tests.support.component.scenarios_daily import SCENARIOS
+from tests.support.component.scenarios_edits import texts, workload
 from tests.support.component.scenarios_rendering import until_text
-from tests.support.component.user import Object, blueprint, component, config_map, secret
+from tests.support.component.user import Object, blueprint, component, config_map, definition, secret
 from tests.support.rendering import chart, inside, showing
 from tests.support.sops import age_key, encrypted
 
@@ -163,3 +164,58 @@ async def test_an_expression_does_not_end_a_hook_and_a_plan_uses_it() -> None:
         assert (await plan(user, blueprint("app") | {"spec": {"files": chart(a=config_map("a"))}})).says(
             "current is false"
         )
+
+
+@pytest.mark.parametrize("path", ["/data/word", "/stringData/word", "/stringData"])
+async def test_a_secret_keeps_an_ignored_value_without_correction_of_drift(path: str) -> None:
+    def version(text: str) -> str:
+        return manifest("Secret", "a") + f"stringData: {{word: {text}}}\n"
+
+    async with running_user() as user:
+        await user.deploy(version("first"), ignoreFields=[{"kind": "Secret", "paths": [path]}])
+        await user.until_ready()
+        await user.provide(version("second"))
+        await user.until_ready(2)
+        assert (await user.live("Secret", "a"))["data"] == {"word": b64encode(b"first").decode()}
+
+
+async def test_items_with_one_name_keep_their_own_values() -> None:
+    def version(number: int) -> str:
+        mounts = [{"name": "files", "mountPath": f"/{one}", "subPath": f"{one}{number}"} for one in "ab"]
+        return texts(workload("web", main={"volumeMounts": mounts}, pod={"volumes": [{"name": "files"}]}))[0]
+
+    async with running_user() as user:
+        await user.deploy(
+            version(1), ignoreFields=[{"paths": ["/spec/template/spec/containers/0/volumeMounts/*/subPath"]}]
+        )
+        await user.until_ready()
+        await user.provide(version(2))
+        await user.until_ready(2)
+        [main] = (await user.live("Deployment", "web"))["spec"]["template"]["spec"]["containers"]
+        assert [one["subPath"] for one in main["volumeMounts"]] == ["a1", "b1"]
+
+
+async def test_an_expression_sees_the_content_of_a_config_map_in_each_pass() -> None:
+    async with running_user() as user:
+        await user.deploy(config_map("a"), **checked("data.text == 'filled'"))
+        await user.until_shown("Processing")
+        await user.patch("ConfigMap", "a", {"data": {"text": "filled"}})
+        await user.until_ready()
+
+
+@pytest.mark.parametrize(("seen", "state"), [("1", "Ready"), (0, "Processing")])
+async def test_only_a_number_as_observed_generation_overrules_an_expression(seen: object, state: str) -> None:
+    """Argo Rollouts writes a text."""
+    async with running_user() as user:
+        await user.install(definition(GROUP))
+        await user.deploy(widget("a"), **checked("status.phase == 'Healthy'", "Widget", f"{GROUP}/v1"))
+        await user.until_shown("Processing", "has no field phase")
+        await user.set_status("Widget", "a", phase="Healthy", observedGeneration=seen)
+        await user.until_shown(state, "" if state == "Ready" else "has not yet seen the latest change")
+
+
+async def test_two_rules_for_one_kind_are_refused() -> None:
+    rules = [{"apiVersion": f"apps/{version}", "kind": "Deployment", "current": "true"} for version in ("v1", "v2")]
+    async with running_user() as user:
+        await user.deploy(config_map("a"), healthCheckExprs=rules)
+        await user.until_shown("Error", "healthCheckExprs[1] is a second rule for")

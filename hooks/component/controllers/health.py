@@ -52,7 +52,7 @@ class Health:
         version = digest([rule.model_dump() for rule in rules])
         if fault := self._faults.get((component.uid, version)):
             return fault
-        kinds = {(rule.apiVersion.rpartition("/")[0], rule.kind): index for index, rule in enumerate(rules)}
+        kinds = {rule.judges: index for index, rule in enumerate(rules)}
         texts = {key: _as_json(one) for key, one in live.items() if key[:2] in kinds}
         names = {key: digest([version, text]) for key, text in texts.items()}
         found = {key: self._results[name] for key, name in names.items() if name in self._results}
@@ -89,4 +89,8 @@ def _as_json(live: Raw) -> str:
 def _assess(results: Mapping[Key, Assessment], live: Raw, now: datetime) -> Assessment | HintFault:
     """No expression makes an object ready that is being deleted, or whose status is older than its spec."""
     result = results.get(Key.of(live))
-    return assess(live, now) if result is None else from_metadata(live) or result
+    if result is None:
+        return assess(live, now)
+    status = live.get("status")
+    counts = isinstance(status, dict) and isinstance(status.get("observedGeneration"), int)  # Argo Rollouts has a text
+    return from_metadata(live if counts else {"metadata": live["metadata"]}) or result

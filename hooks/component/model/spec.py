@@ -213,6 +213,11 @@ class HealthCheck(Part):
     failed: Expression | None = None
     """True if the object has failed. It is evaluated before current."""
 
+    @property
+    def judges(self) -> tuple[str, str]:
+        """The API group and the kind."""
+        return self.apiVersion.rpartition("/")[0], self.kind
+
 
 class RollbackSpec(Part):
     """Keeps the last revisions that were ready, and goes back to one if an upgrade fails."""

@@ -92,6 +92,44 @@ async def fields_of_others_stay(user: AppUser, name: str, policy: str) -> None:
     await remove(user, name)
 
 
+async def others_can_go_on_applying(user: AppUser, name: str) -> None:
+    """An apply without force fails on each field that the operator shares. An autoscaler writes a subresource."""
+    path = f"/apis/apps/v1/namespaces/default/deployments/{name}"
+
+    def objects(version: int) -> Object:
+        main = {"image": f"example.org/app:{version}", "env": [{"name": "OURS", "value": str(version)}]}
+        return {"all.yaml": texts(workload(name, main=main, minReadySeconds=version))[0]}
+
+    async def inject(number: int, force: bool) -> None:
+        pod = {"containers": [{"name": "main", "env": [{"name": f"THEIRS{number}", "value": "x"}]}]}
+        spec = {"minReadySeconds": number, "template": {"spec": pod}}
+        meta = {"name": name, "annotations": {"example.com/mark": str(number)}}
+        answer = await user.client.patch(
+            f"{path}?fieldManager=injector&force={str(force).lower()}",
+            json={"apiVersion": "apps/v1", "kind": "Deployment", "metadata": meta, "spec": spec},
+            headers={"Content-Type": "application/apply-patch+yaml"},
+        )
+        assert answer.is_success, answer.text
+
+    paths = ["/spec/replicas", "/spec/minReadySeconds", "/metadata/annotations", "/spec/template/spec/containers/*/env"]
+    ready = [{"apiVersion": "apps/v1", "kind": "Deployment", "current": "true"}]
+    await deploy_files(user, name, objects(1), ignoreFields=[{"paths": paths}], healthCheckExprs=ready)
+    await user.until_state("Ready", name)
+    await inject(7, force=True)
+    merge = {"Content-Type": "application/merge-patch+json"}
+    scaled = await user.client.patch(f"{path}/scale?fieldManager=hpa", json={"spec": {"replicas": 1}}, headers=merge)
+    if scaled.status_code == 501:  # local mode has no such subresource
+        await another(user).patch("Deployment", name, {"spec": {"replicas": 1}})
+    await user.apply(blueprint(name) | {"spec": {"files": objects(2)}})
+    await user.until_live("Deployment", name, lambda live: "app:2" in str(live["spec"]))
+    assert (await user.live("Deployment", name))["spec"]["minReadySeconds"] == 7
+    await inject(8, force=False)
+    spec = (await user.live("Deployment", name))["spec"]
+    variables = {one["name"]: one["value"] for one in spec["template"]["spec"]["containers"][0]["env"]}
+    assert (spec["replicas"], variables) == (1, {"OURS": "1", "THEIRS8": "x"})
+    await remove(user, name)
+
+
 async def an_expression_says_when_it_is_ready(user: AppUser, name: str) -> None:
     group = f"{name}.example"
     rule = {"apiVersion": f"{group}/v9", "kind": "Pool", "failed": "status.phase == 'Broken'"}
@@ -116,5 +154,6 @@ SCENARIOS: dict[str, Callable[[AppUser, str], Awaitable[None]]] = {
     "kustomization-back": lambda user, name: an_image_that_never_starts(user, name, False),
     "ignored-apply": lambda user, name: fields_of_others_stay(user, name, "SsaOverride"),
     "ignored-replace": lambda user, name: fields_of_others_stay(user, name, "Replace"),
+    "ignored-shared": others_can_go_on_applying,
     "expression": an_expression_says_when_it_is_ready,
 }

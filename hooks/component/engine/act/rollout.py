@@ -90,7 +90,8 @@ class Rollout(NamedTuple):
             return cluster
         owner, resources = cluster
         now = kube.now()  # before the objects are read: one that is missing may exist when they have been read
-        live = await observe(inventory, dependents, owner, resources, objects, deadline)
+        judged = [rule.judges for rule in (component.spec and component.spec.healthCheckExprs) or ()]
+        live = await observe(inventory, dependents, owner, resources, objects, deadline, judged=judged)
         if isinstance(live, KubeFailure):
             return live
         if self.listener:

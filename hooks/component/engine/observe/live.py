@@ -30,7 +30,7 @@ _METADATA_ONLY = frozenset(
         ("scheduling.k8s.io", "PriorityClass"),
     }
 )
-"""Kinds without a status. Their content can be large, and only `drift: correct` needs it."""
+"""Kinds without a status. Their content can be large, and only drift, ignored fields and expressions need it."""
 
 
 async def observe(
@@ -40,8 +40,13 @@ async def observe(
     resources: Resources,
     objects: Objects,
     deadline: Deadline,
+    *,
+    judged: Iterable[tuple[str, str]] = (),
 ) -> dict[Key, Raw] | KubeFailure:
-    """Returns the live objects of the inventory, and those that new dependents would replace."""
+    """Returns the live objects of the inventory, and those that new dependents would replace.
+
+    `judged` are the kinds that have an expression for their readiness.
+    """
     versions = {(item.group, item.kind): item.version for item in inventory}
     versions |= {(key.group, key.kind): one.version for key, one in dependents.items()}
     served: dict[tuple[str, str], Resource] = {}
@@ -52,7 +57,7 @@ async def observe(
     recorded: dict[tuple[str, str], list[Key]] = {}
     for item in inventory:
         recorded.setdefault((item.group, item.kind), []).append(item.key)
-    compared = {key[:2] for key, one in dependents.items() if one.corrects_drift}
+    compared = {key[:2] for key, one in dependents.items() if one.corrects_drift or one.ignored} | {*judged}
     reader = _Reader(objects, owner, _METADATA_ONLY - compared, deadline)
     lists = await all_of(reader.owned(served[kind], keys) for kind, keys in recorded.items() if kind in served)
     if isinstance(lists, KubeFailure):

@@ -37,6 +37,10 @@ def spec_fault(spec: ComponentSpec) -> str:
                 else "name a Secret in this Namespace"
             )
             return f"{field} is {shown(name)}, but a name has no /: {hint}"
+    judged = [rule.judges for rule in spec.healthCheckExprs or ()]
+    for index, kind in enumerate(judged):
+        if kind in judged[:index]:
+            return f"spec.healthCheckExprs[{index}] is a second rule for {shown(kind[1])}: join the two"
     return next(pointer_faults(spec.ignoreFields or ()), "")
 
 

@@ -27,8 +27,14 @@ def pointer_faults(rules: Iterable[IgnoredFields]) -> Iterator[str]:
 def pointers_for(key: Key, rules: Iterable[IgnoredFields]) -> tuple[Pointer, ...]:
     """Returns the fields of this object that the rules name."""
     return tuple(
-        tuple(step.replace("~1", "/").replace("~0", "~") for step in path.split("/")[1:])
+        _pointer(path, key)
         for rule in rules
         if all(getattr(rule, field) in (None, value) for field, value in key._asdict().items())
         for path in rule.paths
     )
+
+
+def _pointer(path: str, key: Key) -> Pointer:
+    """A Secret is written and stored with all its values in `data`."""
+    first, *rest = (step.replace("~1", "/").replace("~0", "~") for step in path.split("/")[1:])
+    return ("data" if (*key[:2], first) == ("", "Secret", "stringData") else first, *rest)
