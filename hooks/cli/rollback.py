@@ -65,14 +65,14 @@ async def work(objects: Objects, namespace: str, args: Namespace) -> int:
 
 
 def _target(component: Component, wanted: int | None) -> Revision:
-    """Without a choice: during an upgrade the revision that was in use last, otherwise the one before it."""
-    entries, present = kept(component), in_use(component)
+    """Without a choice, it is the revision that was in use last. A further rollback goes to the next lower number."""
+    entries, present, operation = kept(component), in_use(component), component.status.operation
     if wanted is not None:
         found = [one for one in entries if one.revision == wanted]
-    elif present is None:
-        found = list(component.status.history)
-    else:
+    elif present and operation and operation.rollback:
         found = [one for one in entries if one.revision < present.revision]
+    else:  # the status has them in the order of their use
+        found = [one for one in component.status.history if not present or one.revision != present.revision]
     if not found:
         what = "no earlier revision" if wanted is None else f"no revision {wanted}"
         raise CommandError(f"the history has {what}, only: {', '.join(str(one.revision) for one in entries) or 'none'}")

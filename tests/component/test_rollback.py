@@ -15,9 +15,10 @@ from hooks.cli import history, rollback
 from hooks.cli.shared.cluster import Cluster
 from hooks.cli.shared.objects import CommandError
 from hooks.component.controllers.history_store import TYPE
-from hooks.component.model.names import PRUNE, ROLLBACK
+from hooks.component.model.names import DIGEST, PRUNE, ROLLBACK
 from tests.component.test_delete_hooks import secrets
 from tests.support.component.app import AppUser, confirm, deployment, manifest
+from tests.support.component.plans import plan
 from tests.support.component.running import BEHIND, running_components, running_user
 from tests.support.component.runs import Runs, annotate, counted, hook_job
 from tests.support.component.user import Object, blueprint, component, config_map, definition, secret
@@ -190,13 +191,14 @@ async def test_a_rollback_obeys_the_guards_and_leaves_what_was_there_before() ->
         assert (await user.live("PersistentVolumeClaim", "grown"))["spec"]["resources"]["requests"]["storage"] == "2Gi"
 
 
-async def test_the_definitions_of_a_chart_stay_new() -> None:
+@pytest.mark.parametrize("path", ["crds/a.yaml", "templates/a.yaml"])
+async def test_a_definition_stays_new(path: str) -> None:
     old = definition("things.example")
     new = old.replace("    singular:", "    shortNames: [wd]\n    singular:")
     async with running_user() as user:
-        await user.deploy_files(chart(web=deployment("web", ready_after="1s")) | {"crds/a.yaml": old}, **BACK)
+        await user.deploy_files(chart(web=deployment("web", ready_after="1s")) | {path: old}, **BACK)
         await user.until_ready()
-        await user.deploy_files(chart(web=deployment("other")) | {"crds/a.yaml": new}, **BACK)
+        await user.deploy_files(chart(web=deployment("other")) | {path: new}, **BACK)
         await rolled_back(user)
         assert (await user.live("CustomResourceDefinition", "widgets.things.example"))["spec"]["names"]["shortNames"]
 
@@ -396,3 +398,55 @@ async def test_the_command_ends_an_upgrade_that_hangs_and_says_what_it_cannot_do
         await user.until_shown("Ready")
         with pytest.raises(CommandError, match="keeps no history: set spec"):
             await command(user, "history app")
+
+
+async def test_the_command_goes_back_to_what_was_in_use_and_not_to_what_was_given_up() -> None:
+    async with running_user() as user:
+        await with_versions(user, 2)
+        await command(user, "rollback app")
+        await user.provide(*version("3"))
+        await user.until_shown("Ready")
+        assert (await command(user, "rollback app"), await text_of(user)) == (0, "1")
+
+
+async def test_an_upgrade_that_has_changed_nothing_goes_on_when_its_conflict_ends() -> None:
+    async with running_user() as user:
+        await user.apply(blueprint("other", config_map("theirs")), component("other"))
+        gone = config_map("gone", moved="true")
+        await user.deploy(*version("1"), gone, **BACK)
+        await user.until_ready()
+        await user.provide(*version("2"), gone, config_map("theirs"))
+        await asyncio.sleep(100)
+        await user.until_shown("Error/Error", "theirs", within=0)
+        await user.delete("Component", "other")
+        await user.until_ready(2, within=LONG)
+
+
+async def test_a_pause_by_kubectl_apply_is_no_new_attempt() -> None:
+    async with running_user() as user:
+        await with_versions(user, 1)
+        await user.provide(*version("2", takes="never"))
+        await rolled_back(user)
+        written = (await user.live("ConfigMap", "a"))["metadata"]["resourceVersion"]
+        for suspend in (True, False):
+            marks = {"kubectl.kubernetes.io/last-applied-configuration": str(suspend), DIGEST: str(suspend)}
+            await user.patch("Component", "app", {"metadata": {"annotations": marks}, "spec": {"suspend": suspend}})
+            await asyncio.sleep(5)
+        await rolled_back(user)
+        assert (await user.live("ConfigMap", "a"))["metadata"]["resourceVersion"] == written
+
+
+async def test_a_rollback_hook_that_fails_says_how_to_go_on() -> None:
+    def files(text: str, takes: str) -> Object:
+        return chart(all="---\n".join(version(text, takes)), hook=hook_job("down", "pre-rollback", takes="failed"))
+
+    async with counted() as (user, runs):
+        await user.deploy_files(files("1", "1s"), **BACK)
+        await user.until_ready()
+        await user.deploy_files(files("2", "never"), **BACK)
+        await user.until_shown("Error", "To go back without hooks, set spec.skipHooks", within=LONG)
+        await user.patch("Component", "app", {"spec": {"skipHooks": True}})
+        await rolled_back(user, 1)
+        assert (await text_of(user), runs.taken()) == ("1", ["down"])
+        assert (await plan(user, blueprint("app") | {"spec": {"files": files("2", "never")}})).says("Rolled back to")
+        assert (await plan(user, blueprint("app") | {"spec": {"files": files("3", "1s")}})).verbs["only-3"] == "create"

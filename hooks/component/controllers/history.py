@@ -5,9 +5,8 @@ from __future__ import annotations
 from hooks.component.controllers.history_store import Manifests
 from hooks.component.controllers.ports import Ports
 from hooks.component.controllers.rendering import Desired
-from hooks.component.engine.decide.history import find, surplus
+from hooks.component.engine.decide.history import find, of_objects, surplus
 from hooks.component.engine.read.component import Component
-from hooks.component.engine.read.digest import digest
 from hooks.component.engine.report.outcome import AT_ONCE, RETRY, Outcome, Result
 from hooks.component.model.faults import Fault
 from hooks.component.model.status import OperationStage, Revision, State
@@ -33,7 +32,8 @@ async def recorded(
     if was_done and outcome.state is not State.READY:
         return outcome
     history, store, rendered = component.status.history, ports.history, desired.rendered
-    manifests = digest(sorted(one.digest for one in desired.objects.values()))[:16]
+    digests = [one.digest for one in desired.objects.values() if not one.moved]
+    manifests = of_objects(digests)
     before = find(history, operation.revision)
     # A lookup can change the objects within one revision.
     if before and before.manifests == manifests:
@@ -46,7 +46,7 @@ async def recorded(
         revision=operation.revision,
         readyAt=before.readyAt if before else ports.clock.now().replace(microsecond=0),
         sourceRevision=before.sourceRevision if before else source and one_line(source, _SHOWN),
-        objects=sum(not one.moved for one in desired.objects.values()),
+        objects=len(digests),
         manifests=manifests,
     )
     if isinstance(stored, Fault | KubeFailure):

@@ -5,7 +5,7 @@ from __future__ import annotations
 from collections.abc import Iterable
 
 from hooks.component.controllers.ports import Ports
-from hooks.component.engine.decide.history import has_failed_for_good, is_upgrading, rollback_to
+from hooks.component.engine.decide.history import has_failed_for_good, is_untouched, is_upgrading, rollback_to
 from hooks.component.engine.read.component import Component
 from hooks.component.engine.report.outcome import AT_ONCE, Outcome
 from hooks.component.model.status import Item, Operation, Phase, Reason, State
@@ -22,7 +22,7 @@ async def remedied(component: Component, outcome: Outcome, ports: Ports, deadlin
     if late and _has_advanced(component, outcome):  # the operator may have been down, so the new step gets its time
         return outcome._replace(restarts=True)
     fails = outcome.state is State.ERROR or (late and outcome.waits_for_objects)
-    if not fails or not has_failed_for_good(component, now):
+    if not fails or not has_failed_for_good(component, now) or is_untouched(component, operation):
         return outcome
     going_on = outcome._replace(state=State.PROCESSING, after=AT_ONCE, waits_for_objects=False, restarts=True)
     if (retries := operation.retries + 1) <= wanted.retries:

@@ -9,12 +9,20 @@ from hooks.component.controllers.inputs import Inputs
 from hooks.component.controllers.operation import roll_out
 from hooks.component.controllers.ports import Ports
 from hooks.component.controllers.rendering import Desired, stored_desired
-from hooks.component.engine.decide.history import find, is_overtaken, open_request, requested, rollback_to
+from hooks.component.engine.decide.history import (
+    find,
+    is_overtaken,
+    open_request,
+    requested,
+    rollback_to,
+    with_skipped_hooks,
+)
 from hooks.component.engine.read.component import Component
 from hooks.component.engine.report.outcome import AT_ONCE, RETRY, Outcome, Result, failed, stopped
 from hooks.component.model.faults import Fault, refused
+from hooks.component.model.helm import ROLLBACK_EVENTS
 from hooks.component.model.names import ROLLBACK
-from hooks.component.model.status import Operation, Reason, Rollback, State
+from hooks.component.model.status import HookResult, Operation, Reason, Rollback, State
 from hooks.meta.deadline import Deadline
 from hooks.meta.outcomes import KubeFailure
 
@@ -37,6 +45,7 @@ async def roll_back(
         present = await desire(component, inputs, target, ports, deadline)
     if request:
         return await _begin(component, operation, request, present, ports, deadline)
+    operation = with_skipped_hooks(operation, component)
     if isinstance(present, Desired):
         if is_overtaken(operation, component, present.rendered.inputs):
             return None
@@ -107,7 +116,10 @@ def _worded(outcome: Outcome, rollback: Rollback, component: Component) -> Outco
     failure = f"The failure: {rollback.failure}" if rollback.failure else ""
     if outcome.state is not State.READY:
         reason = Reason.ROLLING_BACK if outcome.state is State.PROCESSING else outcome.reason
-        text = _joined(f"Rolling back to revision {rollback.to}, {why}", outcome.message, failure)
+        failed_runs = (item.hook for item in outcome.hooks or () if item.hook and item.hook.result is HookResult.FAILED)
+        stuck = any(run.event in ROLLBACK_EVENTS for run in failed_runs)
+        advice = "To go back without hooks, set spec.skipHooks to true" if stuck else ""
+        text = _joined(f"Rolling back to revision {rollback.to}, {why}", outcome.message, advice, failure)
         return outcome._replace(reason=reason, message=text)
     way_on = "rollback --undo" if rollback.failure is None else "reconcile"
     advice = f"The next change upgrades again, and so does the command {way_on}"

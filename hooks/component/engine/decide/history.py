@@ -2,18 +2,20 @@
 
 from __future__ import annotations
 
-from collections.abc import Sequence
+from collections.abc import Iterable, Sequence
 from datetime import datetime, timedelta
 
 from hooks.component.engine.read.component import Component
 from hooks.component.engine.read.digest import digest
-from hooks.component.model.names import CONFIRM, ROLLBACK
+from hooks.component.model.names import CONFIRM, DIGEST, ROLLBACK
 from hooks.component.model.status import Operation, OperationStage, OperationType, Revision, Rollback
 
 PATIENCE = timedelta(seconds=30)
 """How long an upgrade must have failed. A webhook that restarts with it refuses objects only for a moment."""
 _QUOTED = 1000
 """Characters of the failure that a rollback remembers."""
+_NO_ATTEMPT = frozenset({CONFIRM, DIGEST, "kubectl.kubernetes.io/last-applied-configuration"})
+"""A consent, and the annotations that kubectl or another Component changes together with `spec.suspend`."""
 
 
 def surplus(component: Component) -> list[Revision]:
@@ -51,6 +53,18 @@ def is_upgrading(operation: Operation) -> bool:
     return operation.type is OperationType.UPGRADE and operation.stage is not OperationStage.DONE
 
 
+def of_objects(digests: Iterable[str]) -> str:
+    return digest(sorted(digests))[:16]
+
+
+def is_untouched(component: Component, operation: Operation) -> bool:
+    """Says whether the upgrade has stopped before its first step, so that there is nothing to undo."""
+    status = component.status
+    objects = of_objects(item.digest for item in status.inventory if item.since is None)
+    has_run = any(item.hook and item.hook.operation == operation.revision for item in component.hooks)
+    return bool(status.history) and status.history[-1].manifests == objects and not has_run
+
+
 def has_failed_for_good(component: Component, now: datetime) -> bool:
     """Says whether the stored status has shown an error for long enough."""
     since = next((one.lastTransitionTime for one in component.status.conditions if one.status == "False"), None)
@@ -71,6 +85,18 @@ def rollback_to(target: Revision, last: Operation, component: Component, automat
     return last.model_copy(update=changes)
 
 
+def with_skipped_hooks(operation: Operation, component: Component) -> Operation:
+    """Lets an unfinished rollback go on after `spec.skipHooks` was set. It is the way past a hook that always fails."""
+    rollback = operation.rollback
+    if rollback is None or operation.stage is OperationStage.DONE:
+        return operation
+    automatic = rollback.failure is not None
+    if rollback.intent != _intent(component, automatic, skipHooks=False):
+        return operation
+    going_on = rollback.model_copy(update={"intent": _intent(component, automatic)})
+    return operation.model_copy(update={"rollback": going_on})
+
+
 def is_overtaken(operation: Operation, component: Component, inputs: str) -> bool:
     """Says whether a change ends the rollback. `inputs` is the digest of the present values and files."""
     rollback = operation.rollback
@@ -78,8 +104,8 @@ def is_overtaken(operation: Operation, component: Component, inputs: str) -> boo
     return inputs != operation.digest or rollback.intent != _intent(component, rollback.failure is not None)
 
 
-def _intent(component: Component, automatic: bool) -> str:
+def _intent(component: Component, automatic: bool, **instead: object) -> str:
     """A consent or a pause is no new attempt. What a person has rolled back, no other annotation brings back."""
-    spec = {name: value for name, value in component.raw["spec"].items() if name != "suspend"}
-    names = component.annotations.keys() - {CONFIRM} if automatic else {ROLLBACK}
+    spec = {"skipHooks": False} | component.raw["spec"] | {"suspend": None} | instead
+    names = component.annotations.keys() - _NO_ATTEMPT if automatic else {ROLLBACK}
     return digest([spec, {name: component.annotations.get(name) for name in names}])[:16]
