@@ -10,6 +10,7 @@ from hooks.component.names import ACCOUNT, KEY_SECRET, NAMESPACE
 from tests.e2e.pages import nothing, walk
 from tests.e2e.site import Site, metacontroller, site
 from tests.support.pages import TOP, steps
+from tests.support.releases import RELEASES, released
 
 pytestmark = pytest.mark.real_time
 
@@ -98,3 +99,56 @@ async def _without_all_rights(here: Site) -> None:
     await here.until(lambda: here.sh("kubectl get component shop -o yaml | sed -n /impersonate/p"))
     assert await here.sh("kubectl get secrets -o name") == ""
     await here.sh("kubectl delete component shop --timeout=60s && kubectl delete blueprint shop --timeout=60s")
+
+
+CHART = """
+apiVersion: core.cs.sap.com/v1alpha1
+kind: Blueprint
+metadata: {name: chart, namespace: shop}
+spec:
+  files:
+    Chart.yaml: "{apiVersion: v2, name: chart, version: 1.0.0}"
+    templates/all.yaml: |
+      apiVersion: v1
+      kind: Secret
+      metadata: {name: chart}
+      stringData: {password: "{{ randAlphaNum 24 }}", revision: "{{ .Release.Revision }}"}
+      ---
+      apiVersion: v1
+      kind: ConfigMap
+      metadata: {name: hook, annotations: {helm.sh/hook: "pre-install,pre-upgrade"}}
+---
+apiVersion: core.cs.sap.com/v1alpha1
+kind: Component
+metadata: {name: chart, namespace: shop}
+spec: {sourceRef: {blueprint: {name: chart}}}
+"""
+
+
+async def test_the_released_version_is_upgraded_in_place(tmp_path: Path) -> None:
+    """Its chart and its webhooks install two Components. The new ones continue both, and write to no object."""
+    old = released(RELEASES[-1], tmp_path / "old", "helm", "hooks")
+    source = [{"name": "PYTHONSAFEPATH", "value": "1"}, {"name": "PYTHONPATH", "value": str(old)}]
+    versions = "kubectl -n shop get secrets,configmaps -o jsonpath='{..metadata.resourceVersion}'"
+    operations = "kubectl -n shop get components -o jsonpath='{..status.operation.stage}'"
+    async with site(tmp_path) as here:
+        await metacontroller(here, ["--discovery-interval=1s", "--client-go-qps=100", "--client-go-burst=200"])
+        await walk(here, PAGE, ["2. Namespace and token"])
+        await walk(here, PAGE, ["3. The chart"], {"helm install": nothing, "rollout status": nothing}, _one_replica)
+        here.write("source.yaml", {"controller": {"extraEnv": source}})
+        await here.sh(f"helm install {RELEASE} {old}/helm/component-operator -f values.yaml -f source.yaml --wait")
+        await walk(here, PAGE, ["4. A first Component"])
+        here.write("chart.yaml", CHART)
+        await here.sh("kubectl apply -f chart.yaml")
+        await here.sh("kubectl -n shop wait --for=condition=Ready components --all --timeout=120s")
+        before = await here.sh(versions)
+        assert await here.sh(operations) == "", "the old webhooks run"
+
+        without = "--set-json 'controller.extraEnv=[]'"
+        await here.sh(f"helm upgrade {RELEASE} ./helm/component-operator --reuse-values {without} --wait")
+        woken = f"kubectl -n shop label components --all --overwrite wake=$RANDOM > /dev/null; sleep 1; {operations}"
+        await here.until(lambda: here.sh(f"{woken} | sed -n '/Done Done/p'"))
+        await here.sh("kubectl -n shop wait --for=condition=Ready components --all --timeout=120s")
+        assert await here.sh(versions) == before
+        await here.sh("kubectl delete -f chart.yaml -f shop.yaml --timeout=90s")
+        assert await here.sh("kubectl -n shop get secrets -o name") == ""

@@ -217,7 +217,14 @@ SUBNET = Kind(
     located=False,
     fixed={"default": False},
     # The PUT contains the complete dhcp, so that ranges, routes and name servers from the console stay.
-    changes=(Put(("tags", "dhcp.enabled"), body=("type", "default", "network", "dhcp"), metadata=("name", "tags")),),
+    changes=(
+        Put(
+            ("tags", "dhcp.enabled"),
+            body=("type", "default", "network", "dhcp"),
+            metadata=("name", "tags"),
+            doubtful=("dhcp.enabled",),
+        ),
+    ),
     checks=(Check(("cidr",), cidr_must_be_valid), Check(("dhcp.range.start",), dhcp_must_fit)),
     impossible=IMPOSSIBLE,
     translation=Translation(with_defaults, without_chosen, dict),

@@ -75,6 +75,8 @@ class Put(NamedTuple):
     fields: tuple[str, ...]
     body: tuple[str, ...] = ()
     metadata: tuple[str, ...] = ("name", "tags", "location")
+    doubtful: tuple[str, ...] = ()
+    """Fields that the cloud may accept and ignore. An accepted request is not repeated only for them."""
 
 
 class Action(NamedTuple):

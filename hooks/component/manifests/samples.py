@@ -53,7 +53,7 @@ BLUEPRINTS = {
     "full": _sample(
         "Blueprint",
         {
-            "files": {"shop/greeting.yaml": _GREETING, "shop/web.yaml": _SHOP, "production.yaml": "replicas: 3\n"},
+            "files": {"shop/greeting.yaml": _GREETING, "shop/web.yaml": _SHOP, "shop/production.yaml": "replicas: 3\n"},
             "binaryFiles": {"shop/icon.gif": "R0lGODlhAQABAAAAADs="},
         },
     ),
@@ -70,7 +70,7 @@ COMPONENTS = {
             "namespace": "shop",
             "name": "shop",
             "values": {"replicas": 2},
-            "valuesFiles": ["/production.yaml"],
+            "valuesFiles": ["production.yaml"],
             "valuesFrom": [
                 {"kind": "ConfigMap", "name": "shop-settings"},
                 {"name": "shop-values", "key": "values.yaml"},

@@ -248,3 +248,16 @@ async def test_an_edit_of_a_value_that_the_cloud_does_not_show_is_sent_once(
         await asyncio.sleep(400)
         assert await all_settled(system), await system.told()
         assert await sent(system, since) == [f"PUT {resource.id}"]
+
+
+async def test_a_dhcp_edit_that_the_cloud_ignores_is_sent_once_and_never_ready() -> None:
+    async with running_system() as system:
+        await start(system, {"putIgnoresDhcp": True})
+        since = await last_call(system)
+        await system.patch("Subnet", "shop", {"spec": {"dhcp": {"enabled": False}}})
+        await system.clock.sleep(1800)
+        status = await system.status("Subnet", "shop")
+        assert (status["phase"], len(await sent(system, since))) == ("Failed", 1)
+        assert "spec.dhcp.enabled" in status["message"]
+        await system.patch("Subnet", "shop", {"spec": {"dhcp": {"enabled": True}}})
+        await system.until(lambda: all_settled(system))

@@ -129,7 +129,9 @@ class Pod:
         )
 
     def _here(self, word: str) -> str:
-        """Replaces the path of a mount with its path on this machine."""
+        """Replaces the path of a mount with its path on this machine. The folder of a released version stays."""
+        if Path(word, "hooks", "__main__.py").exists():
+            return word
         for mount in self._container.get("volumeMounts") or ():
             if mount["mountPath"] in word:
                 return word.replace(mount["mountPath"], str(self._folder / "volumes" / mount["name"]))

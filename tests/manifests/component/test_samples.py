@@ -23,7 +23,7 @@ async def test_the_component_uses_the_blueprint(size):
     assert source.get("namespace", "default") == blueprint["metadata"]["namespace"]
     for path, text in blueprint["spec"]["files"].items():
         assert path.startswith(component["spec"].get("path", ""))
-        assert yaml.safe_load(text)["kind"]
+        assert "kind" in yaml.safe_load(text) or path.rpartition("/")[2] in component["spec"]["valuesFiles"]
 
 
 def test_the_full_samples_have_every_field():

@@ -30,7 +30,7 @@ spec:
             containers:
               - name: web
                 image: nginx
-    production.yaml: |
+    shop/production.yaml: |
       replicas: 3
   binaryFiles:
     shop/icon.gif: R0lGODlhAQABAAAAADs=

@@ -17,7 +17,7 @@ spec:
   values:
     replicas: 2
   valuesFiles:
-    - /production.yaml
+    - production.yaml
   valuesFrom:
     - kind: ConfigMap
       name: shop-settings

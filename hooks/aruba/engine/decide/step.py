@@ -17,6 +17,7 @@ from hooks.aruba.engine.read.context import Context, Goal
 from hooks.aruba.engine.read.status import History
 from hooks.aruba.engine.read.validation import Violation, check_create, check_values
 from hooks.aruba.model.annotations import CreateMark
+from hooks.aruba.model.kind import Put
 from hooks.aruba.model.phases import Phase
 
 
@@ -266,7 +267,11 @@ def _due(ctx: Context, observation: Observation, changes: tuple[PendingChange, .
         return ctx.retry_due
     if ctx.edited and not ctx.previous.change_accepted:
         return True
-    return ctx.backoff_over or changes[0].digest != ctx.previous.last_change or not _still_reported(ctx)
+    first = changes[0]
+    if first.digest != ctx.previous.last_change:
+        return True
+    ignored = isinstance(first.change, Put) and set(first.fields) <= set(first.change.doubtful)
+    return not (ignored and ctx.previous.change_accepted) and (ctx.backoff_over or not _still_reported(ctx))
 
 
 def _still_reported(ctx: Context) -> bool:
