@@ -12,6 +12,7 @@ from hooks.cli.deploy.bundle import Source, bundle
 from hooks.cli.deploy.sending import Refused, send
 from hooks.cli.deploy.waves import follow
 from hooks.cli.shared.cluster import Cluster
+from hooks.component.model.names import ROLLBACK
 from tests.support.component.cluster import KUBE
 from tests.support.component.running import running_components, running_user
 from tests.support.component.user import blueprint, component, config_map
@@ -134,3 +135,14 @@ async def test_templates_become_plain_text_only_on_request():
             await deploy(user, password, literal=True)
         await deploy(user, password, literal=True, chosen=True)
         assert await text(user, "a") == "{{ randAlpha 8 }}"
+
+
+async def test_it_does_not_wait_for_a_version_that_somebody_has_rolled_back():
+    async with running_user() as user:
+        await user.deploy(config_map("a"), rollback={"history": 2})
+        await user.until_ready()
+        await deploy(user, config_map("b"))
+        await user.patch("Component", "app", {"metadata": {"annotations": {ROLLBACK: "1"}}})
+        await user.until_shown("Pending", "as requested")
+        code, said = await deploy(user, config_map("b"))
+        assert (code, "rollback --undo" in said) == (1, True)

@@ -72,7 +72,7 @@ def _verdict(live: Raw) -> tuple[int, str] | None:
     state, ready = at(live, "status", "state"), _ready(live)
     if state == State.READY:
         return 0, f"Ready: {ready.get('message')}"
-    if state == State.ERROR or ready.get("reason") == Reason.SUSPENDED:
+    if state == State.ERROR or ready.get("reason") in (Reason.SUSPENDED, Reason.ROLLED_BACK):
         return FAILED, f"{state}: {ready.get('message')}"
     return None
 
