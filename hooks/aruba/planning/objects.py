@@ -217,7 +217,7 @@ class Objects(KubePort):
     async def secret_value(
         self, namespace: str, name: str, key: str, secret_type: str, deadline: Deadline
     ) -> bytes | KubeFailure | None:
-        return b""  # a plan reads no Secrets
+        return b"unknown"  # a plan reads no Secrets
 
     async def cluster_id(self, deadline: Deadline) -> str | KubeFailure:
         return ""

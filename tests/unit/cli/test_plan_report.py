@@ -165,3 +165,11 @@ async def test_a_refused_change_is_not_planned_as_a_success():
         await asyncio.sleep(30)
         made = await plan(system, owner)
         assert (made.lines[0].startswith("! Project default/shop"), codes(made)) == (True, (1, 1))
+
+
+async def test_a_plan_reads_no_user_data_and_does_not_take_it_for_empty():
+    async with running_system() as system:
+        items = shop()
+        server = next(one for one in items if one["kind"] == "CloudServer")
+        server["spec"]["userDataFrom"] = {"secretKeyRef": {"name": "init", "key": "text"}}
+        assert codes(await plan(system, *items)) == (0, 2)
