@@ -4,10 +4,18 @@ from __future__ import annotations
 
 import asyncio
 from base64 import b64encode
+from types import SimpleNamespace
 
 import pytest
 
-from hooks.component.model.names import DRIFT
+from hooks.component.controllers.health import TOO_COSTLY, Health
+from hooks.component.engine.decide.ignored import with_live_values
+from hooks.component.engine.read.component import read_component
+from hooks.component.engine.read.dependent import Dependent
+from hooks.component.model.names import DRIFT, NAME
+from hooks.component.model.policies import UpdatePolicy
+from hooks.component.render.process import Rendered
+from hooks.meta.deadline import Deadline
 from tests.support.component.app import GROUP, manifest, widget
 from tests.support.component.plans import plan
 from tests.support.component.running import running_components, running_user
@@ -15,9 +23,10 @@ from tests.support.component.runs import counted, hook_job
 from tests.support.component.scenarios_daily import SCENARIOS
 from tests.support.component.scenarios_edits import texts, workload
 from tests.support.component.scenarios_rendering import until_text
-from tests.support.component.user import Object, blueprint, component, config_map, definition, secret
+from tests.support.component.user import Object, User, blueprint, component, config_map, definition, secret
 from tests.support.rendering import chart, inside, showing
 from tests.support.sops import age_key, encrypted
+from tests.support.time import LoopClock
 
 
 def holding(name: str, **data: str) -> Object:
@@ -219,3 +228,63 @@ async def test_two_rules_for_one_kind_are_refused() -> None:
     async with running_user() as user:
         await user.deploy(config_map("a"), healthCheckExprs=rules)
         await user.until_shown("Error", "healthCheckExprs[1] is a second rule for")
+
+
+@pytest.mark.parametrize(("policy", "manager"), [("Replace", "another-tool"), ("SsaOverride", "kubectl")])
+async def test_an_ignored_value_that_somebody_has_applied_outlasts_an_update_that_takes_all(
+    policy: str, manager: str
+) -> None:
+    async with running_user() as user:
+        await user.deploy(config_map("a"), ignoreFields=[{"paths": ["/data/text"]}], updatePolicy=policy)
+        await user.until_ready()
+        await User(user.client, user.clock, manager=manager).apply(holding("a", text="theirs"))
+        await user.provide(config_map("a", text="new"))
+        await user.until_ready(2)
+        assert (await user.live("ConfigMap", "a"))["data"] == {"text": "theirs"}
+
+
+def ignoring(body: Object, *pointers: tuple[str, ...]) -> Dependent:
+    blank = Dependent._make([None] * len(Dependent._fields))
+    return blank._replace(body=body, update=UpdatePolicy.SSA_MERGE, ignored=pointers)
+
+
+def test_an_ignored_field_stays_in_a_list_that_is_applied_whole_and_in_a_map_that_both_have() -> None:
+    def entry(manager: str, fields: Object) -> Object:
+        return {"manager": manager, "operation": "Apply", "fieldsV1": fields}
+
+    entries = [entry(NAME, {"f:spec": {"f:a": {}}}), entry("other", {"f:rules": {}, "f:spec": {}})]
+    live = {"metadata": {"managedFields": entries}, "rules": [{"verbs": ["get"]}], "spec": {"a": 1}}
+    wanted = ignoring({"rules": [{"verbs": []}], "spec": {"a": 2}}, ("rules", "0", "verbs"), ("spec",))
+    assert with_live_values(wanted, live).body == {"rules": live["rules"], "spec": live["spec"]}
+
+
+@pytest.mark.parametrize("field", ["valuesFrom", "substituteFrom"])
+async def test_a_message_may_quote_a_config_map(field: str) -> None:
+    refs = {field: [{"kind": "ConfigMap", "name": "plain"}]}
+    async with running_user() as user:
+        await user.apply(holding("plain", values="word: quite-public"))
+        await user.deploy('{{ fail "quite-public" }}', **refs if field == "valuesFrom" else {"postBuild": refs})
+        await user.until_shown("Error", "quite-public")
+
+
+def test_an_ignored_item_that_both_have_applied_keeps_its_key() -> None:
+    def entry(manager: str, field: str) -> Object:
+        fields = {"f:all": {'k:{"name":"a"}': {"f:name": {}, field: {}}}}
+        return {"manager": manager, "operation": "Apply", "fieldsV1": fields}
+
+    live = {"metadata": {"managedFields": [entry(NAME, "f:x"), entry("other", "f:y")]}}
+    live["all"] = [{"name": "a", "x": 1, "y": 2}]
+    assert with_live_values(ignoring({}, ("all",)), live).body == {"all": [{"name": "a", "x": 1}]}
+
+
+async def test_an_expression_that_has_stopped_a_worker_does_not_run_again_at_once() -> None:
+    jobs = []
+
+    async def stopping(job: object) -> Rendered:
+        jobs.append(job)
+        return Rendered([], "too slow", expires=1.0)
+
+    health = Health(SimpleNamespace(run=stopping), LoopClock())
+    one = read_component({"metadata": {"namespace": "a", "uid": "b"}, "spec": {"sourceRef": {}} | checked("true")})
+    texts = [(await health.readiness(one, Deadline(1e9), {})).text for _ in range(2)]
+    assert (texts, len(jobs)) == ([TOO_COSTLY] * 2, 1)

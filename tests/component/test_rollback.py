@@ -10,17 +10,23 @@ from hashlib import shake_128
 from types import SimpleNamespace
 
 import pytest
+from starlette.responses import JSONResponse
 
 from hooks.cli import history, rollback
 from hooks.cli.shared.cluster import Cluster
 from hooks.cli.shared.objects import CommandError
+from hooks.component.controllers import history_store
 from hooks.component.controllers.history_store import TYPE
-from hooks.component.model.names import DIGEST, PRUNE, ROLLBACK
+from hooks.component.model.names import CONFIRM, DIGEST, PRUNE, ROLLBACK
 from tests.component.test_delete_hooks import secrets
+from tests.component.test_other_clusters import REMOTE, add_cluster, kubeconfig
+from tests.component.test_secrets import refuse
+from tests.component.test_setbacks import Refusing
 from tests.support.component.app import AppUser, confirm, deployment, manifest
 from tests.support.component.plans import plan
 from tests.support.component.running import BEHIND, running_components, running_user
 from tests.support.component.runs import Runs, annotate, counted, hook_job
+from tests.support.component.scenarios_secrets import nothing_shows
 from tests.support.component.user import Object, blueprint, component, config_map, definition, secret
 from tests.support.rendering import chart
 
@@ -75,6 +81,7 @@ async def test_an_upgrade_that_times_out_is_undone_until_the_next_change() -> No
         assert (await text_of(user), await user.get("ConfigMap", "only-2")) == ("1", None)
         await user.delete("ConfigMap", "only-1")
         await user.until_live("ConfigMap", "only-1", within=700)
+        await user.until_shown("Error/RolledBack", within=1)
         await user.provide(*version("3"))
         await user.until_ready(3)
         assert (await text_of(user), await kept(user)) == ("3", [1, 3])
@@ -139,12 +146,12 @@ async def test_an_outage_of_the_operator_is_no_failure() -> None:
     async with running_components() as cluster:
         user = cluster.user()
         await with_versions(user, 1, timeout="60s")
-        await user.provide(deployment("web", ready_after="10s"), deployment("next", ready_after="50s", apply_order=1))
-        await user.until_shown("Processing", "Deployment default/web is not ready")
-        await user.patch("Component", "app", {"metadata": {"labels": {"seen": "yes"}}})
-        del cluster.net.hosts[BEHIND]
+        await user.provide(deployment("new", ready_after="10s"), deployment("next", ready_after="50s", apply_order=1))
+        await user.until_shown("Processing", "Deployment default/new is not ready")
+        outage = Refusing(cluster, BEHIND, "GET", "/components/app", 503)
         await asyncio.sleep(600)
-        cluster.net.hosts[BEHIND] = cluster.api.app
+        assert await user.get("Deployment", "next") is None
+        outage.on = False
         await user.until_ready(2, within=600)
 
 
@@ -236,11 +243,12 @@ async def test_a_failed_upgrade_goes_back_to_what_was_in_use_and_an_old_request_
         assert await text_of(user) == "4"
 
 
-async def test_each_request_runs_the_hooks_also_without_a_source() -> None:
+@pytest.mark.parametrize("source", ["app", "gone"])
+async def test_each_request_runs_the_hooks_also_without_a_source(source: str) -> None:
     async with counted() as (user, runs):
         await user.deploy_files(chart(hook=hook_job("hook", "pre-rollback")), **BACK)
         await user.until_ready()
-        await user.patch("Component", "app", {"spec": {"sourceRef": {"blueprint": {"name": "gone"}}}})
+        await user.patch("Component", "app", {"spec": {"sourceRef": {"blueprint": {"name": source}}}})
         for token in "ab":
             await ask(user, f"1@{token}")
             await asyncio.sleep(30)
@@ -288,14 +296,11 @@ async def test_what_a_lookup_changes_within_a_revision_is_stored() -> None:
         assert (await text_of(user), await kept(user), len(await stored(user))) == ("second", [1], 1)
 
 
-async def test_no_rollback_goes_past_a_revision_that_is_too_large() -> None:
-    noise = b64encode(shake_128(b"noise").digest(550_000)).decode()
+async def test_no_rollback_goes_past_a_revision_that_is_too_large(monkeypatch: pytest.MonkeyPatch) -> None:
+    monkeypatch.setattr(history_store, "MOST", 2000)
     async with running_user() as user:
         await with_versions(user, 1)
-        await user.apply(*(secret(name, values=f"{name}: {noise[::step]}") for name, step in (("x", 1), ("z", -1))))
-        large = [config_map(name, text="TEXT").replace("TEXT", f"'{{{{ .{name} }}}}'") for name in "xz"]
-        spec = BACK | {"valuesFrom": [{"name": "x"}, {"name": "z"}]}
-        await user.deploy(*large, **spec)
+        await user.provide(config_map("large", text=b64encode(shake_128(b"noise").digest(2000)).decode()))
         await user.until_shown("Ready", "No rollback to this revision is possible: its manifests have")
         await user.provide(*version("3", takes="never"))
         await user.until_shown("Error/Timeout", "was not stored: its manifests have", within=LONG)
@@ -422,7 +427,7 @@ async def test_an_upgrade_that_has_changed_nothing_goes_on_when_its_conflict_end
         await user.until_ready(2, within=LONG)
 
 
-async def test_a_pause_by_kubectl_apply_is_no_new_attempt() -> None:
+async def test_a_consent_or_a_pause_by_kubectl_apply_is_no_new_attempt() -> None:
     async with running_user() as user:
         await with_versions(user, 1)
         await user.provide(*version("2", takes="never"))
@@ -430,6 +435,7 @@ async def test_a_pause_by_kubectl_apply_is_no_new_attempt() -> None:
         written = (await user.live("ConfigMap", "a"))["metadata"]["resourceVersion"]
         for suspend in (True, False):
             marks = {"kubectl.kubernetes.io/last-applied-configuration": str(suspend), DIGEST: str(suspend)}
+            marks[CONFIRM] = str(suspend)
             await user.patch("Component", "app", {"metadata": {"annotations": marks}, "spec": {"suspend": suspend}})
             await asyncio.sleep(5)
         await rolled_back(user)
@@ -450,3 +456,202 @@ async def test_a_rollback_hook_that_fails_says_how_to_go_on() -> None:
         assert (await text_of(user), runs.taken()) == ("1", ["down"])
         assert (await plan(user, blueprint("app") | {"spec": {"files": files("2", "never")}})).says("Rolled back to")
         assert (await plan(user, blueprint("app") | {"spec": {"files": files("3", "1s")}})).verbs["only-3"] == "create"
+
+
+@pytest.mark.parametrize("rendered", [True, False])
+async def test_a_refusal_shows_no_password_of_the_old_revision(rendered: bool) -> None:
+    """It came from a Secret of that revision, or from values that have changed since."""
+    old = "word-of-the-first"
+    first = manifest("Secret", "db") + f"stringData: {{word: {old}}}\n" if rendered else config_map("b", text="${word}")
+    async with running_components() as cluster:
+        user = cluster.user()
+        await user.apply(secret("given", word="other" if rendered else old))
+        await user.deploy(config_map("a", text="1"), first, postBuild={"substituteFrom": [{"name": "given"}]}, **BACK)
+        await user.until_ready()
+        await user.provide(config_map("a", text="2"))
+        await user.apply(secret("given", word="word-two"))
+        await user.until_live("ConfigMap", "a", lambda live: live["data"]["text"] == "2")
+        await asyncio.sleep(30)
+        refuse(cluster, "PATCH", f"no {old} here")
+        await ask(user, "1")
+        await user.until_shown("Error", "no (hidden) here")
+        await nothing_shows(user, old)
+
+
+async def test_a_secret_that_cannot_be_written_or_deleted_is_tried_again() -> None:
+    async with running_components() as cluster:
+        user = cluster.user()
+        writing, deleting = (Refusing(cluster, BEHIND, verb, "/default/secrets", 403) for verb in ("POST", "DELETE"))
+        await with_versions(user, 1, rollback={"history": 1})
+        with pytest.raises(CommandError, match="revision 1 was not stored"):
+            await command(user, "rollback app --to-revision 1")
+        [before] = (await user.status())["history"]
+        writing.on = False
+        await asyncio.sleep(30)
+        [entry], [one] = (await user.status())["history"], await stored(user)
+        assert (entry["readyAt"], one["metadata"]["ownerReferences"][0]["name"]) == (before["readyAt"], "app")
+        await user.provide(*version("2"))
+        await user.until_ready(2)
+        await asyncio.sleep(30)
+        assert await kept(user) == [1, 2]
+        deleting.on = False
+        await asyncio.sleep(700)
+        assert (await kept(user), len(await stored(user))) == ([2], 1)
+
+
+async def test_a_deletion_takes_a_secret_that_no_status_names_and_leaves_one_of_another_type() -> None:
+    async with running_user() as user:
+        await with_versions(user, 1)
+        await user.patch("Component", "app", {"spec": {"suspend": True}})
+        name = (await stored(user))[0]["metadata"]["name"]
+        await user.delete("Secret", name)
+        await user.apply(secret(name), secret(f"{name[:-1]}2") | {"type": TYPE})
+        await user.remove()
+        assert (await stored(user), bool(await user.get("Secret", name))) == ([], True)
+
+
+async def test_neither_a_first_installation_nor_a_later_outage_nor_an_upgrade_without_a_history_goes_back() -> None:
+    async with running_user() as user:
+        await user.deploy(*version("1", takes="never"), rollback={"history": 3, "retries": 1}, timeout="5s")
+        await asyncio.sleep(60)
+        assert "rollback" not in await user.until_shown("Error/Timeout", within=0)
+        await user.deploy(*version("2"), timeout="5s")
+        await user.until_shown("Ready")
+        await user.deploy(*version("3", takes="never"), **BACK)
+        await user.until_shown("Error/Timeout", "No rollback: no revision was ready", within=LONG)
+        await user.run_deployment("web")
+        await user.until_shown("Ready")
+        await user.set_status("Deployment", "web", availableReplicas=0)
+        await asyncio.sleep(800)
+        await user.until_shown("Error/Timeout", within=0)
+        assert (await user.status())["operation"]["type"] == "Upgrade"
+
+
+async def test_an_upgrade_whose_error_is_corrected_gets_its_time() -> None:
+    async with running_user() as user:
+        await user.deploy(config_map("a"), rollback={"history": 3}, missingNamespacesPolicy="DoNotCreate")
+        await user.until_ready()
+        await user.provide(config_map("b", "later"), deployment("web", ready_after="60s", apply_order=1))
+        await user.until_shown("Error", "Namespace later does not exist")
+        await asyncio.sleep(20)
+        await user.apply(manifest("Namespace", "later"))
+        await user.until_ready(2, within=LONG)
+
+
+async def test_an_upgrade_in_which_only_a_hook_has_run_is_undone() -> None:
+    def files(takes: str) -> Object:
+        up, down = hook_job("up", "pre-upgrade", takes=takes), hook_job("down", "pre-rollback")
+        return chart(a=config_map("a"), up=up, down=down)
+
+    async with counted() as (user, runs):
+        await user.deploy_files(files("1s"), rollback={"history": 3}, timeout="5s")
+        await user.until_ready()
+        await user.deploy_files(files("failed"), rollback={"history": 3}, timeout="5s")
+        await user.until_shown("Error/RolledBack", within=25)  # a short timeout shortens the patience
+        assert runs.taken() == ["up", "down"]
+        await user.patch("Component", "app", {"spec": {"skipHooks": True}})
+        await user.until_shown("Ready")
+
+
+async def test_a_rollback_in_another_cluster_returns_to_the_old_namespace() -> None:
+    async with running_components() as cluster:
+        user, far = cluster.user(), add_cluster(cluster)
+        await user.apply(secret("far", value=kubeconfig()))
+        await user.deploy(config_map("a"), kubeConfig=REMOTE, namespace="old", **BACK)
+        await user.until_ready()
+        await user.deploy(config_map("a"), deployment("web"), kubeConfig=REMOTE, namespace="new", **BACK)
+        await rolled_back(user)
+        assert [bool(await far.get("ConfigMap", "a", one)) for one in ("old", "new")] == [True, False]
+        assert len(await stored(user)) == 1
+
+
+async def test_a_rollback_without_a_source_outlasts_the_end_of_the_history_and_ends_when_the_source_returns() -> None:
+    async with running_user() as user:
+        await with_versions(user, 2)
+        await ask(user, "1")
+        await rolled_back(user, 1, "Pending")
+        await user.deploy(*version("2"), valuesFrom=[{"name": "gone"}])
+        await asyncio.sleep(60)
+        assert ("default/gone" in await rolled_back(user, 1, "Pending"), await kept(user)) == (True, [1])
+        await user.apply(secret("gone", values="{}"))
+        await user.until_shown("Ready", within=30)
+        assert (await text_of(user), await stored(user)) == ("2", [])
+
+
+async def test_a_request_gives_up_a_version_that_has_not_begun_and_an_edit_ends_it_at_any_stage() -> None:
+    async with running_user() as user:
+        await user.deploy_files(
+            chart(a=config_map("a", text="1"), down=hook_job("down", "post-rollback", takes="never")), **BACK
+        )
+        await user.until_ready()
+        change = {"metadata": {"annotations": {ROLLBACK: "1"}}, "spec": {"values": {"new": 1}}}
+        await user.patch("Component", "app", change)
+        await user.until_live("Job", "down")
+        await user.patch("Component", "app", {"metadata": {"annotations": {"other": "x"}}})
+        await asyncio.sleep(5)
+        await user.until_shown("Processing/RollingBack", within=0)
+        await user.patch("Component", "app", {"spec": {"skipHooks": True, "timeout": "5s"}})
+        await user.until_shown("Ready")
+
+
+async def test_the_command_refuses_what_the_operator_would_not_do() -> None:
+    async with running_user() as user:
+        await with_versions(user, 2)
+        with pytest.raises(CommandError, match="nobody has asked"):
+            await command(user, "rollback app --undo")
+        await user.patch("Component", "app", {"spec": {"ignoreFields": [{"paths": ["wrong"]}]}})
+        with pytest.raises(CommandError, match="write a JSON pointer"):
+            await command(user, "rollback app")
+        await user.delete("Component", "app")
+        with pytest.raises(CommandError, match="is being deleted"):
+            await command(user, "rollback app")
+
+
+async def test_an_old_revision_goes_at_once_unless_a_rollback_begins_with_it() -> None:
+    async with running_components() as cluster:
+        user, app, refusals = cluster.user(), cluster.api.app, []
+        for number in (1, 2, 3):
+            await user.deploy(config_map("a", text=f"{number}"), rollback={"history": 2})
+            await user.until_ready(number)
+        await asyncio.sleep(1)
+        assert await kept(user) == [2, 3]
+
+        def refusing_once(scope, receive, send):
+            if scope["method"] != "DELETE" or refusals:
+                return app(scope, receive, send)
+            refusals.append(scope["path"])
+            return JSONResponse({"kind": "Status"}, 500)(scope, receive, send)
+
+        cluster.net.hosts[BEHIND] = refusing_once
+        change = {"metadata": {"annotations": {ROLLBACK: "2"}}, "spec": {"rollback": {"history": 1}}}
+        await user.patch("Component", "app", change)
+        await rolled_back(user, 2, "Pending")
+        assert await text_of(user) == "2"
+
+
+async def test_what_a_lookup_has_left_unready_is_not_stored() -> None:
+    web = deployment("web", ready_after="TAKES").replace("app:1", "app:TAKES")
+    web = web.replace("TAKES", '{{ (lookup "v1" "ConfigMap" "default" "given").data.text }}')
+    async with running_user() as user:
+        await user.apply(config_map("given", text="1s"))
+        await user.deploy_files(chart(web=web), requeueInterval="20s", **BACK)
+        await user.until_ready()
+        before = (await user.status())["history"]
+        await user.apply(config_map("given", text="never"))
+        await user.until_shown("Error/Timeout")
+        assert (await user.status())["history"] == before
+
+
+async def test_a_request_gives_up_what_a_dependency_holds_back() -> None:
+    async with running_user() as user:
+        await user.deploy(*version("1", takes="5s"), rollback={"history": 3, "automatic": False}, timeout="20s")
+        await user.until_ready()
+        await user.provide(*version("2", takes="never"))
+        await user.until_shown("Error/Timeout")
+        await user.patch("Component", "app", {"spec": {"dependencies": [{"name": "absent"}]}})
+        await user.provide(*version("3"))
+        await user.until_shown("Pending", "default/absent is not found")
+        await ask(user, "1")
+        await user.until_shown("Processing/RollingBack", "Deployment default/web is not ready")
+        await rolled_back(user, 1, "Pending")
+        assert await text_of(user) == "1"

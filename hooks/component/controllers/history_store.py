@@ -16,6 +16,8 @@ from typing import NamedTuple
 
 from hooks.component.engine.read.component import Component
 from hooks.component.model.faults import Fault, refused
+from hooks.component.model.hiding import Hider, is_secret
+from hooks.component.model.kinds import CRD
 from hooks.component.model.names import NAME
 from hooks.component.model.status import Revision
 from hooks.component.sources.secrets import SECRET
@@ -46,7 +48,9 @@ class HistoryStore:
         packed = await self.packed(component, entry, deadline)
         if not isinstance(packed, bytes):
             return packed
-        stored = Manifests(**json.loads(zlib.decompress(packed)))
+        content = json.loads(zlib.decompress(packed))
+        component.hider.learn_texts(content.pop("secrets", ()))
+        stored = Manifests(**content)
         component.hider.learn(stored.objects)
         return stored
 
@@ -66,7 +70,7 @@ class HistoryStore:
         self, component: Component, manifests: Manifests, deadline: Deadline
     ) -> tuple[str, str] | Fault | KubeFailure:
         """Returns the name of the Secret and the digest of its content."""
-        packed = await asyncio.to_thread(lambda: zlib.compress(json.dumps(manifests._asdict()).encode()))
+        packed = await asyncio.to_thread(_pack, manifests, component.hider)
         if len(packed) > MOST:
             return refused(
                 f"its manifests have {len(packed) >> 10} KiB when compressed, but a Secret has room for {MOST >> 10}: "
@@ -106,6 +110,15 @@ class HistoryStore:
             if failure := await self.remove(component, name, deadline):
                 return failure
         return None
+
+
+def _pack(manifests: Manifests, hider: Hider) -> bytes:
+    """A refusal can quote a password whose Secret has changed since. Definitions are large, and have none."""
+    packed = zlib.compress(json.dumps(manifests._asdict()).encode())
+    others = [one for one in manifests.objects if not is_secret(one) and one["kind"] != CRD[1]]
+    if len(packed) <= MOST and (secrets := hider.among(others)):  # each pass finds out anew that it is too large
+        return zlib.compress(json.dumps(manifests._asdict() | {"secrets": secrets}).encode())
+    return packed
 
 
 def free_name(component: Component) -> str:

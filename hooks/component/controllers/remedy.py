@@ -16,7 +16,7 @@ async def remedied(component: Component, outcome: Outcome, ports: Ports, deadlin
     """Returns the outcome of any other pass as it is."""
     wanted, now = component.spec.rollback if component.spec else None, ports.clock.now()
     operation, since = outcome.operation or component.status.operation, component.status.processingSince
-    if not (wanted and wanted.automatic and operation and is_upgrading(operation)) or outcome.throttled:
+    if not (wanted and wanted.automatic and operation and is_upgrading(operation)):
         return outcome
     late = since is not None and now >= since + component.timeout
     if late and _has_advanced(component, outcome):  # the operator may have been down, so the new step gets its time

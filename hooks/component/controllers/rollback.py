@@ -91,7 +91,6 @@ async def _begin(
         operation=rollback_to(entry, last, component, automatic=False),
         history=(*(one for one in history if one is not entry), entry),  # where a failed upgrade goes back to
         request=request,
-        restarts=True,
     )
 
 

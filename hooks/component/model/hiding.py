@@ -93,6 +93,13 @@ class Hider:
         """Identifies what `message` would return, at a small part of its cost."""
         return sha256(json.dumps([text, sorted(self._public), *_texts(self._notes)]).encode()).digest()
 
+    def among(self, objects: list[Raw]) -> list[str]:
+        """Returns the secrets that these objects contain, for a later pass that cannot learn them any more."""
+        text = json.dumps(objects)
+        with self._reading:
+            self._read()
+            return sorted(one for one in self._values if json.dumps(one)[1:-1] in text)
+
     def value(self, text: str) -> str:
         """Hides secrets in the value of a field."""
         with self._reading:
