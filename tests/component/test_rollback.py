@@ -486,6 +486,7 @@ async def test_a_secret_that_cannot_be_written_or_deleted_is_tried_again() -> No
         with pytest.raises(CommandError, match="revision 1 was not stored"):
             await command(user, "rollback app --to-revision 1")
         [before] = (await user.status())["history"]
+        await asyncio.sleep(100)
         writing.on = False
         await asyncio.sleep(30)
         [entry], [one] = (await user.status())["history"], await stored(user)
@@ -527,15 +528,17 @@ async def test_neither_a_first_installation_nor_a_later_outage_nor_an_upgrade_wi
         assert (await user.status())["operation"]["type"] == "Upgrade"
 
 
-async def test_an_upgrade_whose_error_is_corrected_gets_its_time() -> None:
-    async with running_user() as user:
-        await user.deploy(config_map("a"), rollback={"history": 3}, missingNamespacesPolicy="DoNotCreate")
-        await user.until_ready()
-        await user.provide(config_map("b", "later"), deployment("web", ready_after="60s", apply_order=1))
-        await user.until_shown("Error", "Namespace later does not exist")
-        await asyncio.sleep(20)
-        await user.apply(manifest("Namespace", "later"))
-        await user.until_ready(2, within=LONG)
+async def test_an_upgrade_whose_rights_are_corrected_gets_its_time() -> None:
+    async with running_components() as cluster:
+        user = cluster.user()
+        await with_versions(user, 1, timeout="1h")
+        await user.provide(*version("2", takes="400s"))
+        await user.until_live("ConfigMap", "only-2")
+        forbidden = Refusing(cluster, BEHIND, "GET", "/deployments", 403)
+        await user.until_shown("Error", "403")
+        await asyncio.sleep(60)
+        forbidden.on = False
+        await user.until_ready(2, within=600)
 
 
 async def test_an_upgrade_in_which_only_a_hook_has_run_is_undone() -> None:
@@ -570,7 +573,9 @@ async def test_a_rollback_without_a_source_outlasts_the_end_of_the_history_and_e
         await with_versions(user, 2)
         await ask(user, "1")
         await rolled_back(user, 1, "Pending")
-        await user.deploy(*version("2"), valuesFrom=[{"name": "gone"}])
+        for suspend in (True, False):
+            await user.deploy(*version("2"), valuesFrom=[{"name": "gone"}], suspend=suspend)
+            await asyncio.sleep(5)
         await asyncio.sleep(60)
         assert ("default/gone" in await rolled_back(user, 1, "Pending"), await kept(user)) == (True, [1])
         await user.apply(secret("gone", values="{}"))
@@ -611,7 +616,10 @@ async def test_an_old_revision_goes_at_once_unless_a_rollback_begins_with_it() -
     async with running_components() as cluster:
         user, app, refusals = cluster.user(), cluster.api.app, []
         for number in (1, 2, 3):
-            await user.deploy(config_map("a", text=f"{number}"), rollback={"history": 2})
+            await asyncio.sleep(5)
+            await user.deploy(
+                config_map("a", text="{{ .text }}"), values={"text": f"{number}"}, rollback={"history": 2}
+            )
             await user.until_ready(number)
         await asyncio.sleep(1)
         assert await kept(user) == [2, 3]

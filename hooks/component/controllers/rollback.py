@@ -41,7 +41,7 @@ async def roll_back(
     operation, request = component.status.operation, open_request(component)
     assert operation is not None, "`goes_back` has checked that"
     present: Desired | Fault | KubeFailure | None = None if isinstance(inputs, Inputs) else inputs
-    if isinstance(inputs, Inputs) and (request or operation.processingDigest != inputs.digest):
+    if isinstance(inputs, Inputs) and operation.processingDigest != inputs.digest:
         present = await desire(component, inputs, target, ports, deadline)
     if request:
         return await _begin(component, operation, request, present, ports, deadline)
