@@ -10,19 +10,23 @@ from starlette.responses import JSONResponse
 
 from hooks.cli.deploy.bundle import Source, bundle
 from hooks.cli.deploy.sending import Refused, send
+from hooks.cli.deploy.verdict import has_failed, longest_wait
 from hooks.cli.deploy.waves import follow
 from hooks.cli.shared.cluster import Cluster
 from hooks.component.model.names import ROLLBACK
 from tests.support.component.cluster import KUBE
-from tests.support.component.running import running_components, running_user
+from tests.support.component.running import BEHIND, running_components, running_user
 from tests.support.component.user import blueprint, component, config_map
 
+INGRESS = "{apiVersion: networking.k8s.io/v1, kind: Ingress, metadata: {name: web}, spec: {rules: [{host: a.test}]}}"
 
-async def deploy(user, *manifests, values=None, literal=False, chosen=False):
+
+async def deploy(user, *manifests, values=None, literal=False, chosen=False, timeout=timedelta(seconds=30), **more):
     files = {f"file-{number}.yaml": text.encode() for number, text in enumerate(manifests)}
-    made = bundle("app", Source("files", files, literal=literal), values or {}, None)
+    made = bundle("app", Source("files", files, literal=literal), values or {}, more)
     cluster = Cluster(user.client, user.clock)
-    return await follow(await send(made, "default", cluster, chosen, print), cluster, timedelta(seconds=30))
+    sent = await send(made, "default", cluster, chosen, print)
+    return await follow(sent, cluster, timeout or longest_wait(sent))
 
 
 async def text(user, name):
@@ -146,3 +150,77 @@ async def test_it_does_not_wait_for_a_version_that_somebody_has_rolled_back():
         await user.until_shown("Pending", "as requested")
         code, said = await deploy(user, config_map("b"))
         assert (code, "rollback --undo" in said) == (1, True)
+
+
+def web(starts):
+    return f"""
+        apiVersion: apps/v1
+        kind: Deployment
+        metadata: {{name: web, annotations: {{simulated/ready-after: {starts}}}}}
+        spec:
+          selector: {{matchLabels: {{app: web}}}}
+          template: {{metadata: {{labels: {{app: web}}}}, spec: {{containers: [{{name: web, image: web-{starts}}}]}}}}
+    """
+
+
+def refuse_ingresses(cluster, seconds):
+    end = cluster.user().clock.monotonic() + seconds
+
+    async def app(scope, receive, reply):
+        writes = scope["method"] != "GET" and "/ingresses" in scope["path"]
+        refusal = JSONResponse({"message": "the webhook says no"}, 400)
+        await (refusal if writes and cluster.user().clock.monotonic() < end else cluster.api.app)(scope, receive, reply)
+
+    cluster.net.hosts[BEHIND] = app
+
+
+async def test_it_follows_the_retries_and_the_rollback_and_keeps_the_other_fields(capsys):
+    async with running_user() as user:
+        await deploy(user, web("0s"), rollback={"history": 1})
+        theirs = {"timeout": "2m", "dependencies": [], "ignoreFields": [{"paths": ["/spec/replicas"]}]}
+        await user.patch("Component", "app", {"spec": theirs | {"rollback": {"retries": 1}}})
+        code, said = await deploy(user, web("never"), timeout=None, rollback={"history": 3})
+        assert (code, said.startswith("Error: Rolled back to revision ")) == (1, True)
+        steps = [line.split()[0] for line in capsys.readouterr().out.splitlines() if not line.startswith("  wa")]
+        assert steps == ["error,", "trying", "error,", "rolling"]
+        code, said = await deploy(user, '{{ fail "on purpose" }}', timeout=timedelta(seconds=20))
+        assert (code, said.startswith("Error: "), "on purpose" in said) == (1, True, True)
+        spec = (await user.live("Component", "app"))["spec"]
+        assert spec | theirs | {"rollback": {"history": 3, "retries": 1}} == spec
+
+
+async def test_it_does_not_wait_for_a_rollback_that_cannot_come():
+    async with running_components() as cluster:
+        user = cluster.user()
+        await deploy(user, web("0s"))
+        await user.patch("Component", "app", {"spec": {"timeout": "5s"}})
+        code, said = await deploy(user, web("never"), rollback={"history": 1})
+        assert (code, said.startswith("Error: "), "No rollback: no revision was ready" in said) == (1, True, True)
+        await deploy(user, config_map("a"))
+        await user.apply(blueprint("other", config_map("b")), component("other"))
+        await cluster.until_state("Ready", "other")
+        code, said = await deploy(user, config_map("a"), config_map("b"), timeout=timedelta(minutes=2))
+        assert (code, said.startswith("Error: "), "owned by Component default/other" in said) == (1, True, True)
+
+
+async def test_an_earlier_rollback_is_not_the_result_of_new_files():
+    async with running_components() as cluster:
+        user = cluster.user()
+        await deploy(user, web("0s"), rollback={"history": 1})
+        await user.patch("Component", "app", {"spec": {"timeout": "5s"}})
+        await deploy(user, web("never"))
+        made = bundle("app", Source("files", {"a.yaml": web("1s").encode()}), {})
+        await user.patch("Component", "app", {"spec": {"digest": made.component["digest"]}})
+        await user.until_shown("Error/RolledBack", "The present version cannot be applied")
+        assert not has_failed(await user.live("Component", "app"), timedelta(0))
+
+
+@pytest.mark.parametrize(
+    ("refused", "others", "code"), [(10, (), 0), (80, (web("80s"),), 0), (1000, (), 1), (1000, (web("80s"),), 1)]
+)
+async def test_an_error_is_a_failure_when_it_lasts_and_nothing_starts_any_more(refused, others, code, capsys):
+    async with running_components() as cluster:
+        refuse_ingresses(cluster, refused)
+        ended, said = await deploy(cluster.user(), *others, INGRESS, timeout=None)
+        assert (ended, said.split(":")[0]) == (code, "Error" if code else "Ready")
+        assert capsys.readouterr().out.count("the webhook says no") == 1

@@ -5,6 +5,7 @@ from __future__ import annotations
 import re
 import sys
 from argparse import ArgumentParser, ArgumentTypeError, BooleanOptionalAction, Namespace
+from datetime import timedelta
 from functools import partial
 from pathlib import Path
 from shlex import quote
@@ -12,19 +13,22 @@ from shlex import quote
 from hooks.cli.deploy.bundle import Bundle, bundle
 from hooks.cli.deploy.sending import Refused, send
 from hooks.cli.deploy.values import given_values, large_numbers
+from hooks.cli.deploy.verdict import longest_wait
 from hooks.cli.deploy.waves import follow
 from hooks.cli.render import as_yaml
 from hooks.cli.shared.cluster import Cluster, add_kubeconfig, with_cluster
 from hooks.cli.shared.operators import missing
 from hooks.component.model.names import OBJECT_NAME
 from hooks.component.render.fault import BadInput
+from hooks.meta.objects import Raw
 from hooks.meta.text import one_line
-from hooks.meta.times import parse_duration
+from hooks.meta.times import format_duration, parse_duration
 from hooks.reading.fault import Unreadable
 
 EXAMPLES = """
 %(prog)s web ./chart --values production.yaml --set image.tag=1.4
 %(prog)s shop overlays/production -n shop --service-account deployer
+%(prog)s web ./chart --history 3 --ready-within 2m
 %(prog)s web web-1.4.0.tgz -o yaml > web.yaml
 """
 
@@ -47,11 +51,26 @@ def add_arguments(parser: ArgumentParser) -> None:
         help="the files of a folder that is no chart are Go templates (default: only with a .component-config.yaml)",
     )
     parser.add_argument("--service-account", metavar="NAME", help="the objects are applied with its rights")
+    parser.add_argument(
+        "--history",
+        type=int,
+        choices=range(1, 11),
+        metavar="N",
+        help="keep N revisions (1 to 10), and roll a failed upgrade back; later runs keep this",
+    )
+    parser.add_argument(
+        "--ready-within",
+        type=parse_duration,
+        metavar="DURATION",
+        help="objects that are not ready by then have failed (spec.timeout, at first 10m); later runs keep this",
+    )
     parser.add_argument("-o", "--output", choices=("yaml",), help="print the two objects, and use no cluster")
     parser.add_argument("-n", "--namespace", type=_name, help="namespace (default: that of the context)")
     add_kubeconfig(parser)
     parser.add_argument(
-        "--timeout", type=parse_duration, default="5m", help="longest wait until Ready; 0s: do not wait (default: 5m)"
+        "--timeout",
+        type=parse_duration,
+        help="longest wait; 0s: do not wait (default: 5m, or until a rollback has ended)",
     )
 
 
@@ -66,7 +85,7 @@ def run(args: Namespace) -> int:
         values = given_values(args.values, args.set, args.set_string, args.set_file)
         source = pack(args.folder, args.templates, [Path(name) for name in args.values])
         _say(*(f"note: {note}" for note in (*source.notes, *large_numbers(args.set))))
-        made = bundle(args.name, source, values, args.service_account)
+        made = bundle(args.name, source, values, _fields(args))
     except (BadInput, Unreadable) as fault:
         _say(*fault.args)
         return 2
@@ -88,14 +107,22 @@ async def _deploy(made: Bundle, args: Namespace, cluster: Cluster) -> int:
     except Refused as fault:
         _say(str(fault))
         return 1
-    if not args.timeout:
+    if args.timeout == timedelta(0):
         return 0
-    code, text = await follow(component, cluster, args.timeout)
+    code, text = await follow(component, cluster, args.timeout or longest_wait(component))
     if code:
         _say(text, f"for the cause, run: {args.program} why component/{made.name} -n {namespace}{_connection(args)}")
     else:
         print(one_line(text))
     return code
+
+
+def _fields(args: Namespace) -> Raw:
+    return {
+        "serviceAccountName": args.service_account,
+        "rollback": args.history and {"history": args.history},
+        "timeout": args.ready_within and format_duration(args.ready_within),
+    }
 
 
 def _connection(args: Namespace) -> str:

@@ -53,8 +53,11 @@ class Bundle(NamedTuple):
         ]
 
 
-def bundle(name: str, source: Source, values: Raw, account: str | None) -> Bundle:
-    """The Component names the digest of its files. So no files ever meet the values of another run. Raises BadInput."""
+def bundle(name: str, source: Source, values: Raw, more: Raw | None = None) -> Bundle:
+    """The Component names the digest of its files. So no files ever meet the values of another run.
+
+    `more` has further fields of its spec. Raises `BadInput`.
+    """
     if values and source.literal:
         raise BadInput(f"values have no effect on {source.kind}: add --templates, or leave the values out")
     content = _content(source.files)
@@ -71,7 +74,7 @@ def bundle(name: str, source: Source, values: Raw, account: str | None) -> Bundl
         "digest": Version.of("", name, content).digest,
         "path": source.path,
         "skipTemplates": source.literal,
-        "serviceAccountName": account,
+        **(more or {}),
         "values": values,
     }
     summary = f"{source.kind}, {len(sizes)} file{'s' * (len(sizes) > 1)}, {ceil(size / 1024)} KiB"

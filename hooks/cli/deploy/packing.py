@@ -88,6 +88,8 @@ def _plain(given: Path, files: Mapping[str, bytes]) -> Source:
     objects, faults = read(shown)
     if faults:
         hint = ["if these files are templates, add --templates"] * any(b"{{" in one for one in chosen.values())
+        if hint and (given.absolute().parent / CHART).is_file():
+            raise BadInput(f"{given} is a part of a chart: deploy {given.absolute().parent}")
         raise BadInput(*faults, *hint)
     if not objects:
         raise BadInput(f"{given} has no {CHART}, no {NAMES[0]} and no Kubernetes objects: name another folder")

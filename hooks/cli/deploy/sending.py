@@ -49,6 +49,8 @@ async def send(made: Bundle, namespace: str, cluster: Cluster, chosen: bool, say
             "the files have been templates until now: add --templates, or --no-templates to apply {{ as it is"
         )
     new_blueprint, new_component = made.objects(namespace)
+    if history := made.component.get("rollback"):  # its other fields stay
+        new_component["spec"] = made.component | {"rollback": (at(component, "spec", "rollback") or {}) | history}
     files = _write(folders[0], new_blueprint, blueprint, ("files", "binaryFiles"))
     values = _write(folders[1], new_component, component, OWN_FIELDS)
     for write in (files, values):

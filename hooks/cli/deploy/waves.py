@@ -6,11 +6,11 @@ from collections.abc import Iterator
 from datetime import timedelta
 
 from hooks.cli.deploy.sending import API
+from hooks.cli.deploy.verdict import has_failed, ready
 from hooks.cli.shared.cluster import Cluster, at
 from hooks.component.model.resources import COMPONENT
-from hooks.component.model.status import Key, Phase, Reason, State
+from hooks.component.model.status import Key, OperationStage, Phase, Reason, State
 from hooks.kube.wire import path_of
-from hooks.meta.conditions import by_type
 from hooks.meta.objects import Raw
 from hooks.meta.outcomes import KubeFailure
 from hooks.meta.text import one_line
@@ -27,14 +27,45 @@ Rows = dict[Key, tuple[str, str, str]]
 """The wave, the phase and the version of each object."""
 
 
+class _Progress:
+    """Prints what is new. Times are those of the monotonic clock."""
+
+    def __init__(self, sent: Raw, now: float) -> None:
+        self._rows, self._remedy, self._error, self._told = _rows(sent), _remedy(sent), False, ""
+        self._printed = self.changed = now
+
+    def show(self, live: Raw, now: float) -> None:
+        rows, remedy = _rows(live), _remedy(live)
+        error = at(live, "status", "state") == State.ERROR and ready(live).get("reason") != Reason.ROLLED_BACK
+        if (rows, remedy, error) != (self._rows, self._remedy, self._error):
+            self.changed = now
+        if remedy and remedy != self._remedy:
+            self._print(remedy, now)
+        for line in _changes(self._rows, rows):
+            self._print(line, now)
+        if error and not self._error and not has_failed(live, timedelta(0)):
+            self._told = ready(live).get("message", "")
+            self._print(f"error, but the operator goes on: {one_line(self._told, 4096)}", now)
+        self._rows, self._remedy, self._error = rows, remedy, error
+
+    def wait(self, why: str, now: float) -> None:
+        if why != self._told and now >= self._printed + QUIET:
+            self._told = why
+            self._print(f"waiting: {one_line(why, 4096)}", now)
+
+    def _print(self, line: str, now: float) -> None:
+        self._printed = now
+        print(f"  {line}", flush=True)
+
+
 async def follow(sent: Raw, cluster: Cluster, timeout: timedelta) -> tuple[int, str]:
     """Returns the exit code and a last sentence. `sent` is the Component as it was written."""
     meta, clock = sent["metadata"], cluster.clock
     path = path_of(API, COMPONENT.plural, meta["namespace"], meta["name"])
-    end = clock.monotonic() + timeout.total_seconds()
-    shown, told, quiet = _rows(sent), "", clock.monotonic()
+    end, progress = clock.monotonic() + timeout.total_seconds(), _Progress(sent, clock.monotonic())
     while True:
-        live = await cluster.get(path)
+        live, state = await cluster.get(path), None
+        now = clock.monotonic()
         if isinstance(live, KubeFailure):
             last = live.text
         elif live is None or at(live, "metadata", "deletionTimestamp") or live["metadata"]["uid"] != meta["uid"]:
@@ -44,23 +75,15 @@ async def follow(sent: Raw, cluster: Cluster, timeout: timedelta) -> tuple[int, 
         elif not _is_current(live):
             last = "the operator has not reported on this version. To check it, run: aruba-hooks doctor"
         else:
-            rows, last = _rows(live), _ready(live).get("message", "")
-            for line in _changes(shown, rows):
-                print(f"  {line}", flush=True)
-                quiet = clock.monotonic()
-            shown = rows
-            if ended := _verdict(live):
-                return ended
-        if clock.monotonic() >= end:
-            return TIMED_OUT, f"not Ready within {format_duration(timeout)}, but the operator goes on: {last}"
-        if last != told and clock.monotonic() >= quiet + QUIET:
-            told, quiet = last, clock.monotonic()
-            print(f"  waiting: {one_line(told, 4096)}", flush=True)
+            state, last = at(live, "status", "state"), ready(live).get("message", "")
+            progress.show(live, now)
+            if state == State.READY or has_failed(live, timedelta(seconds=now - progress.changed)):
+                return 0 if state == State.READY else FAILED, f"{state}: {last}"
+        if now >= end:
+            text = f"not Ready within {format_duration(timeout)}, but the operator goes on: {last}"
+            return FAILED if state == State.ERROR else TIMED_OUT, text
+        progress.wait(last, now)
         await clock.sleep(EVERY)
-
-
-def _ready(live: Raw) -> Raw:
-    return by_type(at(live, "status", "conditions")).get("Ready", {})
 
 
 def _is_current(live: Raw) -> bool:
@@ -68,13 +91,13 @@ def _is_current(live: Raw) -> bool:
     return bool(at(live, "status", "observedGeneration") == live["metadata"]["generation"])
 
 
-def _verdict(live: Raw) -> tuple[int, str] | None:
-    state, ready = at(live, "status", "state"), _ready(live)
-    if state == State.READY:
-        return 0, f"Ready: {ready.get('message')}"
-    if state == State.ERROR or ready.get("reason") in (Reason.SUSPENDED, Reason.ROLLED_BACK):
-        return FAILED, f"{state}: {ready.get('message')}"
-    return None
+def _remedy(live: Raw) -> str:
+    """Reads the operation, because the messages about a retry and a rollback may last only for a moment."""
+    operation = at(live, "status", "operation") or {}
+    if revision := at(operation, "rollback", "to"):
+        return f"rolling back to revision {revision}"
+    retries = operation.get("retries") if operation.get("stage") != OperationStage.DONE else 0
+    return f"trying again ({retries} of {at(live, 'spec', 'rollback', 'retries')})" if retries else ""
 
 
 def _rows(live: Raw) -> Rows:

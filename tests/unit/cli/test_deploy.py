@@ -161,3 +161,14 @@ def test_a_kustomization_brings_its_bases_and_nothing_else(deploy):
 )
 def test_a_wrong_folder_is_refused_with_its_cause(deploy, files, folder, said):
     assert said in deploy(files, folder=folder, code=2)
+
+
+def test_the_templates_of_a_chart_lead_to_the_chart(deploy, tmp_path):
+    said = deploy(CHART | {"app/templates/b.yaml": "{{- if .a }}\n{{- end }}"}, folder="app/templates", code=2)
+    assert said == f"deploy: app/templates is a part of a chart: deploy {tmp_path / 'app'}\n"
+
+
+def test_rollback_and_timeout_are_set_only_on_request(deploy):
+    assert not {"rollback", "timeout"} & deploy(CHART)[1].keys()
+    spec = deploy({}, "--history", "3", "--ready-within", "90s")[1]
+    assert (spec["rollback"], spec["timeout"]) == ({"history": 3}, "1m30s")
