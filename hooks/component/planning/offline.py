@@ -28,7 +28,7 @@ from hooks.component.model.status import Artifact, ComponentStatus
 from hooks.component.planning.offline_cluster import OfflineCluster
 from hooks.component.render.fault import BadInput
 from hooks.component.render.files import named, selected
-from hooks.component.render.job import Answer, Question
+from hooks.component.render.job import Answer, Question, checking
 from hooks.component.render.process import Rendered
 from hooks.component.render.renderer import Renderer
 from hooks.component.render.sops.leftovers import check_objects
@@ -93,6 +93,9 @@ class Offline(NamedTuple):
         result = await self.render(renderer)
         if result.fault:
             return invalid(result.fault)
+        rules = [rule.model_dump(exclude_none=True) for rule in self.spec.healthCheckExprs or ()]
+        if rules and (wrong := (await renderer.pool.run(checking((rules, []), ""))).fault):
+            return invalid(wrong)
         digest = self.component["status"]["processingDigest"]
         defaults = read_defaults(self.spec, self.component["metadata"]["namespace"], digest)
         if isinstance(defaults, Fault):

@@ -68,6 +68,13 @@ def test_a_fault_prints_its_place_and_no_object(tmp_path, capsys):
     assert err.endswith("left out: link\nrender: templates/a.yaml, line 5: no dishes\n")
 
 
+def test_a_wrong_expression_is_refused_as_in_a_cluster(tmp_path, capsys):
+    given = component(healthCheckExprs=[{"apiVersion": "v1", "kind": "ConfigMap", "current": "data.a =="}])
+    write(tmp_path, chart() | {"component.json": json.dumps(given)})
+    assert main(["render", "-f", str(tmp_path / "component.json"), "--files", str(tmp_path)]) == 1
+    assert "healthCheckExprs[0].current is not valid CEL" in capsys.readouterr().err
+
+
 @pytest.mark.parametrize("option", ["-f", "--files"])
 def test_a_missing_path_is_named(option, tmp_path, capsys):
     assert render(tmp_path, "1", option, "absent") == 2
