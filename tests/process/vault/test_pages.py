@@ -110,13 +110,14 @@ def test_every_message_of_the_table_exists_in_the_code() -> None:
     rooms = (HOOKS / "aruba" / room for room in ("credentials", "cloud"))
     code = "".join(path.read_text() for room in rooms for path in room.glob("*.py"))
     code = code.replace("{_NOT_KV2}", vault._NOT_KV2).replace("{state}", "deleted")
+    code += (HOOKS / "reading/files.py").read_text()
     vaults = ("Vault is sealed", "invalid role or secret ID")
     table = SETUP.split("| The message says |")[1].split("\n\n")[0]
     firsts = [line.split(" | ")[0] for line in table.splitlines() if line.startswith("| `")]
     said = [message for first in firsts for message in re.findall(r"`(.+?)`", first)]
     assert len(said) > 12
     for piece in (piece for message in said for piece in message.split("…")):
-        words = piece.removeprefix("cannot be used: ")
+        words = piece.removeprefix("cannot be used: ").removeprefix("vault-token-file: ")
         for own in vaults:
             words = words.replace(own, "")
         assert words.strip(" :") in code, piece
