@@ -18,6 +18,8 @@ from hooks.simulator import console
 from hooks.simulator.calls import stamp
 from hooks.simulator.collection import Collection
 from hooks.simulator.console import Change, NewResource
+from hooks.simulator.container import kubeconfig, pools
+from hooks.simulator.database.contents import Contents
 from hooks.simulator.errors import ApiError
 from hooks.simulator.faults import Fault
 from hooks.simulator.quirks import Quirks
@@ -44,6 +46,10 @@ class TokenChange(_Body):
     clients: dict[str, str] = Field(default_factory=dict)
 
 
+class Kubeconfig(_Body):
+    content: str | None = None
+
+
 _FAULTS = TypeAdapter(list[Fault])
 _OBJECT = TypeAdapter(dict[str, Any])
 
@@ -51,7 +57,7 @@ _OBJECT = TypeAdapter(dict[str, Any])
 class Admin:
     """Handlers of the admin calls. An invalid body returns 400 with the reason."""
 
-    def __init__(self, world: World, collections: Mapping[str, Collection]) -> None:
+    def __init__(self, world: World, collections: Mapping[str, Collection | Contents]) -> None:
         self.world = world
         self.collections = collections
 
@@ -64,6 +70,11 @@ class Admin:
             _route("/faults", GET=self.faults, POST=self.add_faults, DELETE=self.clear_faults),
             _route("/resources", POST=self.add_resource),
             _route("/resources/{id}", POST=self.change_resource, DELETE=self.remove_resource),
+            _route("/resources/{id}/password", GET=self.password),
+            _route("/resources/{id}/pools", GET=self.pools, POST=self.set_pool),
+            _route("/resources/{id}/pools/{name}", DELETE=self.remove_pool),
+            _route("/resources/{id}/kubeconfig", GET=self.kubeconfig, POST=self.rotate_kubeconfig),
+            _route("/kubeconfig", POST=self.set_kubeconfig),
             _route("/tokens", POST=self.tokens),
             _route("/quirks", GET=self.quirks, POST=self.set_quirks),
         ]
@@ -119,6 +130,38 @@ class Admin:
         console.remove(self.world, resource)
         return row(resource)
 
+    def password(self, request: Request, body: bytes) -> Any:
+        return {"password": self._find(request, "DBaaSUser").hidden["password"]}
+
+    def pools(self, request: Request, body: bytes) -> Any:
+        return self._find(request, "KaaS").properties["nodePools"]
+
+    def set_pool(self, request: Request, body: bytes) -> Any:
+        """Adds or changes the pool `name`, as a person or the autoscaler does. The cluster keeps its state."""
+        stored = self._find(request, "KaaS").properties
+        stored["nodePools"] = pools.changed(self.world, stored["nodePools"], _OBJECT.validate_json(body))
+        return stored["nodePools"]
+
+    def remove_pool(self, request: Request, body: bytes) -> Any:
+        stored = self._find(request, "KaaS").properties
+        stored["nodePools"] = [pool for pool in stored["nodePools"] if pool["name"] != request.path_params["name"]]
+        return stored["nodePools"]
+
+    def kubeconfig(self, request: Request, body: bytes) -> Any:
+        return {"content": kubeconfig.current(self.world, self._find(request, "KaaS"))}
+
+    def rotate_kubeconfig(self, request: Request, body: bytes) -> Any:
+        """Gives one cluster the kubeconfig `content`, or else a new token."""
+        kubeconfig.rotate(
+            self.world, self._find(request, "KaaS"), Kubeconfig.model_validate_json(body or b"{}").content
+        )
+        return self.kubeconfig(request, body)
+
+    def set_kubeconfig(self, request: Request, body: bytes) -> Any:
+        """Sets the kubeconfig of all clusters, also of later ones, that were not given their own."""
+        self.world.kubeconfig = Kubeconfig.model_validate_json(body).content
+        return {"content": self.world.kubeconfig}
+
     def tokens(self, request: Request, body: bytes) -> Any:
         sent, tokens = TokenChange.model_validate_json(body), self.world.tokens
         tokens.clients |= sent.clients
@@ -135,11 +178,11 @@ class Admin:
         self.world.set_quirks(Quirks.model_validate(known | _OBJECT.validate_json(body)))
         return self.quirks(request, body)
 
-    def _find(self, request: Request) -> Resource:
+    def _find(self, request: Request, kind: str | None = None) -> Resource:
         self.world.settle()
-        resource = self.world.store.find(request.path_params["id"].lower())
-        if resource is None or not resource.alive:
-            raise LookupError(f"resource {request.path_params['id']} does not exist or was deleted")
+        resource = console.existing(self.world, request.path_params["id"])
+        if kind not in (None, resource.kind.name):
+            raise LookupError(f"resource {resource.id} is a {resource.kind.name}, not a {kind}")
         return resource
 
 

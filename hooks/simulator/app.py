@@ -19,6 +19,10 @@ from hooks.simulator.calls import read_body
 from hooks.simulator.clock import SteeredClock
 from hooks.simulator.collection import Collection
 from hooks.simulator.compute import routes as compute
+from hooks.simulator.container.kaas import KaaSRules
+from hooks.simulator.container.routes import Clusters
+from hooks.simulator.database.contents import Contents, Databases, Grants, Users
+from hooks.simulator.database.dbaas import DBaaSRules
 from hooks.simulator.edge import ADMIN, Edge
 from hooks.simulator.errors import ApiError
 from hooks.simulator.network import routes as network
@@ -72,12 +76,15 @@ def _router(world: World) -> Starlette:
     return app
 
 
-def _collections(world: World) -> Mapping[str, Collection]:
+def _collections(world: World) -> Mapping[str, Collection | Contents]:
     """Returns all collections by CR kind."""
     families = [*network.collections(world), *compute.collections(world), *storage.collections(world)]
     vpcs = families[0]
     projects = Projects(world, ProjectRules(), vpcs)
-    return MappingProxyType({one.kind.name: one for one in (projects, *families)})
+    basic = {one.kind.name: one for one in (projects, *families)}
+    managed: list[Collection | Contents] = [Clusters(world, KaaSRules(basic)), Collection(world, DBaaSRules())]
+    managed += [Databases(world), Users(world), Grants(world)]
+    return MappingProxyType({**basic, **{one.kind.name: one for one in managed}})
 
 
 def _token_endpoint(world: World) -> Callable[[Request], Awaitable[Response]]:

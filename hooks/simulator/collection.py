@@ -6,7 +6,8 @@ There is one `Collection` per kind. Its `Rules` hold what is specific to the kin
 from __future__ import annotations
 
 from collections.abc import Mapping
-from datetime import datetime, timedelta
+from datetime import timedelta
+from functools import partial
 from typing import Any
 
 from starlette.responses import JSONResponse, Response
@@ -81,7 +82,7 @@ class Collection:
         self.rules.replace(self.world, resource, metadata, properties)
         resource.name, resource.tags = name, tags
         resource.updated, resource.revision = self.world.now(), resource.revision + 1
-        lifecycle.begin(self.world, resource, "Updating", "update")
+        lifecycle.begin(self.world, resource, "Updating", "update", partial(self.rules.updated, self.world, resource))
         return JSONResponse(self.rules.put_response(self.body(resource)), self.rules.puts or 200)
 
     def remove(self, request: ApiRequest) -> Response:
@@ -163,9 +164,7 @@ class Collection:
         return {**body, "properties": dict.fromkeys(self.rules.flags, True) | given}
 
     def _begin(self, resource: Resource) -> None:
-        def completed(when: datetime) -> None:
-            self.rules.completed(self.world, resource, when)
-
+        completed = partial(self.rules.completed, self.world, resource)
         lifecycle.begin(self.world, resource, "InCreation", self.rules.pace(resource), completed)
 
     def _parent(self, request: ApiRequest) -> Resource | None:

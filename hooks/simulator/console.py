@@ -5,15 +5,17 @@ The admin API calls this module. Changes are not validated, because clients must
 
 from __future__ import annotations
 
+from base64 import b64encode
 from collections.abc import Mapping
 from datetime import datetime
 from typing import Any
 
 from pydantic import BaseModel, ConfigDict, Field
 
-from hooks.simulator import lifecycle
 from hooks.simulator.collection import Collection
-from hooks.simulator.resource import Json, Resource
+from hooks.simulator.compute.server import bind
+from hooks.simulator.database.contents import Contents, drop
+from hooks.simulator.resource import Json, Kind, Resource
 from hooks.simulator.validation import REGION, last_segment
 from hooks.simulator.world import World
 
@@ -24,11 +26,26 @@ _MINIMAL: Mapping[str, Json] = {
     "BlockStorage": {"sizeGb": 10, "billingPeriod": "Hour"},
     "Snapshot": {"billingPeriod": "Hour"},
     "CloudServer": {"dataCenter": "ITBG-1", "flavorName": "CSO1A2"},
+    "DBaaS": {
+        "engine": {"id": "mysql-8.0"},
+        "flavor": {"name": "DBO2A4"},
+        "dataCenter": "ITBG-1",
+        "storage": {"sizeGb": 20},
+    },
+    "KaaS": {
+        "kubernetesVersion": {"value": "1.33.2"},
+        "nodeCidr": {"address": "172.31.0.0/24", "name": "console-nodes"},
+        "securityGroup": {"name": "console-nodes"},
+        "nodePools": [{"name": "main", "nodes": 1, "instance": "K2A4", "dataCenter": "ITBG-1"}],
+    },
 }
 
 
 class Change(BaseModel):
-    """`properties` and `metadata` replace existing members, also with null. `reasons` explain the state `Disabled`."""
+    """`properties` and `metadata` replace existing members, also with null. `reasons` explain the state `Disabled`.
+
+    `uses` has IDs of resources to bind, as a cluster does with the elastic IP of a load balancer.
+    """
 
     model_config = ConfigDict(extra="forbid")
     state: str | None = None
@@ -36,13 +53,14 @@ class Change(BaseModel):
     reasons: list[str] = Field(default_factory=list)
     properties: dict[str, Any] = Field(default_factory=dict)
     metadata: dict[str, Any] = Field(default_factory=dict)
+    uses: list[str] = Field(default_factory=list)
 
 
 class NewResource(BaseModel):
     """A resource that no API client created. Missing `properties` get defaults.
 
     A child's parent is `parentId`, or else the resource in `properties.securityGroup` or `properties.vpc`, or else the
-    only candidate.
+    only candidate. A grant has the name of its user. A user's `properties.password` is plain text.
     """
 
     model_config = ConfigDict(extra="forbid")
@@ -69,24 +87,44 @@ def change(world: World, resource: Resource, changes: Change) -> None:
     if "tags" in metadata:
         resource.tags = metadata.pop("tags")
     resource.overrides |= metadata
+    for other in changes.uses:
+        bind(resource, existing(world, other), world.now())
+
+
+def existing(world: World, resource_id: str) -> Resource:
+    resource = world.store.find(resource_id.lower())
+    if resource is None or not resource.alive:
+        raise LookupError(f"resource {resource_id} does not exist or was deleted")
+    return resource
 
 
 def remove(world: World, resource: Resource) -> None:
     """Deletes the resource at once, with its children, even if it is in use."""
-    lifecycle.delete(world, resource, world.now())
+    drop(world, resource)
 
 
-def add(world: World, collections: Mapping[str, Collection], new: NewResource) -> Resource:
+def add(world: World, collections: Mapping[str, Collection | Contents], new: NewResource) -> Resource:
     """Creates a resource that is ready at once. Raises a 400 error, or LookupError for an unknown kind or parent."""
     if new.kind not in collections:
         raise LookupError(f"unknown kind {new.kind}; use one of {', '.join(collections)}")
     collection = collections[new.kind]
+    parent = _parent(world, collection.kind, new)
+    if isinstance(collection, Contents):
+        if parent is None:
+            raise LookupError(f"a {new.kind} needs a parent")
+        return collection.make(parent, _flat_body(new))
     metadata = {"name": new.name, "tags": new.tags, "location": {"value": REGION}}
     body = {"metadata": metadata, "properties": {**_MINIMAL.get(new.kind, {}), **new.properties}}
-    parent = _parent(world, collection, new)
     resource = collection.make(parent, body, {"api-version": "1.1"}, parent.project.owner if parent else None)
     _finish(resource, world.now())
     return resource
+
+
+def _flat_body(new: NewResource) -> Json:
+    """Returns a body that serves as a database, a user or a grant; each ignores the members of the others."""
+    password = b64encode(str(new.properties.get("password", "Aa1!" * 3)).encode()).decode()
+    names = {"name": new.name, "username": new.name, "user": {"username": new.name}}
+    return {**names, "role": {"name": "liteadmin"}, **new.properties, "password": password}
 
 
 def _finish(resource: Resource, now: datetime) -> None:
@@ -95,8 +133,8 @@ def _finish(resource: Resource, now: datetime) -> None:
         transition.done(now)
 
 
-def _parent(world: World, collection: Collection, new: NewResource) -> Resource | None:
-    parent_kind = collection.kind.parent
+def _parent(world: World, kind: Kind, new: NewResource) -> Resource | None:
+    parent_kind = kind.parent
     if parent_kind is None:
         return None
     project = world.store.find(new.projectId or "")
@@ -105,7 +143,7 @@ def _parent(world: World, collection: Collection, new: NewResource) -> Resource 
     candidates = (
         [project]
         if parent_kind.parent is None
-        else [one for one in world.store.inside(project) if one.kind is parent_kind]
+        else [one for one in world.store.below(project) if one.kind is parent_kind]
     )
     parent_id = new.parentId or (_parent_from_reference(new) if parent_kind.parent else None)
     matching = [one for one in candidates if parent_id in (None, one.id)]

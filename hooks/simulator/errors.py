@@ -17,7 +17,7 @@ DICTIONARY = 4
 
 
 class ApiError(Exception):
-    """A 4xx response. `findings` are pairs of field and message; `shape` is the format of `errors` (api §5.3)."""
+    """An error response. `findings` are pairs of field and message; `shape` is the format of `errors` (api §5.3)."""
 
     def __init__(
         self, status: int, title: str, detail: str | None = None, findings: Sequence[Finding] = (), shape: int = 1
@@ -72,6 +72,10 @@ def not_settled(what: str) -> ApiError:
 
 def in_use() -> ApiError:
     return dependency("used by another resource")
+
+
+def conflict(detail: str) -> ApiError:
+    return ApiError(409, "Conflict", detail)
 
 
 def unauthorized() -> ApiError:

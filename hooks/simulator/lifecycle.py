@@ -14,7 +14,7 @@ Effect = Callable[[datetime], None]
 
 def settled_state(resource: Resource) -> str:
     """Returns the state of the resource while no transition is in progress."""
-    if resource.kind.settled == "NotUsed" and resource.bound("CloudServer"):
+    if resource.kind.settled == "NotUsed" and resource.used:
         return "Used"
     return str(resource.hidden.get("power", resource.kind.settled))
 
@@ -61,10 +61,13 @@ def begin_delete(world: World, resource: Resource, after: Effect | None = None) 
 
 
 def delete(world: World, resource: Resource, when: datetime) -> None:
-    """Marks the resource and its children as deleted, and releases the resources that they used."""
+    """Marks the resource as deleted, with its children and what it made for itself, and releases what they used."""
     for part in world.store.below(resource):
         _delete_one(world, part, when)
     _delete_one(world, resource, when)
+    for own in resource.hidden.get("own", ()):
+        if own.alive:
+            delete(world, own, when)
 
 
 def _delete_one(world: World, resource: Resource, when: datetime) -> None:

@@ -109,3 +109,43 @@ class Quirks(BaseModel):
     """An `Incremental` backup returns 400 for the field `Type` unless the volume has a complete `Full` one."""
     retention_limit: int | None = Field(None, ge=1)
     """The most `retentionDays` of a backup. Off: 3650."""
+
+    # Database services and their contents (api §8.13, §8.14).
+    hidden_networking: bool = False
+    """A DBaaS shows neither `networking` nor linked resources."""
+    same_size_refused: bool = False
+    """A PUT of a DBaaS with its present size returns 400 with an error about the catalog."""
+    flavor_change: Literal["works", "ignored"] | None = None
+    """What a PUT of a DBaaS does with another flavor. Off: 400."""
+    put_resets_omitted: bool = False
+    """A PUT of a DBaaS or KaaS resets the optional settings that it omits. Off: they stay."""
+    users_lag: Seconds = Field(0.0, ge=0)
+    """Seconds in which a new DBaaS is `Active`, but calls every password too weak. Off: the timing `warmUp`."""
+    plain_passwords: bool = False
+    """A password is taken as it was sent. Off: it must be in base64."""
+    refusal_quotes_password: bool = False
+    """The refusal of a password quotes it, decoded and as it was sent."""
+    no_password_call: Literal[404, 405] | None = None
+    """The response to every change of a password. Off: the call works."""
+    second_create: Literal[201, 409] | None = None
+    """The response to the create of a database, user or grant that exists; it changes nothing. Off: 400."""
+    grants_go_along: bool = False
+    """A database or user is deleted with its grants. Off: 409 while it has any."""
+    hyphens_allowed: bool = False
+    """Names of databases and users may have hyphens."""
+    names_ignore_case: bool = False
+    """`shop` and `Shop` are the same database or user."""
+    flat_dates: Literal["seconds", "noZone", "null"] | None = None
+    """`creationDate` of databases, users and grants has whole seconds, lacks the `Z`, or is null."""
+
+    # Clusters (api §8.15).
+    thin_cluster: bool = False
+    """A KaaS shows no `managementIp`, no pod range, and no names for its own subnet and security group."""
+    pools_misnamed: bool = False
+    """Responses have the pools in `nodesPool`, where Aruba's SDK reads them. Off: in `nodePools`."""
+    put_keeps_pools: bool = False
+    """A pool that a PUT omits stays. Off: it is removed."""
+    kubeconfig_form: Literal["plain", "exec"] | None = None
+    """The kubeconfig is not in base64, or names a program for the login. Off: base64, with a token."""
+    cluster_leaves_volume: bool = False
+    """A deleted KaaS leaves a volume in its project."""

@@ -37,6 +37,8 @@ class Kind:
     parent: Kind | None = None
     provider: str = ""
     settled: str = "Active"
+    binds: bool = False  # what it is linked to is in use, and cannot be deleted
+    flat: bool = False  # its name replaces the ID in paths, and its project does not list it
 
     @cached_property
     def lineage(self) -> tuple[Kind, ...]:
@@ -89,7 +91,7 @@ class Resource:
         if self.parent is None:
             return f"/{self.kind.segment}/{self.id}"
         middle = f"/providers/{self.kind.provider}" if self.parent.parent is None else ""
-        return f"{self.parent.uri}{middle}/{self.kind.segment}/{self.id}"
+        return f"{self.parent.uri}{middle}/{self.kind.segment}/{self.name if self.kind.flat else self.id}"
 
     @property
     def alive(self) -> bool:
@@ -99,6 +101,10 @@ class Resource:
     def settled(self) -> bool:
         """Whether other resources can use this one: it is neither changing nor failed."""
         return self.state not in TRANSITORY and self.state not in BROKEN
+
+    @property
+    def used(self) -> bool:
+        return any(other.kind.binds for other in self.links.values())
 
     def enter(self, state: str, when: datetime) -> None:
         if state != self.state:
@@ -172,4 +178,6 @@ class Store:
             return [self._projects]
         family = self._children.setdefault((resource.parent.id, resource.kind.name), {})
         parts = self._parts.setdefault(resource.parent.id, {})
+        if resource.kind.flat:
+            return [family, parts]
         return [family, parts, self._inside.setdefault(resource.project.id, {})]

@@ -66,11 +66,14 @@ class Rules:
     def replace(self, world: World, resource: Resource, metadata: Reader, properties: Reader) -> None:
         """Validates a PUT and stores the changed properties. Raises an error if it is invalid."""
 
+    def updated(self, world: World, resource: Resource, when: datetime) -> None:
+        """Runs when an update is complete."""
+
     def removable(self, world: World, resource: Resource, query: Mapping[str, str]) -> None:
-        """Raises an error if the resource cannot be deleted; by default, while it has children or a server uses it."""
+        """Raises an error if the resource cannot be deleted; by default, while it has children or is in use."""
         if any(self.blocks(part) for kind in self.parts for part in world.store.children(resource, kind)):
             raise in_use()
-        if resource.bound("CloudServer"):
+        if resource.used:
             raise in_use()
 
     def blocks(self, part: Resource) -> bool:

@@ -1,6 +1,6 @@
 """Durations of the transitions: `fast`, `realistic`, or read from a file.
 
-Aruba publishes no figures. Only the creates of subnets and servers were measured on the live cloud (api §7.1).
+Aruba publishes no figures. Only some creates were measured on the live cloud (api §7.1).
 """
 
 from __future__ import annotations
@@ -19,8 +19,8 @@ from hooks.simulator.transitions import AfterReads, AfterSeconds, AtOnce, Progre
 Paces = Mapping[str, Mapping[str, Progress]]
 
 # `createBootable`: create a volume with an image. `action`: change power, elastic IPs, subnets or security groups of a
-# server. `attach`: change its volumes.
-OPERATIONS = ("create", "createBootable", "update", "delete", "action", "attach")
+# server. `attach`: change its volumes. `warmUp`: the time in which a new DBaaS is `Active` but refuses users.
+OPERATIONS = ("create", "createBootable", "update", "delete", "action", "attach", "warmUp")
 _FALLBACK = {"createBootable": "create", "attach": "action", "action": "update"}
 
 
@@ -61,6 +61,8 @@ FAST = _table(
     Snapshot={"create": 0.4, "update": 0.2, "delete": 0.4},
     Backup={"create": 0.4, "update": 0.2, "delete": 0.4},
     CloudServer={"create": 0.8, "update": 0.3, "delete": 0.6, "action": 0.3, "attach": 0.4},
+    DBaaS={"create": 0.8, "update": 0.3, "delete": 0.6},
+    KaaS={"create": 0.8, "update": 0.3, "delete": 0.6},
 )
 
 REALISTIC = _table(
@@ -75,6 +77,8 @@ REALISTIC = _table(
     Snapshot={"create": 5.0, "update": 1.0, "delete": 5.0},
     Backup={"create": 5.0, "update": 1.0, "delete": 5.0},
     CloudServer={"create": 67.0, "update": 3.0, "delete": 20.0, "action": 3.0, "attach": 4.0},
+    DBaaS={"create": 840.0, "update": 60.0, "delete": 120.0, "warmUp": 30.0},
+    KaaS={"create": 1200.0, "update": 300.0, "delete": 720.0},
 )
 
 _NAMED = MappingProxyType({"fast": FAST, "realistic": REALISTIC})

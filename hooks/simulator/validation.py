@@ -129,6 +129,10 @@ def read_region(metadata: Reader, *, required: bool) -> str | None:
     return value or None
 
 
+def read_plan(properties: Reader, default: str = "Hour") -> dict[str, str | None]:
+    return {"billingPeriod": properties.inner("billingPlan").choice("billingPeriod", PERIODS, default)}
+
+
 def last_segment(uri: str) -> str:
     return uri.rstrip("/").rpartition("/")[2].lower()
 

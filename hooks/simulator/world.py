@@ -45,6 +45,7 @@ class World:
         self.calls = Calls()
         self.faults = Faults()
         self.tokens = Tokens(self.clients, self.ids)
+        self.kubeconfig: str | None = None  # what every cluster gives, unless it has its own
         self.set_quirks(Quirks())
 
     def set_quirks(self, quirks: Quirks) -> None:

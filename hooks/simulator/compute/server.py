@@ -16,7 +16,7 @@ from hooks.simulator.rules import Draft, Rules
 from hooks.simulator.validation import ZONES, Reader
 from hooks.simulator.world import World
 
-CLOUD_SERVER = Kind("CloudServer", "cloudServers", "cloudServer", PROJECT, "Aruba.Compute")
+CLOUD_SERVER = Kind("CloudServer", "cloudServers", "cloudServer", PROJECT, "Aruba.Compute", binds=True)
 CASCADE = "deleteBootVolumeOnCascade"
 
 

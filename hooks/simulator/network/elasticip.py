@@ -8,7 +8,7 @@ from hooks.simulator.network import responses
 from hooks.simulator.project.rules import PROJECT
 from hooks.simulator.resource import Json, Kind, Resource
 from hooks.simulator.rules import Draft, Rules
-from hooks.simulator.validation import PERIODS, Reader
+from hooks.simulator.validation import Reader, read_plan
 from hooks.simulator.world import World
 
 ELASTIC_IP = Kind("ElasticIP", "elasticIps", "elasticIp", PROJECT, "Aruba.Network", settled="NotUsed")
@@ -21,19 +21,15 @@ class ElasticIpRules(Rules):
     deleted_flag = "ignoreDeletedStatus"
 
     def draft(self, world: World, draft: Draft) -> Json:
-        return {"address": None, "billingPlan": {"billingPeriod": _read_period(draft.properties, "Hour")}}
+        return {"address": None, "billingPlan": read_plan(draft.properties)}
 
     def completed(self, world: World, resource: Resource, when: datetime) -> None:
         resource.properties["address"] = world.ids.public_address()
 
     def replace(self, world: World, resource: Resource, metadata: Reader, properties: Reader) -> None:
-        period = _read_period(properties, resource.properties["billingPlan"]["billingPeriod"])
+        plan = read_plan(properties, resource.properties["billingPlan"]["billingPeriod"])
         properties.check()
-        resource.properties["billingPlan"] = {"billingPeriod": period}
+        resource.properties["billingPlan"] = plan
 
     def properties(self, world: World, resource: Resource) -> Json:
         return responses.elastic_ip(world, resource)
-
-
-def _read_period(properties: Reader, default: str) -> str | None:
-    return properties.inner("billingPlan").choice("billingPeriod", PERIODS, default)

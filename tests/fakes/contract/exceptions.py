@@ -38,7 +38,7 @@ DEPARTURES = (
         "(POST|GET) .*", 404, UNDECLARED, "the parent in the path does not exist; not declared for most calls (api §12)"
     ),
     Departure(
-        "GET .*/(elasticIps|securityGroups|securityRules|cloudServers)",
+        "GET .*/(elasticIps|securityGroups|securityRules|cloudServers|databases|users|grants)",
         400,
         UNDECLARED,
         "an unreadable offset, limit or filter; declared for the other lists",
@@ -57,6 +57,8 @@ DEPARTURES = (
     ),
     Departure("POST .*/securityRules", 201, "properties/target/kind: enum", "likewise"),
     Departure("PUT .*/securityRules/.*", 200, "properties/port: type", "the PUT's port is an object (api §8.5)"),
+    Departure("DELETE .*/(databases|users)/[^/]*", 409, UNDECLARED, "it still has grants (api §8.14)"),
+    Departure("GET .*/download", 200, "undeclared body", "the kubeconfig has no schema (api §8.15)"),
 )
 
 

@@ -20,6 +20,8 @@ from tests.support.shared import shared
 FILES = (
     "compute-provider.json",
     "compute-provider_v1.1.json",
+    "container-provider.json",
+    "database-provider.json",
     "network-provider.json",
     "project.json",
     "storage-provider.json",

@@ -5,7 +5,7 @@ from __future__ import annotations
 import asyncio
 from typing import Any
 
-from tests.fakes.simulator.caller import NOBODY, PLACE, Session
+from tests.fakes.simulator.caller import NOBODY, PLACE, POOL, STRONG, Session, cluster, encoded, service
 
 
 async def play() -> Session:
@@ -14,6 +14,7 @@ async def play() -> Session:
     made = await build(session)
     await _look(session, made)
     await _change(session, made)
+    await _use_services(session, await add_services(session, made))
     await _be_refused(session, made)
     await _tear_down(session, made)
     await _stand_outside(session)
@@ -53,6 +54,47 @@ async def build(session: Session) -> dict[str, str]:
     server = _server(made)
     made["server"] = await session.make(f"{compute}/cloudServers", "web-1", server, api_version="1.1")
     return made
+
+
+async def add_services(session: Session, made: dict[str, str]) -> dict[str, str]:
+    providers = f"{made['project']}/providers"
+    dbaas = await session.make(f"{providers}/Aruba.Database/dbaas", "store", service(made))
+    await session.call("POST", f"{dbaas}/databases", {"name": "shop"})
+    await session.call("POST", f"{dbaas}/users", {"username": "shop", "password": encoded(STRONG)})
+    grant = {"user": {"username": "shop"}, "role": {"name": "liteadmin"}}
+    await session.call("POST", f"{dbaas}/databases/shop/grants", grant)
+    return made | {
+        "dbaas": dbaas,
+        "kaas": await session.make(f"{providers}/Aruba.Container/kaas", "apps", cluster(made)),
+    }
+
+
+async def _use_services(session: Session, made: dict[str, str]) -> None:
+    dbaas, kaas, named = made["dbaas"], made["kaas"], {"metadata": {"name": "other-name"}}
+    database, user, grant = (f"{dbaas}/{path}/shop" for path in ("databases", "users", "databases/shop/grants"))
+    for uri in (dbaas, kaas, database, user, grant, f"{user}/grants/shop"):
+        await session.call("GET", uri)
+        await session.call("GET", _collection(uri))
+        await session.call("GET", f"{_collection(uri)}/{NOBODY}")
+    for uri in (dbaas, kaas, database, user, grant):
+        await session.call("POST", _collection(uri), {})
+    await session.call("GET", f"{kaas}/download")
+    for uri, body in (
+        (f"{user}/password", {"password": encoded(STRONG)}),
+        (f"{user}/password", {"password": STRONG}),
+        (
+            dbaas,
+            named | {"properties": service(made, autoscaling={"enabled": True, "availableSpace": 2, "stepSize": 5})},
+        ),
+        (dbaas, named),
+        (kaas, named | {"properties": {"kubernetesVersion": {"value": "1.34.1"}, "nodePools": [POOL]}}),
+        (kaas, named),
+        (f"{kaas}/nodePools/main", {"properties": {"nodes": 3}}),
+    ):
+        await session.call("PUT", uri, body)
+        await asyncio.sleep(1)
+    for uri in (database, user, grant, database, user, dbaas, kaas):
+        await session.call("DELETE", uri)
 
 
 def _to(group: str) -> dict[str, str]:

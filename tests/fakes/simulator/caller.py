@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 import asyncio
+from base64 import b64encode
 from typing import Any
 
 from hooks.http import AsyncClient, Response
@@ -14,6 +15,8 @@ PLACE = {"location": {"value": "ITBG-Bergamo"}}
 NOBODY = "f" * 24
 DISK = {"sizeGb": 50, "billingPeriod": "Hour", "dataCenter": "ITBG-1"}
 BOOT = DISK | {"bootable": True, "image": "LU24-001"}
+POOL = {"name": "main", "nodes": 2, "instance": "K2A4", "dataCenter": "ITBG-1"}
+STRONG = "Aa1!" * 2
 
 
 class Session:
@@ -72,6 +75,8 @@ class Site:
         self.network = f"{project}/providers/Aruba.Network"
         self.compute = f"{project}/providers/Aruba.Compute"
         self.storage = f"{project}/providers/Aruba.Storage"
+        self.dbaas = f"{project}/providers/Aruba.Database/dbaas"
+        self.kaas = f"{project}/providers/Aruba.Container/kaas"
         self.made: dict[str, str] = {}
 
     def __getitem__(self, name: str) -> str:
@@ -93,6 +98,36 @@ class Site:
             "securityGroups": [self.ref("group")],
             **changes,
         }
+
+
+def service(made: dict[str, str], **changes: Any) -> dict[str, Any]:
+    """Returns valid properties for a DBaaS."""
+    return {
+        "engine": {"id": "mysql-8.0"},
+        "flavor": {"name": "DBO2A4"},
+        "dataCenter": "ITBG-1",
+        "storage": {"sizeGb": 20},
+        "networking": {"vpcUri": made["vpc"], "subnetUri": made["subnet"], "securityGroupUri": made["group"]},
+        **changes,
+    }
+
+
+def cluster(made: dict[str, str], **changes: Any) -> dict[str, Any]:
+    """Returns valid properties for a KaaS."""
+    return {
+        "preset": False,
+        "vpc": {"uri": made["vpc"]},
+        "subnet": {"uri": made["subnet"]},
+        "nodeCidr": {"address": "172.16.0.0/24", "name": "nodes"},
+        "securityGroup": {"name": "nodes"},
+        "kubernetesVersion": {"value": "1.33.2"},
+        "nodePools": [POOL],
+        **changes,
+    }
+
+
+def encoded(text: str) -> str:
+    return b64encode(text.encode()).decode()
 
 
 async def furnished(session: Session) -> Site:

@@ -1,0 +1,49 @@
+"""Routes of the container service: clusters, one pool of a cluster, and its kubeconfig (api §8.15)."""
+
+from __future__ import annotations
+
+from base64 import b64encode
+
+from starlette.responses import JSONResponse, Response
+from starlette.routing import Route
+
+from hooks.simulator import lifecycle, wire
+from hooks.simulator.api import ApiRequest, endpoint
+from hooks.simulator.collection import Collection
+from hooks.simulator.container import kubeconfig, pools
+from hooks.simulator.errors import not_found, wrong_state
+from hooks.simulator.resource import Json
+
+_RENAMED = {"minNode": "minCount", "maxNode": "maxCount"}
+
+
+class Clusters(Collection):
+    def routes(self) -> list[Route]:
+        item = f"{self.kind.pattern}/{{kaas}}"
+        return [
+            *super().routes(),
+            endpoint(self.world, f"{item}/download", {"GET": self.download}),
+            endpoint(self.world, f"{item}/nodepools/{{pool}}", {"PUT": self.replace_pool}),
+        ]
+
+    def download(self, request: ApiRequest) -> Response:
+        cluster = self.find(request)
+        if cluster.state not in ("Active", "Updating"):
+            raise wrong_state()
+        content = kubeconfig.current(self.world, cluster)
+        if self.world.quirks.kubeconfig_form != "plain":
+            content = b64encode(content.encode()).decode()
+        return JSONResponse({"name": f"{cluster.name}.yaml", "content": content})
+
+    def replace_pool(self, request: ApiRequest) -> Response:
+        cluster, name = self.find(request), request.path.rpartition("/")[2]
+        existing, sent = cluster.properties["nodePools"], wire.dig(request.body, "properties")
+        if all(pool["name"] != name for pool in existing):
+            raise not_found()
+        if not cluster.settled:
+            raise wrong_state()
+        given: Json = sent if isinstance(sent, dict) else {}
+        changes = {_RENAMED.get(member, member): value for member, value in given.items() if value is not None}
+        cluster.properties["nodePools"] = pools.changed(self.world, existing, changes | {"name": name})
+        lifecycle.begin(self.world, cluster, "Updating", "update")
+        return JSONResponse(self.body(cluster))
