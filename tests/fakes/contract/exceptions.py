@@ -58,6 +58,8 @@ DEPARTURES = (
     Departure("POST .*/securityRules", 201, "properties/target/kind: enum", "likewise"),
     Departure("PUT .*/securityRules/.*", 200, "properties/port: type", "the PUT's port is an object (api §8.5)"),
     Departure("DELETE .*/(databases|users)/[^/]*", 409, UNDECLARED, "it still has grants (api §8.14)"),
+    Departure("PUT .*/kaas/{id}", 200, "undeclared body", "declared without a body, but the SDK reads one"),
+    Departure("PUT .*/kaas/{id}", 500, "undeclared body", "likewise for a request without pools (api §14)"),
     Departure("GET .*/download", 200, "undeclared body", "the kubeconfig has no schema (api §8.15)"),
 )
 
