@@ -5,6 +5,7 @@ resources:
   - backups.yaml
   - blockstorages.yaml
   - cloudservers.yaml
+  - dbaases.yaml
   - elasticips.yaml
   - keypairs.yaml
   - projects.yaml

@@ -84,6 +84,33 @@ spec:
 apiVersion: metacontroller.k8s.io/v1alpha1
 kind: CompositeController
 metadata:
+  name: dbaases.arubacloud.com
+spec:
+  generateSelector: true
+  resyncPeriodSeconds: 300
+  parentResource:
+    apiVersion: arubacloud.com/v1alpha1
+    resource: dbaases
+  hooks:
+    sync:
+      version: v2
+      webhook:
+        url: http://aruba-cloud-operator-hooks.aruba-system.svc:8080/v2/dbaases/sync
+        timeout: 30s
+    finalize:
+      version: v2
+      webhook:
+        url: http://aruba-cloud-operator-hooks.aruba-system.svc:8080/v2/dbaases/finalize
+        timeout: 30s
+    customize:
+      version: v2
+      webhook:
+        url: http://aruba-cloud-operator-hooks.aruba-system.svc:8080/v2/dbaases/customize
+        timeout: 5s
+---
+apiVersion: metacontroller.k8s.io/v1alpha1
+kind: CompositeController
+metadata:
   name: elasticips.arubacloud.com
 spec:
   generateSelector: true

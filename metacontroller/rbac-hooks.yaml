@@ -17,6 +17,7 @@ rules:
       - backups
       - blockstorages
       - cloudservers
+      - dbaases
       - elasticips
       - keypairs
       - projects
@@ -46,6 +47,7 @@ rules:
       - backups.arubacloud.com
       - blockstorages.arubacloud.com
       - cloudservers.arubacloud.com
+      - dbaases.arubacloud.com
       - elasticips.arubacloud.com
       - keypairs.arubacloud.com
       - projects.arubacloud.com

@@ -16,6 +16,7 @@ rules:
       - backups
       - blockstorages
       - cloudservers
+      - dbaases
       - elasticips
       - keypairs
       - projects
@@ -35,6 +36,7 @@ rules:
       - backups/status
       - blockstorages/status
       - cloudservers/status
+      - dbaases/status
       - elasticips/status
       - keypairs/status
       - projects/status

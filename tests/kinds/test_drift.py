@@ -116,7 +116,7 @@ async def hidden(kind: str, change: Object) -> None:
         [put] = await system.writes(since)
         body = put["requestBody"]
         assert holes(body) == []
-        assert set(body.get("properties", {})) == set(data(kind).put({}))
+        assert set(body.get("properties", {})) == {*data(kind).put({}), *data(kind).put_repeats}
         assert (body["metadata"]["name"], "location" in body["metadata"]) == (
             kinds.name(kind),
             data(kind).put_has_region,

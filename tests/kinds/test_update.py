@@ -37,10 +37,10 @@ BERGAMO = {"value": "ITBG-Bergamo"}
 RENAMED = "named-at-console"
 
 
-def put_body(kind: str, spec: Object) -> Object:
+def put_body(kind: str, spec: Object, more: Object) -> Object:
     """Returns the complete PUT according to the API's documentation (api §8), without the owner tag."""
     metadata = {"name": RENAMED, "tags": sorted(spec.get("tags", []))}
-    properties = data(kind).put(spec)
+    properties = data(kind).put(spec) | more
     body = {"metadata": metadata | ({"location": BERGAMO} if data(kind).put_has_region else {})}
     return body | ({"properties": properties} if properties else {})
 
@@ -71,7 +71,10 @@ async def right_call(system: System, kind: str, field: str, before: Any, call: O
         return
     if field not in ACTIONS:
         assert (call["method"], call["path"].rsplit("/", 1)[1], call["status"] < 300) == ("PUT", made, True)
-        assert without_owner_tag(call["requestBody"]) == put_body(kind, item["spec"])
+        created = (await kinds.posts(system, kind))[-1]["requestBody"]["properties"]
+        more = {name: created[name] for name in data(kind).put_repeats}
+        more |= data(kind).put_if_changed[field](item["spec"][field]) if field in data(kind).put_if_changed else {}
+        assert without_owner_tag(call["requestBody"]) == put_body(kind, item["spec"], more)
         return
     action = ACTIONS[field]
     assert (call["method"], call["path"].rsplit("/", 2)[1:], call["status"]) == ("POST", [made, action.name], 202)

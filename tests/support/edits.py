@@ -134,6 +134,8 @@ def cloud_has(system: System, kind: str, resource_id: str, field: str) -> Any:
     if field in TARGETS:
         held = one.bound(TARGETS[field])
         return sorted(other.uri for other in held if other is not one.hidden["boot"])
+    if field == "autoscaling.enabled":
+        return one.properties["autoscaling"]["status"] == "Enabled"
     value: Any = one.properties
     for step in kinds.KINDS[kind].by_name[field].at.path.split("."):
         value = value[step]

@@ -4,10 +4,5 @@ kind: ElasticIP
 metadata:
   name: shop-front-ip
 spec:
-  tenant: ARU-000001
-  region: ITBG-Bergamo
-  tags:
-    - shop
-  billingPeriod: Hour
   projectReference:
     name: shop-prod

@@ -82,6 +82,32 @@ items:
   - apiVersion: metacontroller.k8s.io/v1alpha1
     kind: CompositeController
     metadata:
+      name: dbaases.arubacloud.com
+    spec:
+      generateSelector: true
+      resyncPeriodSeconds: 0
+      parentResource:
+        apiVersion: arubacloud.com/v1alpha1
+        resource: dbaases
+      hooks:
+        sync:
+          version: v2
+          webhook:
+            url: /v2/dbaases/sync
+            timeout: 30s
+        finalize:
+          version: v2
+          webhook:
+            url: /v2/dbaases/finalize
+            timeout: 30s
+        customize:
+          version: v2
+          webhook:
+            url: /v2/dbaases/customize
+            timeout: 5s
+  - apiVersion: metacontroller.k8s.io/v1alpha1
+    kind: CompositeController
+    metadata:
       name: elasticips.arubacloud.com
     spec:
       generateSelector: true

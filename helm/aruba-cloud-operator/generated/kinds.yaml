@@ -4,6 +4,7 @@ plurals:
   - backups
   - blockstorages
   - cloudservers
+  - dbaases
   - elasticips
   - keypairs
   - projects
@@ -23,6 +24,7 @@ impossible:
   - kinds:
       - Backup
       - CloudServer
+      - DBaaS
       - SecurityGroup
       - SecurityRule
       - Snapshot
@@ -73,6 +75,7 @@ impossible:
     text: 'spec.dataVolumeReferences contains the boot volume: remove it there'
   - kinds:
       - CloudServer
+      - DBaaS
       - SecurityGroup
       - Subnet
     when: has(self.vpcReference) && [self.vpcReference].exists(one, !one.name.matches('^([a-z0-9]([-a-z0-9.]*[a-z0-9])?)$'))
@@ -114,8 +117,23 @@ impossible:
     text: spec.dataVolumeReferences names an object more than once
   - kinds:
       - CloudServer
+      - DBaaS
     when: has(self.elasticIPReference) && [self.elasticIPReference].exists(one, !one.name.matches('^([a-z0-9]([-a-z0-9.]*[a-z0-9])?|)$'))
     text: 'spec.elasticIPReference needs the name of an object: lowercase letters, digits, hyphens and dots'
+  - kinds:
+      - DBaaS
+    when: has(self.autoscaling) && !(has(self.autoscaling) && has(self.autoscaling.enabled) && !self.autoscaling.enabled)
+      && !(has(self.autoscaling.freeGB) && has(self.autoscaling.stepGB))
+    text: 'spec.autoscaling needs freeGB and stepGB, or enabled: false'
+  - kinds:
+      - DBaaS
+    when: has(self.subnetReference) && [self.subnetReference].exists(one, !one.name.matches('^([a-z0-9]([-a-z0-9.]*[a-z0-9])?)$'))
+    text: 'spec.subnetReference needs the name of an object: lowercase letters, digits, hyphens and dots'
+  - kinds:
+      - DBaaS
+      - SecurityRule
+    when: has(self.securityGroupReference) && [self.securityGroupReference].exists(one, !one.name.matches('^([a-z0-9]([-a-z0-9.]*[a-z0-9])?)$'))
+    text: 'spec.securityGroupReference needs the name of an object: lowercase letters, digits, hyphens and dots'
   - kinds:
       - KeyPair
     when: '!self.value.matches(''(ssh|ecdsa|sk)-[^ ]+[[:space:]]+AAAA'')'
@@ -143,10 +161,6 @@ impossible:
       - SecurityRule
     when: has(self.target) && has(self.target.elasticIPReference) && [self.target.elasticIPReference].exists(one, !one.name.matches('^([a-z0-9]([-a-z0-9.]*[a-z0-9])?|)$'))
     text: 'spec.target.elasticIPReference needs the name of an object: lowercase letters, digits, hyphens and dots'
-  - kinds:
-      - SecurityRule
-    when: has(self.securityGroupReference) && [self.securityGroupReference].exists(one, !one.name.matches('^([a-z0-9]([-a-z0-9.]*[a-z0-9])?)$'))
-    text: 'spec.securityGroupReference needs the name of an object: lowercase letters, digits, hyphens and dots'
   - kinds:
       - SecurityRule
     when: has(self.vpcReference) && [self.vpcReference].exists(one, !one.name.matches('^([a-z0-9]([-a-z0-9.]*[a-z0-9])?|)$'))

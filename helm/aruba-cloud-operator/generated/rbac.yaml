@@ -7,6 +7,7 @@ hooks:
       - backups
       - blockstorages
       - cloudservers
+      - dbaases
       - elasticips
       - keypairs
       - projects
@@ -36,6 +37,7 @@ hooks:
       - backups.arubacloud.com
       - blockstorages.arubacloud.com
       - cloudservers.arubacloud.com
+      - dbaases.arubacloud.com
       - elasticips.arubacloud.com
       - keypairs.arubacloud.com
       - projects.arubacloud.com
@@ -58,6 +60,7 @@ metacontroller:
       - backups
       - blockstorages
       - cloudservers
+      - dbaases
       - elasticips
       - keypairs
       - projects
@@ -77,6 +80,7 @@ metacontroller:
       - backups/status
       - blockstorages/status
       - cloudservers/status
+      - dbaases/status
       - elasticips/status
       - keypairs/status
       - projects/status
@@ -136,6 +140,7 @@ view:
       - backups
       - blockstorages
       - cloudservers
+      - dbaases
       - elasticips
       - keypairs
       - projects
@@ -147,6 +152,7 @@ view:
       - backups/status
       - blockstorages/status
       - cloudservers/status
+      - dbaases/status
       - elasticips/status
       - keypairs/status
       - projects/status
@@ -166,6 +172,7 @@ edit:
       - backups
       - blockstorages
       - cloudservers
+      - dbaases
       - elasticips
       - keypairs
       - projects
@@ -177,6 +184,7 @@ edit:
       - backups/status
       - blockstorages/status
       - cloudservers/status
+      - dbaases/status
       - elasticips/status
       - keypairs/status
       - projects/status
@@ -195,6 +203,7 @@ edit:
       - backups
       - blockstorages
       - cloudservers
+      - dbaases
       - elasticips
       - keypairs
       - projects

@@ -106,7 +106,7 @@ def _family(catalog: Catalog, kind: Kind) -> str:
             sentences.append(f"{text} {listed([_link(other) for other in others])} objects.")
     sentences.append(f"Path in the Aruba API: `{kind.collection.path}`.")
     if not kind.recreate:
-        where = "or setting" if kind.source is None else "of this object"
+        where = "of this object" if kind.needs_own_consent else "or setting"
         sentences.append(
             "If the resource disappears from the cloud, the operator reports that. It creates a new one only with"
             f" the annotation {where} `on-external-delete: recreate`."

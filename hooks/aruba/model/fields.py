@@ -13,6 +13,7 @@ from hooks.aruba.model.live import Live, last_segment
 from hooks.aruba.model.marks import (
     Added,
     At,
+    AtLeast,
     AtMeta,
     CaseInsensitive,
     Confidential,
@@ -54,6 +55,7 @@ class FieldSpec(NamedTuple):
     added: bool = False
     follows: Follows | None = None
     seed: bool = False
+    at_least: bool = False
 
     @property
     def late(self) -> bool:
@@ -132,6 +134,7 @@ def spec_fields(model: type[BaseModel], prefix: str = "") -> Iterator[FieldSpec]
             confidential=confidential,
             follows=_mark(info, Follows),
             seed=_mark(info, Seed) is not None,
+            at_least=_mark(info, AtLeast) is not None,
             added=_mark(info, Added) is not None,
         )
 
@@ -151,6 +154,12 @@ def plain(value: Any) -> Any:
     if isinstance(value, (tuple, list)):
         return [plain(one) for one in value]
     return value.model_dump() if isinstance(value, BaseModel) else value
+
+
+def without_none(body: Raw) -> Raw:
+    """Returns a request body without null members and empty objects, at any depth of objects."""
+    inner = {name: without_none(value) if isinstance(value, dict) else value for name, value in body.items()}
+    return {name: value for name, value in inner.items() if value not in (None, {})}
 
 
 def raw_at(raw: Any, name: str) -> Any:

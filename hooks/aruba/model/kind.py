@@ -5,6 +5,7 @@ from __future__ import annotations
 import re
 from collections.abc import Callable, Mapping
 from dataclasses import dataclass, field
+from datetime import timedelta
 from functools import cache, cached_property
 from typing import Any, NamedTuple
 
@@ -77,6 +78,10 @@ class Put(NamedTuple):
     metadata: tuple[str, ...] = ("name", "tags", "location")
     doubtful: tuple[str, ...] = ()
     """Fields that the cloud may accept and ignore. An accepted request is not repeated only for them."""
+    if_changed: tuple[str, ...] = ()
+    """Fields outside of `body`, which only the request that changes them has."""
+    translated: bool = False
+    """Responses have another shape than this request, so it is built with the kind's `Translation`."""
 
 
 class Action(NamedTuple):
@@ -226,6 +231,10 @@ class Kind:
     """Child collection that lists all contents of the resource. Messages about a refused deletion name them."""
     recreate: bool = True
     """Whether a resource that was deleted in the cloud is created again by default. False if data would be missing."""
+    precious: bool = False
+    """Only an annotation on the object itself creates a lost resource again, never a Namespace or a setting."""
+    patience: timedelta = timedelta()
+    """For this long after a phase began, a reading that shows the cloud at work counts as progress."""
     cel: tuple[tuple[str, str, str], ...] = ()
     """Additional CEL rules for `spec`: rule, message, field path."""
     replace: Replace = Replace(())  # noqa: RUF009 - a tuple cannot change
@@ -297,6 +306,15 @@ class Kind:
         if not self.collection.placeholders:
             return None
         return self.parent_field(self.collection.placeholders[-1])
+
+    @property
+    def needs_own_consent(self) -> bool:
+        """Whether no default for many objects may replace a lost resource. A new copy would have other data."""
+        return self.precious or self.source is not None
+
+    def translated(self, live: Live) -> Live:
+        """Returns the resource in the form that the marks of the spec describe."""
+        return live if self.translation is None else self.translation.read(live)
 
     def uses(self, kind: str) -> list[FieldSpec]:
         """Returns the references to a kind, except for the one to the owner."""

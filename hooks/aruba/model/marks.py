@@ -80,6 +80,10 @@ class Grows(NamedTuple):
     """The value can be increased, but not decreased."""
 
 
+class AtLeast(NamedTuple):
+    """The value is a minimum. The cloud may raise it by itself, which is no difference and is never undone."""
+
+
 class Ignored(NamedTuple):
     """The field is not compared with the cloud, for this reason."""
 

@@ -29,6 +29,7 @@ rules:
     - backups
     - blockstorages
     - cloudservers
+    - dbaases
     - elasticips
     - keypairs
     - projects
@@ -54,6 +55,7 @@ rules:
     - backups.arubacloud.com
     - blockstorages.arubacloud.com
     - cloudservers.arubacloud.com
+    - dbaases.arubacloud.com
     - elasticips.arubacloud.com
     - keypairs.arubacloud.com
     - projects.arubacloud.com
@@ -106,6 +108,7 @@ rules:
     - backups
     - blockstorages
     - cloudservers
+    - dbaases
     - elasticips
     - keypairs
     - projects
@@ -125,6 +128,7 @@ rules:
     - backups/status
     - blockstorages/status
     - cloudservers/status
+    - dbaases/status
     - elasticips/status
     - keypairs/status
     - projects/status
@@ -210,6 +214,7 @@ rules:
     - backups
     - blockstorages
     - cloudservers
+    - dbaases
     - elasticips
     - keypairs
     - projects
@@ -221,6 +226,7 @@ rules:
     - backups/status
     - blockstorages/status
     - cloudservers/status
+    - dbaases/status
     - elasticips/status
     - keypairs/status
     - projects/status
@@ -239,6 +245,7 @@ rules:
     - backups
     - blockstorages
     - cloudservers
+    - dbaases
     - elasticips
     - keypairs
     - projects
@@ -272,6 +279,7 @@ rules:
     - backups
     - blockstorages
     - cloudservers
+    - dbaases
     - elasticips
     - keypairs
     - projects
@@ -283,6 +291,7 @@ rules:
     - backups/status
     - blockstorages/status
     - cloudservers/status
+    - dbaases/status
     - elasticips/status
     - keypairs/status
     - projects/status
@@ -334,6 +343,7 @@ spec:
           - backups
           - blockstorages
           - cloudservers
+          - dbaases
           - elasticips
           - keypairs
           - projects
@@ -401,6 +411,7 @@ spec:
           - backups
           - blockstorages
           - cloudservers
+          - dbaases
           - elasticips
           - keypairs
           - projects
@@ -480,6 +491,7 @@ spec:
           - backups
           - blockstorages
           - cloudservers
+          - dbaases
           - elasticips
           - keypairs
           - projects
@@ -534,6 +546,7 @@ spec:
           - backups
           - blockstorages
           - cloudservers
+          - dbaases
           - elasticips
           - keypairs
           - projects
@@ -579,7 +592,7 @@ spec:
       messageExpression: >-
         object.kind + " " + object.metadata.name + ": spec.tags has '" + variables.wrongTags[0] + "', but the cloud accepts 4 to 30 letters, digits and hyphens"
     - expression: >-
-        !(object.kind in ["Backup","CloudServer","SecurityGroup","SecurityRule","Snapshot","Subnet"]) ||
+        !(object.kind in ["Backup","CloudServer","DBaaS","SecurityGroup","SecurityRule","Snapshot","Subnet"]) ||
         !(variables.specs.map(self, has(self.projectReference) && [self.projectReference].exists(one, !one.name.matches('^([a-z0-9]([-a-z0-9.]*[a-z0-9])?|)$'))) in [[true], [true, false]])
       messageExpression: >-
         object.kind + " " + object.metadata.name + ": spec.projectReference needs the name of an object: lowercase letters, digits, hyphens and dots"
@@ -629,7 +642,7 @@ spec:
       messageExpression: >-
         object.kind + " " + object.metadata.name + ": spec.dataVolumeReferences contains the boot volume: remove it there"
     - expression: >-
-        !(object.kind in ["CloudServer","SecurityGroup","Subnet"]) ||
+        !(object.kind in ["CloudServer","DBaaS","SecurityGroup","Subnet"]) ||
         !(variables.specs.map(self, has(self.vpcReference) && [self.vpcReference].exists(one, !one.name.matches('^([a-z0-9]([-a-z0-9.]*[a-z0-9])?)$'))) in [[true], [true, false]])
       messageExpression: >-
         object.kind + " " + object.metadata.name + ": spec.vpcReference needs the name of an object: lowercase letters, digits, hyphens and dots"
@@ -674,10 +687,25 @@ spec:
       messageExpression: >-
         object.kind + " " + object.metadata.name + ": spec.dataVolumeReferences names an object more than once"
     - expression: >-
-        !(object.kind in ["CloudServer"]) ||
+        !(object.kind in ["CloudServer","DBaaS"]) ||
         !(variables.specs.map(self, has(self.elasticIPReference) && [self.elasticIPReference].exists(one, !one.name.matches('^([a-z0-9]([-a-z0-9.]*[a-z0-9])?|)$'))) in [[true], [true, false]])
       messageExpression: >-
         object.kind + " " + object.metadata.name + ": spec.elasticIPReference needs the name of an object: lowercase letters, digits, hyphens and dots"
+    - expression: >-
+        !(object.kind in ["DBaaS"]) ||
+        !(variables.specs.map(self, has(self.autoscaling) && !(has(self.autoscaling) && has(self.autoscaling.enabled) && !self.autoscaling.enabled) && !(has(self.autoscaling.freeGB) && has(self.autoscaling.stepGB))) in [[true], [true, false]])
+      messageExpression: >-
+        object.kind + " " + object.metadata.name + ": spec.autoscaling needs freeGB and stepGB, or enabled: false"
+    - expression: >-
+        !(object.kind in ["DBaaS"]) ||
+        !(variables.specs.map(self, has(self.subnetReference) && [self.subnetReference].exists(one, !one.name.matches('^([a-z0-9]([-a-z0-9.]*[a-z0-9])?)$'))) in [[true], [true, false]])
+      messageExpression: >-
+        object.kind + " " + object.metadata.name + ": spec.subnetReference needs the name of an object: lowercase letters, digits, hyphens and dots"
+    - expression: >-
+        !(object.kind in ["DBaaS","SecurityRule"]) ||
+        !(variables.specs.map(self, has(self.securityGroupReference) && [self.securityGroupReference].exists(one, !one.name.matches('^([a-z0-9]([-a-z0-9.]*[a-z0-9])?)$'))) in [[true], [true, false]])
+      messageExpression: >-
+        object.kind + " " + object.metadata.name + ": spec.securityGroupReference needs the name of an object: lowercase letters, digits, hyphens and dots"
     - expression: >-
         !(object.kind in ["KeyPair"]) ||
         !(variables.specs.map(self, !self.value.matches('(ssh|ecdsa|sk)-[^ ]+[[:space:]]+AAAA')) in [[true], [true, false]])
@@ -708,11 +736,6 @@ spec:
         !(variables.specs.map(self, has(self.target) && has(self.target.elasticIPReference) && [self.target.elasticIPReference].exists(one, !one.name.matches('^([a-z0-9]([-a-z0-9.]*[a-z0-9])?|)$'))) in [[true], [true, false]])
       messageExpression: >-
         object.kind + " " + object.metadata.name + ": spec.target.elasticIPReference needs the name of an object: lowercase letters, digits, hyphens and dots"
-    - expression: >-
-        !(object.kind in ["SecurityRule"]) ||
-        !(variables.specs.map(self, has(self.securityGroupReference) && [self.securityGroupReference].exists(one, !one.name.matches('^([a-z0-9]([-a-z0-9.]*[a-z0-9])?)$'))) in [[true], [true, false]])
-      messageExpression: >-
-        object.kind + " " + object.metadata.name + ": spec.securityGroupReference needs the name of an object: lowercase letters, digits, hyphens and dots"
     - expression: >-
         !(object.kind in ["SecurityRule"]) ||
         !(variables.specs.map(self, has(self.vpcReference) && [self.vpcReference].exists(one, !one.name.matches('^([a-z0-9]([-a-z0-9.]*[a-z0-9])?|)$'))) in [[true], [true, false]])
@@ -1109,6 +1132,61 @@ data:
             version: v1alpha1
             kind: CloudServer
           resourcePlural: cloudservers
+          metricNamePrefix: aruba
+          labelsFromPath:
+            namespace:
+              - metadata
+              - namespace
+            name:
+              - metadata
+              - name
+          metrics:
+            - name: object_phase
+              help: Phase of the object
+              each:
+                type: StateSet
+                stateSet:
+                  labelName: phase
+                  path:
+                    - status
+                    - phase
+                  list:
+                    - Pending
+                    - Creating
+                    - Provisioning
+                    - WaitingCondition
+                    - Active
+                    - Updating
+                    - Deleting
+                    - Deleted
+                    - Failed
+            - name: object_ready
+              help: 1 if the condition Ready is True
+              each:
+                type: Gauge
+                gauge:
+                  path:
+                    - status
+                    - conditions
+                    - '[type=Ready]'
+                    - status
+                  nilIsZero: true
+            - name: object_suspended
+              help: 1 if the condition Suspended is True
+              each:
+                type: Gauge
+                gauge:
+                  path:
+                    - status
+                    - conditions
+                    - '[type=Suspended]'
+                    - status
+                  nilIsZero: true
+        - groupVersionKind:
+            group: arubacloud.com
+            version: v1alpha1
+            kind: DBaaS
+          resourcePlural: dbaases
           metricNamePrefix: aruba
           labelsFromPath:
             namespace:
@@ -1751,6 +1829,57 @@ spec:
   parentResource:
     apiVersion: arubacloud.com/v1alpha1
     resource: cloudservers
+  resyncPeriodSeconds: 300
+---
+apiVersion: metacontroller.k8s.io/v1alpha1
+kind: CompositeController
+metadata:
+  labels:
+    app.kubernetes.io/component: hooks
+    app.kubernetes.io/instance: aruba
+    app.kubernetes.io/name: aruba-cloud-operator
+    app.kubernetes.io/part-of: aruba-cloud-operator
+    app.kubernetes.io/version: 0.1.0
+  name: dbaases.arubacloud.com
+spec:
+  generateSelector: true
+  hooks:
+    customize:
+      version: v2
+      webhook:
+        authorization:
+          secretRef:
+            key: token
+            name: aruba-hook-token
+            namespace: aruba-system
+          type: Bearer
+        timeout: 5s
+        url: http://aruba-cloud-operator-hooks.aruba-system.svc:8080/v2/dbaases/customize
+    finalize:
+      version: v2
+      webhook:
+        authorization:
+          secretRef:
+            key: token
+            name: aruba-hook-token
+            namespace: aruba-system
+          type: Bearer
+        timeout: 30s
+        url: http://aruba-cloud-operator-hooks.aruba-system.svc:8080/v2/dbaases/finalize
+    sync:
+      version: v2
+      webhook:
+        authorization:
+          secretRef:
+            key: token
+            name: aruba-hook-token
+            namespace: aruba-system
+          type: Bearer
+        timeout: 30s
+        url: http://aruba-cloud-operator-hooks.aruba-system.svc:8080/v2/dbaases/sync
+  parentResource:
+    apiVersion: arubacloud.com/v1alpha1
+    resource: dbaases
   resyncPeriodSeconds: 300
 ---
 apiVersion: metacontroller.k8s.io/v1alpha1

@@ -167,7 +167,7 @@ async def test_a_restore_makes_no_new_copy_under_an_old_name() -> None:
             await apply_backup(saved, second)
             await annotate_namespace(second, adoption_policy="always")
             for key in (SNAPSHOT, BACKUP):
-                assert "it would have today's data" in await told(second, key, "ExternallyDeleted")
+                assert "it would not have the same data" in await told(second, key, "ExternallyDeleted")
                 assert await first.resources(key[0]) == []
             await annotate(second, BACKUP, "on-external-delete", "recreate")
             await second.until(lambda: first.resources("Backup"))

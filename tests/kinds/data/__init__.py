@@ -69,6 +69,10 @@ class KindData:
     put: Callable[[Object], Object] | None = None
     """Returns the properties that a PUT must have for a spec, after `console`. None if the API has no PUT."""
     put_has_region: bool = False
+    put_repeats: tuple[str, ...] = ()
+    """Further properties of a PUT, which must be as in the create."""
+    put_if_changed: Mapping[str, Callable[[Any], Object]] = field(default_factory=dict)
+    """By field: further properties that only the PUT for this field has, from its value."""
     console: Object = field(default_factory=dict)
     """Properties that somebody may set in the console, and that a PUT must keep."""
     unset: Mapping[str, Object] = field(default_factory=dict)

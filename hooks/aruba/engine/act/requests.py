@@ -100,18 +100,22 @@ def put_body(subject: Subject, put: Put, fields: Collection[str], live: Live) ->
     kind = subject.kind
     body: Raw = {"metadata": _put_metadata(subject, put, live)}
     if put.body:
+        live = kind.translated(live) if put.translated else live
         shown = {name: kind.fixed.get(name) if live.get(name) in (None, "") else live.get(name) for name in put.body}
         properties: Raw = {name: value for name, value in shown.items() if value is not None}
         for field in kind.fields:
-            if field.at is None or field.to is not None or field.at.path.split(".")[0] not in put.body:
+            asked = field.name in put.if_changed and field.name in fields
+            if field.at is None or not (asked or field.at.path.split(".")[0] in put.body):
                 continue
             lacking = field.read(live) is None and (field.name in kind.mutable or field.default is None)
             changed = field.name in fields or lacking
+            if field.to is not None and not changed:
+                continue
             # An old resource has old words, such as `hourly`, which the API no longer accepts. `read` replaces them.
             value = _value(field, subject.references) if changed else plain(field.read(live))
             if value is not None:
                 set_at(properties, field.at.path, value)
-        body["properties"] = properties
+        body["properties"] = kind.translation.write(properties) if put.translated and kind.translation else properties
     return body
 
 

@@ -268,7 +268,7 @@ def desired_values(kind: Kind, references: References) -> Values:
 
 def actual_values(kind: Kind, live: Live) -> Values:
     """Returns what the cloud has; None for a value that it does not return."""
-    plain = kind.translation.read(live) if kind.translation is not None else live
+    plain = kind.translated(live)
     return {f.name: _actual(f, plain) for f in kind.fields if f.compared}
 
 
@@ -280,6 +280,8 @@ def differs(kind: Kind, field: FieldSpec, desired: Any, actual: Any) -> bool:
         return (desired is not None or field.seen is not None) and as_set(desired) != as_set(actual)
     if desired is None or (field.word and desired == ""):
         return False
+    if field.at_least:
+        return bool(desired > actual)
     if field.name == "tags" and field.name not in kind.mutable:
         return not desired <= actual  # the API cannot remove additional tags of this kind, and they do no harm
     return bool(_normalized(field, desired) != _normalized(field, actual))

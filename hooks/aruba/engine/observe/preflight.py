@@ -23,7 +23,7 @@ from hooks.meta.text import some_of
 
 LOST_COPY = (
     "The annotations of this manifest show an earlier resource, which the cloud no longer has. The operator does not "
-    f"create a new one, because it would have today's data: set the annotation {ON_EXTERNAL_DELETE}: recreate, or "
+    f"create a new one, because it would not have the same data: set the annotation {ON_EXTERNAL_DELETE}: recreate, or "
     "delete the object"
 )
 
@@ -34,7 +34,7 @@ async def check_neighbours(
     """Before the first create: checks the other resources of the collection, and resources that the spec names."""
     if not ctx.may_create or ctx.references.spec is None:
         return None
-    if ctx.kind.source is not None and is_copy(ctx.parent.metadata) and not ctx.recreates_lost:
+    if ctx.kind.needs_own_consent and is_copy(ctx.parent.metadata) and not ctx.recreates_lost:
         return Observation(ResourceState.NOT_OURS, violation=Violation("CopyMustExist", LOST_COPY, "ExternallyDeleted"))
     staying = [row for row in rows if state_of(ctx, row) not in (StateClass.DELETING, StateClass.GONE)]
     for sibling in ctx.kind.siblings:

@@ -156,7 +156,7 @@ class Context:
 
         One whose ID the cloud returned, but which it never showed, may still appear: a person must allow a new one.
         """
-        if self.kind.source is not None:  # a default for many objects must not pass off today's data as the old copy
+        if self.kind.needs_own_consent:
             return self.parent.metadata.annotations.get(ON_EXTERNAL_DELETE) == "recreate"
         by_default = self.kind.recreate and self.origin is not Origin.ADOPTED and self.previous.confirmed
         return (self.policies.external_delete or ("recreate" if by_default else "report")) == "recreate"

@@ -209,9 +209,10 @@ def blocked(ctx: Assessment) -> Progress:
     what = "was created, but the cloud never showed it" if never_seen else "was deleted in the cloud"
     loss = "its data or address would be lost" if ctx.kind.source is None else "it would have today's data"
     why = "it may still appear" if never_seen else loss
+    where = " on this object" if ctx.kind.precious else ""
     text = (
         f"The resource {ctx.previous.resource_id} {what}. The operator does not create a new one, because {why}: set "
-        f"the annotation {ON_EXTERNAL_DELETE}: recreate, or delete the object"
+        f"the annotation {ON_EXTERNAL_DELETE}: recreate{where}, or delete the object"
     )
     return Progress(
         Phase.FAILED, Reason.SYNCHRONIZED, text, "ExternallyDeleted", stalled=True, requeue_after=requeue.MAX_WAIT

@@ -221,7 +221,10 @@ def _plain(value: Any) -> str | int | None:
 
 def _from_reference(ctx: Assessment, live: Live, mark: Of) -> Any:
     """Returns a status field of a referenced object while the cloud shows that the two are attached."""
-    attached = as_set(ctx.kind.by_name[mark.reference].read(live))
+    field = ctx.kind.by_name[mark.reference]
+    attached = as_set(field.read(ctx.kind.translated(live)))
+    if not attached and field.name not in ctx.kind.mutable and ctx.origin is Origin.CREATED:
+        attached = as_set(ctx.references.ids(field))  # the create attached it, and the cloud may hide that
     objects = [reference for reference in ctx.references.of(mark.reference) if reference.id.lower() in attached]
     return objects[0].status.get(mark.field) if objects else None
 
@@ -229,6 +232,7 @@ def _from_reference(ctx: Assessment, live: Live, mark: Of) -> Any:
 def _references(ctx: Assessment, live: Live) -> Raw:
     """Returns the IDs of referenced resources: as the cloud shows them, without those that others attached."""
     fields: Raw = {}
+    live = ctx.kind.translated(live)
     in_path = {ctx.kind.parent_field(name).name for name in ctx.kind.collection.placeholders}
     for field in ctx.kind.references:
         if field.name in in_path or field.seed:

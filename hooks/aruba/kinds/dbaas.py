@@ -1,0 +1,167 @@
+"""DBaaS: a managed database server. Its responses have another shape than its requests (api §8.13)."""
+
+from __future__ import annotations
+
+from datetime import timedelta
+from typing import Annotated, Any
+
+from pydantic import Field
+
+from hooks.aruba.kinds.elasticip import Period, billing_period
+from hooks.aruba.model.fields import raw_at, without_none
+from hooks.aruba.model.impossible import has
+from hooks.aruba.model.kind import Check, Collection, Impossible, Kind, Names, Put, Refusal, Translation
+from hooks.aruba.model.live import Live
+from hooks.aruba.model.marks import At, AtLeast, CaseInsensitive, Column, Exclusive, Grows, Of, Seen, To
+from hooks.aruba.model.schema import CommonStatus, InVpcSpec, Ref, Schema
+from hooks.meta.objects import Raw
+
+_NETWORK = ("vpc", "subnet", "securityGroup", "elasticIp")
+_SCALING = {"enabled": True, "active": True, "disabled": False, "inactive": False}
+
+
+class Autoscaling(Schema):
+    """Lets the cloud increase the storage."""
+
+    enabled: Annotated[bool | None, At("autoscaling.enabled")] = None
+    """Set it to false to turn autoscaling off. It is on if freeGB and stepGB are set."""
+    freeGB: Annotated[int | None, At("autoscaling.availableSpace"), Field(ge=1, le=16384)] = None
+    """The storage grows when fewer GB than this are free."""
+    stepGB: Annotated[int | None, At("autoscaling.stepSize"), Field(ge=1, le=16384)] = None
+    """GB by which it grows."""
+
+
+class DBaaSSpec(InVpcSpec):
+    """A managed database server."""
+
+    engine: Annotated[str, At("engine.id"), CaseInsensitive(), Column("Engine")]
+    """Engine and version: mysql-8.0, mssql-2022-web, mssql-2022-standard or mssql-2022-enterprise."""
+    flavorName: Annotated[str, At("flavor.name"), CaseInsensitive(), Column("Flavor", priority=1)]
+    """Flavor of the server, for example DBO2A4 with 2 CPUs and 4 GB of memory."""
+    zone: Annotated[str, At("dataCenter"), CaseInsensitive()] = "ITBG-1"
+    """Data center of the server, for example ITBG-1."""
+    sizeGB: Annotated[int, At("storage.sizeGb"), Grows(), AtLeast(), Field(ge=1, le=16384)] = 20
+    """Least size of the storage in GB. Autoscaling may exceed it."""
+    autoscaling: Autoscaling | None = None
+    """Lets the cloud increase the storage. If it is omitted, the cloud keeps its setting."""
+    billingPeriod: Annotated[Period, At("billingPlan.billingPeriod"), Seen(billing_period)] = "Hour"
+    """Billing period of the server."""
+    vpcReference: Annotated[Ref, To("VPC"), At("networking.vpcUri")]
+    """The VPC of the server's subnet."""
+    subnetReference: Annotated[Ref, To("Subnet"), At("networking.subnetUri")]
+    """The subnet that the server is connected to."""
+    securityGroupReference: Annotated[Ref, To("SecurityGroup"), At("networking.securityGroupUri")]
+    """The security group that applies to the server."""
+    elasticIPReference: Annotated[Ref | None, To("ElasticIP"), At("networking.elasticIpUri"), Exclusive()] = None
+    """The public address of the server."""
+
+
+class DBaaSStatus(CommonStatus):
+    """Observed state of a DBaaS."""
+
+    sizeGB: Annotated[int | None, At("storage.sizeGb"), Column("Size", type="integer")] = None
+    """Size of the storage in the cloud. If an increase was refused, spec.sizeGB can be set back to this value."""
+    privateIP: Annotated[str | None, At("privateIpAddress"), Column("Private IP")] = None
+    """Address of the server in its subnet."""
+    publicIP: Annotated[str | None, Of("elasticIPReference", "address"), Column("Public IP", priority=1)] = None
+    """Address of the ElasticIP that is bound to the server."""
+
+
+def write(properties: Raw) -> Raw:
+    """The API takes references as plain texts, and needs the flag of autoscaling."""
+    network = {name: raw_at(to, "uri") or to for name, to in properties.get("networking", {}).items()}
+    scaling = {"enabled": True, **properties["autoscaling"]} if properties.get("autoscaling") else None
+    if scaling and not scaling["enabled"]:
+        scaling = {"enabled": False}
+    return without_none({**properties, "networking": network, "autoscaling": scaling})
+
+
+def read(live: Live) -> Live:
+    """Returns the resource in the shape of a request. A plan's resource has that shape already."""
+    enabled = live.get("autoscaling.enabled")
+    if enabled is None:
+        enabled = _SCALING.get(str(live.get("autoscaling.status")).lower())
+    numbers = {name: live.get(f"autoscaling.{name}") for name in ("availableSpace", "stepSize")}
+    uris = {f"{to}Uri": live.get(f"networking.{to}.uri") or live.get(f"networking.{to}Uri") for to in _NETWORK}
+    properties = {
+        "engine": {"id": live.get("engine.id")},
+        "flavor": {"name": live.get("flavor.name")},
+        "autoscaling": {"enabled": enabled, **({} if enabled is False else numbers)},
+        "networking": uris,
+        **{name: live.get(name) for name in ("dataCenter", "storage", "billingPlan")},
+    }
+    return live._replace(body={**live.body, "properties": without_none(properties)})
+
+
+def plain(values: dict[str, Any]) -> dict[str, Any]:
+    """The numbers turn autoscaling on, and count only while it is on."""
+    if values["autoscaling.enabled"] is False:
+        return {**values, "autoscaling.freeGB": None, "autoscaling.stepGB": None}
+    return {**values, "autoscaling.enabled": True} if values["autoscaling.freeGB"] else values
+
+
+BOTH_NUMBERS = "spec.autoscaling needs freeGB and stepGB, or enabled: false"
+
+
+def autoscaling_is_complete(spec: DBaaSSpec) -> str | None:
+    given = spec.autoscaling
+    return None if given is None or given.enabled is False or (given.freeGB and given.stepGB) else BOTH_NUMBERS
+
+
+def known_engine(spec: DBaaSSpec) -> str:
+    return f"The cloud does not offer spec.engine {spec.engine}: choose another one, such as mysql-8.0"
+
+
+def known_flavor(spec: DBaaSSpec) -> str:
+    return f"The cloud does not offer spec.flavorName {spec.flavorName}: choose another one, such as DBO2A4"
+
+
+_AUTOSCALING = ("autoscaling.enabled", "autoscaling.freeGB", "autoscaling.stepGB")
+_SAMPLE = {
+    "engine": "mysql-8.0",
+    "flavorName": "DBO2A4",
+    "vpcReference": {"name": "shop-net", "namespace": "default"},
+    "subnetReference": {"name": "shop-front", "namespace": "default"},
+    "securityGroupReference": {"name": "shop-web", "namespace": "default"},
+    "projectReference": {"name": "shop-prod", "namespace": "default"},
+}
+
+DBAAS = Kind(
+    names=Names("DBaaS", "dbaases", "dbs", "arudbs"),
+    spec=DBaaSSpec,
+    status=DBaaSStatus,
+    collection=Collection("/projects/{project}/providers/Aruba.Database/dbaas"),
+    changes=(
+        Put(
+            ("tags", "sizeGB", *_AUTOSCALING),
+            body=("engine", "flavor", "dataCenter", "billingPlan", "networking", "autoscaling"),
+            if_changed=("sizeGB",),  # the present size may be refused (api §14)
+            translated=True,
+        ),
+    ),
+    translation=Translation(write, read, plain),
+    checks=(Check(_AUTOSCALING, autoscaling_is_complete),),
+    impossible=(
+        Impossible(
+            f"has(self.autoscaling) && !({has('autoscaling.enabled')} && !self.autoscaling.enabled)"
+            " && !(has(self.autoscaling.freeGB) && has(self.autoscaling.stepGB))",
+            BOTH_NUMBERS,
+        ),
+    ),
+    refusals=(Refusal(r"\bEngine\b.*not found", known_engine), Refusal(r"\bFlavor\b.*not found", known_flavor)),
+    recreate=False,
+    precious=True,
+    patience=timedelta(minutes=45),
+    sample=_SAMPLE,
+    full_sample={
+        "tenant": "ARU-000001",
+        "region": "ITBG-Bergamo",
+        "zone": "ITBG-1",
+        "tags": ["shop"],
+        "sizeGB": 40,
+        "autoscaling": {"freeGB": 2, "stepGB": 5},
+        "billingPeriod": "Hour",
+        "elasticIPReference": {"name": "shop-db-ip", "namespace": "default"},
+        **_SAMPLE,
+    },
+)

@@ -1,0 +1,85 @@
+from tests.kinds.data import (
+    ELSEWHERE,
+    IN_PROJECT,
+    LOWER_CASE_REGION,
+    OTHER_TENANT,
+    SECOND,
+    SHOP,
+    TAGS,
+    Fixed,
+    KindData,
+    Object,
+    by_cloud,
+    by_rule,
+)
+
+SCALING = {"freeGB": 2, "stepGB": 5}
+
+
+def put(spec: Object) -> Object:
+    """Without `networking` and `storage`, which the test adds."""
+    scaling = spec.get("autoscaling", SCALING)
+    numbers = {"availableSpace": scaling["freeGB"], "stepSize": scaling["stepGB"]}
+    return {
+        "engine": {"id": "mysql-8.0"},
+        "flavor": {"name": "DBO2A4"},
+        "dataCenter": "ITBG-1",
+        "billingPlan": {"billingPeriod": "Hour"},
+        "autoscaling": {"enabled": True, **numbers} if scaling.get("enabled", True) else {"enabled": False},
+    }
+
+
+DATA = KindData(
+    plural="dbaases",
+    spec={
+        **IN_PROJECT,
+        "tags": ["database"],
+        "engine": "mysql-8.0",
+        "flavorName": "DBO2A4",
+        "zone": "ITBG-1",
+        "sizeGB": 40,
+        "autoscaling": SCALING,
+        "billingPeriod": "Hour",
+        "vpcReference": SHOP,
+        "subnetReference": SHOP,
+        "securityGroupReference": SHOP,
+    },
+    fixed={
+        "region": Fixed(by_rule("ITBG-Other", "RegionMustMatchVPC")),
+        "projectReference": Fixed(OTHER_TENANT),
+        "engine": Fixed(by_cloud("oracle-1", "does not offer spec.engine oracle-1"), "mssql-2022-web"),
+        "flavorName": Fixed(by_cloud("DBO9A9", "does not offer spec.flavorName DBO9A9"), "DBO4A8"),
+        "zone": Fixed(by_cloud("ITBG-9", "'ITBG-9' is not one of"), "ITBG-2"),
+        "billingPeriod": Fixed(good="Month"),
+        "vpcReference": Fixed(by_rule(ELSEWHERE, "VPCMustMatchSubnet")),
+        "subnetReference": Fixed(by_rule(ELSEWHERE, "ProjectMustMatchSubnet"), SECOND),
+        "securityGroupReference": Fixed(by_rule(ELSEWHERE, "ProjectMustMatchSecurityGroup"), SECOND),
+        "elasticIPReference": Fixed(by_rule(ELSEWHERE, "ProjectMustMatchElasticIP"), SECOND),
+    },
+    edits={
+        "tags": TAGS,
+        "sizeGB": (50, 60),
+        "autoscaling.enabled": (False, True),
+        "autoscaling.freeGB": (3, 4),
+        "autoscaling.stepGB": (10, 20),
+    },
+    spelled={"properties": {"dataCenter": "itbg-1", "storage": {"sizeGb": 45}}, **LOWER_CASE_REGION},
+    drift=({"properties": {"autoscaling": {"status": "Disabled"}}}, "PUT"),
+    recreated=False,
+    put=put,
+    put_has_region=True,
+    put_repeats=("networking",),
+    put_if_changed={"sizeGB": lambda size: {"storage": {"sizeGb": size}}},
+    unset={
+        "zone": {"properties": {"dataCenter": "ITBG-3"}},
+        "sizeGB": {"properties": {"storage": {"sizeGb": 7}}},
+        "billingPeriod": {"properties": {"billingPlan": {"billingPeriod": "Month"}}},
+    },
+    columns=(
+        ("Engine", ".spec.engine", 0),
+        ("Flavor", ".spec.flavorName", 1),
+        ("Size", ".status.sizeGB", 0),
+        ("Private IP", ".status.privateIP", 0),
+        ("Public IP", ".status.publicIP", 1),
+    ),
+)
