@@ -4,16 +4,18 @@ from __future__ import annotations
 
 import importlib
 import pkgutil
+from collections.abc import Collection
 
 from hooks.aruba.model.catalog import Catalog
+from hooks.aruba.model.groups import GROUPS
 from hooks.aruba.model.kind import Kind
 
 
-def discover() -> Catalog:
-    """Imports the modules of this package and returns every `Kind` that they declare, sorted by plural."""
+def discover(groups: Collection[str] = GROUPS) -> Catalog:
+    """Returns the kinds that the modules of this package declare, sorted by plural: of these groups, and of none."""
     found: dict[str, Kind] = {}
     for module in pkgutil.iter_modules(__path__, f"{__name__}."):
         for value in vars(importlib.import_module(module.name)).values():
             if isinstance(value, Kind):
                 found[value.names.kind] = value
-    return Catalog(sorted(found.values(), key=lambda kind: kind.names.plural))
+    return Catalog(sorted(found.values(), key=lambda kind: kind.names.plural)).only(groups)

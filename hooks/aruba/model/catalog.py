@@ -2,14 +2,14 @@
 
 from __future__ import annotations
 
-from collections.abc import Iterable, Iterator
+from collections.abc import Collection, Iterable, Iterator
 from functools import cached_property
 
 from hooks.aruba.model.kind import Kind
 
 
 class Catalog:
-    """An immutable set of kinds. Raises ValueError if a kind refers to one that is not in the set."""
+    """An immutable set of kinds. Raises ValueError if a kind refers to one that is missing, or could be."""
 
     def __init__(self, kinds: Iterable[Kind]) -> None:
         self._kinds = {kind.names.kind: kind for kind in kinds}
@@ -17,6 +17,8 @@ class Catalog:
             for field in kind.references:
                 if field.to is not None and field.to.kind not in self._kinds:
                     raise ValueError(f"{kind}.{field.name} refers to the unknown kind {field.to.kind}")
+                if field.to is not None and self._kinds[field.to.kind].group not in ("", kind.group):
+                    raise ValueError(f"{kind}.{field.name} refers to {field.to.kind}, whose group may be off")
 
     def __iter__(self) -> Iterator[Kind]:
         return iter(self._kinds.values())
@@ -26,6 +28,14 @@ class Catalog:
 
     def get(self, name: str) -> Kind | None:
         return self._kinds.get(name)
+
+    def only(self, groups: Collection[str]) -> Catalog:
+        """Returns the kinds of these groups, and those without a group."""
+        return Catalog(kind for kind in self if not kind.group or kind.group in groups)
+
+    @cached_property
+    def groups(self) -> tuple[str, ...]:
+        return tuple(sorted({kind.group for kind in self if kind.group}))
 
     @cached_property
     def _children(self) -> dict[str, tuple[Kind, ...]]:

@@ -10,6 +10,7 @@ from functools import cache, cached_property
 from typing import Any, NamedTuple
 
 from hooks.aruba.model.fields import FieldSpec, spec_fields
+from hooks.aruba.model.groups import GROUPS
 from hooks.aruba.model.live import Live
 from hooks.aruba.model.marks import UsedBy
 from hooks.aruba.model.paths import is_id, segment
@@ -213,6 +214,8 @@ class Kind:
     collection: Collection
     sample: Mapping[str, Any]
     full_sample: Mapping[str, Any] = field(default_factory=dict)
+    group: str = ""
+    """One of `GROUPS`: the kind is served only where the setting `kind-groups` names it."""
     states: States = States.SHOWN
     changes: tuple[Change, ...] = ()
     checks: tuple[Check, ...] = ()
@@ -248,6 +251,8 @@ class Kind:
     """Give one for each way to fail a check."""
 
     def __post_init__(self) -> None:
+        if self.group and self.group not in GROUPS:
+            raise ValueError(f"{self.names.kind}: the group {self.group} is not one of {', '.join(GROUPS)}")
         kinds = {f.to.kind.lower() for f in self.fields if f.to is not None and not f.many}
         for name in self.collection.placeholders:
             if name not in kinds:
