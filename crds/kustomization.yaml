@@ -5,7 +5,10 @@ resources:
   - backups.yaml
   - blockstorages.yaml
   - cloudservers.yaml
+  - dbaasdatabases.yaml
   - dbaases.yaml
+  - dbaasgrants.yaml
+  - dbaasusers.yaml
   - elasticips.yaml
   - keypairs.yaml
   - projects.yaml

@@ -84,6 +84,33 @@ spec:
 apiVersion: metacontroller.k8s.io/v1alpha1
 kind: CompositeController
 metadata:
+  name: dbaasdatabases.arubacloud.com
+spec:
+  generateSelector: true
+  resyncPeriodSeconds: 300
+  parentResource:
+    apiVersion: arubacloud.com/v1alpha1
+    resource: dbaasdatabases
+  hooks:
+    sync:
+      version: v2
+      webhook:
+        url: http://aruba-cloud-operator-hooks.aruba-system.svc:8080/v2/dbaasdatabases/sync
+        timeout: 30s
+    finalize:
+      version: v2
+      webhook:
+        url: http://aruba-cloud-operator-hooks.aruba-system.svc:8080/v2/dbaasdatabases/finalize
+        timeout: 30s
+    customize:
+      version: v2
+      webhook:
+        url: http://aruba-cloud-operator-hooks.aruba-system.svc:8080/v2/dbaasdatabases/customize
+        timeout: 5s
+---
+apiVersion: metacontroller.k8s.io/v1alpha1
+kind: CompositeController
+metadata:
   name: dbaases.arubacloud.com
 spec:
   generateSelector: true
@@ -106,6 +133,60 @@ spec:
       version: v2
       webhook:
         url: http://aruba-cloud-operator-hooks.aruba-system.svc:8080/v2/dbaases/customize
+        timeout: 5s
+---
+apiVersion: metacontroller.k8s.io/v1alpha1
+kind: CompositeController
+metadata:
+  name: dbaasgrants.arubacloud.com
+spec:
+  generateSelector: true
+  resyncPeriodSeconds: 300
+  parentResource:
+    apiVersion: arubacloud.com/v1alpha1
+    resource: dbaasgrants
+  hooks:
+    sync:
+      version: v2
+      webhook:
+        url: http://aruba-cloud-operator-hooks.aruba-system.svc:8080/v2/dbaasgrants/sync
+        timeout: 30s
+    finalize:
+      version: v2
+      webhook:
+        url: http://aruba-cloud-operator-hooks.aruba-system.svc:8080/v2/dbaasgrants/finalize
+        timeout: 30s
+    customize:
+      version: v2
+      webhook:
+        url: http://aruba-cloud-operator-hooks.aruba-system.svc:8080/v2/dbaasgrants/customize
+        timeout: 5s
+---
+apiVersion: metacontroller.k8s.io/v1alpha1
+kind: CompositeController
+metadata:
+  name: dbaasusers.arubacloud.com
+spec:
+  generateSelector: true
+  resyncPeriodSeconds: 300
+  parentResource:
+    apiVersion: arubacloud.com/v1alpha1
+    resource: dbaasusers
+  hooks:
+    sync:
+      version: v2
+      webhook:
+        url: http://aruba-cloud-operator-hooks.aruba-system.svc:8080/v2/dbaasusers/sync
+        timeout: 30s
+    finalize:
+      version: v2
+      webhook:
+        url: http://aruba-cloud-operator-hooks.aruba-system.svc:8080/v2/dbaasusers/finalize
+        timeout: 30s
+    customize:
+      version: v2
+      webhook:
+        url: http://aruba-cloud-operator-hooks.aruba-system.svc:8080/v2/dbaasusers/customize
         timeout: 5s
 ---
 apiVersion: metacontroller.k8s.io/v1alpha1

@@ -17,7 +17,10 @@ rules:
       - backups
       - blockstorages
       - cloudservers
+      - dbaasdatabases
       - dbaases
+      - dbaasgrants
+      - dbaasusers
       - elasticips
       - keypairs
       - projects
@@ -47,7 +50,10 @@ rules:
       - backups.arubacloud.com
       - blockstorages.arubacloud.com
       - cloudservers.arubacloud.com
+      - dbaasdatabases.arubacloud.com
       - dbaases.arubacloud.com
+      - dbaasgrants.arubacloud.com
+      - dbaasusers.arubacloud.com
       - elasticips.arubacloud.com
       - keypairs.arubacloud.com
       - projects.arubacloud.com

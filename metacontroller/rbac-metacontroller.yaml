@@ -16,7 +16,10 @@ rules:
       - backups
       - blockstorages
       - cloudservers
+      - dbaasdatabases
       - dbaases
+      - dbaasgrants
+      - dbaasusers
       - elasticips
       - keypairs
       - projects
@@ -36,7 +39,10 @@ rules:
       - backups/status
       - blockstorages/status
       - cloudservers/status
+      - dbaasdatabases/status
       - dbaases/status
+      - dbaasgrants/status
+      - dbaasusers/status
       - elasticips/status
       - keypairs/status
       - projects/status

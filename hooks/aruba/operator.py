@@ -10,6 +10,7 @@ from typing import TypeVar
 from hooks import stack
 from hooks.aruba.cloud.client import Cloud, Limits
 from hooks.aruba.cloud.session import Origin
+from hooks.aruba.cloud.shapes import Shapes
 from hooks.aruba.engine.controllers import controllers
 from hooks.aruba.engine.pause import Pauses
 from hooks.aruba.engine.read.policies import EngineSettings
@@ -63,7 +64,15 @@ def assemble(  # noqa: PLR0913 - the assembly gets every port by name
     limits = Limits(rate=current.rate_limit / current.replicas)
     credentials = sources(now, clock, monitoring.vault, vault)
     cloud_port = Cloud(
-        _derived(now, origin), credentials, http, kube_port, chance, limits, monitoring.cloud, monitoring.listing_age
+        _derived(now, origin),
+        credentials,
+        http,
+        kube_port,
+        chance,
+        limits,
+        monitoring.cloud,
+        monitoring.listing_age,
+        shapes=Shapes(kind.collection for kind in catalog),
     )
     pauses = partial(Pauses, clock.sleep, current.replicas)
     table = controllers(catalog, Ports(cloud_port, kube_port, kube_port), _derived(now, policy), pauses)

@@ -186,13 +186,14 @@ class Kube:
 
     async def secret_value(
         self, namespace: str, name: str, key: str, secret_type: str, deadline: Deadline
-    ) -> bytes | KubeFailure | None:
-        """Returns one value of a Secret; None unless the Secret exists and has this type and key."""
+    ) -> tuple[bytes, str] | KubeFailure | None:
+        """Returns one value of a Secret, with UID and version; None unless a Secret has this type and key."""
         found = await self._get("/api/v1", ("secrets", namespace, name), deadline)
         if not isinstance(found, dict):
             return found
         value = (found.get("data") or {}).get(key)
-        return b64decode(value) if value is not None and found.get("type") == secret_type else None
+        version = "/".join(found["metadata"].get(part, "") for part in ("uid", "resourceVersion"))
+        return (b64decode(value), version) if value is not None and found.get("type") == secret_type else None
 
     async def cluster_id(self, deadline: Deadline) -> str | KubeFailure:
         """Returns the UID of the Namespace kube-system, the usual ID of a cluster; empty if it may not be read."""

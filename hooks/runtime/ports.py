@@ -76,8 +76,8 @@ class KubePort(Protocol):
 
     async def secret_value(
         self, namespace: str, name: str, key: str, secret_type: str, deadline: Deadline
-    ) -> bytes | KubeFailure | None:
-        """Reads one value of a Secret; None unless the Secret exists and has this type and key."""
+    ) -> tuple[bytes, str] | KubeFailure | None:
+        """Reads one value of a Secret, with UID and version; None unless a Secret has this type and key."""
 
     async def cluster_id(self, deadline: Deadline) -> str | KubeFailure:
         """Returns an ID of the cluster; empty if it has none. Only the first call needs a request."""

@@ -7,11 +7,11 @@ from typing import Any
 
 import pytest
 
-from hooks.aruba.engine.act.confidential import SECRET_TYPE
 from hooks.aruba.kinds import discover
 from hooks.aruba.manifests.admission import impossible_values, warnings
 from hooks.aruba.manifests.samples import stack
 from hooks.aruba.model.annotations import RESOURCE_ID, RESOURCE_NAME
+from hooks.aruba.model.marks import USER_DATA
 from hooks.clock import seeded
 from hooks.http import AsyncClient, Response
 from tests.e2e.controlplane.cluster import Cluster, apply
@@ -86,7 +86,7 @@ async def _impossible_values(kube: AsyncClient) -> None:
 async def test_the_samples_become_active_once_the_chart_allows_the_secret(cluster: Cluster, tmp_path: Path) -> None:
     items = [item for kind in discover() for item in stack(discover(), kind).values()]
     server = next(item for item in items if item["kind"] == "CloudServer")
-    secret = {"apiVersion": "v1", "kind": "Secret", "metadata": {"name": "init"}, "type": SECRET_TYPE}
+    secret = {"apiVersion": "v1", "kind": "Secret", "metadata": {"name": "init"}, "type": USER_DATA}
     text = server["spec"].pop("userData")
     source = server["spec"]["userDataFrom"] = {"secretKeyRef": {"name": "init", "key": "text"}}
     allowed = {"rbac": {"userDataSecrets": {"default": ["init"], "none": []}}, "serviceAccount": {"name": ACCOUNT}}

@@ -14,7 +14,9 @@ from tests.support.system import STACK, System
 
 Object = dict[str, Any]
 KINDS = {kind.names.kind: kind for kind in discover()}
-ALL = sorted(KINDS)
+BY_NAME = sorted(name for name, kind in KINDS.items() if kind.collection.by_name)
+"""Kinds without tags. tests/behaviour/databases has their tests."""
+ALL = sorted(KINDS.keys() - BY_NAME)
 CHILDREN = [name for name in ALL if name != "Project"]
 STATEFUL = [name for name in ALL if data(name).rest is not None]
 """Kinds whose resources report a state. The others are ready as soon as they exist."""

@@ -4,7 +4,10 @@ plurals:
   - backups
   - blockstorages
   - cloudservers
+  - dbaasdatabases
   - dbaases
+  - dbaasgrants
+  - dbaasusers
   - elasticips
   - keypairs
   - projects
@@ -24,7 +27,10 @@ impossible:
   - kinds:
       - Backup
       - CloudServer
+      - DBaaSDatabase
       - DBaaS
+      - DBaaSGrant
+      - DBaaSUser
       - SecurityGroup
       - SecurityRule
       - Snapshot
@@ -121,6 +127,15 @@ impossible:
     when: has(self.elasticIPReference) && [self.elasticIPReference].exists(one, !one.name.matches('^([a-z0-9]([-a-z0-9.]*[a-z0-9])?|)$'))
     text: 'spec.elasticIPReference needs the name of an object: lowercase letters, digits, hyphens and dots'
   - kinds:
+      - DBaaSDatabase
+    when: '!self.name.matches(''^[a-z][a-z0-9_]*$'')'
+    text: 'spec.name may only have lower-case letters, digits and underscores, with a letter first: write _ for a hyphen'
+  - kinds:
+      - DBaaSDatabase
+      - DBaaSUser
+    when: has(self.dbaasReference) && [self.dbaasReference].exists(one, !one.name.matches('^([a-z0-9]([-a-z0-9.]*[a-z0-9])?)$'))
+    text: 'spec.dbaasReference needs the name of an object: lowercase letters, digits, hyphens and dots'
+  - kinds:
       - DBaaS
     when: has(self.autoscaling) && !(has(self.autoscaling) && has(self.autoscaling.enabled) && !self.autoscaling.enabled)
       && !(has(self.autoscaling.freeGB) && has(self.autoscaling.stepGB))
@@ -134,6 +149,22 @@ impossible:
       - SecurityRule
     when: has(self.securityGroupReference) && [self.securityGroupReference].exists(one, !one.name.matches('^([a-z0-9]([-a-z0-9.]*[a-z0-9])?)$'))
     text: 'spec.securityGroupReference needs the name of an object: lowercase letters, digits, hyphens and dots'
+  - kinds:
+      - DBaaSGrant
+    when: has(self.dbaasReference) && [self.dbaasReference].exists(one, !one.name.matches('^([a-z0-9]([-a-z0-9.]*[a-z0-9])?|)$'))
+    text: 'spec.dbaasReference needs the name of an object: lowercase letters, digits, hyphens and dots'
+  - kinds:
+      - DBaaSGrant
+    when: has(self.databaseReference) && [self.databaseReference].exists(one, !one.name.matches('^([a-z0-9]([-a-z0-9.]*[a-z0-9])?)$'))
+    text: 'spec.databaseReference needs the name of an object: lowercase letters, digits, hyphens and dots'
+  - kinds:
+      - DBaaSGrant
+    when: has(self.userReference) && [self.userReference].exists(one, !one.name.matches('^([a-z0-9]([-a-z0-9.]*[a-z0-9])?)$'))
+    text: 'spec.userReference needs the name of an object: lowercase letters, digits, hyphens and dots'
+  - kinds:
+      - DBaaSUser
+    when: '!self.username.matches(''^[a-z][a-z0-9_]*$'')'
+    text: 'spec.username may only have lower-case letters, digits and underscores, with a letter first: write _ for a hyphen'
   - kinds:
       - KeyPair
     when: '!self.value.matches(''(ssh|ecdsa|sk)-[^ ]+[[:space:]]+AAAA'')'

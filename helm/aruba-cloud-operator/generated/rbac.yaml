@@ -7,7 +7,10 @@ hooks:
       - backups
       - blockstorages
       - cloudservers
+      - dbaasdatabases
       - dbaases
+      - dbaasgrants
+      - dbaasusers
       - elasticips
       - keypairs
       - projects
@@ -37,7 +40,10 @@ hooks:
       - backups.arubacloud.com
       - blockstorages.arubacloud.com
       - cloudservers.arubacloud.com
+      - dbaasdatabases.arubacloud.com
       - dbaases.arubacloud.com
+      - dbaasgrants.arubacloud.com
+      - dbaasusers.arubacloud.com
       - elasticips.arubacloud.com
       - keypairs.arubacloud.com
       - projects.arubacloud.com
@@ -60,7 +66,10 @@ metacontroller:
       - backups
       - blockstorages
       - cloudservers
+      - dbaasdatabases
       - dbaases
+      - dbaasgrants
+      - dbaasusers
       - elasticips
       - keypairs
       - projects
@@ -80,7 +89,10 @@ metacontroller:
       - backups/status
       - blockstorages/status
       - cloudservers/status
+      - dbaasdatabases/status
       - dbaases/status
+      - dbaasgrants/status
+      - dbaasusers/status
       - elasticips/status
       - keypairs/status
       - projects/status
@@ -140,7 +152,10 @@ view:
       - backups
       - blockstorages
       - cloudservers
+      - dbaasdatabases
       - dbaases
+      - dbaasgrants
+      - dbaasusers
       - elasticips
       - keypairs
       - projects
@@ -152,7 +167,10 @@ view:
       - backups/status
       - blockstorages/status
       - cloudservers/status
+      - dbaasdatabases/status
       - dbaases/status
+      - dbaasgrants/status
+      - dbaasusers/status
       - elasticips/status
       - keypairs/status
       - projects/status
@@ -172,7 +190,10 @@ edit:
       - backups
       - blockstorages
       - cloudservers
+      - dbaasdatabases
       - dbaases
+      - dbaasgrants
+      - dbaasusers
       - elasticips
       - keypairs
       - projects
@@ -184,7 +205,10 @@ edit:
       - backups/status
       - blockstorages/status
       - cloudservers/status
+      - dbaasdatabases/status
       - dbaases/status
+      - dbaasgrants/status
+      - dbaasusers/status
       - elasticips/status
       - keypairs/status
       - projects/status
@@ -203,7 +227,10 @@ edit:
       - backups
       - blockstorages
       - cloudservers
+      - dbaasdatabases
       - dbaases
+      - dbaasgrants
+      - dbaasusers
       - elasticips
       - keypairs
       - projects

@@ -17,6 +17,7 @@ from hooks.aruba.cloud.paging import PAGE, Pager, Read
 from hooks.aruba.cloud.problem import read_json
 from hooks.aruba.cloud.project_visibility import VisibilityCheck
 from hooks.aruba.cloud.session import Origin, Session
+from hooks.aruba.cloud.shapes import USUAL, Shapes
 from hooks.aruba.cloud.turns import Pass, Turns
 from hooks.aruba.cloud.wire import Observer, Wire, ignore
 from hooks.aruba.credentials.credential import Credential, Credentials
@@ -65,7 +66,7 @@ class Cloud:
     `origin` returns the current URLs from the settings; `observe_age` receives the age of each listing that is used.
     """
 
-    def __init__(
+    def __init__(  # noqa: PLR0913 - the last three are optional
         self,
         origin: Callable[[], Origin],
         credentials: Credentials,
@@ -75,7 +76,10 @@ class Cloud:
         limits: Limits,
         observe: Observer = ignore,
         observe_age: Callable[[str, float], None] = ignore_age,
+        *,
+        shapes: Shapes = USUAL,
     ) -> None:
+        self._shapes = shapes
         self._origin = origin
         self._credentials = credentials
         self._wire = Wire(http, clock, AGENT, limits.in_flight, observe)
@@ -213,6 +217,7 @@ class Cloud:
     def _connect(self, credential: Credential, origin: Origin) -> _Connection:
         turns = Turns(self._clock, self._chance, self._limits.rate, self._pass.get)
         session = Session(credential, origin, self._wire, self._clock, self._chance, turns)
-        listings = Listings(session, Pager(session, self._clock, self._limits.page), self._wire.tasks, self._clock)
-        items = Items(session, listings, self._wire.tasks, self._clock)
+        pager = Pager(session, self._clock, self._limits.page, self._shapes)
+        listings = Listings(session, pager, self._wire.tasks, self._clock)
+        items = Items(session, listings, self._wire.tasks, self._clock, self._shapes)
         return _Connection(credential, session, listings, items, VisibilityCheck(session, listings, items))

@@ -14,7 +14,9 @@ from hooks.aruba.cloud.listings import Listings
 from hooks.aruba.cloud.monotonic import monotonic_now
 from hooks.aruba.cloud.problem import read_json
 from hooks.aruba.cloud.session import Session
+from hooks.aruba.cloud.shapes import USUAL, Shapes
 from hooks.aruba.cloud.tasks import Tasks, wait_for
+from hooks.aruba.model.by_name import unstamped
 from hooks.aruba.model.failure import CONCERNS_ALL, Cause, Failure
 from hooks.aruba.model.live import Live, last_segment
 from hooks.clock import Clock
@@ -44,7 +46,10 @@ class _Get(NamedTuple):
 class Items:
     """Reads single resources with one credential."""
 
-    def __init__(self, session: Session, listings: Listings, tasks: Tasks, clock: Clock) -> None:
+    def __init__(
+        self, session: Session, listings: Listings, tasks: Tasks, clock: Clock, shapes: Shapes = USUAL
+    ) -> None:
+        self._shapes = shapes
         self._session = session
         self._listings = listings
         self._tasks = tasks
@@ -124,7 +129,10 @@ class Items:
         if isinstance(answer, Failure):
             return ItemRead(None, started) if answer.cause is Cause.GONE else answer
         body = read_json(answer.body)
-        live = Live(body) if isinstance(body, dict) else None
+        path, _, wanted = url.rpartition("/")
+        live = self._shapes.live(path, body) if isinstance(body, dict) else None
+        if live is not None and wanted != live.id and unstamped(wanted).lower() == live.name.lower() != wanted.lower():
+            return ItemRead(None, started)  # another resource has this name now
         if live is None or last_segment(url) not in (live.id.lower(), live.name.lower()):
             text = f"the response to GET {url} (HTTP {answer.status}) does not contain this resource"
             return Failure(Cause.TECHNICAL, text)

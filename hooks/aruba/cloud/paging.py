@@ -5,10 +5,10 @@ It requests pages by offset and never follows links in responses: a link to anot
 
 from __future__ import annotations
 
-from collections.abc import Mapping
+from collections.abc import Callable, Mapping
 from dataclasses import dataclass, replace
 from datetime import timedelta
-from functools import cached_property
+from functools import cached_property, partial
 from typing import Any, NamedTuple
 
 from hooks.aruba.cloud.compact import compact
@@ -16,6 +16,7 @@ from hooks.aruba.cloud.monotonic import monotonic_now
 from hooks.aruba.cloud.paths import project
 from hooks.aruba.cloud.problem import read_json
 from hooks.aruba.cloud.session import Session
+from hooks.aruba.cloud.shapes import USUAL, Shapes
 from hooks.aruba.model.failure import Cause, Failure
 from hooks.aruba.model.live import Live
 from hooks.clock import Clock
@@ -80,7 +81,8 @@ class Page(NamedTuple):
 class Pager:
     """Reads collections with one session."""
 
-    def __init__(self, session: Session, clock: Clock, size: int = PAGE) -> None:
+    def __init__(self, session: Session, clock: Clock, size: int = PAGE, shapes: Shapes = USUAL) -> None:
+        self._shapes = shapes
         self._session = session
         self._clock = clock
         self._size = size
@@ -127,14 +129,14 @@ class Pager:
         answer = await self._session.read(path, deadline, params, PAGE_PATIENCE)
         if isinstance(answer, Failure):
             return Page((), 0, offset, missing=True) if answer.cause is Cause.GONE else answer
-        page = _read(answer)
+        page = _read(answer, partial(self._shapes.live, path))
         rows = page.rows if isinstance(page, Page) else ()
         for row in rows[:1] if project(path) else rows:  # one row is enough to show that a project is not empty
             self._session.record_seen(f"{path}/{row.id}")
         return page
 
 
-def _read(answer: Answer) -> Page | Failure:
+def _read(answer: Answer, live: Callable[[Mapping[str, Any]], Live]) -> Page | Failure:
     """Parses a page. An empty body means an empty collection only with status 204."""
     body = read_json(answer.body)
     if answer.status == 204:
@@ -144,7 +146,7 @@ def _read(answer: Answer) -> Page | Failure:
     values = body.get("values")
     values = values if isinstance(values, list) else []
     compact(values)
-    rows = tuple(Live(row) for row in values if isinstance(row, dict))
+    rows = tuple(live(row) for row in values if isinstance(row, dict))
     return Page(rows, len(values), _total(body), bool(body.get("next")))
 
 

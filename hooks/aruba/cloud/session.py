@@ -20,6 +20,7 @@ from hooks.aruba.cloud.token import TokenSource
 from hooks.aruba.cloud.turns import IN_LINE, Turns
 from hooks.aruba.cloud.wire import PATIENCE, SHORTEST, Message, Wire
 from hooks.aruba.credentials.credential import Credential
+from hooks.aruba.model.by_name import unstamped
 from hooks.aruba.model.failure import Cause, Failure
 from hooks.aruba.model.wire import Call
 from hooks.clock import Clock, Random
@@ -237,7 +238,7 @@ class Session:
         if content is not None:
             headers["content-type"] = "application/json"
         query = {"api-version": call.version} | dict(call.query)
-        url, name = self._gateway + call.path, label(call.path)
+        url, name = self._gateway + unstamped(call.path), label(call.path)
         message = Message(call.method, url, name, headers, query, content, leave_by=request.leave_by)
         return await self._wire.exchange(message, request.deadline, project(call.path))
 

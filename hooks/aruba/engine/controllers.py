@@ -60,7 +60,7 @@ def _controller(
         return run
 
     def customize(call: CustomizeCall) -> CustomizeReply:
-        return CustomizeReply(relatedResources=related(kind, catalog, call.parent, settings().requires_grants))
+        return CustomizeReply(relatedResources=related(kind, catalog, call.parent, settings().of(kind).requires_grants))
 
     return Controller(
         kind.names.plural,

@@ -17,6 +17,7 @@ from hooks.aruba.engine.observe.diff import compare
 from hooks.aruba.engine.observe.replacement import with_replacement
 from hooks.aruba.engine.observe.resource import observe
 from hooks.aruba.engine.observe.resource_owner import find_owners
+from hooks.aruba.engine.observe.rotation import with_rotation
 from hooks.aruba.engine.observe.turns import in_turn
 from hooks.aruba.engine.observe.usual_times import UsualTimes
 from hooks.aruba.engine.read.cluster import read_cluster, read_deletion
@@ -65,7 +66,7 @@ async def reconcile(
     memory: Memory | None = None,
 ) -> Reply:
     """Reads the object, observes the cloud, decides one step, carries it out, and reports the status."""
-    memory = memory or Memory.empty(ports.clock)
+    memory, settings = memory or Memory.empty(ports.clock), settings.of(kind)
     reply = await _pass(kind, catalog, call, ports, settings, deadline, memory)
     if isinstance(reply, SchemaChanged):  # the call shows the object under an old schema: repeat with the live one
         reply = await _pass(kind, catalog, call.about(reply.raw), ports, settings, deadline, memory)
@@ -106,7 +107,7 @@ async def _pass(
     owners = await find_owners(ctx, observation, ports.kube, deadline)
 
     diff = with_replacement(ctx, compare(ctx, observation.ready), observation.ready)
-    diff = in_turn(ctx, await keep_protected(ctx, diff, ports.kube, deadline))
+    diff = in_turn(ctx, await keep_protected(ctx, with_rotation(ctx, diff, observation.ready), ports.kube, deadline))
 
     assessment = assess(ctx, observation, diff, dependents, owners)
     step = apply_mode(assessment.decided_step, ctx)

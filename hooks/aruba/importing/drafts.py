@@ -54,6 +54,8 @@ def draft_all(found: Sequence[Found], objects: Sequence[Raw], namespace: str) ->
         one.key: Draft(one, names[one.key], _values(one, allowed[str(one.kind)], paths), references(one))
         for one in found
     }
+    for draft in drafts.values():
+        draft.targets.update(_namesake(draft.found, found))
     for key, item in by_resource(objects).items():
         if key in drafts:
             agreed = {name: value for name, value in item.get("spec", {}).items() if name in AGREED}
@@ -79,6 +81,16 @@ def _values(one: Found, allowed: tuple[str, ...], paths: Mapping[str, str]) -> d
     return result
 
 
+def _namesake(one: Found, found: Sequence[Found]) -> dict[str, tuple[Key, ...]]:
+    """Returns the reference that gives a resource its name, as the user does for a grant."""
+    field = one.kind.by_name[by_name.field] if (by_name := one.kind.collection.by_name) else None
+    if field is None or field.to is None:
+        return {}
+    namesakes = (other for other in found if (str(other.kind), other.live.name) == (field.to.kind, one.live.name))
+    near = tuple(other.key for other in namesakes if one.path.startswith(other.path.rpartition("/")[0] + "/"))
+    return {field.name: near} if near else {}
+
+
 def _copy_from_targets(draft: Draft, drafts: Drafts) -> None:
     for key in _all_targets(draft):
         if key in drafts:
@@ -102,7 +114,7 @@ def manifest(draft: Draft, drafts: Drafts, place: Place) -> dict[str, Any]:
     """Returns the manifest. Its references name the objects of other drafts."""
     live = draft.found.live
     annotations = {RESOURCE_ID: live.id}
-    if live.name and live.name != draft.name:
+    if live.name and live.name != draft.name and not draft.found.kind.collection.by_name:
         annotations[RESOURCE_NAME] = live.name
     if draft.found.owner_tags:  # otherwise the operator does not adopt a resource with another object's tag
         annotations[ADOPTION_POLICY] = "always"

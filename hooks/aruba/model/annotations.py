@@ -236,9 +236,12 @@ def created_id(meta: ObjectMeta) -> str:
 
 
 def recorded_path(meta: ObjectMeta, collection: Collection) -> str:
-    """Returns the path in the annotation `resource-path`. One that is not of this kind counts as missing."""
+    """Returns the path in the annotation `resource-path`. One that is not of this kind counts as missing.
+
+    The author of an object can write it. Where no tag can prove its claim, only the status and the references count.
+    """
     recorded = recorded_value(meta, RESOURCE_PATH) or ""
-    return recorded if collection.has(recorded) else ""
+    return recorded if collection.has(recorded) and not collection.by_name else ""
 
 
 def is_copy(meta: ObjectMeta) -> bool:

@@ -9,12 +9,13 @@ from datetime import timedelta
 from functools import cache, cached_property
 from typing import Any, NamedTuple
 
+from hooks.aruba.model.by_name import ByName
 from hooks.aruba.model.fields import FieldSpec, spec_fields
 from hooks.aruba.model.groups import GROUPS
 from hooks.aruba.model.live import Live
 from hooks.aruba.model.marks import UsedBy
 from hooks.aruba.model.paths import is_id, segment
-from hooks.aruba.model.schema import CommonSpec, CommonStatus
+from hooks.aruba.model.schema import BaseSpec, CommonStatus
 from hooks.aruba.model.states import States
 from hooks.meta.objects import Raw
 
@@ -42,6 +43,7 @@ class Collection(NamedTuple):
 
     path: str
     create_version: str = "1.0"
+    by_name: ByName | None = None
 
     @property
     def placeholders(self) -> tuple[str, ...]:
@@ -112,7 +114,18 @@ class Switch(NamedTuple):
         return (self.field,)
 
 
-Change = Put | Action | Switch
+class Rotate(NamedTuple):
+    """Sends the confidential `field` again when its Secret has changed: a PUT to `<resource>/<name>`."""
+
+    field: str
+    name: str
+
+    @property
+    def fields(self) -> tuple[str, ...]:
+        return (self.field,)
+
+
+Change = Put | Action | Switch | Rotate
 
 
 class Replace(NamedTuple):
@@ -147,11 +160,13 @@ class Refusal(NamedTuple):
     """Advice for a create that the cloud calls invalid with a text that `pattern` finds.
 
     `advice` receives the spec, and returns None if it does not apply. `temporary`: the same spec may succeed soon.
+    With `early`, that holds only so long after the owner has become Active.
     """
 
     pattern: str
     advice: Callable[[Any], str | None]
     temporary: bool = False
+    early: timedelta = timedelta()
 
 
 class ReferenceCheck(NamedTuple):
@@ -209,7 +224,7 @@ class Kind:
     """One kind. Its owner, the order of deletions, the CRD, RBAC rules and reference pages are derived from this."""
 
     names: Names
-    spec: type[CommonSpec]
+    spec: type[BaseSpec]
     status: type[CommonStatus]
     collection: Collection
     sample: Mapping[str, Any]
@@ -249,6 +264,8 @@ class Kind:
     refusals: tuple[Refusal, ...] = ()
     impossible: tuple[Impossible, ...] = ()
     """Give one for each way to fail a check."""
+    privileged: bool = False
+    """An object gives access to data. So adoptions and references to other Namespaces always need a grant."""
 
     def __post_init__(self) -> None:
         if self.group and self.group not in GROUPS:
@@ -261,7 +278,7 @@ class Kind:
             for name in change.fields:
                 if name not in self.by_name:
                     raise ValueError(f"{self.names.kind}: a change names the unknown field {name}")
-                if not self.by_name[name].compared:
+                if not self.by_name[name].compared and not isinstance(change, Rotate):
                     raise ValueError(f"{self.names.kind}: the changed field {name} cannot be read back")
         placed = {self.parent_field(name).name for name in self.collection.placeholders}
         for f in self.fields:
@@ -289,6 +306,10 @@ class Kind:
     def attachments(self) -> tuple[FieldSpec, ...]:
         """The references that actions change."""
         return tuple(self.by_name[change.field] for change in self.changes if isinstance(change, Action))
+
+    @cached_property
+    def rotation(self) -> Rotate | None:
+        return next((change for change in self.changes if isinstance(change, Rotate)), None)
 
     @cached_property
     def status_marks(self) -> tuple[tuple[str, object], ...]:

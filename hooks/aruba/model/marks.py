@@ -7,6 +7,9 @@ from typing import Any, NamedTuple
 
 from hooks.aruba.model.live import Live
 
+USER_DATA, PASSWORD = "arubacloud.com/user-data", "arubacloud.com/password"
+"""The types of Secrets whose values go to the cloud."""
+
 
 class At(NamedTuple):
     """The field is written to and read from this dotted path in `properties`."""
@@ -58,10 +61,12 @@ class Supplies(NamedTuple):
 class Confidential(NamedTuple):
     """Only the create has this text, or the value of this `SecretKey`: in base64, at this path in `properties`.
 
-    It is never compared and never shown.
+    It is never compared and never shown. A Secret must have the `secret_type`, so that nobody can send the cloud one
+    that was made for another purpose. A `Rotate` sends later values.
     """
 
     path: str
+    secret_type: str = USER_DATA
 
 
 class Column(NamedTuple):

@@ -21,6 +21,9 @@ NAME_RULE = (
     "is invalid in the cloud, which accepts 4 to 50 letters, digits and hyphens, with no hyphen first or last: "
     f"set another name in the annotation {RESOURCE_NAME}"
 )
+SQL_NAME = "[a-z][a-z0-9_]*"
+"""For a database or its user. Nobody knows whether the cloud tells `shop` from `Shop`, so new names are lower case."""
+SQL_NAME_RULE = "may only have lower-case letters, digits and underscores, with a letter first: write _ for a hyphen"
 TAG_RULE = "but the cloud accepts 4 to 30 letters, digits and hyphens"
 
 

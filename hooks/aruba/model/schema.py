@@ -38,7 +38,7 @@ class SecretKey(Schema):
     """Key in the Secret."""
 
 
-class CommonSpec(Schema):
+class BaseSpec(Schema):
     """The spec fields of all kinds."""
 
     tenant: Annotated[
@@ -47,6 +47,11 @@ class CommonSpec(Schema):
         Field(json_schema_extra={"pattern": TENANT}),
     ] = None
     """Tenant whose credentials the operator uses for this resource. The default is the tenant of the Project."""
+
+
+class CommonSpec(BaseSpec):
+    """The spec fields of all kinds whose resources have tags."""
+
     tags: Annotated[tuple[str, ...] | None, AtMeta("tags")] = None
     """Tags of the cloud resource, in any order, each with 4 to 30 letters, digits and hyphens. If they are omitted, the cloud keeps the present ones; an empty list removes them."""  # noqa: E501 - one text, shown whole by kubectl explain
 
@@ -77,6 +82,13 @@ class OfVolumeSpec(LocatedSpec):
 
     projectReference: Annotated[Ref | None, To("Project"), Inherited("volumeReference")] = None
     """The Project that this resource belongs to. The default is the Project of the volume."""
+
+
+class InDbaasSpec(BaseSpec):
+    """The spec fields of kinds that have a `dbaasReference`."""
+
+    projectReference: Annotated[Ref | None, To("Project"), Inherited("dbaasReference")] = None
+    """The Project that this resource belongs to. The default is the Project of the DBaaS."""
 
 
 class ConditionSchema(Schema):
@@ -139,3 +151,12 @@ class CommonStatus(Schema):
     """Last value of the annotation arubacloud.com/reconcile-at that the operator has handled."""
     conditions: list[ConditionSchema] | None = None
     """One condition for each phase that the object has been in, and Ready, Stalled, ChangeRefused and Suspended."""
+
+
+class RotatingStatus(CommonStatus):
+    """The status fields of kinds with a `Rotate`. They have no digest of a value, since that could be guessed."""
+
+    seenSecret: str | None = None
+    """UID and resourceVersion of the Secret, as the operator read it last."""
+    sentSecret: str | None = None
+    """The same for the value that the cloud has accepted. For an adopted resource, it ends with unsent at first."""

@@ -216,8 +216,8 @@ class Objects(KubePort):
 
     async def secret_value(
         self, namespace: str, name: str, key: str, secret_type: str, deadline: Deadline
-    ) -> bytes | KubeFailure | None:
-        return b"unknown"  # a plan reads no Secrets
+    ) -> tuple[bytes, str] | KubeFailure | None:
+        return b"unknown", ""  # a plan reads no Secrets
 
     async def cluster_id(self, deadline: Deadline) -> str | KubeFailure:
         return ""

@@ -87,6 +87,8 @@ class Resources:
         if isinstance(rows, Failure):
             return rows
         live = rows.get(resource_id.lower())
+        if live is None and (kind := self._kinds.get(path.rpartition("/")[2])) and kind.collection.by_name:
+            return Reading(next((row for row in rows.values() if row.name == resource_id), None), self._clock.now())
         if live is None and not _planned(path) and not _planned(resource_id):
             found = await self._one(tenant, path, resource_id)
             if isinstance(found, Failure):
@@ -114,7 +116,7 @@ class Resources:
         if call.method == "POST" and call.path.rpartition("/")[2] in self._kinds:
             return await self._make(tenant, call)
         path, _, name = call.path.rpartition("/")
-        if call.method == "POST":
+        if call.method == "POST" or call.effect:
             path, _, name = path.rpartition("/")
         rows = await self._known(tenant, path)
         if isinstance(rows, Failure) or name.lower() not in rows:
@@ -147,6 +149,9 @@ class Resources:
         if isinstance(rows, Failure):
             return rows
         kind = self._kinds[call.path.rpartition("/")[2]]
+        if kind.collection.by_name:
+            live = kind.collection.by_name.live(call.path, call.body or {})
+            return rows.setdefault(live.id.lower(), live)
         self._made += 1
         new = f"new-{kind.names.singular}-{self._made}"
         metadata = {**(call.body or {}).get("metadata", {}), "id": new}

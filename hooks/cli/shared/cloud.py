@@ -8,6 +8,8 @@ from types import TracebackType
 from typing import Self, TypeVar
 
 from hooks.aruba.cloud.client import Cloud, Limits
+from hooks.aruba.cloud.shapes import Shapes
+from hooks.aruba.kinds import discover
 from hooks.aruba.model.failure import Cause, Failure
 from hooks.aruba.model.live import Live
 from hooks.aruba.model.wire import Call, Listing, Reading
@@ -37,7 +39,8 @@ class RetryingCloud:
     ) -> None:
         limits = Limits(rate=settings.rate_limit / settings.replicas)
         credentials = sources(lambda: settings, clock)
-        self._cloud = Cloud(lambda: origin(settings), credentials, http, clock, unpredictable(), limits)
+        shapes = Shapes(kind.collection for kind in discover())
+        self._cloud = Cloud(lambda: origin(settings), credentials, http, clock, unpredictable(), limits, shapes=shapes)
         self._clock = clock
         self._tenant = tenant
         self._log = log

@@ -8,7 +8,7 @@ from base64 import b64encode
 
 import pytest
 
-from hooks.aruba.engine.act.confidential import SECRET_TYPE
+from hooks.aruba.model.marks import USER_DATA
 from hooks.http import Request, Response
 from tests.support import kinds
 from tests.support.running_system import running_system
@@ -59,14 +59,14 @@ async def test_only_a_secret_of_the_type_in_the_own_namespace_is_used() -> None:
     async with running_system(environ={"ARUBA_LOG_LEVEL": "debug"}) as system:
         sent = listen(system)
         await secret(system, "default", "Opaque")
-        await secret(system, "kube-system", SECRET_TYPE)
+        await secret(system, "kube-system", USER_DATA)
         source = {"secretKeyRef": {"name": "init", "key": "text", "namespace": "kube-system"}}
         await system.apply(*kinds.needs("CloudServer"), kinds.subject("CloudServer", userDataFrom=source))
         waiting = await until_ready(system, "CloudServer", "DependencyNotReady")
-        assert f"Secret default/init, but there is none with the type {SECRET_TYPE}" in waiting["status"]["message"]
+        assert f"Secret default/init, but there is none with the type {USER_DATA}" in waiting["status"]["message"]
         assert sent == []
         await system.kube.delete("/api/v1/namespaces/default/secrets/init")
-        await secret(system, "default", SECRET_TYPE)
+        await secret(system, "default", USER_DATA)
         await system.until(system.all_active)
         assert sent == [ENCODED]
         await nothing_shown(system)
@@ -75,7 +75,7 @@ async def test_only_a_secret_of_the_type_in_the_own_namespace_is_used() -> None:
 async def test_no_server_starts_with_an_empty_secret_or_without_a_named_volume() -> None:
     async with running_system() as system:
         sent = listen(system)
-        await secret(system, "default", SECRET_TYPE)
+        await secret(system, "default", USER_DATA)
         path, merge = "/api/v1/namespaces/default/secrets/init", {"Content-Type": "application/merge-patch+json"}
         await system.kube.patch(path, json={"data": {"text": "Cg=="}}, headers=merge)
         spec = {

@@ -11,7 +11,7 @@ from collections.abc import Mapping
 
 from hooks.aruba.engine.act.outcome import Done, Outcome, patch
 from hooks.aruba.engine.decide.assessment import Assessment
-from hooks.aruba.engine.observe.resource_owner import believed, list_others, others_tag, owns, reported_owner
+from hooks.aruba.engine.observe.resource_owner import believed, list_others, others_tag, own_tag, owns, reported_owner
 from hooks.aruba.engine.read.others import OtherObject
 from hooks.aruba.model.annotations import (
     ADOPTING,
@@ -21,7 +21,6 @@ from hooks.aruba.model.annotations import (
     is_copy,
     mark_adopted,
     mark_adopting,
-    proven_tag,
 )
 from hooks.aruba.model.failure import Failure
 from hooks.aruba.model.live import Live
@@ -51,7 +50,7 @@ async def adopt(ctx: Assessment, ports: Ports, deadline: Deadline) -> Outcome:
     account = await ports.cloud.account(ctx.tenant, deadline)
     if isinstance(account, Failure):
         return account
-    place, tag = Place(ctx.tenant, ctx.path or "", account), proven_tag(meta, live.tags)
+    place, tag = Place(ctx.tenant, ctx.path or "", account), own_tag(ctx, live)
     final = withdraw if result.rival else mark_adopted(meta, live.id, place, tag)
     return await _record(ctx, final, version, ports, deadline) or result
 

@@ -9,6 +9,7 @@ from hooks.aruba.engine.act.outcome import Done, Outcome, patch
 from hooks.aruba.engine.act.retire import free_name
 from hooks.aruba.engine.decide.assessment import Assessment
 from hooks.aruba.engine.observe.diff import as_set
+from hooks.aruba.engine.observe.names import name_taken
 from hooks.aruba.engine.observe.preflight import held_by_other
 from hooks.aruba.engine.observe.replacement import requested
 from hooks.aruba.engine.observe.resource_owner import claimed_by_other
@@ -74,15 +75,17 @@ async def create(ctx: Assessment, ports: Ports, deadline: Deadline) -> Outcome:
     values = await confidential.read_values(ctx, ports.kube, deadline)
     if isinstance(values, Failure):
         return values
-    call = requests.create_request(ctx.kind, meta, ctx.references, path, values)
+    call = requests.create_request(ctx.kind, meta, ctx.references, path, values.by_path)
     used = {r.id.lower() for r in ctx.references.objects if not ctx.kind.by_name[r.field].late}
-    failure = await held_by_other(ctx, used, ports, deadline) or await ports.cloud.reserve(ctx.tenant, deadline)
+    failure = await held_by_other(ctx, used, ports, deadline) or await name_taken(ctx, path, ports, deadline)
+    failure = failure or await ports.cloud.reserve(ctx.tenant, deadline)
     account = failure or await ports.cloud.account(ctx.tenant, deadline)
-    if isinstance(account, Failure):
+    if not isinstance(account, str):
         return account
     fenced_at, stamped = ports.clock.monotonic(), ports.clock.now()
     sent = mark_sent(meta, _attached_at_once(ctx))
-    sent |= {REQUESTED: f"{requested(ctx)} {meta.uid}"} if ctx.kind.replace.fields else {}
+    name = ctx.references.name(ctx.kind)
+    sent |= {REQUESTED: f"{name or requested(ctx)} {meta.uid}"} if name or ctx.kind.replace.fields else {}
     fence = await patch(ctx, ports, deadline, mark_attempt(meta, stamped, Place(ctx.tenant, path, account)) | sent)
     if not isinstance(fence, Patched):
         return fence
@@ -94,13 +97,17 @@ async def create(ctx: Assessment, ports: Ports, deadline: Deadline) -> Outcome:
         return Stale("the object changed, or the fence took too long: nothing was sent")
     response = await ports.cloud.write(ctx.tenant, call, deadline, leave_by)
     if isinstance(response, Failure):
-        failure = await _failed(ctx, ports, deadline, fence, confidential.without_quotes(response, values.values()))
+        failure = await _failed(
+            ctx, ports, deadline, fence, confidential.without_quotes(response, values.by_path.values())
+        )
         return await free_name(ctx, failure, ports, deadline) if ctx.left_over else failure
-    if not response.id or ctx.owner_tag not in response.tags:
+    if name:  # it is unique, so this request has made it. A lookup adds the stamp, as all later ones will see it
+        response = Live({"metadata": {"id": name}})
+    elif not response.id or ctx.owner_tag not in response.tags:
         return Done(Live({}))  # the reply names no resource, or another one: later lookups search for the tag
     # If this patch fails, the status has the ID, and a later pass writes the annotation.
     await patch(ctx, ports, deadline, mark_created(meta, response.id), version=_version(fence))
-    return Done(response, account=account)
+    return Done(response, account=account, secret=values.version)
 
 
 def _attached_at_once(ctx: Assessment) -> dict[str, Sent]:

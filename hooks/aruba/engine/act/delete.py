@@ -4,10 +4,13 @@ from __future__ import annotations
 
 from collections.abc import AsyncIterator
 from datetime import datetime, timedelta
+from functools import partial
 
 from hooks.aruba.engine.act import requests
 from hooks.aruba.engine.act.outcome import Done, Outcome
 from hooks.aruba.engine.decide.assessment import Assessment
+from hooks.aruba.engine.observe.deletion_guard import was_found
+from hooks.aruba.engine.observe.names import holds_data, still_the_same
 from hooks.aruba.engine.observe.not_found import confirm_not_found
 from hooks.aruba.engine.observe.observation import state_of
 from hooks.aruba.engine.observe.preflight import blocked_by
@@ -42,7 +45,12 @@ async def delete_children(ctx: Assessment, ports: Ports, deadline: Deadline) -> 
     """
     orphans = ctx.goal is Goal.ORPHAN and ctx.policies.deletion == "orphan"
     unmarked = [child for child in ctx.dependents.children if orphans and child.annotation(DELETE_POLICY) != "orphan"]
-    for write, children in ((_inherit_orphan, unmarked), (_delete_child, ctx.dependents.next_children())):
+    found = [one for one in ctx.dependents.children if was_found(one) and not one.annotation(DELETE_POLICY)]
+    for write, children in (
+        (partial(_set_policy, "orphan"), unmarked),
+        (partial(_set_policy, "delete"), found if ctx.goal is Goal.DELETE else []),
+        (_delete_child, ctx.dependents.next_children()),
+    ):
         for start in range(0, len(children), AT_ONCE):
             if start and deadline.remaining(ports.clock.monotonic()) < TIME_TO_REPORT:
                 return Done()  # the changes of the children start the next pass
@@ -58,14 +66,16 @@ async def _delete_child(child: OtherObject, kube: KubePort, deadline: Deadline) 
     return outcome if isinstance(outcome, KubeFailure) else None
 
 
-async def _inherit_orphan(child: OtherObject, kube: KubePort, deadline: Deadline) -> Stale | KubeFailure | None:
+async def _set_policy(
+    policy: str, child: OtherObject, kube: KubePort, deadline: Deadline
+) -> Stale | KubeFailure | None:
     outcome = await kube.patch_metadata(
         child.kind.names.plural,
         child.namespace,
         child.name,
         uid=child.uid,
         resource_version=str(child.metadata["resourceVersion"]),
-        annotations={DELETE_POLICY: "orphan"},
+        annotations={DELETE_POLICY: policy},
         labels={},
         deadline=deadline,
     )
@@ -77,8 +87,10 @@ async def delete(ctx: Assessment, ports: Ports, deadline: Deadline) -> Outcome:
     assert ctx.observation.live is not None, "decide deletes only a resource that was seen"
     if ctx.observation.live.unremovable:
         return await _with_its_owner(ctx, ports, deadline)
-    blocked = await claimed_by_other(ctx, ctx.observation.live, ports.kube, deadline)
+    blocked: Outcome | None = await claimed_by_other(ctx, ctx.observation.live, ports.kube, deadline)
     blocked = blocked or await blocked_by(ctx, ctx.resource_path, ports, deadline)
+    blocked = blocked or await holds_data(ctx, ctx.resource_path, ports, deadline)
+    blocked = blocked or await still_the_same(ctx, ctx.observation.live, ports, deadline)
     if blocked is not None:
         return blocked
     response = await ports.cloud.write(ctx.tenant, requests.delete_request(ctx.kind, ctx.resource_path), deadline)

@@ -29,6 +29,8 @@ class Done(NamedTuple):
     """The resource carries the tag of an object that is not in this cluster."""
     account: str = ""
     """The account with which the resource is about to be created, or was created."""
+    secret: str = ""
+    """The version of the Secret whose value the cloud has accepted."""
 
 
 Outcome = Done | Patched | Stale | Failure | KubeFailure

@@ -12,7 +12,7 @@ from hooks.aruba.engine.observe.diff import PendingChange, as_set
 from hooks.aruba.engine.read.references import References, reference_uri
 from hooks.aruba.model.annotations import is_owner_tag, resource_name, tag_of
 from hooks.aruba.model.fields import FieldSpec, plain, set_at, value_at
-from hooks.aruba.model.kind import Action, Kind, Put, Switch
+from hooks.aruba.model.kind import Action, Kind, Put, Rotate, Switch
 from hooks.aruba.model.live import Live
 from hooks.aruba.model.wire import Call
 from hooks.meta.objects import ObjectMeta, Raw
@@ -33,7 +33,7 @@ def create_request(
     """Returns the POST that creates the resource, with the owner tag."""
     spec = references.spec
     assert spec is not None, "an invalid spec creates nothing"
-    metadata: Raw = {"name": resource_name(meta), "tags": _unique(*(spec.tags or ()), tag_of(meta))}
+    metadata: Raw = {"name": resource_name(meta), "tags": _unique(*(value_at(spec, "tags") or ()), tag_of(meta))}
     region = value_at(spec, "region")
     if kind.located and region:
         metadata["location"] = {"value": region}
@@ -47,6 +47,9 @@ def create_request(
     if kind.translation is not None:
         properties = kind.translation.write(properties)
     body = {"metadata": metadata, "properties": {**kind.fixed, **properties}}
+    if kind.collection.by_name:
+        body = body["properties"]
+        set_at(body, kind.collection.by_name.at, references.name(kind))
     return Call("POST", path, body, kind.collection.create_version)
 
 
@@ -59,8 +62,17 @@ def change_request(ctx: Assessment, pending: PendingChange, live: Live) -> Call:
         value = _value(field, ctx.references)
         effect = (field.name, field.read(live), value)
         return Call("POST", f"{ctx.resource_path}/{pending.change.names[value]}", effect=effect)
+    if isinstance(pending.change, Rotate):
+        return rotate_request(ctx, pending.change, {})
     subject = Subject(ctx.kind, ctx.parent.metadata, ctx.references, created_by_us=ctx.attempt.at is not None)
     return Call("PUT", ctx.resource_path, put_body(subject, pending.change, pending.fields, live))
+
+
+def rotate_request(ctx: Assessment, rotate: Rotate, confidential: Mapping[str, bytes]) -> Call:
+    body: Raw = {}
+    for at, content in confidential.items():
+        set_at(body, at, b64encode(content).decode())
+    return Call("PUT", f"{ctx.resource_path}/{rotate.name}", body, effect=(rotate.field, None, None))
 
 
 def flag_request(kind: Kind, path: str, put: Put, live: Live, flag: str, value: bool) -> Call:
@@ -125,7 +137,8 @@ def _put_metadata(subject: Subject, put: Put, live: Live) -> Raw:
     metadata: Raw = {"name": live.name or resource_name(meta)}
     if "tags" in put.metadata:
         owner = [tag for tag in live.tags if is_owner_tag(tag)] or [tag_of(meta)] * subject.created_by_us
-        wanted = live.tags if spec is None or spec.tags is None else spec.tags
+        given = value_at(spec, "tags") if spec is not None else None
+        wanted = live.tags if given is None else given
         metadata["tags"] = _unique(*wanted, *owner)
     region = live.meta("location.value") or (value_at(spec, "region") if spec is not None else None)
     if "location" in put.metadata and region:

@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from datetime import timedelta
 
-from hooks.aruba.engine.act import requests
+from hooks.aruba.engine.act import confidential, requests
 from hooks.aruba.engine.act.attach import attach
 from hooks.aruba.engine.act.outcome import Done, Outcome
 from hooks.aruba.engine.decide.assessment import Assessment
@@ -12,7 +12,7 @@ from hooks.aruba.engine.observe.observation import MaxAge, state_of
 from hooks.aruba.engine.observe.preflight import held_by_other
 from hooks.aruba.engine.observe.resource_owner import Whose, claimed_by_other, whose
 from hooks.aruba.model.failure import Cause, Failure
-from hooks.aruba.model.kind import Action
+from hooks.aruba.model.kind import Action, Rotate
 from hooks.aruba.model.ports import Ports
 from hooks.aruba.model.states import StateClass
 from hooks.meta.deadline import Deadline
@@ -34,6 +34,8 @@ async def update(ctx: Assessment, ports: Ports, deadline: Deadline) -> Outcome:
     now = await ports.cloud.get_resource(ctx.tenant, path, resource_id, since, deadline, proof=new)
     if isinstance(now, Failure):
         return now
+    if now.live is None and ctx.kind.collection.by_name:  # the request would reach a successor with the same name
+        return Stale("the resource has just been deleted")
     live = now.live or shown
     if whose(ctx, live) is Whose.OTHERS:
         return Stale("the resource has the tag of another object now")
@@ -45,5 +47,17 @@ async def update(ctx: Assessment, ports: Ports, deadline: Deadline) -> Outcome:
         return held
     if isinstance(pending.change, Action):
         return await attach(ctx, pending, live, ports, deadline)
+    if isinstance(pending.change, Rotate):
+        return await _rotate(ctx, pending.change, ports, deadline)
     response = await ports.cloud.write(ctx.tenant, requests.change_request(ctx, pending, live), deadline)
     return response if isinstance(response, Failure) else Done(response)
+
+
+async def _rotate(ctx: Assessment, rotate: Rotate, ports: Ports, deadline: Deadline) -> Outcome:
+    values = await confidential.read_values(ctx, ports.kube, deadline)
+    if isinstance(values, Failure):
+        return values
+    response = await ports.cloud.write(ctx.tenant, requests.rotate_request(ctx, rotate, values.by_path), deadline)
+    if isinstance(response, Failure):
+        return confidential.without_quotes(response, values.by_path.values())
+    return Done(secret=values.version)

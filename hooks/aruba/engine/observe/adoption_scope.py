@@ -7,8 +7,10 @@ lookup is checked, with the two proofs that the author cannot write: the ID in t
 from __future__ import annotations
 
 from hooks.aruba.engine.observe.observation import Observation, ResourceState
+from hooks.aruba.engine.observe.resource_owner import from_lost_request
 from hooks.aruba.engine.read.context import Context
-from hooks.aruba.engine.read.tenancy import ADOPTION_GRANTS
+from hooks.aruba.engine.read.status import recorded_parents
+from hooks.aruba.engine.read.tenancy import ADOPTION_GRANTS, NOT_PERMITTED
 from hooks.aruba.engine.read.validation import Violation
 from hooks.aruba.model.annotations import CREATED_ID, RESOURCE_ID, RESOURCE_NAME, owner_tag
 from hooks.aruba.model.live import Live
@@ -19,7 +21,7 @@ def within_scope(ctx: Context, found: Observation) -> Observation:
     live = found.live
     if live is None:
         return found
-    if _is_proven(ctx, live) or may_adopt(ctx, live.id):
+    if _is_proven(ctx, live) or _is_below_own_parent(ctx, found, live) or may_adopt(ctx, live.id):
         return found._replace(
             candidates=tuple(one for one in found.candidates if one == live.id or may_adopt(ctx, one)),
             namesakes=found.namesakes and tuple(row for row in found.namesakes if may_adopt(ctx, row.id)),
@@ -42,6 +44,15 @@ def _is_proven(ctx: Context, live: Live) -> bool:
     )
 
 
+def _is_below_own_parent(ctx: Context, found: Observation, live: Live) -> bool:
+    """Without tags, the proof is the right to refer to the parent. Only then does the status get the parent's ID."""
+    if ctx.kind.collection.by_name is None:
+        return False
+    adopts = found.state is ResourceState.ADOPTABLE and not from_lost_request(ctx, live)
+    refused = any(violation.reason == NOT_PERMITTED for violation in ctx.violations)
+    return not adopts and (not refused or recorded_parents(ctx.kind, ctx.previous) is not None)
+
+
 def not_allowed(ctx: Context) -> Observation:
     """Returns the refusal, which says nothing about the resource."""
     if ctx.previous.resource_id not in ("", ctx.previous.id_of("resourceID")):
@@ -51,6 +62,7 @@ def not_allowed(ctx: Context) -> Observation:
     else:
         what = "a resource with this name already exists"
         step = f"choose another metadata.name or set the annotation {RESOURCE_NAME}"
+        step = f"change spec.{by_name.field}" if (by_name := ctx.kind.collection.by_name) else step
     allow = f"add the ID of the project to the annotation {ADOPTION_GRANTS} of the Namespace"
     if ctx.settings.adoption == "none":
         allow = "change the setting adoption-scope"

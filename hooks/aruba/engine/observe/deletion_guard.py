@@ -10,8 +10,9 @@ from hooks.aruba.engine.observe.observation import Observation, ResourceState
 from hooks.aruba.engine.read.context import Context, Goal
 from hooks.aruba.engine.read.others import OtherObject, other_object
 from hooks.aruba.engine.read.policies import Policies, keeps_resource, namespace_annotations, read_policies
-from hooks.aruba.engine.read.status import History, origin_of, read_status
-from hooks.aruba.model.annotations import DELETE_POLICY, OWNER_LABEL, PROTECTION, USED_BY, create_attempt
+from hooks.aruba.engine.read.status import ADOPTED, History, origin_of, read_status
+from hooks.aruba.model.annotations import DELETE_POLICY, OWNER_LABEL, PROTECTION, REQUESTED, USED_BY, create_attempt
+from hooks.aruba.model.by_name import unstamped
 from hooks.aruba.model.phases import API_VERSION
 from hooks.aruba.model.ports import Ports
 from hooks.contract.requests import Parent, Related
@@ -157,6 +158,13 @@ def _as_parent(other: OtherObject) -> Parent:
     return Parent.model_validate((other.raw or {}) | named)
 
 
+def was_found(other: OtherObject) -> bool:
+    """Whether it was adopted after its own request, whose answer was lost. Its resource goes with its owner's."""
+    attempt = create_attempt(_as_parent(other).metadata)
+    requested = attempt.at is not None and not attempt.refused and other.recorded(REQUESTED) == unstamped(other.id)
+    return bool(other.kind.collection.by_name) and requested and other.status.get("origin") == ADOPTED
+
+
 def _blocks(ctx: Context, other: OtherObject, namespaces: Mapping[str, Mapping[str, str]], deletes: bool) -> str:
     """Says why this object forbids the deletion of the subtree; an empty string if it does not."""
     policies = policies_of(ctx, other, namespaces)
@@ -167,6 +175,7 @@ def _blocks(ctx: Context, other: OtherObject, namespaces: Mapping[str, Mapping[s
     if other.deleting or not (previous.resource_id or attempt.at):
         return ""
     kept = keeps_resource(policies, origin_of(previous, parent.metadata, attempt, other.kind.names.singular))
+    kept = kept and (policies.deletion == "orphan" or not was_found(other))
     if not kept and other.kind.source is not None and other.namespace != ctx.parent.metadata.namespace:
         return f"{other} is a copy in another Namespace: delete it first, if you no longer need its data"
     if not (deletes and kept):

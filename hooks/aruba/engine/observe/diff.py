@@ -18,6 +18,7 @@ from hooks.aruba.engine.read.references import References
 from hooks.aruba.engine.read.status import Origin
 from hooks.aruba.engine.read.validation import Violation
 from hooks.aruba.model.annotations import is_owner_tag
+from hooks.aruba.model.by_name import unstamped
 from hooks.aruba.model.fields import FieldSpec, value_at
 from hooks.aruba.model.kind import Action, Change, Kind, Put
 from hooks.aruba.model.live import Live, last_segment
@@ -181,8 +182,11 @@ def _moved_references(ctx: Context) -> Iterator[ImmutableField]:
     for name, created_in in ctx.kind.collection.ids(ctx.path or "").items():
         field = ctx.kind.parent_field(name)
         desired = ctx.references.ids(field)
-        if isinstance(desired, str) and desired != created_in.lower():
+        if isinstance(desired, str) and unstamped(desired) != unstamped(created_in).lower():
             yield ImmutableField(field.name, desired, created_in)
+    by_name, wanted = ctx.kind.collection.by_name, ctx.references.name(ctx.kind)
+    if by_name and not ctx.kind.by_name[by_name.field].compared and wanted not in ("", ctx.name):
+        yield ImmutableField(by_name.field, wanted, ctx.name)
 
 
 def _wrong_parents(ctx: Context, live: Live) -> Iterator[Violation]:

@@ -13,7 +13,7 @@ from hooks.aruba.engine.observe.freshness import TOGETHER, fresh_since_by_id, fr
 from hooks.aruba.engine.observe.not_found import confirm_not_found, deletion_accepted
 from hooks.aruba.engine.observe.observation import MaxAge, Observation, ResourceState, state_of
 from hooks.aruba.engine.observe.preflight import check_neighbours
-from hooks.aruba.engine.observe.resource_owner import Whose, whose
+from hooks.aruba.engine.observe.resource_owner import Whose, from_lost_request, whose
 from hooks.aruba.engine.read.context import Context, Goal
 from hooks.aruba.engine.read.status import History, Origin
 from hooks.aruba.model.annotations import (
@@ -21,8 +21,8 @@ from hooks.aruba.model.annotations import (
     CreateMark,
     is_owner_tag,
     recorded_value,
-    resource_name,
 )
+from hooks.aruba.model.by_name import unstamped
 from hooks.aruba.model.failure import CONCERNS_ALL, Failure
 from hooks.aruba.model.live import Live
 from hooks.aruba.model.paths import is_id
@@ -149,7 +149,7 @@ async def _unlisted(ctx: Context, path: str, since: datetime, cloud: CloudPort, 
     listing = await cloud.list_resources(ctx.tenant, path, since, deadline, proof=True)
     if isinstance(listing, Failure) or not listing.complete:
         return None
-    rows = (row for row in listing.rows if row.id.lower() == ctx.previous.resource_id.lower())
+    rows = (row for row in listing.rows if ctx.previous.resource_id.lower() in (row.id.lower(), unstamped(row.id)))
     return None if any(state_of(ctx, row) is not StateClass.GONE for row in rows) else Reading(None, listing.started)
 
 
@@ -163,7 +163,7 @@ async def _shown(ctx: Context, path: str, since: datetime, cloud: CloudPort, dea
         shown = await cloud.get_resource(ctx.tenant, path, resource_id, ctx.now - TOGETHER, deadline, proof=False)
     if isinstance(shown, Reading) and _may_be_abridged(ctx, shown):
         shown = await cloud.get_resource(ctx.tenant, path, resource_id, since, deadline, proof=True)
-    if isinstance(shown, Failure) or shown.live is None or ctx.goal is not Goal.DELETE:
+    if isinstance(shown, Failure) or shown.live is None or ctx.goal is not Goal.DELETE or ctx.kind.collection.by_name:
         return shown
     live = await _in_inventory(ctx, path, shown.live, cloud, deadline)
     return live if isinstance(live, Failure) else shown._replace(live=live)
@@ -172,7 +172,7 @@ async def _shown(ctx: Context, path: str, since: datetime, cloud: CloudPort, dea
 def _may_be_abridged(ctx: Context, shown: Reading) -> bool:
     """Whether the row of a list lacks what a GET may show: tags that it should have, or all of a server's network."""
     live = shown.live
-    if live is None or shown.namesakes is None or ctx.goal is not Goal.KEEP:
+    if live is None or shown.namesakes is None or ctx.goal is not Goal.KEEP or ctx.kind.collection.by_name:
         return False
     if not live.tags and (ctx.origin is Origin.CREATED or ctx.parent.spec.get("tags")):
         return True
@@ -186,10 +186,10 @@ async def _with_tags(
     """Reads the namesakes that have no tags in the list, which may just not show them."""
     if isinstance(listing, Failure) or ctx.mark is CreateMark.INTENT:
         return listing
-    rows, name = list(listing.rows), resource_name(ctx.parent.metadata)
+    rows, name = list(listing.rows), ctx.name
     for at, row in enumerate(rows):
         if row.name == name and not row.tags and is_id(row.id) and state_of(ctx, row) is not StateClass.GONE:
-            read = await cloud.get_resource(ctx.tenant, path, row.id, listing.started, deadline, proof=True)
+            read = await cloud.get_resource(ctx.tenant, path, unstamped(row.id), listing.started, deadline, proof=True)
             if isinstance(read, Failure):
                 return read
             rows[at] = read.live or row
@@ -278,8 +278,11 @@ async def _by_tag(ctx: Context, path: str, cloud: CloudPort, deadline: Deadline)
 
 def _from_namesakes(ctx: Context, rows: list[Live]) -> Observation | None:
     """Considers resources of the same name: before the first attempt, or if the Go operator may have created one."""
-    name = resource_name(ctx.parent.metadata)
-    namesakes = [row for row in rows if row.name == name and not ctx.previous.is_replaced(row.id)]
+    namesakes = [row for row in rows if row.name == ctx.name and not ctx.previous.is_replaced(row.id)]
+    if namesakes and from_lost_request(ctx, namesakes[0]):  # the adoption checks that no other object has it
+        return Observation(ResourceState.ADOPTABLE, namesakes[0])
+    if namesakes and ctx.kind.collection.by_name and ctx.goal is Goal.KEEP:
+        return judge_namesakes(ctx, namesakes)
     if _left_by_go_operator(ctx):
         untagged = [row for row in namesakes if not any(map(is_owner_tag, row.tags))]
         return judge_namesakes(ctx, untagged, by_go_operator=True) if untagged else None

@@ -24,7 +24,7 @@ from hooks.aruba.model.annotations import (
     CreateMark,
     is_owner_tag,
     owner_tag,
-    resource_name,
+    proven_tag,
 )
 from hooks.aruba.model.failure import Cause, Failure
 from hooks.aruba.model.live import Live
@@ -52,14 +52,47 @@ def whose(ctx: Context, live: Live) -> Whose:
         return _recorded(ctx, live)
     if ctx.previous.is_replaced(live.id):
         return Whose.OTHERS
+    if ctx.kind.collection.by_name:
+        return _by_name(ctx, live)
     tags = [tag for tag in live.tags if is_owner_tag(tag)]
-    same_name = live.name == resource_name(ctx.parent.metadata)
+    same_name = live.name == ctx.name
     if ctx.owner_tag not in tags:
         lost_tags = not tags and same_name and _may_have_lost_its_tags(ctx, live)
         return Whose.UNPROVEN if lost_tags else Whose.OTHERS
     if _fits_last_request(ctx, live):
         return Whose.OURS if same_name else Whose.UNPROVEN
     return Whose.UNPROVEN if same_name else Whose.OTHERS
+
+
+def _by_name(ctx: Context, live: Live) -> Whose:
+    """Without tags, only the time tells. If the cloud has accepted the request, the object has recorded the name."""
+    recorded = ctx.previous.resource_id
+    if live.name != ctx.name:
+        return Whose.OTHERS
+    if recorded:
+        new = ctx.mark is CreateMark.RECENT or _made_during_attempt(ctx, live)  # the first needs no clock of the cloud
+        return Whose.OURS if recorded == live.name and new else Whose.UNPROVEN
+    return Whose.UNPROVEN if ctx.mark is CreateMark.MISSING and ctx.previous.intent_recorded else Whose.OTHERS
+
+
+def from_lost_request(ctx: Context, live: Live) -> bool:
+    """Whether a resource without tags fits a request whose answer was lost. A person may have made it just then."""
+    lost = not ctx.previous.resource_id and ctx.mark in (CreateMark.RECENT, CreateMark.EXPIRED)
+    return bool(ctx.kind.collection.by_name) and lost and live.name == ctx.name and _made_during_attempt(ctx, live)
+
+
+def own_tag(ctx: Context, live: Live) -> str:
+    """Returns the tag under which an adoption counts as a creation. Data that a person may have made never does."""
+    if from_lost_request(ctx, live) and ctx.kind.recreate:
+        return ctx.owner_tag
+    return proven_tag(ctx.parent.metadata, live.tags)
+
+
+def _made_during_attempt(ctx: Context, live: Live) -> bool:
+    created, attempt = parse_time(live.meta("creationDate")), ctx.attempt.at
+    if created is None or attempt is None:
+        return attempt is not None
+    return abs(created - attempt) <= ctx.settings.create_window
 
 
 def _recorded(ctx: Context, live: Live) -> Whose:
@@ -214,4 +247,6 @@ def owns(other: OtherObject, live: Live) -> bool:
     """
     adopted = other.annotation(RESOURCE_ID).strip() if other.recorded(RESOURCE_PATH) is not None else ""
     tag = other.recorded(OWNER_TAG) or owner_tag(other.uid)
+    if other.kind.collection.by_name and other.id == live.name:  # it has just created a resource with this name
+        return True
     return tag in live.tags or (other.id or adopted).lower() == live.id.lower()

@@ -12,6 +12,7 @@ from typing import Any, NamedTuple
 
 from hooks.aruba.engine.read.policies import EngineSettings, own_deletion_policy
 from hooks.aruba.engine.read.references import in_long_form, spec_tenant
+from hooks.aruba.engine.read.secrets import Given, read_rotating
 from hooks.aruba.engine.read.status import PreviousStatus, read_status, recorded_parents
 from hooks.aruba.engine.read.tenancy import Namespace, permitted_objects, read_namespaces
 from hooks.aruba.model.annotations import RESOURCE_TENANT, create_attempt, recorded_path, recorded_value
@@ -46,6 +47,8 @@ class Cluster(NamedTuple):
     """This installation of the operator."""
     failure: KubeFailure | None = None
     """Why the policies of a deletion are unknown: nothing may be deleted yet."""
+    secret: Given = Given()
+    """The version of the Secret whose changes the resource follows."""
 
 
 NOT_READ = Cluster()
@@ -63,7 +66,10 @@ async def read_cluster(
         if own_deletion_policy(call.parent.metadata) != "orphan":
             return cluster
         cluster = ""
-    known = Cluster(namespaces, installation=Installation(settings.cluster_name, cluster))
+    secret = await read_rotating(kind, call.parent, kube, deadline)
+    if secret.failure:
+        return secret.failure
+    known = Cluster(namespaces, installation=Installation(settings.cluster_name, cluster), secret=secret)
     fields, deleting = omitted(kind, call.parent.spec), call.finalizing and call.parent.metadata.deleting
     needed = set(_needed(kind, catalog, call.parent, settings)) if deleting else set()
     if not (needed if deleting else fields):

@@ -20,6 +20,7 @@ from hooks.aruba.engine.read.policies import (
 )
 from hooks.aruba.engine.read.references import References, in_long_form, resolve_references
 from hooks.aruba.engine.read.relatives import Relatives
+from hooks.aruba.engine.read.secrets import Given
 from hooks.aruba.engine.read.status import (
     TAKEN_OVER,
     History,
@@ -37,12 +38,16 @@ from hooks.aruba.model.annotations import (
     INSTALLATION,
     NOTHING_PENDING,
     ON_EXTERNAL_DELETE,
+    REQUESTED,
     CreateAttempt,
     CreateMark,
     create_attempt,
     named_resource_id,
+    recorded_value,
+    resource_name,
     tag_of,
 )
+from hooks.aruba.model.by_name import unstamped
 from hooks.aruba.model.catalog import Catalog
 from hooks.aruba.model.fields import value_at
 from hooks.aruba.model.installation import Installation
@@ -106,11 +111,13 @@ class Context:
     create_violations: tuple[Violation, ...]
     """Rules that only a creation would break; empty once the resource exists."""
     reconcile_requested: bool
-    """Whether the annotation reconcile-at has a new value: all readings must be new, and no backoff applies."""
+    """Whether reconcile-at or the Secret has a new value: all readings must be new, and no backoff applies."""
     timeout: timedelta
     namespaces_used: tuple[tuple[str, Raw | None], ...]
     """The Namespaces whose annotations decided something, by name, as the pass saw them."""
     _: KW_ONLY
+    secret: Given = Given()  # noqa: RUF009 - a tuple cannot change
+    """The version of the Secret whose changes the resource follows."""
     shows_last_reply: bool = False
     """Whether the status is known to be the current one, without a live read."""
     keeps_changing: bool = False
@@ -193,6 +200,14 @@ class Context:
         return "" if self.previous.resource_id else self.named_id
 
     @property
+    def name(self) -> str:
+        """The name of the resource. Without an ID, that is what the last request had, whatever the spec says by now."""
+        if self.kind.collection.by_name is None:
+            return resource_name(self.parent.metadata)
+        sent = recorded_value(self.parent.metadata, REQUESTED) if self.mark not in NOTHING_PENDING else ""
+        return unstamped(self.previous.resource_id) or sent or self.references.name(self.kind)
+
+    @property
     def owner_tag(self) -> str:
         """The tag of this object's resource."""
         return tag_of(self.parent.metadata)
@@ -210,7 +225,7 @@ def build_context(
     parent = in_long_form(kind, catalog, call.parent, _shown(kind, call.parent, call.related, cluster))
     meta = parent.metadata
     previous, attempt = read_status(parent), create_attempt(meta)
-    requested = reconcile_requested(parent)
+    requested = reconcile_requested(parent) or cluster.secret.version not in ("", previous.id_of("seenSecret"))
     policies = read_policies(meta, namespace_annotations(_namespace(call, cluster)), settings.default_policies)
     origin = origin_of(previous, meta, attempt, kind.names.singular)
     history = history_of(previous, meta, now, requested)
@@ -257,6 +272,7 @@ def build_context(
         tenant_violations=broken.for_calls,
         create_violations=() if exists else check_create(kind, parent, references),
         reconcile_requested=requested,
+        secret=cluster.secret,
         timeout=policies.timeout or settings.phase_timeout,
         namespaces_used=(
             (meta.namespace or "", _namespace(call, cluster)),

@@ -15,7 +15,6 @@ from hooks.aruba.engine.read.others import OtherObject
 from hooks.aruba.engine.read.references import References
 from hooks.aruba.engine.read.status import Origin, PreviousStatus
 from hooks.aruba.model.annotations import (
-    CREATED_ID,
     INSTALLATION,
     OWNER_LABEL,
     OWNER_REFERENCES,
@@ -23,6 +22,7 @@ from hooks.aruba.model.annotations import (
     USED_BY,
     USER_LABEL,
     create_attempt,
+    created_id,
     mark_created,
     named_resource_id,
     recorded_value,
@@ -68,7 +68,8 @@ def ownership_claim(
     if not_created and previous.resource_id and not named_resource_id(parent.metadata):
         annotations[RESOURCE_ID] = previous.resource_id
     requested = origin is Origin.CREATED and create_attempt(parent.metadata).at is not None
-    if requested and previous.resource_id and not recorded_value(parent.metadata, CREATED_ID):
+    # The create of a resource without an ID can only record its name.
+    if requested and previous.resource_id and created_id(parent.metadata) != previous.resource_id:
         annotations |= mark_created(parent.metadata, previous.resource_id)
     if previous.resource_id and str(installation) not in ("", recorded_value(parent.metadata, INSTALLATION)):
         annotations[INSTALLATION] = f"{installation} {parent.metadata.uid}"

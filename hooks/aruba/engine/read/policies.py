@@ -23,6 +23,7 @@ from hooks.aruba.model.annotations import (
     is_copy,
     read_duration,
 )
+from hooks.aruba.model.kind import Kind
 from hooks.meta.objects import ObjectMeta
 
 
@@ -46,6 +47,7 @@ class EngineSettings(NamedTuple):
     cluster_name: str = ""
     adoption: str = "any"
     """Where objects may adopt: in `any` project, in those that their `namespace` lists, or in `none`."""
+    privileged: bool = False
 
     @property
     def restricts_tenants(self) -> bool:
@@ -53,7 +55,13 @@ class EngineSettings(NamedTuple):
 
     @property
     def requires_grants(self) -> bool:
-        return self.references == "granted"
+        return self.references == "granted" or self.privileged
+
+    def of(self, kind: Kind) -> EngineSettings:
+        """Returns the settings for the objects of a kind."""
+        if not kind.privileged:
+            return self
+        return self._replace(privileged=True, adoption="namespace" if self.adoption == "any" else self.adoption)
 
 
 ALLOWED_VALUES = MappingProxyType(

@@ -11,13 +11,14 @@ from pydantic import ValidationError
 
 from hooks.aruba.engine.read.others import OtherObject
 from hooks.aruba.model.annotations import INSTALLATION
+from hooks.aruba.model.by_name import unstamped
 from hooks.aruba.model.catalog import Catalog
 from hooks.aruba.model.fields import FieldSpec, set_at, value_at
 from hooks.aruba.model.installation import Installation
 from hooks.aruba.model.kind import Kind
 from hooks.aruba.model.long_form import LONGEST_LIST, Named, long_form, named_references, omitted, source_of
 from hooks.aruba.model.phases import GROUP, VERSION, Phase
-from hooks.aruba.model.schema import CommonSpec
+from hooks.aruba.model.schema import BaseSpec
 from hooks.contract.requests import Parent, Related
 from hooks.meta.objects import Raw
 
@@ -41,7 +42,7 @@ UNTIL = "Waiting until "
 class References(NamedTuple):
     """The spec of an object and the objects that it refers to."""
 
-    spec: CommonSpec | None
+    spec: BaseSpec | None
     """None if the stored spec does not fit the model."""
     fault: str
     """Why it does not fit."""
@@ -84,6 +85,12 @@ class References(NamedTuple):
         if field.many:
             return frozenset(found)
         return found[0] if found else None
+
+    def name(self, kind: Kind) -> str:
+        """Returns the name that the spec gives a resource of a kind without IDs; empty while it is unknown."""
+        field = kind.collection.by_name.field if kind.collection.by_name else ""
+        given = next((unstamped(one.id) for one in self.of(field)), self.spec and value_at(self.spec, field))
+        return given if isinstance(given, str) else ""
 
     def parent_ids(self, kind: Kind) -> dict[str, str] | None:
         """Returns the IDs for the collection's path, or None if one is unknown."""
@@ -131,7 +138,7 @@ def resolve_references(
     )
 
 
-def _unsupplied(kind: Kind, spec: CommonSpec | None, objects: tuple[OtherObject, ...]) -> Iterator[str]:
+def _unsupplied(kind: Kind, spec: BaseSpec | None, objects: tuple[OtherObject, ...]) -> Iterator[str]:
     """Yields why a reference does not give its value yet."""
     for reference in objects:
         supplies = kind.by_name[reference.field].supplies
@@ -156,7 +163,7 @@ def _problems(references: list[OtherObject]) -> tuple[str, ...]:
     return tuple(dict.fromkeys(reference.problem for reference in references))
 
 
-def _read_spec(kind: Kind, raw: Raw) -> tuple[CommonSpec | None, str]:
+def _read_spec(kind: Kind, raw: Raw) -> tuple[BaseSpec | None, str]:
     for name, value in raw.items():
         if isinstance(value, list) and len(value) > LONGEST_LIST:
             return None, f"spec.{name}: must have at most {LONGEST_LIST} entries"
@@ -188,7 +195,7 @@ def other_namespaces(kind: Kind, parent: Parent) -> list[str]:
     return sorted(named - {parent.metadata.namespace or ""})
 
 
-def spec_tenant(spec: CommonSpec | None, raw: Raw) -> str:
+def spec_tenant(spec: BaseSpec | None, raw: Raw) -> str:
     """Returns the tenant in a spec, or an empty string."""
     value = value_at(spec, "tenant") if spec is not None else raw.get("tenant")
     return value if isinstance(value, str) else ""

@@ -19,6 +19,7 @@ from hooks.aruba.model.annotations import (
     named_resource_id,
     reconcile_at,
 )
+from hooks.aruba.model.by_name import unstamped
 from hooks.aruba.model.kind import Kind
 from hooks.aruba.model.phases import Phase, Reason
 from hooks.aruba.model.replaced import Replaced, read_replaced
@@ -170,10 +171,11 @@ def read_status(parent: Parent) -> PreviousStatus:
     if replaced and any(one.id == str(raw.get("resourceID")).lower() for one in replaced):
         raw = _before_the_intent(raw)
     text = {key: str(raw.get(key) or "") for key in _TEXT_FIELDS}
+    created = created_id(parent.metadata)
     return PreviousStatus(
         raw=raw,
         phase=text["phase"],
-        resource_id=created_id(parent.metadata) or text["resourceID"],
+        resource_id=text["resourceID"] if created in ("", unstamped(text["resourceID"])) else created,
         origin=text["origin"],
         phase_start=last_progress(raw),
         next_attempt=parse_time(raw.get("nextAttemptTime")),

@@ -128,14 +128,15 @@ def check_create(kind: Kind, parent: Parent, references: References) -> tuple[Vi
     """Returns the rules that only a creation would break. They never make an existing resource fail."""
     if references.spec is None:
         return ()
-    return (*_name(parent), *check_values(kind, references, [field.name for field in kind.fields]))
+    named = () if kind.collection.by_name else _name(parent)
+    return (*named, *check_values(kind, references, [field.name for field in kind.fields]))
 
 
 def check_values(kind: Kind, references: References, fields: Collection[str]) -> tuple[Violation, ...]:
     """Returns the rules that a request with these fields would break."""
     if references.spec is None:
         return ()
-    found = [*_tags(references.spec.tags or ()), *_duplicates(kind, references)]
+    found = [*_tags(value_at(references.spec, "tags") or ()), *_duplicates(kind, references)]
     checks = [check for check in kind.checks if set(check.fields) & set(fields)]
     return (
         *(violation for name, violation in found if name in fields),

@@ -12,7 +12,8 @@ from hooks.aruba.engine.read.policies import keeps_resource
 from hooks.aruba.engine.read.status import Origin
 from hooks.aruba.engine.report.progress import Progress, next_poll
 from hooks.aruba.engine.report.wording import show_value
-from hooks.aruba.model.annotations import DELETE_POLICY, DRIFT_POLICY, RESOURCE_ID, RESOURCE_NAME
+from hooks.aruba.model.annotations import DELETE_POLICY, DRIFT_POLICY, RESOURCE_ID, RESOURCE_NAME, CreateMark
+from hooks.aruba.model.by_name import unstamped
 from hooks.aruba.model.phases import Phase, Reason
 from hooks.aruba.model.sent import read_sent
 from hooks.meta.text import one_line, sentence
@@ -56,12 +57,24 @@ def up_to_date(ctx: Assessment, outcome: Outcome) -> Progress:
         refused = bool(ctx.diff.immutable)
         stalled = refused or bool(ctx.diff.protected)
         return _active(ctx, ". ".join(parts), "ChangeRefused" if refused else kept, "False", stalled)
+    if ctx.secret.fault:
+        return _active(
+            ctx, sentence(f"{ctx.secret.fault}. The cloud keeps the last value"), "SecretUnavailable", "False", True
+        )
     if ctx.waits_to_attach:
         text = ctx.references.waiting_for(ctx.waits_to_attach)
         if ctx.previous.was_active:
             return _active(ctx, text, "WaitingForReferences", "False")
         return Progress(Phase.WAITING, Reason.SYNCHRONIZING, text, "WaitingForReferences")
-    notes = [*_of_kind(ctx), *_defaulted(ctx), *_unmanaged(ctx), *_assumed(ctx), *_misnamed(ctx), *_namesakes(ctx)]
+    notes = [
+        *_of_kind(ctx),
+        *_found(ctx),
+        *_defaulted(ctx),
+        *_unmanaged(ctx),
+        *_assumed(ctx),
+        *_misnamed(ctx),
+        *_namesakes(ctx),
+    ]
     return _active(ctx, sentence("; ".join(notes)), "Available", "True")
 
 
@@ -117,6 +130,19 @@ def _of_kind(ctx: Assessment) -> Iterator[str]:
         yield from filter(None, (note(spec, live) for note in ctx.kind.notes))
 
 
+def _found(ctx: Assessment) -> Iterator[str]:
+    if (
+        ctx.kind.collection.by_name
+        and ctx.origin is Origin.ADOPTED
+        and ctx.mark in (CreateMark.RECENT, CreateMark.EXPIRED)
+        and ctx.attempt.at
+    ):
+        yield (
+            "the answer to the create request was lost, and somebody else may have made this resource just then. So it "
+            f"stays when only this object is deleted, unless you set {DELETE_POLICY}: delete"
+        )
+
+
 def _defaulted(ctx: Assessment) -> Iterator[str]:
     """Reports values of an adopted resource that differ from a default which nobody wrote."""
     if ctx.diff.defaulted:
@@ -148,7 +174,7 @@ def _misnamed(ctx: Assessment) -> Iterator[str]:
     """Reports annotations that name another resource, or another name, than the resource has."""
     meta, resource_id, live = ctx.parent.metadata, ctx.previous.resource_id, ctx.observation.live
     named, name = ctx.named_id, meta.annotations.get(RESOURCE_NAME, "")
-    if named and named.lower() != resource_id.lower():
+    if named and named.lower() not in (resource_id.lower(), unstamped(resource_id).lower()):
         yield f"the annotation {RESOURCE_ID} is {named[:64]}, but the resource is {resource_id}: correct or remove it"
     if name and live is not None and live.name and name != live.name:
         yield f"the annotation {RESOURCE_NAME} is {name[:64]!r}, but a name cannot change: it stays {live.name!r}"

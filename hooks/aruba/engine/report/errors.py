@@ -27,6 +27,7 @@ from hooks.aruba.model.annotations import (
     is_owner_tag,
 )
 from hooks.aruba.model.failure import Cause, Failure
+from hooks.aruba.model.kind import Refusal
 from hooks.aruba.model.live import Live
 from hooks.aruba.model.phases import TIMED, Phase, Reason
 from hooks.contract.replies import RetryLater
@@ -84,12 +85,17 @@ def request_failed(ctx: Assessment, failure: Failure) -> Progress | RetryLater:
 
 def _explained(ctx: Assessment, failure: Failure) -> tuple[Failure, str]:
     """Returns a refused create with the class and the advice that the kind knows for it."""
-    if failure.cause is not Cause.SEMANTIC or ctx.previous.resource_id:
+    if failure.cause is not Cause.SEMANTIC or (ctx.previous.resource_id and not ctx.kind.rotation):
         return failure, ""
     for refusal in ctx.kind.refusals:
         if re.search(refusal.pattern, failure.text, re.IGNORECASE) and (advice := refusal.advice(ctx.references.spec)):
-            return failure._replace(cause=Cause.NOT_READY) if refusal.temporary else failure, advice
+            return failure._replace(cause=Cause.NOT_READY) if _may_pass(ctx, refusal) else failure, advice
     return failure, published.advice(ctx.parent.spec, failure.text)
+
+
+def _may_pass(ctx: Assessment, refusal: Refusal) -> bool:
+    since = next((one.active_since for one in ctx.references.of(ctx.kind.owner.name)), None) if ctx.kind.owner else None
+    return refusal.temporary or (since is not None and ctx.now < since + refusal.early)
 
 
 def _assumption(ctx: Assessment, failure: Failure) -> str:
@@ -248,7 +254,8 @@ def _not_ours(ctx: Assessment, live: Live) -> Progress:
     """The resource belongs to another object, or several resources qualify."""
     ambiguous = ctx.situation.resource is ResourceState.AMBIGUOUS
     if ambiguous:
-        text = f"{which_resource(ctx, live)}. If not, rename it in the cloud"
+        other = "delete this object" if ctx.kind.collection.by_name else "rename it in the cloud"
+        text = f"{which_resource(ctx, live)}. If not, {other}"
     elif ctx.previous.resource_id:
         whose = f"belongs to {ctx.owner}" if ctx.owner else "has the tag of another object"
         text = f"The recorded resource {live.id} {whose}, so the operator does not change it. Delete this object"
@@ -267,6 +274,7 @@ def which_resource(ctx: Assessment, live: Live) -> str:
         return f"{what}. The operator neither uses nor deletes them. {choice}"
     tagged = ctx.owner_tag in live.tags
     why = "has this object's tag, but may be a copy" if tagged else "has no tag that proves whose it is"
+    why = "was not made when this object made its own" if ctx.kind.collection.by_name else why
     return (
         f"The resource {live.name!r} with ID {live.id} {why}, so the operator neither uses nor deletes it. "
         f"If it is this object's, set the annotation {RESOURCE_ID}: {live.id}"
@@ -277,6 +285,7 @@ def _already_exists(ctx: Assessment, live: Live) -> str:
     """Says who has the name, and which annotation adopts the resource if it may be adopted."""
     exists = f"{live.name!r} already exists in the cloud with ID {live.id}"
     rename = f"choose another metadata.name, or set the annotation {RESOURCE_NAME}"
+    rename = f"change spec.{by_name.field}" if (by_name := ctx.kind.collection.by_name) else rename
     if ctx.owner:
         return f"{exists} and belongs to {ctx.owner}. Nothing was changed: {rename}"
     if of_another_source(ctx, live):

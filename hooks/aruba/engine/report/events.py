@@ -122,6 +122,8 @@ WARNINGS = frozenset(
         "AccountOrBilling",
         "TenantUnreadable",
         "SnapshotsExist",
+        "DatabasesExist",
+        "SecretUnavailable",
         "CloudFailed",
         "CreateOutcomeUnknown",
         "Throttled",

@@ -8,7 +8,7 @@ from hooks.aruba.engine.decide.step import Step
 from hooks.aruba.engine.read.context import Goal
 from hooks.aruba.engine.report.errors import current_phase, current_reason
 from hooks.aruba.engine.report.progress import Progress
-from hooks.aruba.model.annotations import DELETE_POLICY, INSTALLATION, MODE, SUSPEND, resource_name
+from hooks.aruba.model.annotations import DELETE_POLICY, INSTALLATION, MODE, SUSPEND
 from hooks.aruba.model.installation import THIS
 from hooks.aruba.model.phases import GROUP, Phase, Reason
 from hooks.meta.text import NAMED
@@ -78,7 +78,7 @@ def describe_step(ctx: Assessment) -> str:
     if step is Step.CREATE:
         path = ctx.kind.collection.at(ctx.references.parent_ids(ctx.kind) or {})
         call = requests.create_request(ctx.kind, ctx.parent.metadata, ctx.references, path)
-        return f"Would send {call.target} to create {resource_name(ctx.parent.metadata)!r}"
+        return f"Would send {call.target} to create {ctx.name!r}"
     if step is Step.UPDATE and live is not None:
         change = ctx.diff.changes[0]
         fields = ", ".join(f"spec.{name}" for name in change.fields)

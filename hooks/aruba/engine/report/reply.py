@@ -38,6 +38,8 @@ from hooks.meta.times import format_duration
 from hooks.runtime.requeue import MAX_WAIT, USUAL_FIRST_POLL, retry_kubernetes
 
 MESSAGE_LENGTH = 4096
+SECRET_POLL = 20.0
+"""Seconds between two reads of a Secret whose changes the resource follows. No event tells of them."""
 CLAIMED = RetryLater(30, "the ownership metadata was updated; the next pass continues")
 HELD = (DependentState.PROTECTED, DependentState.IN_USE)
 """Why a deletion can wait for ever: a policy forbids it, or another object uses the resource."""
@@ -57,7 +59,8 @@ def report(step: Step, ctx: Assessment, outcome: Outcome, ended: datetime) -> Re
     if ctx.observation.failure is not None:
         status = keep_wording(status, ctx.previous.raw, ctx.now)
     elif ctx.reconcile_requested and step is not Step.SUSPEND and not ctx.listing_wait:
-        status["lastHandledReconcileAt"] = reconcile_at(ctx.parent.metadata)
+        handled = {"lastHandledReconcileAt": reconcile_at(ctx.parent.metadata), "seenSecret": ctx.secret.version}
+        status |= {name: value for name, value in handled.items() if value}
     released = step is Step.RELEASE and not isinstance(outcome, KubeFailure)
     after = 0.0 if released else round(max(0.05, _requeue_after(ctx, progress)), 3)
     if ctx.goal is Goal.KEEP:
@@ -68,6 +71,7 @@ def report(step: Step, ctx: Assessment, outcome: Outcome, ended: datetime) -> Re
 def _requeue_after(ctx: Assessment, progress: Progress) -> float:
     """Returns the seconds until the next pass. After a refused request it is due as soon as a lookup counts."""
     wait = MAX_WAIT if progress.requeue_after is None else progress.requeue_after
+    wait = min(wait, SECRET_POLL) if ctx.kind.rotation else wait
     return min(wait, ctx.listing_wait or wait)
 
 

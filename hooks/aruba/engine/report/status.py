@@ -14,13 +14,15 @@ from hooks.aruba.engine.decide.assessment import Assessment
 from hooks.aruba.engine.decide.step import PRESENT, Step
 from hooks.aruba.engine.observe.diff import as_set
 from hooks.aruba.engine.observe.observation import OTHERS, ResourceState
+from hooks.aruba.engine.observe.resource_owner import own_tag
+from hooks.aruba.engine.observe.rotation import sent_secret
 from hooks.aruba.engine.read.context import Goal
 from hooks.aruba.engine.read.relatives import is_attached
 from hooks.aruba.engine.read.status import ACCEPTED, ADOPTED, CREATED, REJECTED, TAKEN_OVER, History, Origin
 from hooks.aruba.engine.report.conditions import conditions
 from hooks.aruba.engine.report.progress import Progress, has_progressed, next_attempt
 from hooks.aruba.engine.report.wording import same_failure
-from hooks.aruba.model.annotations import NOTHING_PENDING, proven_tag
+from hooks.aruba.model.annotations import NOTHING_PENDING
 from hooks.aruba.model.failure import Cause, Failure
 from hooks.aruba.model.live import Live
 from hooks.aruba.model.long_form import omitted
@@ -49,6 +51,7 @@ def compose_status(step: Step, ctx: Assessment, outcome: Outcome, progress: Prog
     status["defaultedFields"] = list(ctx.defaulted_fields)
     status["replaces"] = _replaces(step, ctx, outcome)
     status.update(_resource(step, ctx, outcome, progress, live))
+    status.update(_secret(step, ctx, outcome))
     status.update(_times(ctx, progress, ended, changed=change is not None))
     status["phase"] = str(progress.phase)
     status["message"] = progress.message
@@ -149,8 +152,16 @@ def _resource(step: Step, ctx: Assessment, outcome: Outcome, progress: Progress,
             fields |= {"origin": CREATED, "account": account}
         elif ctx.situation.resource is ResourceState.ADOPTABLE:
             existed = TAKEN_OVER if ctx.origin is Origin.GO_OPERATOR else ADOPTED
-            fields["origin"] = CREATED if proven_tag(ctx.parent.metadata, new.tags) else existed
+            fields["origin"] = CREATED if own_tag(ctx, new) else existed
     return fields
+
+
+def _secret(step: Step, ctx: Assessment, outcome: Outcome) -> Raw:
+    """Returns the version of the Secret whose value the cloud has."""
+    if step is Step.RECORD_INTENT:
+        return {"sentSecret": None}
+    accepted = outcome.secret if isinstance(outcome, Done) else ""
+    return {"sentSecret": accepted or (sent_secret(ctx) if ctx.previous.resource_id else None)}
 
 
 def _origin(ctx: Assessment, live: Live) -> str:

@@ -9,7 +9,7 @@ from typing import Any
 
 from hooks.aruba.engine.decide.assessment import Assessment
 from hooks.aruba.engine.observe.diff import PendingChange, actual_values, desired_values
-from hooks.aruba.model.kind import Action
+from hooks.aruba.model.kind import Action, Rotate
 from hooks.aruba.model.live import Live
 from hooks.meta.text import one_line
 from hooks.meta.times import format_time, parse_time
@@ -52,6 +52,8 @@ def describe_change(ctx: Assessment, change: PendingChange, live: Live) -> str:
     """Returns what a request does, such as `change spec.sizeGB 50 → 80` or `attach BlockStorage default/data`."""
     if isinstance(change.change, Action):
         return " and ".join(_moves(ctx, change))
+    if isinstance(change.change, Rotate):
+        return f"set the present value of spec.{change.change.field}"
     desired, actual = desired_values(ctx.kind, ctx.references), actual_values(ctx.kind, live)
     values = (f"spec.{name} {show_value(actual[name])} → {show_value(desired[name])}" for name in change.fields)
     return f"change {', '.join(values)}"

@@ -1,0 +1,80 @@
+"""The checks before a request that addresses a resource by its name alone (protocol §17)."""
+
+from __future__ import annotations
+
+from hooks.aruba.engine.observe.resource_owner import list_others
+from hooks.aruba.engine.read.context import Context
+from hooks.aruba.engine.read.others import OtherObject
+from hooks.aruba.model.annotations import CREATE_PENDING, DELETE_POLICY, REQUESTED
+from hooks.aruba.model.by_name import unstamped
+from hooks.aruba.model.failure import Cause, Failure
+from hooks.aruba.model.fields import raw_at
+from hooks.aruba.model.live import Live
+from hooks.aruba.model.long_form import long_form
+from hooks.aruba.model.ports import Ports
+from hooks.meta.deadline import Deadline
+from hooks.meta.outcomes import KubeFailure, Stale
+from hooks.meta.text import some_of
+from hooks.meta.times import format_time
+
+
+async def name_taken(ctx: Context, path: str, ports: Ports, deadline: Deadline) -> Failure | KubeFailure | None:
+    """Before a create: checks that no other object has a better claim to the name, and that it is free right now."""
+    if ctx.kind.collection.by_name is None:
+        return None
+    others, name = await list_others(ctx, ports.kube, deadline), ctx.references.name(ctx.kind)
+    if isinstance(others, KubeFailure):
+        return others
+    step = f"change spec.{ctx.kind.collection.by_name.field}"
+    if rival := next((other for other in others if _goes_first(other, ctx, path, name)), None):
+        return _held(f"{rival} has asked for the name {name!r} first: {step}, or delete one of the two", "NameTaken")
+    seen = await ports.cloud.get_resource(ctx.tenant, path, name, ports.clock.now(), deadline, proof=True)
+    if isinstance(seen, Failure):
+        return seen._replace(sent=False)
+    return _held(f"{seen.live.name!r} already exists in the cloud: {step}", "AlreadyExists") if seen.live else None
+
+
+def _goes_first(other: OtherObject, ctx: Context, path: str, name: str) -> bool:
+    """An object that has sent its request comes first, then the older one. Only the operator writes a status."""
+    kind, meta = ctx.kind, ctx.parent.metadata
+    assert kind.collection.by_name is not None, "the caller has checked that"
+    parents = {key: other.status.get(kind.parent_field(key).id_field) for key in kind.collection.placeholders}
+    if parents != kind.collection.ids(path):
+        return False
+    if (unstamped(other.id) or other.recorded(REQUESTED)) == name:
+        return bool(other.id) or not other.annotation(CREATE_PENDING).startswith("none")
+    field = kind.collection.by_name.field
+    same = raw_at(other.spec, field) == raw_at(long_form(kind, ctx.parent.spec, meta.namespace), field)
+    own_age = format_time(meta.creationTimestamp) if meta.creationTimestamp else "", meta.uid
+    return same and not other.deleting and (str(other.metadata.get("creationTimestamp")), other.uid) < own_age
+
+
+async def still_the_same(ctx: Context, live: Live, ports: Ports, deadline: Deadline) -> Failure | Stale | None:
+    """Before a DELETE: checks that nobody has deleted the resource and used its name again."""
+    if ctx.kind.collection.by_name is None:
+        return None
+    seen = await ports.cloud.get_resource(ctx.tenant, ctx.path or "", live.id, ports.clock.now(), deadline, proof=True)
+    if isinstance(seen, Failure):
+        return seen._replace(sent=False)
+    return None if seen.live else Stale("the resource has just been deleted")
+
+
+async def holds_data(ctx: Context, item: str, ports: Ports, deadline: Deadline) -> Failure | None:
+    """Before a DELETE, when the children are gone: checks for data that the cloud would delete along, unasked."""
+    way_out = f"set the annotation {DELETE_POLICY}: delete on this object to delete all data in it"
+    for child in ctx.catalog.children(ctx.kind) if ctx.policies.own_deletion != "delete" else ():
+        if child.collection.by_name and not child.recreate:
+            word = child.collection.name
+            found = await ports.cloud.list_resources(
+                ctx.tenant, f"{item}/{word}", ports.clock.now(), deadline, proof=True
+            )
+            if isinstance(found, Failure):
+                return found._replace(text=f"cannot list its {word}: {found.text}. Or {way_out}", sent=False)
+            if found.rows or not found.complete:
+                names = some_of([repr(row.name) for row in found.rows]) or "the list is incomplete"
+                return _held(f"it has {word} without an object ({names}): {way_out}", f"{word.capitalize()}Exist")
+    return None
+
+
+def _held(text: str, reason: str) -> Failure:
+    return Failure(Cause.HELD, text, title="In the way", detail=text, sent=False, reason=reason)

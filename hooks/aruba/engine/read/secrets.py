@@ -1,0 +1,62 @@
+"""Reads the value that a confidential field names, and says what is wrong with its Secret."""
+
+from __future__ import annotations
+
+from typing import NamedTuple
+
+from hooks.aruba.model.fields import FieldSpec, raw_at
+from hooks.aruba.model.kind import Kind
+from hooks.aruba.model.marks import USER_DATA
+from hooks.aruba.model.schema import SecretKey
+from hooks.contract.requests import Parent
+from hooks.meta.deadline import Deadline
+from hooks.meta.outcomes import KubeFailure
+from hooks.runtime.ports import KubePort
+
+UNSENT = " unsent"
+"""Ends `status.sentSecret` while the resource keeps the value that it had before its adoption."""
+
+
+class Given(NamedTuple):
+    """Either the value and its version, or why there is none."""
+
+    value: bytes = b""
+    version: str = ""
+    fault: str = ""
+    failure: KubeFailure | None = None
+    """Set if the fault may end by itself."""
+
+
+async def read_secret(field: FieldSpec, key: SecretKey, namespace: str, kube: KubePort, deadline: Deadline) -> Given:
+    """Says the same about a missing Secret and one of another type, so that nobody learns which ones exist."""
+    assert field.confidential is not None, "only such a field names a Secret"
+    secret_type, named = field.confidential.secret_type, f"spec.{field.name} names the Secret {namespace}/{key.name}"
+    found = await kube.secret_value(namespace, key.name, key.key, secret_type, deadline)
+    if found is None:
+        return Given(fault=f"{named}, but there is none with the type {secret_type} and the key {key.key!r}: create it")
+    if isinstance(found, KubeFailure):
+        if not found.permanent:
+            return Given(fault=f"{named}, which cannot be read: {found.text}", failure=found)
+        return Given(fault=f"{named}, which the operator may not read: ask an administrator to {_right(secret_type)}")
+    value, version = found
+    if not value.strip():  # a server would start without its user data, which cannot be added later
+        return Given(fault=f"{named}, whose key is empty: fill it")
+    return Given(value, version and f"{version}/{key.key}")
+
+
+def _right(secret_type: str) -> str:
+    if secret_type == USER_DATA:
+        return "add it to the chart's rbac.userDataSecrets"
+    return "let it use the Secrets of this Namespace"
+
+
+async def read_rotating(kind: Kind, parent: Parent, kube: KubePort, deadline: Deadline) -> Given:
+    """Reads the Secret whose changes the resource follows, without its value. Metacontroller must not watch Secrets."""
+    if kind.rotation is None or parent.metadata.deleting:
+        return Given()
+    try:
+        key = SecretKey.model_validate(raw_at(parent.spec, kind.rotation.field))
+    except ValueError:  # it is unset, or the validation reports it
+        return Given()
+    given = await read_secret(kind.by_name[kind.rotation.field], key, parent.metadata.namespace or "", kube, deadline)
+    return given._replace(value=b"")

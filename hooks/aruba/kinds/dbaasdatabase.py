@@ -1,0 +1,57 @@
+"""DBaaSDatabase: a database in a DBaaS. The API knows it only by its name, and cannot change it."""
+
+from __future__ import annotations
+
+import re
+from typing import Annotated
+
+from pydantic import Field
+
+from hooks.aruba.model.by_name import ByName
+from hooks.aruba.model.kind import Check, Collection, Impossible, Kind, Names
+from hooks.aruba.model.marks import At, Column, To
+from hooks.aruba.model.naming import SQL_NAME, SQL_NAME_RULE
+from hooks.aruba.model.schema import CommonStatus, InDbaasSpec, Ref
+from hooks.aruba.model.states import States
+
+
+class DBaaSDatabaseSpec(InDbaasSpec):
+    """A database in a DBaaS."""
+
+    dbaasReference: Annotated[Ref, To("DBaaS"), Column("DBaaS")]
+    """The DBaaS that contains the database."""
+    name: Annotated[str, At("name"), Column("Database"), Field(min_length=1, max_length=64)]
+    """Name of the database, with lower-case letters, digits and underscores."""
+
+
+class DBaaSDatabaseStatus(CommonStatus):
+    """Observed state of a DBaaSDatabase."""
+
+
+def name_fits(spec: DBaaSDatabaseSpec) -> str | None:
+    return None if re.fullmatch(SQL_NAME, spec.name) else f"spec.name is {spec.name!r}, but {SQL_NAME_RULE}"
+
+
+DBAAS_DATABASE = Kind(
+    names=Names("DBaaSDatabase", "dbaasdatabases", "dbaasdb", "arudb"),
+    spec=DBaaSDatabaseSpec,
+    status=DBaaSDatabaseStatus,
+    collection=Collection(
+        "/projects/{project}/providers/Aruba.Database/dbaas/{dbaas}/databases", by_name=ByName("name", "name")
+    ),
+    states=States.EXISTS,
+    located=False,
+    recreate=False,
+    precious=True,
+    privileged=True,
+    group="databases",
+    checks=(Check(("name",), name_fits),),
+    impossible=(Impossible(f"!self.name.matches('^{SQL_NAME}$')", f"spec.name {SQL_NAME_RULE}"),),
+    sample={"dbaasReference": {"name": "shop-dbaas", "namespace": "default"}, "name": "shop"},
+    full_sample={
+        "tenant": "ARU-000001",
+        "projectReference": {"name": "shop-prod", "namespace": "default"},
+        "dbaasReference": {"name": "shop-dbaas", "namespace": "default"},
+        "name": "shop",
+    },
+)

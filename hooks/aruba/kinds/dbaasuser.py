@@ -1,0 +1,87 @@
+"""DBaaSUser: a login of a DBaaS. The API knows it only by its name, and takes its password in base64."""
+
+from __future__ import annotations
+
+import re
+from datetime import timedelta
+from typing import Annotated
+
+from pydantic import Field
+
+from hooks.aruba.model.by_name import ByName
+from hooks.aruba.model.kind import Check, Collection, Impossible, Kind, Names, Refusal, Rotate
+from hooks.aruba.model.marks import PASSWORD, At, Column, Confidential, To
+from hooks.aruba.model.naming import SQL_NAME, SQL_NAME_RULE
+from hooks.aruba.model.schema import InDbaasSpec, Ref, RotatingStatus, Schema, SecretKey
+from hooks.aruba.model.states import States
+
+
+class PasswordFrom(Schema):
+    """Where the password comes from."""
+
+    secretKeyRef: Annotated[SecretKey, Confidential("password", PASSWORD)]
+    """A key of a Secret with the type arubacloud.com/password. A new value changes the password."""
+
+
+class DBaaSUserSpec(InDbaasSpec):
+    """A user of a DBaaS. A DBaaSGrant gives it access to a database."""
+
+    dbaasReference: Annotated[Ref, To("DBaaS"), Column("DBaaS")]
+    """The DBaaS that the user logs in to."""
+    username: Annotated[str, At("username"), Column("User"), Field(min_length=1, max_length=64)]
+    """Name of the user, with lower-case letters, digits and underscores."""
+    passwordFrom: PasswordFrom | None = None
+    """Required for a new user. An adopted one keeps its password until the Secret changes."""
+
+
+class DBaaSUserStatus(RotatingStatus):
+    """Observed state of a DBaaSUser."""
+
+
+def username_fits(spec: DBaaSUserSpec) -> str | None:
+    fits = re.fullmatch(SQL_NAME, spec.username)
+    return None if fits else f"spec.username is {spec.username!r}, but {SQL_NAME_RULE}"
+
+
+def password_required(spec: DBaaSUserSpec) -> str | None:
+    return None if spec.passwordFrom else f"a new user needs spec.passwordFrom: name a Secret of the type {PASSWORD}"
+
+
+def stronger_password(spec: DBaaSUserSpec) -> str | None:
+    if spec.passwordFrom is None:
+        return None
+    return (
+        f"Put another password into the Secret {spec.passwordFrom.secretKeyRef.name} of spec.passwordFrom: "
+        "a long one, with letters in both cases, digits and a sign, and without a line break at its end"
+    )
+
+
+DBAAS_USER = Kind(
+    names=Names("DBaaSUser", "dbaasusers", "dbaasusr", "arudbuser"),
+    spec=DBaaSUserSpec,
+    status=DBaaSUserStatus,
+    collection=Collection(
+        "/projects/{project}/providers/Aruba.Database/dbaas/{dbaas}/users", by_name=ByName("username", "username")
+    ),
+    states=States.EXISTS,
+    located=False,
+    privileged=True,
+    group="databases",
+    changes=(Rotate("passwordFrom.secretKeyRef", "password"),),
+    checks=(Check(("username",), username_fits), Check(("username",), password_required)),
+    # A DBaaS that has just become Active calls every password too weak.
+    refusals=(Refusal("password|confidential", stronger_password, early=timedelta(minutes=10)),),
+    impossible=(Impossible(f"!self.username.matches('^{SQL_NAME}$')", f"spec.username {SQL_NAME_RULE}"),),
+    sample={
+        "dbaasReference": {"name": "shop-dbaas", "namespace": "default"},
+        "username": "shop",
+        "passwordFrom": {"secretKeyRef": {"name": "shop-password", "key": "password"}},
+    },
+    full_sample={
+        "tenant": "ARU-000001",
+        "projectReference": {"name": "shop-prod", "namespace": "default"},
+        "dbaasReference": {"name": "shop-dbaas", "namespace": "default"},
+        "username": "shop",
+        "passwordFrom": {"secretKeyRef": {"name": "shop-password", "key": "password"}},
+    },
+)

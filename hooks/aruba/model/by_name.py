@@ -1,0 +1,43 @@
+"""Resources without ID, tags and state, such as a database: the API knows each by its name (protocol §17).
+
+A name can be used again, and in many collections. So the operator makes an ID of the name and a stamp, which follows
+from the collection and the time of creation. The stamp never reaches the API.
+"""
+
+from __future__ import annotations
+
+import re
+from collections.abc import Mapping
+from hashlib import sha256
+from typing import Any, NamedTuple
+
+from hooks.aruba.model.live import Live, dig
+from hooks.meta.times import format_time, parse_time
+
+_SECONDS = len("2000-01-01T00:00:00")
+_STAMP = re.compile(r"~[0-9a-f]{12}(?=/|$)")
+
+
+class ByName(NamedTuple):
+    """Bodies are flat, and the member `at` is unique in the collection.
+
+    `field` of the spec has that name. If it is a reference, the name is that of the referenced resource.
+    """
+
+    field: str
+    at: str
+
+    def live(self, path: str, body: Mapping[str, Any]) -> Live:
+        """Returns a response in the form that other resources have. `path` is that of its collection."""
+        name, created = dig(body, self.at), parse_time(body.get("creationDate"))
+        if not isinstance(name, str) or not name:
+            return Live({"properties": body})
+        date = format_time(created) if created else None  # a list and a GET may differ in the fraction
+        told = date or str(body.get("creationDate"))[:_SECONDS]  # without a zone it still tells two apart
+        stamp = sha256(f"{unstamped(path)} {name} {told}".encode(errors="replace")).hexdigest()[:12]
+        return Live({"metadata": {"id": f"{name}~{stamp}", "name": name, "creationDate": date}, "properties": body})
+
+
+def unstamped(text: str) -> str:
+    """Returns an ID or a path as the API knows it."""
+    return _STAMP.sub("", text)

@@ -1,0 +1,163 @@
+"""Databases, users and grants have only a name. Nothing of another person is taken or deleted for that."""
+
+from __future__ import annotations
+
+import pytest
+
+from tests.support import kinds
+from tests.support.daily import annotate
+from tests.support.databases import FLAT, by_hand, database, drop, grant, until_reason, user, with_service
+from tests.support.running_system import running_system
+from tests.support.system import System
+
+pytestmark = pytest.mark.kinds(*FLAT)
+QUIRKS = [
+    {"flatDates": "seconds", "secondCreate": 409, "thinCreate": "noBody", "grantsGoAlong": True},
+    {"flatDates": "noZone", "namesIgnoreCase": True, "usersLag": 45.0, "emptyListIs404": True, "readLag": 3.0},
+    {"flatDates": "null", "secondCreate": 201, "hyphensAllowed": True, "listLag": 5.0, "pageLimit": 2},
+]
+
+
+async def gone(system: System, kind: str, name: str = "shop") -> None:
+    await system.delete(kind, name)
+    await system.until(lambda: absent(system, kind, name), within=600, every=1)
+
+
+async def absent(system: System, kind: str, name: str = "shop") -> bool:
+    return await system.get(kind, name) is None
+
+
+async def names(system: System, kind: str = "DBaaSDatabase") -> list[str]:
+    return sorted(row["name"] for row in await system.resources(kind))
+
+
+@pytest.mark.parametrize("quirks", [pytest.param({}, marks=pytest.mark.quick), *QUIRKS], ids=str)
+async def test_a_life_creates_each_once_and_leaves_nothing(quirks: dict[str, object]) -> None:
+    async with running_system() as system:
+        await system.quirks(**quirks)
+        await with_service(system, grant(), user(), database())
+        assert [await names(system, kind) for kind in FLAT] == [["shop"]] * 3
+        await system.clock.sleep(700)
+        assert await system.all_active()
+        await gone(system, "Project")
+        assert (await system.resources(), await system.objects()) == ([], [])
+        refused = [call for call in await system.writes() if call["status"] >= 400]
+        assert refused == [] or "usersLag" in quirks
+
+
+async def test_two_services_can_have_the_same_name() -> None:
+    async with running_system() as system:
+        second = kinds.subject("DBaaS")
+        second["metadata"]["name"] = "second"
+        second["spec"].pop("elasticIPReference", None)
+        await with_service(system, second, database(), database("other", service="second"))
+        await gone(system, "DBaaSDatabase")
+        assert (await names(system), await system.all_active()) == (["shop"], True)
+
+
+async def test_of_two_objects_with_one_name_the_older_gets_it() -> None:
+    async with running_system() as system:
+        await system.apply(database("older"))
+        await system.clock.sleep(2)
+        await system.apply(database("a-younger"), *kinds.needs("DBaaS"), kinds.subject("DBaaS"))
+        await until_reason(system, "DBaaSDatabase", "Available", "older")
+        message = await until_reason(system, "DBaaSDatabase", "AlreadyExists", "a-younger")
+        assert "belongs to DBaaSDatabase default/older. Nothing was changed: change spec.name" in message
+        await gone(system, "DBaaSDatabase", "a-younger")
+        assert await names(system) == ["shop"]
+
+
+@pytest.mark.quick
+@pytest.mark.parametrize("noticed", [True, False])
+async def test_a_database_that_a_person_has_made_again_stays(noticed: bool) -> None:
+    async with running_system() as system:
+        await with_service(system, database())
+        await system.clock.sleep(100)
+        await drop(system, "DBaaSDatabase")
+        await by_hand(system, "DBaaSDatabase")
+        if noticed:
+            assert "was not made when" in await until_reason(system, "DBaaSDatabase", "Ambiguous")
+        await system.delete("DBaaSDatabase", "shop")
+        await system.clock.sleep(600)
+        assert (await names(system), await kinds.deletes(system)) == (["shop"], [])
+
+
+async def test_a_name_in_another_case_is_another_database() -> None:
+    async with running_system() as system:
+        await with_service(system)
+        await by_hand(system, "DBaaSDatabase", "Shop")
+        await system.apply(database())
+        await until_reason(system, "DBaaSDatabase", "Available")
+        await gone(system, "DBaaSDatabase")
+        assert await names(system) == ["Shop"]
+
+
+async def test_a_lost_database_is_made_again_only_at_the_word_of_its_own_object() -> None:
+    async with running_system(environ={"ARUBA_ON_EXTERNAL_DELETE": "recreate"}) as system:
+        await with_service(system, database(), user())
+        await system.clock.sleep(100)
+        for kind in FLAT[:2]:
+            await drop(system, kind)
+        await until_reason(system, "DBaaSDatabase", "ExternallyDeleted")
+        await system.clock.sleep(600)
+        assert (await names(system), await names(system, "DBaaSUser")) == ([], ["shop"])
+        await annotate(system, "DBaaSDatabase", "shop", "on-external-delete", "recreate")
+        await system.until(system.all_active, within=600)
+
+
+@pytest.mark.quick
+@pytest.mark.parametrize("alone", [True, False])
+async def test_a_database_that_is_found_after_a_lost_answer_goes_only_with_its_service(alone: bool) -> None:
+    async with running_system() as system:
+        await with_service(system)
+        await system.faults({"match": {"method": "POST", "path": "/databases$"}, "then": {"status": 500, "work": True}})
+        await system.apply(database())
+        assert "somebody else may have made" in await until_reason(system, "DBaaSDatabase", "Available")
+        assert (await system.status("DBaaSDatabase", "shop"))["origin"] == "Adopted"
+        await gone(system, "DBaaSDatabase" if alone else "Project")
+        assert await names(system) == ["shop"] * alone
+
+
+@pytest.mark.quick
+async def test_a_service_with_a_database_without_an_object_is_not_deleted_unasked() -> None:
+    async with running_system() as system:
+        await with_service(system, database())
+        await by_hand(system, "DBaaSDatabase", "theirs")
+        await system.delete("DBaaS", "shop")
+        message = await until_reason(system, "DBaaS", "DatabasesExist")
+        assert "databases without an object ('theirs')" in message
+        assert "theirs" in await names(system)
+        await annotate(system, "DBaaS", "shop", "delete-policy", "delete")
+        await system.until(lambda: absent(system, "DBaaS"), within=600)
+
+
+async def test_a_name_with_a_hyphen_is_refused_and_the_next_edit_mends_it() -> None:
+    async with running_system() as system:
+        await with_service(system)
+        await system.apply(database() | {"spec": database()["spec"] | {"name": "my-shop"}})
+        assert "write _ for a hyphen" in await until_reason(system, "DBaaSDatabase", "IntentionValidationFailed")
+        await system.patch("DBaaSDatabase", "shop", {"spec": {"name": "my_shop"}})
+        await system.until(system.all_active)
+        assert await names(system) == ["my_shop"]
+
+
+@pytest.mark.quick
+async def test_another_namespace_needs_a_grant_whatever_the_settings_are() -> None:
+    async with running_system() as system:
+        await with_service(system, database())
+        await system.namespace("team")
+        await system.apply(user(namespace="team"))
+        await until_reason(system, "DBaaSUser", "ReferenceNotPermitted", namespace="team")
+
+        victim = await system.get("DBaaSDatabase", "shop")
+        await system.apply(database("thief", "team"))
+        uid = (await system.get("DBaaSDatabase", "thief", "team"))["metadata"]["uid"]
+        records = victim["metadata"]["annotations"].items()
+        forged = {name: text.replace(victim["metadata"]["uid"], uid) for name, text in records}
+        await annotate(system, "DBaaSDatabase", "shop", "delete-policy", "orphan")
+        await gone(system, "DBaaSDatabase")
+        await system.patch("DBaaSDatabase", "thief", {"metadata": {"annotations": forged}}, "team")
+        await system.clock.sleep(5)
+        await system.delete("DBaaSDatabase", "thief", "team")
+        await system.clock.sleep(600)
+        assert (await names(system), await names(system, "DBaaSUser")) == (["shop"], [])

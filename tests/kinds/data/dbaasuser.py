@@ -1,0 +1,20 @@
+from tests.kinds.data import SECOND, SHOP, Fixed, KindData
+
+DATA = KindData(
+    plural="dbaasusers",
+    spec={
+        "tenant": "ARU-000001",
+        "projectReference": SHOP,
+        "dbaasReference": SHOP,
+        "username": "shop",
+        "passwordFrom": {"secretKeyRef": {"name": "password", "key": "password"}},
+    },
+    fixed={"projectReference": Fixed(), "dbaasReference": Fixed(good=SECOND), "username": Fixed(good="other")},
+    edits={"passwordFrom.secretKeyRef": ()},
+    spelled={},
+    drift=({}, ""),
+    recreated=True,
+    rest=None,
+    in_path=("projectReference", "dbaasReference"),
+    columns=(("DBaaS", ".spec.dbaasReference.name", 0), ("User", ".spec.username", 0)),
+)

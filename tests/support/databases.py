@@ -1,0 +1,77 @@
+"""A DBaaS with a database, a user and a grant, and what a person can do in the console."""
+
+from __future__ import annotations
+
+from base64 import b64encode
+from typing import Any
+
+from hooks.aruba.model.marks import PASSWORD
+from tests.support import kinds
+from tests.support.manifests import make, ref
+from tests.support.system import System
+
+Object = dict[str, Any]
+FLAT = ("DBaaSDatabase", "DBaaSUser", "DBaaSGrant")
+
+
+def word(number: int = 1) -> str:
+    """Returns a password that the cloud accepts."""
+    return f"Canary-{number}-canary"
+
+
+def database(name: str = "shop", namespace: str = "default", service: str = "shop", **spec: Any) -> Object:
+    return make("DBaaSDatabase", name, {"dbaasReference": ref(service), "name": "shop", **spec}, namespace)
+
+
+def user(name: str = "shop", namespace: str = "default", **spec: Any) -> Object:
+    password = {"secretKeyRef": {"name": "password", "key": "password"}}
+    own = {"dbaasReference": ref("shop"), "username": "shop", "passwordFrom": password}
+    return make("DBaaSUser", name, own | spec, namespace)
+
+
+def grant(name: str = "shop", **spec: Any) -> Object:
+    return make("DBaaSGrant", name, {"databaseReference": ref("shop"), "userReference": ref("shop"), **spec})
+
+
+async def set_password(system: System, text: str, namespace: str = "default", kind: str = PASSWORD) -> None:
+    path, data = f"/api/v1/namespaces/{namespace}/secrets", {"password": b64encode(text.encode()).decode()}
+    body = {"apiVersion": "v1", "kind": "Secret", "metadata": {"name": "password"}, "type": kind, "data": data}
+    answer = await system.kube.put(f"{path}/password", json=body)
+    if answer.status_code == 404:
+        answer = await system.kube.post(path, json=body)
+    assert answer.is_success, answer.text
+
+
+async def with_service(system: System, *items: Object) -> None:
+    """Creates the DBaaS, and then these objects. Waits until all are Active."""
+    await set_password(system, word())
+    await system.apply(*kinds.needs("DBaaS"), kinds.subject("DBaaS"), *items)
+    await system.until(system.all_active, within=600, every=1)
+
+
+async def by_hand(system: System, kind: str, name: str = "shop", **properties: Any) -> Object:
+    """Creates a resource in the only DBaaS or database."""
+    [project] = await system.resources("Project")
+    new = {"kind": kind, "name": name, "projectId": project["id"], "properties": properties}
+    return await system.admin("POST", "resources", new)
+
+
+async def drop(system: System, kind: str) -> None:
+    [row] = await system.resources(kind)
+    await system.admin("DELETE", f"resources/{row['id']}")
+
+
+async def password_in_cloud(system: System) -> str:
+    [row] = await system.resources("DBaaSUser")
+    return (await system.admin("GET", f"resources/{row['id']}/password"))["password"]
+
+
+async def until_reason(system: System, kind: str, reason: str, name: str = "shop", namespace: str = "default") -> str:
+    """Waits for a reason of the condition Ready, and returns the message."""
+
+    async def shown() -> bool:
+        conditions = (await system.status(kind, name, namespace)).get("conditions", ())
+        return any((one["type"], one["reason"]) == ("Ready", reason) for one in conditions)
+
+    await system.until(shown, within=900, every=1)
+    return (await system.status(kind, name, namespace)).get("message", "")
