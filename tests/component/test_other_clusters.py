@@ -19,6 +19,7 @@ from tests.support.loopback import Loopback
 from tests.support.time import LoopClock
 
 REMOTE = {"secretRef": {"name": "far"}}
+MORTAL = REMOTE | {"clusterGoesWithSecret": True}
 
 
 def kubeconfig(host: str = "far.test", **user: Any) -> str:
@@ -46,6 +47,43 @@ async def test_cs_77_a_deletion_needs_only_the_secret_with_the_kubeconfig() -> N
         await user.apply(secret("far", **{"value.yml": kubeconfig()}))
         await user.until_gone("Component", "app", within=15)
         assert await far.get("ConfigMap", "a") is None
+
+
+async def test_a_cluster_that_goes_with_its_secret_is_gone_only_when_that_secret_is() -> None:
+    async with running_components() as cluster:
+        user, _ = cluster.user(), add_cluster(cluster)
+        await user.apply(secret("far", value=kubeconfig()))
+        await user.deploy(config_map("a"), kubeConfig=MORTAL)
+        await user.until_ready()
+        cluster.net.cut("far.test")
+        await asyncio.sleep(20)
+        await user.delete("Component", "app")
+        await user.until_shown("DeletionPending/DeletionRetrying", "is not available")
+        await user.patch("Secret", "far", {"data": {"value": None, "other": ""}})
+        await user.until_shown("DeletionPending/DeletionRetrying", "has no key value")
+        await user.patch("Component", "app", {"spec": {"kubeConfig": {"secretRef": {"name": "typo"}}}})
+        await user.until_shown("DeletionPending/DeletionRetrying", "Secret default/typo does not exist")
+        await user.patch("Component", "app", {"spec": {"kubeConfig": REMOTE}})
+        await user.delete("Secret", "far")
+        await user.until_gone("Component", "app", within=30)
+
+
+async def test_only_a_new_secret_of_the_same_name_leads_to_the_successor_of_such_a_cluster() -> None:
+    async with running_components() as cluster:
+        user, _, near = cluster.user(), add_cluster(cluster), add_cluster(cluster, "near.test", 3)
+        await user.apply(secret("far", value=kubeconfig()), secret("near", value=kubeconfig("near.test")))
+        await user.deploy(config_map("a"), kubeConfig=MORTAL, requeueInterval="10s")
+        await user.until_ready()
+        await user.patch("Component", "app", {"spec": {"kubeConfig": {"secretRef": {"name": "near"}}}})
+        await user.until_shown("Error", "the spec now leads to cluster")
+        await user.patch("Component", "app", {"spec": {"kubeConfig": REMOTE}})
+        await user.until_shown("Ready")
+        await user.apply(secret("far", value=kubeconfig("near.test")))
+        await user.until_shown("Error", "the spec now leads to cluster")
+        await user.delete("Secret", "far")
+        await user.apply(secret("far", value=kubeconfig("near.test")))
+        await user.until_shown("Ready")
+        assert await near.get("ConfigMap", "a")
 
 
 @pytest.mark.parametrize(

@@ -10,13 +10,13 @@ from pydantic import ValidationError
 
 from hooks.component.clusters.remotes import Remote, Remotes, distrusted
 from hooks.component.engine.read.component import Component
-from hooks.component.engine.read.location import LOCAL, Location
+from hooks.component.engine.read.location import LOCAL, Location, is_secret_of_objects
 from hooks.component.model.faults import Cause, Fault, refused, shown
 from hooks.component.model.gojson import checksum
 from hooks.component.model.names import OBJECT_NAME
 from hooks.component.model.options import Options
 from hooks.component.model.spec import KubeConfig, Part
-from hooks.component.sources.secrets import Reader, read_kubeconfig
+from hooks.component.sources.secrets import SECRET, Reader, read_kubeconfig
 from hooks.kube import Kube
 from hooks.kube.kubeconfig import Unusable
 from hooks.kube.objects import Objects
@@ -76,11 +76,25 @@ class Clusters(NamedTuple):
             cluster = await self.kube.cluster_id(deadline)
             return cluster if isinstance(cluster, KubeFailure) else Target(local, local, Location(LOCAL, cluster), {})
         ref = spec.kubeConfig.secretRef
-        text = await read_kubeconfig(component.namespace, ref, secrets or self.own, deadline)
-        if not isinstance(text, str):
-            return text
+        found = await read_kubeconfig(component.namespace, ref, secrets or self.own, deadline)
+        if isinstance(found, Fault | KubeFailure):
+            return found
+        text, uid = found
         component.hider.learn_kubeconfig(text)
-        return await self._remote_target(text, component.namespace, ref.name, local)
+        target = await self._remote_target(text, component.namespace, ref.name, local)
+        if isinstance(target, Target) and spec.kubeConfig.clusterGoesWithSecret:
+            return target._replace(location=target.location._replace(secret=f"{ref.name}/{uid}"))
+        return target
+
+    async def is_gone(self, component: Component, deadline: Deadline) -> bool:
+        """Says whether the cluster of the objects has gone with its Secret. A cluster that is silent may come back."""
+        try:
+            config = _Fields.model_validate(component.raw.get("spec") or {}).kubeConfig
+        except ValidationError:
+            return False
+        if not (config and config.clusterGoesWithSecret and is_secret_of_objects(component, config.secretRef.name)):
+            return False
+        return await self.own.get(SECRET, component.namespace, config.secretRef.name, deadline) is None
 
     async def remote(self, kubeconfig: str, namespace: str) -> Remote:
         """Returns the connections for the kubeconfig of a user. Raises `Unusable`."""

@@ -87,6 +87,8 @@ async def _delete_inventory(component: Component, ports: Ports, deadline: Deadli
     if isinstance(target, KubeFailure):
         return target
     if not isinstance(target, Target):
+        if await ports.clusters.is_gone(component, deadline):
+            return GONE
         return deletion_pending(f"{target.text}. {LEAVE}", RETRY)
     return moved(component, target.location) or await _delete_in(target, component, ports, deadline)
 

@@ -84,7 +84,7 @@ COMPONENTS = {
             },
             "dependencies": [{"name": "database", "namespace": "default"}],
             "serviceAccountName": "shop-installer",
-            "kubeConfig": {"secretRef": {"name": "shop-cluster", "key": "value"}},
+            "kubeConfig": {"secretRef": {"name": "shop-cluster", "key": "value"}, "clusterGoesWithSecret": False},
             "adoptionPolicy": "IfUnowned",
             "updatePolicy": "SsaOverride",
             "deletePolicy": "Delete",

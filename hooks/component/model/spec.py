@@ -170,6 +170,8 @@ class KubeConfig(Part):
 
     secretRef: SecretKeyRef
     """Secret with a kubeconfig. Without a key, the first of value, value.yaml and value.yml counts."""
+    clusterGoesWithSecret: bool | None = None
+    """Says that the Secret is deleted only with its cluster, as that of a KaaS is. Then no deletion waits for it."""
 
 
 class TypeSelector(Part):

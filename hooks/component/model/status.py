@@ -370,6 +370,8 @@ class ComponentStatus(Part):
     """Where the dependents are: local, or the URL of another API server."""
     clusterID: str | None = None
     """UID of the Namespace kube-system in that cluster, if it may be read."""
+    clusterSecret: str | None = None
+    """With spec.kubeConfig.clusterGoesWithSecret: the Secret of that cluster, as NAME/UID."""
     sourceRef: SourceStatus | None = None
     """The version of the source that the operator works with."""
     lastAttemptedDigest: str | None = None

@@ -73,8 +73,8 @@ def _in_base64(config_map: Raw) -> dict[str, str]:
 
 async def read_kubeconfig(
     namespace: str, ref: SecretKeyRef, objects: Reader, deadline: Deadline
-) -> str | Fault | KubeFailure:
-    """Returns the text of the kubeconfig."""
+) -> tuple[str, str] | Fault | KubeFailure:
+    """Returns the text of the kubeconfig, and the UID of its Secret."""
     secret, field = f"Secret {namespace}/{ref.name}", "spec.kubeConfig.secretRef"
     live = await objects.get(SECRET, namespace, ref.name, deadline)
     if not isinstance(live, dict):
@@ -82,7 +82,7 @@ async def read_kubeconfig(
     data, wanted = live.get("data") or {}, (ref.key,) if ref.key else KUBECONFIG_KEYS
     for key in wanted:
         if key in data:
-            return decoded(b64decode(data[key] or ""))
+            return decoded(b64decode(data[key] or "")), live.get("metadata", {}).get("uid", "")
     return missing(f"{secret} has no key {' or '.join(wanted)}: add it, or change {field}.key")
 
 

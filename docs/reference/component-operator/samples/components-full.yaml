@@ -51,6 +51,7 @@ spec:
     secretRef:
       name: shop-cluster
       key: value
+    clusterGoesWithSecret: false
   adoptionPolicy: IfUnowned
   updatePolicy: SsaOverride
   deletePolicy: Delete

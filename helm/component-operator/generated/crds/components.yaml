@@ -335,6 +335,10 @@ spec:
                           minLength: 1
                       required:
                         - name
+                    clusterGoesWithSecret:
+                      description: Says that the Secret is deleted only with its cluster, as that of a KaaS is. Then no
+                        deletion waits for it.
+                      type: boolean
                   required:
                     - secretRef
                 adoptionPolicy:
@@ -854,6 +858,9 @@ spec:
                   type: string
                 clusterID:
                   description: UID of the Namespace kube-system in that cluster, if it may be read.
+                  type: string
+                clusterSecret:
+                  description: 'With spec.kubeConfig.clusterGoesWithSecret: the Secret of that cluster, as NAME/UID.'
                   type: string
                 sourceRef:
                   description: The version of the source that the operator works with.

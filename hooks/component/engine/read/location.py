@@ -15,6 +15,8 @@ class Location(NamedTuple):
     """The URL of the API server, or `LOCAL`."""
     cluster_id: str
     """The UID of the Namespace kube-system; empty if it may not be read."""
+    secret: str = ""
+    """NAME/UID of the Secret with the kubeconfig, if the spec says that the cluster goes with it."""
 
 
 def has_moved(component: Component, now: Location) -> bool:
@@ -24,8 +26,17 @@ def has_moved(component: Component, now: Location) -> bool:
     return has_objects and status.cluster not in (None, now.server) and status.clusterID != now.cluster_id
 
 
+def is_secret_of_objects(component: Component, name: str) -> bool:
+    """Says whether this Secret led to the objects. The absence of another one, after a typo, proves nothing."""
+    status = component.status
+    return status.cluster != LOCAL and (status.clusterSecret or name).partition("/")[0] == name
+
+
 def refuse_move(component: Component, now: Location) -> str | None:
-    """Says what the user must do, unless an annotation confirms the new cluster."""
+    """Says what the user must do, unless an annotation confirms the new cluster, or the old one is gone."""
+    before = component.status.clusterSecret
+    if before and before != now.secret and is_secret_of_objects(component, now.secret.partition("/")[0]):
+        return None
     if component.annotations.get(CLUSTER) == now.server:
         return None
     return (

@@ -48,6 +48,7 @@ def report(component: Component | Unreadable, outcome: Outcome, now: datetime) -
         changes["keyFingerprint"] = outcome.fingerprint
     if outcome.location is not None:
         changes |= {"cluster": outcome.location.server, "clusterID": outcome.location.cluster_id or None}
+        changes["clusterSecret"] = outcome.location.secret or None
     if outcome.state is State.READY:
         changes |= _ready(component.raw, {**before, **changes})
     status = {name: value for name, value in {**before, **changes}.items() if value is not None}
