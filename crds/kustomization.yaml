@@ -10,6 +10,7 @@ resources:
   - dbaasgrants.yaml
   - dbaasusers.yaml
   - elasticips.yaml
+  - kaases.yaml
   - keypairs.yaml
   - projects.yaml
   - securitygroups.yaml

@@ -22,6 +22,7 @@ rules:
       - dbaasgrants
       - dbaasusers
       - elasticips
+      - kaases
       - keypairs
       - projects
       - securitygroups
@@ -55,6 +56,7 @@ rules:
       - dbaasgrants.arubacloud.com
       - dbaasusers.arubacloud.com
       - elasticips.arubacloud.com
+      - kaases.arubacloud.com
       - keypairs.arubacloud.com
       - projects.arubacloud.com
       - securitygroups.arubacloud.com

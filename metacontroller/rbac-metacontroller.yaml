@@ -21,6 +21,7 @@ rules:
       - dbaasgrants
       - dbaasusers
       - elasticips
+      - kaases
       - keypairs
       - projects
       - securitygroups
@@ -44,6 +45,7 @@ rules:
       - dbaasgrants/status
       - dbaasusers/status
       - elasticips/status
+      - kaases/status
       - keypairs/status
       - projects/status
       - securitygroups/status

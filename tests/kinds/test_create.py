@@ -45,7 +45,7 @@ async def test_an_object_is_created_and_deleted(kind: str, full: bool) -> None:
         assert row["name"] == name_of(live)
         assert len(owner_tags(row)) == 1
         assert set(row["tags"]) - owner_tags(row) == set(live["spec"].get("tags", ()))
-        assert len(await system.resources()) == len(items)
+        assert len(await system.resources()) == len(items) + data(kind).parts
         await no_refusals(system)
         await delete_all(system, order(1))
 
@@ -87,7 +87,7 @@ async def test_a_crash_after_the_post_creates_no_second_resource(kind: str) -> N
         replica = system.start_hooks()
         await system.until(lambda: all_settled(system), within=120)
         assert len(await kinds.posts(system, kind)) == 1
-        assert len(await system.resources()) == len(items)
+        assert len(await system.resources()) == len(items) + data(kind).parts
         await no_duplicates(system)
         replica.gate.cut_off()
 
@@ -117,6 +117,6 @@ async def test_create_and_delete_contain_every_flag_that_the_api_declares(kind: 
 async def test_all_kinds_are_created_and_deleted_together() -> None:
     async with running_system() as system:
         await apply_all(system, [kinds.subject(kind) for kind in kinds.ALL], order(2))
-        assert len(await system.resources()) == len(kinds.ALL)
+        assert len(await system.resources()) == sum(1 + data(kind).parts for kind in kinds.ALL)
         await delete_all(system, order(3))
         await no_refusals(system)

@@ -79,7 +79,7 @@ NONE = ("description", "folderId", "dataCenter")
 def unsaid(kind: str) -> list[Object]:
     """Returns one change for each member of the kind's requests that hides its value."""
     asked = {field.at.path.split(".")[0] for field in kinds.KINDS[kind].fields if field.at is not None}
-    members = sorted({*asked, *data(kind).put({})} - set(NONE))
+    members = sorted({*asked, *data(kind).put({})} - {*NONE, *data(kind).never_hidden})
     metadata = ["name", "location"] if data(kind).put_has_region else ["name"]
     return [{"properties": {name: None}} for name in members] + [{"metadata": {name: None}} for name in metadata]
 

@@ -76,6 +76,22 @@ def _server(rows: list[Object], boot: Object) -> Object:
 async def _properties(system: System, kind: str) -> Object:
     """Returns the subject's values in the form of the API."""
     spec, found = kinds.subject(kind)["spec"], {}
+    if kind in ("DBaaS", "KaaS"):
+        rows = await system.resources()
+        uri = {
+            of: next((row["uri"] for row in rows if row["kind"] == of), "") for of in ("VPC", "Subnet", "SecurityGroup")
+        }
+        if kind == "DBaaS":
+            return {
+                "networking": {
+                    "vpcUri": uri["VPC"],
+                    "subnetUri": uri["Subnet"],
+                    "securityGroupUri": uri["SecurityGroup"],
+                }
+            }
+        own = {"name": f"nodes-{len(rows)}"}
+        nodes = own | {"address": f"172.20.{len(rows)}.0/24"}
+        return {"vpc": {"uri": uri["VPC"]}, "subnet": {"uri": uri["Subnet"]}, "nodeCidr": nodes, "securityGroup": own}
     for field in kinds.KINDS[kind].fields:
         if field.at is not None and field.name in spec and field.name not in ("bootable", "image"):
             value = spec[field.name]

@@ -134,6 +134,10 @@ def cloud_has(system: System, kind: str, resource_id: str, field: str) -> Any:
     if field in TARGETS:
         held = one.bound(TARGETS[field])
         return sorted(other.uri for other in held if other is not one.hidden["boot"])
+    if field == "nodePools":
+        names = ("name", "flavorName", "zone", "nodes")
+        rows = [(p["name"], p["instance"]["name"], p["dataCenter"]["name"], p["nodes"]) for p in one.properties[field]]
+        return [dict(zip(names, row, strict=True)) for row in rows]
     if field == "autoscaling.enabled":
         return one.properties["autoscaling"]["status"] == "Enabled"
     value: Any = one.properties

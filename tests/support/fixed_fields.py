@@ -23,7 +23,7 @@ FIXED = [
     if field.name not in kinds.KINDS[kind].mutable
     and field.name != IGNORED
     and not field.name.startswith("dhcp.")  # they must fit the range, and have tests of their own
-    and not (field.supplies or field.confidential or field.seed)
+    and not (field.supplies or field.confidential or field.seed or field.on_delete)
 ]
 """Every field of every kind that the cloud shows and that no request can change."""
 

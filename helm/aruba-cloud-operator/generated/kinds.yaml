@@ -9,6 +9,7 @@ plurals:
   - dbaasgrants
   - dbaasusers
   - elasticips
+  - kaases
   - keypairs
   - projects
   - securitygroups
@@ -31,6 +32,7 @@ impossible:
       - DBaaS
       - DBaaSGrant
       - DBaaSUser
+      - KaaS
       - SecurityGroup
       - SecurityRule
       - Snapshot
@@ -82,6 +84,7 @@ impossible:
   - kinds:
       - CloudServer
       - DBaaS
+      - KaaS
       - SecurityGroup
       - Subnet
     when: has(self.vpcReference) && [self.vpcReference].exists(one, !one.name.matches('^([a-z0-9]([-a-z0-9.]*[a-z0-9])?)$'))
@@ -142,6 +145,7 @@ impossible:
     text: 'spec.autoscaling needs freeGB and stepGB, or enabled: false'
   - kinds:
       - DBaaS
+      - KaaS
     when: has(self.subnetReference) && [self.subnetReference].exists(one, !one.name.matches('^([a-z0-9]([-a-z0-9.]*[a-z0-9])?)$'))
     text: 'spec.subnetReference needs the name of an object: lowercase letters, digits, hyphens and dots'
   - kinds:
@@ -165,6 +169,14 @@ impossible:
       - DBaaSUser
     when: '!self.username.matches(''^[a-z][a-z0-9_]*$'')'
     text: 'spec.username may only have lower-case letters, digits and underscores, with a letter first: write _ for a hyphen'
+  - kinds:
+      - KaaS
+    when: self.nodePools.exists(one, !has(one.autoscaling) && (!has(one.nodes) || one.nodes < 1))
+    text: each pool of spec.nodePools needs nodes of at least 1, or autoscaling
+  - kinds:
+      - KaaS
+    when: self.nodePools.exists(one, has(one.autoscaling) && one.autoscaling.min > one.autoscaling.max)
+    text: 'autoscaling.min of a pool in spec.nodePools is above its max: lower it, or raise max'
   - kinds:
       - KeyPair
     when: '!self.value.matches(''(ssh|ecdsa|sk)-[^ ]+[[:space:]]+AAAA'')'

@@ -445,6 +445,61 @@ spec:
     - groupVersionKind:
         group: arubacloud.com
         version: v1alpha1
+        kind: KaaS
+      resourcePlural: kaases
+      metricNamePrefix: aruba
+      labelsFromPath:
+        namespace:
+          - metadata
+          - namespace
+        name:
+          - metadata
+          - name
+      metrics:
+        - name: object_phase
+          help: Phase of the object
+          each:
+            type: StateSet
+            stateSet:
+              labelName: phase
+              path:
+                - status
+                - phase
+              list:
+                - Pending
+                - Creating
+                - Provisioning
+                - WaitingCondition
+                - Active
+                - Updating
+                - Deleting
+                - Deleted
+                - Failed
+        - name: object_ready
+          help: 1 if the condition Ready is True
+          each:
+            type: Gauge
+            gauge:
+              path:
+                - status
+                - conditions
+                - '[type=Ready]'
+                - status
+              nilIsZero: true
+        - name: object_suspended
+          help: 1 if the condition Suspended is True
+          each:
+            type: Gauge
+            gauge:
+              path:
+                - status
+                - conditions
+                - '[type=Suspended]'
+                - status
+              nilIsZero: true
+    - groupVersionKind:
+        group: arubacloud.com
+        version: v1alpha1
         kind: KeyPair
       resourcePlural: keypairs
       metricNamePrefix: aruba

@@ -12,6 +12,7 @@ hooks:
       - dbaasgrants
       - dbaasusers
       - elasticips
+      - kaases
       - keypairs
       - projects
       - securitygroups
@@ -45,6 +46,7 @@ hooks:
       - dbaasgrants.arubacloud.com
       - dbaasusers.arubacloud.com
       - elasticips.arubacloud.com
+      - kaases.arubacloud.com
       - keypairs.arubacloud.com
       - projects.arubacloud.com
       - securitygroups.arubacloud.com
@@ -71,6 +73,7 @@ metacontroller:
       - dbaasgrants
       - dbaasusers
       - elasticips
+      - kaases
       - keypairs
       - projects
       - securitygroups
@@ -94,6 +97,7 @@ metacontroller:
       - dbaasgrants/status
       - dbaasusers/status
       - elasticips/status
+      - kaases/status
       - keypairs/status
       - projects/status
       - securitygroups/status
@@ -157,6 +161,7 @@ view:
       - dbaasgrants
       - dbaasusers
       - elasticips
+      - kaases
       - keypairs
       - projects
       - securitygroups
@@ -172,6 +177,7 @@ view:
       - dbaasgrants/status
       - dbaasusers/status
       - elasticips/status
+      - kaases/status
       - keypairs/status
       - projects/status
       - securitygroups/status
@@ -195,6 +201,7 @@ edit:
       - dbaasgrants
       - dbaasusers
       - elasticips
+      - kaases
       - keypairs
       - projects
       - securitygroups
@@ -210,6 +217,7 @@ edit:
       - dbaasgrants/status
       - dbaasusers/status
       - elasticips/status
+      - kaases/status
       - keypairs/status
       - projects/status
       - securitygroups/status
@@ -232,6 +240,7 @@ edit:
       - dbaasgrants
       - dbaasusers
       - elasticips
+      - kaases
       - keypairs
       - projects
       - securitygroups

@@ -11,6 +11,7 @@ from typing import Any
 
 from hooks.aruba.engine.observe import diff
 from hooks.aruba.importing.found import Found, Key
+from hooks.aruba.model import keyed
 from hooks.aruba.model.annotations import is_owner_tag
 from hooks.aruba.model.fields import FieldSpec, plain
 from hooks.aruba.model.kind import Kind
@@ -30,6 +31,8 @@ def values(kind: Kind, live: Live, allowed: tuple[str, ...]) -> dict[str, Any]:
             continue
         if field.name == "tags":
             result["tags"] = [tag for tag in dict.fromkeys(live.tags) if not is_owner_tag(tag)]
+        elif field.keyed is not None:
+            result[field.name] = keyed.as_spec(actual[field.name])
         else:
             result[field.name] = plain(_spec_value(kind, field, raw, actual[field.name], allowed))
     result = {name: value for name, value in result.items() if value not in ([], "")}

@@ -67,7 +67,7 @@ def select(
     """
     managed, found = by_resource(objects), with_attachments(found)
     only = [one for one in found if one.key in {other.key for other in only}]
-    needed = with_targets(only or found, found, managed)
+    needed = with_targets(only or _without_parts(found), found, managed)
     usable = [one for one in found if one.key in managed or not _unsuitable(one, place)]
     drafts = draft_all(usable, objects, place.namespace)
     known = {one.key: one for one in found}
@@ -89,6 +89,12 @@ def select(
         present.add(one.key)
         _relate(related, _stored(one, item))
     return Import(tuple(adopted.values()), tuple(left))
+
+
+def _without_parts(found: Sequence[Found]) -> list[Found]:
+    """Leaves out what the cloud made for another resource and deletes with it, and the contents of that."""
+    parts = {part for one in found for part in one.kind.part_ids(one.live)}
+    return [one for one in found if parts.isdisjoint(one.item.lower().split("/"))]
 
 
 def _relate(related: Related, item: Raw) -> None:

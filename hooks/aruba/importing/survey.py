@@ -65,7 +65,8 @@ def _is_valid(resource_id: str) -> bool:
 
 async def _complete(kind: Kind, path: str, live: Live, getter: Getter) -> Live:
     """Returns the row of the listing, or the result of a GET if the row lacks a required field or the tags."""
-    incomplete = any(f.compared and not f.optional and f.read(live) is None for f in kind.fields)
+    shown = kind.translated(live)
+    incomplete = any(f.compared and not f.optional and f.read(shown) is None for f in kind.fields)
     incomplete = incomplete or live.meta("tags") is None
     reading = await getter(path, live.id) if incomplete else None
     return reading.live if isinstance(reading, Reading) and reading.live is not None else live

@@ -13,7 +13,7 @@ from hooks.aruba.model.kind import Kind
 from hooks.aruba.model.phases import GROUP, VERSION
 from hooks.aruba.model.schema import Ref
 from hooks.manifests import Served, custom_resource_definition
-from hooks.manifests.schema import RULES, Schema, structural
+from hooks.manifests.schema import RULES, Schema, node_at, structural
 
 CATEGORY = "aruba"
 
@@ -44,6 +44,10 @@ def spec_schema(kind: Kind) -> Schema:
     """Returns the schema of `spec`, with the kind's own CEL rules."""
     rules = own_rules(kind)
     schema = structural(kind.spec)
+    for field in kind.fields:
+        if field.keyed is not None:
+            keys = {"x-kubernetes-list-type": "map", "x-kubernetes-list-map-keys": [field.keyed.key]}
+            node_at(schema, field.name).update(keys)
     return {**schema, RULES: rules} if rules else schema
 
 
@@ -60,6 +64,9 @@ def status_schema(kind: Kind) -> Schema:
         if field.inherited is not None:
             text = f"What follows from spec.{field.inherited.source}, if the spec omits {field.name}."
             found[field.name] = {**structural(Ref), "description": text}
+    for field in kind.keyed:
+        text = f"The items of spec.{field.name} that the operator made, with date and request. It removes no others."
+        found[field.made_field] = {"description": text, "type": "array", "items": {"type": "string"}}
     return {**schema, "default": {"observedGeneration": -1}, "properties": {**found, **ids, "conditions": conditions}}
 
 

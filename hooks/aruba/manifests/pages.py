@@ -105,6 +105,9 @@ def _family(catalog: Catalog, kind: Kind) -> str:
         if others:
             sentences.append(f"{text} {listed([_link(other) for other in others])} objects.")
     sentences.append(f"Path in the Aruba API: `{kind.collection.path}`.")
+    if kind.patience:
+        minutes = kind.patience.total_seconds() / 60
+        sentences.append(f"The cloud may work on it for {minutes:.0f} minutes before the timeout starts.")
     if not kind.recreate:
         where = "of this object" if kind.needs_own_consent else "or setting"
         sentences.append(
@@ -121,6 +124,19 @@ def _spec_rows(kind: Kind) -> Iterable[list[str]]:
         default = f"`{json.dumps(node['default'])}`" if "default" in node else ""
         required = "yes" if required_at(schema, field.name) else "no"
         yield [f"`{field.name}`", _type(node, field), default, required, freedom(kind, field), _meaning(node, field)]
+        for part in field.parts:
+            inner, required = (
+                node_at(node["items"], part.name),
+                "yes" if required_at(node["items"], part.name) else "no",
+            )
+            yield [
+                f"`{field.name}[].{part.name}`",
+                _type(inner, part),
+                "",
+                required,
+                freedom(kind, field),
+                _meaning(inner, part),
+            ]
 
 
 def _type(node: Schema, field: FieldSpec) -> str:

@@ -63,9 +63,11 @@ def _rule(kind: Kind, freedom: Freedom, name: str) -> Rule | None:
         text = f"{name} cannot be changed once the resource exists{form}. {_next_step(kind)}"
         return _worded(_any(UNBORN, *_same(name), *filter(None, [kind.free_when.get(name)])), text, f".spec.{name}")
     if freedom is Freedom.GROWS:
+        field = kind.by_name[name]
+        way = "go up" if field.version else "grow" if field.default is not None else "be turned on or raised"
         return _worded(
-            _any(UNBORN, *_grown(name), *_refused(kind, name)),
-            f"{name} can only grow once the resource exists. {_next_step(kind)}",
+            _any(UNBORN, *_grown(field), *_refused(kind, name)),
+            f"{name} can only {way} once the resource exists. {_next_step(kind)}",
             f".spec.{name}",
         )
     return None
@@ -94,20 +96,28 @@ def _same(name: str) -> tuple[str, str]:
     return f"({now} && {before} && {_value('self', name)} == {_value('oldSelf', name)})", f"(!({now}) && !({before}))"
 
 
-def _grown(name: str) -> tuple[str, str]:
-    """Returns alternatives that hold if the field was missing before, or has not decreased."""
-    now, before = _present("self", name), _present("oldSelf", name)
-    return f"!({before})", f"({now} && {_value('self', name)} >= {_value('oldSelf', name)})"
+def _grown(field: FieldSpec) -> tuple[str, ...]:
+    """Returns alternatives that hold if the field was missing before, has not decreased, or is left to the cloud."""
+    now, before = _present("self", field.name), _present("oldSelf", field.name)
+    new, old = (_rank(field, _value(who, field.name)) for who in ("self", "oldSelf"))
+    unset = [f"!({now})"] if field.optional and field.default is None else []
+    return f"!({before})", f"({now} && {new} >= {old})", *unset
+
+
+def _rank(field: FieldSpec, value: str) -> str:
+    """Returns a version as one number. The field's pattern must allow only three numbers below 1000."""
+    if not field.version:
+        return value
+    return " + ".join(f"int({value}.split('.')[{at}]) * {1000 ** (2 - at)}" for at in range(3))
 
 
 def _refused(kind: Kind, name: str) -> list[str]:
     """Allows a decrease to the value in the status, so that users can undo an increase that the cloud refused."""
     if name not in kind.status.model_fields:
         return []
-    step = _escaped(name)
-    return [
-        f"({_present('self', name)} && has(oldSelf.status.{step}) && {_value('self', name)} >= oldSelf.status.{step})"
-    ]
+    shown = f"oldSelf.status.{_escaped(name)}"
+    sign = "==" if kind.by_name[name].version else ">="  # the cloud's version may have any form
+    return [f"({_present('self', name)} && has({shown}) && {_value('self', name)} {sign} {shown})"]
 
 
 def _value(who: str, name: str) -> str:

@@ -63,6 +63,7 @@ TIMEOUT = "arubacloud.com/timeout"
 UNDELETE = "arubacloud.com/undelete"
 USED_BY = "arubacloud.com/used-by"
 ATTACHMENTS = "arubacloud.com/attachments"
+ITEMS_REQUESTED = "arubacloud.com/items-requested"
 WRITTEN = (
     OWNER_REFERENCES,
     CREATE_PENDING,
@@ -77,6 +78,7 @@ WRITTEN = (
     ADOPTING,
     USED_BY,
     ATTACHMENTS,
+    ITEMS_REQUESTED,
 )
 """The annotations that only the operator writes. `release` removes them."""
 KNOWN = (

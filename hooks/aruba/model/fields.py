@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+import re
 import types
 from collections.abc import Iterator, Mapping
 from typing import Any, Literal, NamedTuple, Union, get_args, get_origin
@@ -22,11 +23,15 @@ from hooks.aruba.model.marks import (
     Grows,
     Ignored,
     Inherited,
+    Keyed,
+    OnDelete,
     Seed,
     Seen,
     Source,
     Supplies,
     To,
+    Unless,
+    Version,
 )
 from hooks.meta.objects import Raw
 
@@ -56,6 +61,12 @@ class FieldSpec(NamedTuple):
     follows: Follows | None = None
     seed: bool = False
     at_least: bool = False
+    version: bool = False
+    keyed: Keyed | None = None
+    parts: tuple[FieldSpec, ...] = ()
+    """The fields of an item, if this is a keyed list."""
+    unless: Unless | None = None
+    on_delete: OnDelete | None = None
 
     @property
     def late(self) -> bool:
@@ -70,6 +81,15 @@ class FieldSpec(NamedTuple):
     def id_field(self) -> str:
         """The status field with the referenced IDs: `vpcReference` -> `vpcID`, `subnetReferences` -> `subnetIDs`."""
         return self.stem + ("IDs" if self.name.endswith("References") else "ID")
+
+    @property
+    def made_field(self) -> str:
+        """The status field with the items of a keyed list that the operator made."""
+        return f"{self.name}Made"
+
+    def exceeds(self, one: Any, other: Any) -> bool:
+        """Whether the first value of this field is above the second."""
+        return bool(version_numbers(one) > version_numbers(other) if self.version else one > other)
 
     @property
     def stem(self) -> str:
@@ -91,6 +111,10 @@ class FieldSpec(NamedTuple):
             return None if value in ("", [], {}) else value
         uri = value.get("uri") if isinstance(value, dict) else value
         return last_segment(uri) or None
+
+
+def version_numbers(text: object) -> list[int]:
+    return [int(number) for number in re.findall(r"[0-9]{1,9}", str(text))[:3]]
 
 
 def _unwrap(annotation: Any) -> tuple[Any, bool]:
@@ -135,6 +159,11 @@ def spec_fields(model: type[BaseModel], prefix: str = "") -> Iterator[FieldSpec]
             follows=_mark(info, Follows),
             seed=_mark(info, Seed) is not None,
             at_least=_mark(info, AtLeast) is not None,
+            version=_mark(info, Version) is not None,
+            keyed=_mark(info, Keyed),
+            parts=tuple(spec_fields(get_args(inner)[0])) if _mark(info, Keyed) else (),
+            unless=_mark(info, Unless),
+            on_delete=_mark(info, OnDelete),
             added=_mark(info, Added) is not None,
         )
 

@@ -12,7 +12,7 @@ from typing import Any, NamedTuple
 from hooks.aruba.model.by_name import ByName
 from hooks.aruba.model.fields import FieldSpec, spec_fields
 from hooks.aruba.model.groups import GROUPS
-from hooks.aruba.model.live import Live
+from hooks.aruba.model.live import Live, last_segment
 from hooks.aruba.model.marks import UsedBy
 from hooks.aruba.model.paths import is_id, segment
 from hooks.aruba.model.schema import BaseSpec, CommonStatus
@@ -167,6 +167,7 @@ class Refusal(NamedTuple):
     advice: Callable[[Any], str | None]
     temporary: bool = False
     early: timedelta = timedelta()
+    also_changes: bool = False
 
 
 class ReferenceCheck(NamedTuple):
@@ -207,6 +208,17 @@ class Holder(NamedTuple):
     by: str
 
 
+class Part(NamedTuple):
+    """A resource that the cloud makes with this one, and deletes with it. It gets no object.
+
+    `name` is the property of the create that names it. Its value is the owner tag, so that the name is new. `uri` is
+    the property of a response that refers to it.
+    """
+
+    name: str
+    uri: str
+
+
 class Translation(NamedTuple):
     """Converts values for a kind whose API uses other values than its spec, such as `ANY` for `ALL`.
 
@@ -245,6 +257,7 @@ class Kind:
     siblings: tuple[Sibling, ...] = ()
     pointers: tuple[Pointer, ...] = ()
     held_by: tuple[Holder, ...] = ()
+    parts: tuple[Part, ...] = ()
     inventory: str = ""
     """Child collection that lists all contents of the resource. Messages about a refused deletion name them."""
     recreate: bool = True
@@ -310,6 +323,14 @@ class Kind:
     @cached_property
     def rotation(self) -> Rotate | None:
         return next((change for change in self.changes if isinstance(change, Rotate)), None)
+
+    @cached_property
+    def keyed(self) -> tuple[FieldSpec, ...]:
+        return tuple(f for f in self.fields if f.keyed is not None)
+
+    def part_ids(self, live: Live) -> frozenset[str]:
+        """Returns the IDs of the resources that go with this one."""
+        return frozenset(last_segment(live.get(part.uri)) for part in self.parts) - {""}
 
     @cached_property
     def status_marks(self) -> tuple[tuple[str, object], ...]:

@@ -89,6 +89,33 @@ class AtLeast(NamedTuple):
     """The value is a minimum. The cloud may raise it by itself, which is no difference and is never undone."""
 
 
+class Version(NamedTuple):
+    """`Grows` and `AtLeast` order the text by its three numbers, so that 1.9.0 comes before 1.10.0."""
+
+
+class Keyed(NamedTuple):
+    """The field is a list of models whose fields have marks of their own. Their field `key` names an item.
+
+    An item of the spec is stated in full. Other items stay, unless the operator made them. `dates` returns the times
+    at which the cloud made its items, in their order.
+    """
+
+    key: str
+    dates: Callable[[Live], list[Any]]
+
+
+class Unless(NamedTuple):
+    """While this other field of the item is set, the cloud chooses the value. Only a new item gets the spec's."""
+
+    field: str
+
+
+class OnDelete(NamedTuple):
+    """The flag is this query parameter of the DELETE. `Kind.delete_query` has the value for an unreadable spec."""
+
+    parameter: str
+
+
 class Ignored(NamedTuple):
     """The field is not compared with the cloud, for this reason."""
 

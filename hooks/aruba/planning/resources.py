@@ -138,10 +138,11 @@ class Resources:
                 self.sent.pop()
                 return Failure(Cause.SEMANTIC, "the cloud would refuse, because it is not empty", 400, sent=False)
         self._items[tenant, path, resource_id] = None
-        self._deleted.add(resource_id)
         gone = self._rows[tenant, path][resource_id]
-        for listed in self._rows.values():  # an inventory has it too
-            listed.pop(resource_id, None)
+        for one in (resource_id, *kind.part_ids(gone)):
+            self._deleted.add(one)
+            for listed in self._rows.values():  # an inventory has it too
+                listed.pop(one, None)
         return gone
 
     async def _make(self, tenant: str, call: Call) -> Live | Failure:

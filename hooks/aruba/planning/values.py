@@ -5,7 +5,7 @@ from __future__ import annotations
 from collections.abc import Iterator, Mapping
 from typing import Any, NamedTuple
 
-from hooks.aruba.engine.observe.diff import actual_values, as_set
+from hooks.aruba.engine.observe.diff import actual_values, as_set, value_pairs
 from hooks.aruba.model.kind import Kind
 from hooks.aruba.model.live import Live
 from hooks.meta.objects import Raw
@@ -42,7 +42,9 @@ def changed_values(kind: Kind, before: Live, after: Live, names: Mapping[str, st
         if field.to is not None:
             pair = [sorted(names.get(one, one) for one in as_set(value)) for value in pair]
             pair = pair if field.many else [", ".join(value) or None for value in pair]
-        if name in kind.mutable and pair[0] != pair[1]:
+        if field.keyed is not None:
+            yield from map(Value._make, value_pairs(field, *pair))
+        elif name in kind.mutable and pair[0] != pair[1]:
             yield Value(name, *(sorted(value) if isinstance(value, frozenset) else value for value in pair))
 
 

@@ -29,8 +29,12 @@ rules:
     - backups
     - blockstorages
     - cloudservers
+    - dbaasdatabases
     - dbaases
+    - dbaasgrants
+    - dbaasusers
     - elasticips
+    - kaases
     - keypairs
     - projects
     - securitygroups
@@ -55,8 +59,12 @@ rules:
     - backups.arubacloud.com
     - blockstorages.arubacloud.com
     - cloudservers.arubacloud.com
+    - dbaasdatabases.arubacloud.com
     - dbaases.arubacloud.com
+    - dbaasgrants.arubacloud.com
+    - dbaasusers.arubacloud.com
     - elasticips.arubacloud.com
+    - kaases.arubacloud.com
     - keypairs.arubacloud.com
     - projects.arubacloud.com
     - securitygroups.arubacloud.com
@@ -108,8 +116,12 @@ rules:
     - backups
     - blockstorages
     - cloudservers
+    - dbaasdatabases
     - dbaases
+    - dbaasgrants
+    - dbaasusers
     - elasticips
+    - kaases
     - keypairs
     - projects
     - securitygroups
@@ -128,8 +140,12 @@ rules:
     - backups/status
     - blockstorages/status
     - cloudservers/status
+    - dbaasdatabases/status
     - dbaases/status
+    - dbaasgrants/status
+    - dbaasusers/status
     - elasticips/status
+    - kaases/status
     - keypairs/status
     - projects/status
     - securitygroups/status
@@ -214,8 +230,12 @@ rules:
     - backups
     - blockstorages
     - cloudservers
+    - dbaasdatabases
     - dbaases
+    - dbaasgrants
+    - dbaasusers
     - elasticips
+    - kaases
     - keypairs
     - projects
     - securitygroups
@@ -226,8 +246,12 @@ rules:
     - backups/status
     - blockstorages/status
     - cloudservers/status
+    - dbaasdatabases/status
     - dbaases/status
+    - dbaasgrants/status
+    - dbaasusers/status
     - elasticips/status
+    - kaases/status
     - keypairs/status
     - projects/status
     - securitygroups/status
@@ -245,8 +269,12 @@ rules:
     - backups
     - blockstorages
     - cloudservers
+    - dbaasdatabases
     - dbaases
+    - dbaasgrants
+    - dbaasusers
     - elasticips
+    - kaases
     - keypairs
     - projects
     - securitygroups
@@ -279,8 +307,12 @@ rules:
     - backups
     - blockstorages
     - cloudservers
+    - dbaasdatabases
     - dbaases
+    - dbaasgrants
+    - dbaasusers
     - elasticips
+    - kaases
     - keypairs
     - projects
     - securitygroups
@@ -291,8 +323,12 @@ rules:
     - backups/status
     - blockstorages/status
     - cloudservers/status
+    - dbaasdatabases/status
     - dbaases/status
+    - dbaasgrants/status
+    - dbaasusers/status
     - elasticips/status
+    - kaases/status
     - keypairs/status
     - projects/status
     - securitygroups/status
@@ -343,8 +379,12 @@ spec:
           - backups
           - blockstorages
           - cloudservers
+          - dbaasdatabases
           - dbaases
+          - dbaasgrants
+          - dbaasusers
           - elasticips
+          - kaases
           - keypairs
           - projects
           - securitygroups
@@ -411,8 +451,12 @@ spec:
           - backups
           - blockstorages
           - cloudservers
+          - dbaasdatabases
           - dbaases
+          - dbaasgrants
+          - dbaasusers
           - elasticips
+          - kaases
           - keypairs
           - projects
           - securitygroups
@@ -491,8 +535,12 @@ spec:
           - backups
           - blockstorages
           - cloudservers
+          - dbaasdatabases
           - dbaases
+          - dbaasgrants
+          - dbaasusers
           - elasticips
+          - kaases
           - keypairs
           - projects
           - securitygroups
@@ -546,8 +594,12 @@ spec:
           - backups
           - blockstorages
           - cloudservers
+          - dbaasdatabases
           - dbaases
+          - dbaasgrants
+          - dbaasusers
           - elasticips
+          - kaases
           - keypairs
           - projects
           - securitygroups
@@ -592,7 +644,7 @@ spec:
       messageExpression: >-
         object.kind + " " + object.metadata.name + ": spec.tags has '" + variables.wrongTags[0] + "', but the cloud accepts 4 to 30 letters, digits and hyphens"
     - expression: >-
-        !(object.kind in ["Backup","CloudServer","DBaaS","SecurityGroup","SecurityRule","Snapshot","Subnet"]) ||
+        !(object.kind in ["Backup","CloudServer","DBaaSDatabase","DBaaS","DBaaSGrant","DBaaSUser","KaaS","SecurityGroup","SecurityRule","Snapshot","Subnet"]) ||
         !(variables.specs.map(self, has(self.projectReference) && [self.projectReference].exists(one, !one.name.matches('^([a-z0-9]([-a-z0-9.]*[a-z0-9])?|)$'))) in [[true], [true, false]])
       messageExpression: >-
         object.kind + " " + object.metadata.name + ": spec.projectReference needs the name of an object: lowercase letters, digits, hyphens and dots"
@@ -642,7 +694,7 @@ spec:
       messageExpression: >-
         object.kind + " " + object.metadata.name + ": spec.dataVolumeReferences contains the boot volume: remove it there"
     - expression: >-
-        !(object.kind in ["CloudServer","DBaaS","SecurityGroup","Subnet"]) ||
+        !(object.kind in ["CloudServer","DBaaS","KaaS","SecurityGroup","Subnet"]) ||
         !(variables.specs.map(self, has(self.vpcReference) && [self.vpcReference].exists(one, !one.name.matches('^([a-z0-9]([-a-z0-9.]*[a-z0-9])?)$'))) in [[true], [true, false]])
       messageExpression: >-
         object.kind + " " + object.metadata.name + ": spec.vpcReference needs the name of an object: lowercase letters, digits, hyphens and dots"
@@ -692,12 +744,22 @@ spec:
       messageExpression: >-
         object.kind + " " + object.metadata.name + ": spec.elasticIPReference needs the name of an object: lowercase letters, digits, hyphens and dots"
     - expression: >-
+        !(object.kind in ["DBaaSDatabase"]) ||
+        !(variables.specs.map(self, !self.name.matches('^[a-z][a-z0-9_]*$')) in [[true], [true, false]])
+      messageExpression: >-
+        object.kind + " " + object.metadata.name + ": spec.name may only have lower-case letters, digits and underscores, with a letter first: write _ for a hyphen"
+    - expression: >-
+        !(object.kind in ["DBaaSDatabase","DBaaSUser"]) ||
+        !(variables.specs.map(self, has(self.dbaasReference) && [self.dbaasReference].exists(one, !one.name.matches('^([a-z0-9]([-a-z0-9.]*[a-z0-9])?)$'))) in [[true], [true, false]])
+      messageExpression: >-
+        object.kind + " " + object.metadata.name + ": spec.dbaasReference needs the name of an object: lowercase letters, digits, hyphens and dots"
+    - expression: >-
         !(object.kind in ["DBaaS"]) ||
         !(variables.specs.map(self, has(self.autoscaling) && !(has(self.autoscaling) && has(self.autoscaling.enabled) && !self.autoscaling.enabled) && !(has(self.autoscaling.freeGB) && has(self.autoscaling.stepGB))) in [[true], [true, false]])
       messageExpression: >-
         object.kind + " " + object.metadata.name + ": spec.autoscaling needs freeGB and stepGB, or enabled: false"
     - expression: >-
-        !(object.kind in ["DBaaS"]) ||
+        !(object.kind in ["DBaaS","KaaS"]) ||
         !(variables.specs.map(self, has(self.subnetReference) && [self.subnetReference].exists(one, !one.name.matches('^([a-z0-9]([-a-z0-9.]*[a-z0-9])?)$'))) in [[true], [true, false]])
       messageExpression: >-
         object.kind + " " + object.metadata.name + ": spec.subnetReference needs the name of an object: lowercase letters, digits, hyphens and dots"
@@ -706,6 +768,36 @@ spec:
         !(variables.specs.map(self, has(self.securityGroupReference) && [self.securityGroupReference].exists(one, !one.name.matches('^([a-z0-9]([-a-z0-9.]*[a-z0-9])?)$'))) in [[true], [true, false]])
       messageExpression: >-
         object.kind + " " + object.metadata.name + ": spec.securityGroupReference needs the name of an object: lowercase letters, digits, hyphens and dots"
+    - expression: >-
+        !(object.kind in ["DBaaSGrant"]) ||
+        !(variables.specs.map(self, has(self.dbaasReference) && [self.dbaasReference].exists(one, !one.name.matches('^([a-z0-9]([-a-z0-9.]*[a-z0-9])?|)$'))) in [[true], [true, false]])
+      messageExpression: >-
+        object.kind + " " + object.metadata.name + ": spec.dbaasReference needs the name of an object: lowercase letters, digits, hyphens and dots"
+    - expression: >-
+        !(object.kind in ["DBaaSGrant"]) ||
+        !(variables.specs.map(self, has(self.databaseReference) && [self.databaseReference].exists(one, !one.name.matches('^([a-z0-9]([-a-z0-9.]*[a-z0-9])?)$'))) in [[true], [true, false]])
+      messageExpression: >-
+        object.kind + " " + object.metadata.name + ": spec.databaseReference needs the name of an object: lowercase letters, digits, hyphens and dots"
+    - expression: >-
+        !(object.kind in ["DBaaSGrant"]) ||
+        !(variables.specs.map(self, has(self.userReference) && [self.userReference].exists(one, !one.name.matches('^([a-z0-9]([-a-z0-9.]*[a-z0-9])?)$'))) in [[true], [true, false]])
+      messageExpression: >-
+        object.kind + " " + object.metadata.name + ": spec.userReference needs the name of an object: lowercase letters, digits, hyphens and dots"
+    - expression: >-
+        !(object.kind in ["DBaaSUser"]) ||
+        !(variables.specs.map(self, !self.username.matches('^[a-z][a-z0-9_]*$')) in [[true], [true, false]])
+      messageExpression: >-
+        object.kind + " " + object.metadata.name + ": spec.username may only have lower-case letters, digits and underscores, with a letter first: write _ for a hyphen"
+    - expression: >-
+        !(object.kind in ["KaaS"]) ||
+        !(variables.specs.map(self, self.nodePools.exists(one, !has(one.autoscaling) && (!has(one.nodes) || one.nodes < 1))) in [[true], [true, false]])
+      messageExpression: >-
+        object.kind + " " + object.metadata.name + ": each pool of spec.nodePools needs nodes of at least 1, or autoscaling"
+    - expression: >-
+        !(object.kind in ["KaaS"]) ||
+        !(variables.specs.map(self, self.nodePools.exists(one, has(one.autoscaling) && one.autoscaling.min > one.autoscaling.max)) in [[true], [true, false]])
+      messageExpression: >-
+        object.kind + " " + object.metadata.name + ": autoscaling.min of a pool in spec.nodePools is above its max: lower it, or raise max"
     - expression: >-
         !(object.kind in ["KeyPair"]) ||
         !(variables.specs.map(self, !self.value.matches('(ssh|ecdsa|sk)-[^ ]+[[:space:]]+AAAA')) in [[true], [true, false]])
@@ -1185,6 +1277,61 @@ data:
         - groupVersionKind:
             group: arubacloud.com
             version: v1alpha1
+            kind: DBaaSDatabase
+          resourcePlural: dbaasdatabases
+          metricNamePrefix: aruba
+          labelsFromPath:
+            namespace:
+              - metadata
+              - namespace
+            name:
+              - metadata
+              - name
+          metrics:
+            - name: object_phase
+              help: Phase of the object
+              each:
+                type: StateSet
+                stateSet:
+                  labelName: phase
+                  path:
+                    - status
+                    - phase
+                  list:
+                    - Pending
+                    - Creating
+                    - Provisioning
+                    - WaitingCondition
+                    - Active
+                    - Updating
+                    - Deleting
+                    - Deleted
+                    - Failed
+            - name: object_ready
+              help: 1 if the condition Ready is True
+              each:
+                type: Gauge
+                gauge:
+                  path:
+                    - status
+                    - conditions
+                    - '[type=Ready]'
+                    - status
+                  nilIsZero: true
+            - name: object_suspended
+              help: 1 if the condition Suspended is True
+              each:
+                type: Gauge
+                gauge:
+                  path:
+                    - status
+                    - conditions
+                    - '[type=Suspended]'
+                    - status
+                  nilIsZero: true
+        - groupVersionKind:
+            group: arubacloud.com
+            version: v1alpha1
             kind: DBaaS
           resourcePlural: dbaases
           metricNamePrefix: aruba
@@ -1240,8 +1387,173 @@ data:
         - groupVersionKind:
             group: arubacloud.com
             version: v1alpha1
+            kind: DBaaSGrant
+          resourcePlural: dbaasgrants
+          metricNamePrefix: aruba
+          labelsFromPath:
+            namespace:
+              - metadata
+              - namespace
+            name:
+              - metadata
+              - name
+          metrics:
+            - name: object_phase
+              help: Phase of the object
+              each:
+                type: StateSet
+                stateSet:
+                  labelName: phase
+                  path:
+                    - status
+                    - phase
+                  list:
+                    - Pending
+                    - Creating
+                    - Provisioning
+                    - WaitingCondition
+                    - Active
+                    - Updating
+                    - Deleting
+                    - Deleted
+                    - Failed
+            - name: object_ready
+              help: 1 if the condition Ready is True
+              each:
+                type: Gauge
+                gauge:
+                  path:
+                    - status
+                    - conditions
+                    - '[type=Ready]'
+                    - status
+                  nilIsZero: true
+            - name: object_suspended
+              help: 1 if the condition Suspended is True
+              each:
+                type: Gauge
+                gauge:
+                  path:
+                    - status
+                    - conditions
+                    - '[type=Suspended]'
+                    - status
+                  nilIsZero: true
+        - groupVersionKind:
+            group: arubacloud.com
+            version: v1alpha1
+            kind: DBaaSUser
+          resourcePlural: dbaasusers
+          metricNamePrefix: aruba
+          labelsFromPath:
+            namespace:
+              - metadata
+              - namespace
+            name:
+              - metadata
+              - name
+          metrics:
+            - name: object_phase
+              help: Phase of the object
+              each:
+                type: StateSet
+                stateSet:
+                  labelName: phase
+                  path:
+                    - status
+                    - phase
+                  list:
+                    - Pending
+                    - Creating
+                    - Provisioning
+                    - WaitingCondition
+                    - Active
+                    - Updating
+                    - Deleting
+                    - Deleted
+                    - Failed
+            - name: object_ready
+              help: 1 if the condition Ready is True
+              each:
+                type: Gauge
+                gauge:
+                  path:
+                    - status
+                    - conditions
+                    - '[type=Ready]'
+                    - status
+                  nilIsZero: true
+            - name: object_suspended
+              help: 1 if the condition Suspended is True
+              each:
+                type: Gauge
+                gauge:
+                  path:
+                    - status
+                    - conditions
+                    - '[type=Suspended]'
+                    - status
+                  nilIsZero: true
+        - groupVersionKind:
+            group: arubacloud.com
+            version: v1alpha1
             kind: ElasticIP
           resourcePlural: elasticips
+          metricNamePrefix: aruba
+          labelsFromPath:
+            namespace:
+              - metadata
+              - namespace
+            name:
+              - metadata
+              - name
+          metrics:
+            - name: object_phase
+              help: Phase of the object
+              each:
+                type: StateSet
+                stateSet:
+                  labelName: phase
+                  path:
+                    - status
+                    - phase
+                  list:
+                    - Pending
+                    - Creating
+                    - Provisioning
+                    - WaitingCondition
+                    - Active
+                    - Updating
+                    - Deleting
+                    - Deleted
+                    - Failed
+            - name: object_ready
+              help: 1 if the condition Ready is True
+              each:
+                type: Gauge
+                gauge:
+                  path:
+                    - status
+                    - conditions
+                    - '[type=Ready]'
+                    - status
+                  nilIsZero: true
+            - name: object_suspended
+              help: 1 if the condition Suspended is True
+              each:
+                type: Gauge
+                gauge:
+                  path:
+                    - status
+                    - conditions
+                    - '[type=Suspended]'
+                    - status
+                  nilIsZero: true
+        - groupVersionKind:
+            group: arubacloud.com
+            version: v1alpha1
+            kind: KaaS
+          resourcePlural: kaases
           metricNamePrefix: aruba
           labelsFromPath:
             namespace:
@@ -1840,6 +2152,57 @@ metadata:
     app.kubernetes.io/name: aruba-cloud-operator
     app.kubernetes.io/part-of: aruba-cloud-operator
     app.kubernetes.io/version: 0.1.0
+  name: dbaasdatabases.arubacloud.com
+spec:
+  generateSelector: true
+  hooks:
+    customize:
+      version: v2
+      webhook:
+        authorization:
+          secretRef:
+            key: token
+            name: aruba-hook-token
+            namespace: aruba-system
+          type: Bearer
+        timeout: 5s
+        url: http://aruba-cloud-operator-hooks.aruba-system.svc:8080/v2/dbaasdatabases/customize
+    finalize:
+      version: v2
+      webhook:
+        authorization:
+          secretRef:
+            key: token
+            name: aruba-hook-token
+            namespace: aruba-system
+          type: Bearer
+        timeout: 30s
+        url: http://aruba-cloud-operator-hooks.aruba-system.svc:8080/v2/dbaasdatabases/finalize
+    sync:
+      version: v2
+      webhook:
+        authorization:
+          secretRef:
+            key: token
+            name: aruba-hook-token
+            namespace: aruba-system
+          type: Bearer
+        timeout: 30s
+        url: http://aruba-cloud-operator-hooks.aruba-system.svc:8080/v2/dbaasdatabases/sync
+  parentResource:
+    apiVersion: arubacloud.com/v1alpha1
+    resource: dbaasdatabases
+  resyncPeriodSeconds: 300
+---
+apiVersion: metacontroller.k8s.io/v1alpha1
+kind: CompositeController
+metadata:
+  labels:
+    app.kubernetes.io/component: hooks
+    app.kubernetes.io/instance: aruba
+    app.kubernetes.io/name: aruba-cloud-operator
+    app.kubernetes.io/part-of: aruba-cloud-operator
+    app.kubernetes.io/version: 0.1.0
   name: dbaases.arubacloud.com
 spec:
   generateSelector: true
@@ -1891,6 +2254,108 @@ metadata:
     app.kubernetes.io/name: aruba-cloud-operator
     app.kubernetes.io/part-of: aruba-cloud-operator
     app.kubernetes.io/version: 0.1.0
+  name: dbaasgrants.arubacloud.com
+spec:
+  generateSelector: true
+  hooks:
+    customize:
+      version: v2
+      webhook:
+        authorization:
+          secretRef:
+            key: token
+            name: aruba-hook-token
+            namespace: aruba-system
+          type: Bearer
+        timeout: 5s
+        url: http://aruba-cloud-operator-hooks.aruba-system.svc:8080/v2/dbaasgrants/customize
+    finalize:
+      version: v2
+      webhook:
+        authorization:
+          secretRef:
+            key: token
+            name: aruba-hook-token
+            namespace: aruba-system
+          type: Bearer
+        timeout: 30s
+        url: http://aruba-cloud-operator-hooks.aruba-system.svc:8080/v2/dbaasgrants/finalize
+    sync:
+      version: v2
+      webhook:
+        authorization:
+          secretRef:
+            key: token
+            name: aruba-hook-token
+            namespace: aruba-system
+          type: Bearer
+        timeout: 30s
+        url: http://aruba-cloud-operator-hooks.aruba-system.svc:8080/v2/dbaasgrants/sync
+  parentResource:
+    apiVersion: arubacloud.com/v1alpha1
+    resource: dbaasgrants
+  resyncPeriodSeconds: 300
+---
+apiVersion: metacontroller.k8s.io/v1alpha1
+kind: CompositeController
+metadata:
+  labels:
+    app.kubernetes.io/component: hooks
+    app.kubernetes.io/instance: aruba
+    app.kubernetes.io/name: aruba-cloud-operator
+    app.kubernetes.io/part-of: aruba-cloud-operator
+    app.kubernetes.io/version: 0.1.0
+  name: dbaasusers.arubacloud.com
+spec:
+  generateSelector: true
+  hooks:
+    customize:
+      version: v2
+      webhook:
+        authorization:
+          secretRef:
+            key: token
+            name: aruba-hook-token
+            namespace: aruba-system
+          type: Bearer
+        timeout: 5s
+        url: http://aruba-cloud-operator-hooks.aruba-system.svc:8080/v2/dbaasusers/customize
+    finalize:
+      version: v2
+      webhook:
+        authorization:
+          secretRef:
+            key: token
+            name: aruba-hook-token
+            namespace: aruba-system
+          type: Bearer
+        timeout: 30s
+        url: http://aruba-cloud-operator-hooks.aruba-system.svc:8080/v2/dbaasusers/finalize
+    sync:
+      version: v2
+      webhook:
+        authorization:
+          secretRef:
+            key: token
+            name: aruba-hook-token
+            namespace: aruba-system
+          type: Bearer
+        timeout: 30s
+        url: http://aruba-cloud-operator-hooks.aruba-system.svc:8080/v2/dbaasusers/sync
+  parentResource:
+    apiVersion: arubacloud.com/v1alpha1
+    resource: dbaasusers
+  resyncPeriodSeconds: 300
+---
+apiVersion: metacontroller.k8s.io/v1alpha1
+kind: CompositeController
+metadata:
+  labels:
+    app.kubernetes.io/component: hooks
+    app.kubernetes.io/instance: aruba
+    app.kubernetes.io/name: aruba-cloud-operator
+    app.kubernetes.io/part-of: aruba-cloud-operator
+    app.kubernetes.io/version: 0.1.0
   name: elasticips.arubacloud.com
 spec:
   generateSelector: true
@@ -1931,6 +2396,57 @@ spec:
   parentResource:
     apiVersion: arubacloud.com/v1alpha1
     resource: elasticips
+  resyncPeriodSeconds: 300
+---
+apiVersion: metacontroller.k8s.io/v1alpha1
+kind: CompositeController
+metadata:
+  labels:
+    app.kubernetes.io/component: hooks
+    app.kubernetes.io/instance: aruba
+    app.kubernetes.io/name: aruba-cloud-operator
+    app.kubernetes.io/part-of: aruba-cloud-operator
+    app.kubernetes.io/version: 0.1.0
+  name: kaases.arubacloud.com
+spec:
+  generateSelector: true
+  hooks:
+    customize:
+      version: v2
+      webhook:
+        authorization:
+          secretRef:
+            key: token
+            name: aruba-hook-token
+            namespace: aruba-system
+          type: Bearer
+        timeout: 5s
+        url: http://aruba-cloud-operator-hooks.aruba-system.svc:8080/v2/kaases/customize
+    finalize:
+      version: v2
+      webhook:
+        authorization:
+          secretRef:
+            key: token
+            name: aruba-hook-token
+            namespace: aruba-system
+          type: Bearer
+        timeout: 30s
+        url: http://aruba-cloud-operator-hooks.aruba-system.svc:8080/v2/kaases/finalize
+    sync:
+      version: v2
+      webhook:
+        authorization:
+          secretRef:
+            key: token
+            name: aruba-hook-token
+            namespace: aruba-system
+          type: Bearer
+        timeout: 30s
+        url: http://aruba-cloud-operator-hooks.aruba-system.svc:8080/v2/kaases/sync
+  parentResource:
+    apiVersion: arubacloud.com/v1alpha1
+    resource: kaases
   resyncPeriodSeconds: 300
 ---
 apiVersion: metacontroller.k8s.io/v1alpha1

@@ -77,6 +77,10 @@ class KindData:
     """Properties that somebody may set in the console, and that a PUT must keep."""
     unset: Mapping[str, Object] = field(default_factory=dict)
     """For each optional field but tags, region and references: a change in the cloud away from its default."""
+    never_hidden: tuple[str, ...] = ()
+    """Properties without which the operator sends no PUT."""
+    parts: int = 0
+    """How many resources the cloud makes with this one."""
     shown: tuple[str, ...] = ()
     """For a kind without PUT: the properties that the operator reads."""
     flags: tuple[str, ...] = ()

@@ -9,6 +9,7 @@ from hooks.aruba.engine.act.outcome import Done, Outcome, patch
 from hooks.aruba.engine.act.retire import free_name
 from hooks.aruba.engine.decide.assessment import Assessment
 from hooks.aruba.engine.observe.diff import as_set
+from hooks.aruba.engine.observe.made import announce
 from hooks.aruba.engine.observe.names import name_taken
 from hooks.aruba.engine.observe.preflight import held_by_other
 from hooks.aruba.engine.observe.replacement import requested
@@ -83,7 +84,7 @@ async def create(ctx: Assessment, ports: Ports, deadline: Deadline) -> Outcome:
     if not isinstance(account, str):
         return account
     fenced_at, stamped = ports.clock.monotonic(), ports.clock.now()
-    sent = mark_sent(meta, _attached_at_once(ctx))
+    sent = mark_sent(meta, _attached_at_once(ctx)) | announce(ctx, None)
     name = ctx.references.name(ctx.kind)
     sent |= {REQUESTED: f"{name or requested(ctx)} {meta.uid}"} if name or ctx.kind.replace.fields else {}
     fence = await patch(ctx, ports, deadline, mark_attempt(meta, stamped, Place(ctx.tenant, path, account)) | sent)

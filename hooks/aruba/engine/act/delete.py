@@ -93,7 +93,9 @@ async def delete(ctx: Assessment, ports: Ports, deadline: Deadline) -> Outcome:
     blocked = blocked or await still_the_same(ctx, ctx.observation.live, ports, deadline)
     if blocked is not None:
         return blocked
-    response = await ports.cloud.write(ctx.tenant, requests.delete_request(ctx.kind, ctx.resource_path), deadline)
+    response = await ports.cloud.write(
+        ctx.tenant, requests.delete_request(ctx.kind, ctx.resource_path, ctx.references.spec), deadline
+    )
     if not isinstance(response, Failure):
         return Done(response)
     if response.cause is Cause.GONE and ctx.mark is CreateMark.RECENT:

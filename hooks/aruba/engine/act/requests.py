@@ -4,16 +4,21 @@ from __future__ import annotations
 
 from base64 import b64encode
 from collections.abc import Collection, Mapping
+from types import MappingProxyType
 from typing import Any, NamedTuple
 
 from hooks.aruba.engine.decide.assessment import Assessment
 from hooks.aruba.engine.observe.attachments import collection_of
 from hooks.aruba.engine.observe.diff import PendingChange, as_set
+from hooks.aruba.engine.observe.made import own_keys
 from hooks.aruba.engine.read.references import References, reference_uri
+from hooks.aruba.engine.read.status import Origin
+from hooks.aruba.model import keyed
 from hooks.aruba.model.annotations import is_owner_tag, resource_name, tag_of
 from hooks.aruba.model.fields import FieldSpec, plain, set_at, value_at
 from hooks.aruba.model.kind import Action, Kind, Put, Rotate, Switch
 from hooks.aruba.model.live import Live
+from hooks.aruba.model.schema import BaseSpec
 from hooks.aruba.model.wire import Call
 from hooks.meta.objects import ObjectMeta, Raw
 
@@ -25,6 +30,8 @@ class Subject(NamedTuple):
     meta: ObjectMeta
     references: References
     created_by_us: bool
+    made: Mapping[str, Collection[str]] = MappingProxyType({})
+    """By keyed list: the items that the operator made. The PUT lacks those that the spec does not have."""
 
 
 def create_request(
@@ -42,6 +49,8 @@ def create_request(
         value = _value(field, references)
         if field.at is not None and value is not None:
             set_at(properties, field.at.path, value)
+    for part in kind.parts:
+        set_at(properties, part.name, tag_of(meta))
     for at, content in (confidential or {}).items():
         set_at(properties, at, b64encode(content).decode())
     if kind.translation is not None:
@@ -64,7 +73,9 @@ def change_request(ctx: Assessment, pending: PendingChange, live: Live) -> Call:
         return Call("POST", f"{ctx.resource_path}/{pending.change.names[value]}", effect=effect)
     if isinstance(pending.change, Rotate):
         return rotate_request(ctx, pending.change, {})
-    subject = Subject(ctx.kind, ctx.parent.metadata, ctx.references, created_by_us=ctx.attempt.at is not None)
+    made = {field.name: own_keys(ctx, field, live) for field in ctx.kind.keyed}
+    ours = ctx.attempt.at is not None and ctx.origin is not Origin.ADOPTED  # an adoption may follow a failed create
+    subject = Subject(ctx.kind, ctx.parent.metadata, ctx.references, ours, made)
     return Call("PUT", ctx.resource_path, put_body(subject, pending.change, pending.fields, live))
 
 
@@ -84,8 +95,9 @@ def flag_request(kind: Kind, path: str, put: Put, live: Live, flag: str, value: 
     return Call("PUT", path, {"metadata": metadata | location, "properties": fixed | shown | {flag: value}})
 
 
-def delete_request(kind: Kind, resource_path: str) -> Call:
-    return Call("DELETE", resource_path, query=kind.delete_query)
+def delete_request(kind: Kind, resource_path: str, spec: BaseSpec | None = None) -> Call:
+    asked = {f.on_delete.parameter: "true" for f in kind.fields if f.on_delete and spec and value_at(spec, f.name)}
+    return Call("DELETE", resource_path, query={**kind.delete_query, **asked})
 
 
 def _action(ctx: Assessment, pending: PendingChange, action: Action, live: Live) -> Call:
@@ -125,6 +137,8 @@ def put_body(subject: Subject, put: Put, fields: Collection[str], live: Live) ->
                 continue
             # An old resource has old words, such as `hourly`, which the API no longer accepts. `read` replaces them.
             value = _value(field, subject.references) if changed else plain(field.read(live))
+            if changed and field.keyed is not None and (spec := subject.references.spec) is not None:
+                value = keyed.request(field, spec, keyed.rows(field, live) or {}, subject.made.get(field.name, ()))
             if value is not None:
                 set_at(properties, field.at.path, value)
         body["properties"] = kind.translation.write(properties) if put.translated and kind.translation else properties
@@ -152,6 +166,8 @@ def _unique(*tags: str) -> list[str]:
 
 def _value(field: FieldSpec, references: References) -> Any:
     """Returns the value of a field as a request contains it: a reference becomes a URI."""
+    if field.keyed is not None and references.spec is not None:
+        return keyed.request(field, references.spec, {})
     if field.to is None:
         value = value_at(references.spec, field.name) if references.spec is not None else None
         if value == "" and field.follows is not None:

@@ -6,17 +6,21 @@ from datetime import timedelta
 
 from hooks.aruba.engine.act import confidential, requests
 from hooks.aruba.engine.act.attach import attach
-from hooks.aruba.engine.act.outcome import Done, Outcome
+from hooks.aruba.engine.act.outcome import Done, Outcome, patch
 from hooks.aruba.engine.decide.assessment import Assessment
+from hooks.aruba.engine.observe.diff import PendingChange, compare
+from hooks.aruba.engine.observe.made import announce
 from hooks.aruba.engine.observe.observation import MaxAge, state_of
 from hooks.aruba.engine.observe.preflight import held_by_other
 from hooks.aruba.engine.observe.resource_owner import Whose, claimed_by_other, whose
+from hooks.aruba.model import keyed
 from hooks.aruba.model.failure import Cause, Failure
-from hooks.aruba.model.kind import Action, Rotate
+from hooks.aruba.model.kind import Action, Put, Rotate
+from hooks.aruba.model.live import Live
 from hooks.aruba.model.ports import Ports
 from hooks.aruba.model.states import StateClass
 from hooks.meta.deadline import Deadline
-from hooks.meta.outcomes import Stale
+from hooks.meta.outcomes import Patched, Stale
 
 
 async def update(ctx: Assessment, ports: Ports, deadline: Deadline) -> Outcome:
@@ -34,7 +38,8 @@ async def update(ctx: Assessment, ports: Ports, deadline: Deadline) -> Outcome:
     now = await ports.cloud.get_resource(ctx.tenant, path, resource_id, since, deadline, proof=new)
     if isinstance(now, Failure):
         return now
-    if now.live is None and ctx.kind.collection.by_name:  # the request would reach a successor with the same name
+    if now.live is None and (ctx.kind.collection.by_name or ctx.kind.keyed):
+        # The request would reach a successor with the same name, or have the items of an old reading.
         return Stale("the resource has just been deleted")
     live = now.live or shown
     if whose(ctx, live) is Whose.OTHERS:
@@ -49,6 +54,8 @@ async def update(ctx: Assessment, ports: Ports, deadline: Deadline) -> Outcome:
         return await attach(ctx, pending, live, ports, deadline)
     if isinstance(pending.change, Rotate):
         return await _rotate(ctx, pending.change, ports, deadline)
+    if isinstance(pending.change, Put) and ctx.kind.patience:
+        return await _slow_put(ctx, pending, live, ports, deadline)
     response = await ports.cloud.write(ctx.tenant, requests.change_request(ctx, pending, live), deadline)
     return response if isinstance(response, Failure) else Done(response)
 
@@ -61,3 +68,25 @@ async def _rotate(ctx: Assessment, rotate: Rotate, ports: Ports, deadline: Deadl
     if isinstance(response, Failure):
         return confidential.without_quotes(response, values.by_path.values())
     return Done(secret=values.version)
+
+
+async def _slow_put(ctx: Assessment, pending: PendingChange, live: Live, ports: Ports, deadline: Deadline) -> Outcome:
+    """Sends a PUT that starts a long job, on a resource that also changes by itself. So only the new reading counts."""
+    still = next((one for one in compare(ctx, live).changes if one.change == pending.change), None)
+    if still is None:
+        return Done()
+    for field in ctx.kind.keyed:
+        if keyed.rows(field, ctx.kind.translated(live)) is None:
+            text = f"the cloud does not show all of spec.{field.name}, and a request would remove what it hides"
+            return Failure(Cause.NOT_READY, text, sent=False)
+    announced = announce(ctx, live) if any(field.name in still.fields for field in ctx.kind.keyed) else {}
+    fence = await patch(ctx, ports, deadline, announced) if announced else None
+    if fence is not None and not isinstance(fence, Patched):
+        return fence
+    response = await ports.cloud.write(ctx.tenant, requests.change_request(ctx, still, live), deadline)
+    if not isinstance(response, Failure):
+        return Done(response)
+    if fence is not None and not response.sent and not response.unexplained:
+        before = {name: ctx.parent.metadata.annotations.get(name) for name in announced}
+        await patch(ctx, ports, deadline, before, str(fence.raw.get("metadata", {}).get("resourceVersion", "")))
+    return response

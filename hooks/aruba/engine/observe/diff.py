@@ -8,15 +8,17 @@ from __future__ import annotations
 
 import hashlib
 import json
-from collections.abc import Iterator, Mapping
+from collections.abc import Iterable, Iterator, Mapping
 from enum import Enum, auto
 from typing import Any, NamedTuple
 
+from hooks.aruba.engine.observe.made import own_keys
 from hooks.aruba.engine.read.context import Context
 from hooks.aruba.engine.read.others import OtherObject
 from hooks.aruba.engine.read.references import References
 from hooks.aruba.engine.read.status import Origin
 from hooks.aruba.engine.read.validation import Violation
+from hooks.aruba.model import keyed
 from hooks.aruba.model.annotations import is_owner_tag
 from hooks.aruba.model.by_name import unstamped
 from hooks.aruba.model.fields import FieldSpec, value_at
@@ -49,7 +51,7 @@ class ImmutableField(NamedTuple):
 
 
 class UnmanagedLink(NamedTuple):
-    """IDs that are attached in the cloud and neither in the spec nor attached by the operator."""
+    """IDs that are attached in the cloud, or keys of a list, that come neither from the spec nor from the operator."""
 
     field: str
     ids: frozenset[str]
@@ -107,14 +109,15 @@ def compare(ctx: Context, live: Live | None) -> Diff:
     kind, references = ctx.kind, ctx.references
     if live is None or references.spec is None:
         return Diff()
-    desired, actual = desired_values(kind, references), actual_values(kind, live)
+    desired, actual = compared_values(ctx, live)
+    foreign = tuple(_foreign_items(kind, live, actual))
     differing = [f for f in kind.fields if f.compared and differs(kind, f, desired[f.name], actual[f.name])]
     known = all(reference.id for reference in references.objects)
     asked = spec_digest(kind, desired) if known else ""
     differing += _unconfirmed(ctx, desired, actual, asked)
     moved, wrong_parents = tuple(_moved_references(ctx)), tuple(_wrong_parents(ctx, live))
     if not differing:
-        return Diff(immutable=moved, wrong_parents=wrong_parents, digest=asked)
+        return Diff(immutable=moved, unmanaged=foreign, wrong_parents=wrong_parents, digest=asked)
     unwritten = ctx.defaulted_fields
     defaulted = tuple(f.name for f in differing if f.name in unwritten)
     differing = [f for f in differing if f.name not in defaulted and not _made_from(ctx, f)]
@@ -129,11 +132,27 @@ def compare(ctx: Context, live: Live | None) -> Diff:
         drifted=drifted,
         immutable=(*moved, *_immutable(kind, differing, desired, actual)),
         defaulted=defaulted,
-        unmanaged=tuple(_unmanaged(ctx, differing, desired, actual)),
+        unmanaged=(*_unmanaged(ctx, differing, desired, actual), *foreign),
         wrong_parents=wrong_parents,
         waits=tuple(_waits(ctx, differing, actual)),
         digest=asked,
     )
+
+
+def compared_values(ctx: Context, live: Live) -> tuple[Values, Values]:
+    """Returns the desired and the actual values. The latter lack the items of a list that are somebody else's."""
+    desired, actual = desired_values(ctx.kind, ctx.references), dict(actual_values(ctx.kind, live))
+    for field in ctx.kind.keyed:
+        if (items := actual[field.name]) is not None:
+            counting = {*desired[field.name], *own_keys(ctx, field, live)}
+            actual[field.name] = {key: item for key, item in items.items() if key in counting}
+    return desired, actual
+
+
+def _foreign_items(kind: Kind, live: Live, actual: Values) -> Iterator[UnmanagedLink]:
+    for field in kind.keyed:
+        if others := frozenset(keyed.rows(field, kind.translated(live)) or ()) - set(actual[field.name] or ()):
+            yield UnmanagedLink(field.name, others)
 
 
 def _unconfirmed(ctx: Context, desired: Values, actual: Values, asked: str) -> Iterator[FieldSpec]:
@@ -207,7 +226,7 @@ def _changeable(kind: Kind, field: FieldSpec, desired: Values, actual: Values) -
     """Whether a request can settle the difference in this field."""
     if field.name not in kind.mutable:
         return False
-    return not (field.grows and desired[field.name] < (actual[field.name] or 0))
+    return not (field.grows and field.exceeds(actual[field.name] or 0, desired[field.name]))
 
 
 def _pending(
@@ -285,10 +304,17 @@ def differs(kind: Kind, field: FieldSpec, desired: Any, actual: Any) -> bool:
     if desired is None or (field.word and desired == ""):
         return False
     if field.at_least:
-        return bool(desired > actual)
+        return field.exceeds(desired, actual)
+    if field.keyed is not None:
+        return any(keyed.differences(field, desired, actual))
     if field.name == "tags" and field.name not in kind.mutable:
         return not desired <= actual  # the API cannot remove additional tags of this kind, and they do no harm
     return bool(_normalized(field, desired) != _normalized(field, actual))
+
+
+def value_pairs(field: FieldSpec, one: Any, other: Any) -> Iterable[tuple[str, Any, Any]]:
+    """Returns the name and two values of a field for people. Of a keyed list, it returns each part that differs."""
+    return [(field.name, one, other)] if field.keyed is None else keyed.differences(field, one or {}, other or {})
 
 
 def spec_digest(kind: Kind, desired: Values) -> str:
@@ -321,6 +347,8 @@ def _desired(field: FieldSpec, references: References) -> Any:
     if field.to is not None:
         return references.ids(field)
     assert references.spec is not None
+    if field.keyed is not None:
+        return keyed.desired(field, references.spec)
     value = value_at(references.spec, field.name)
     if field.name == "tags" and value is not None:
         return frozenset(tag for tag in value if not is_owner_tag(tag))
@@ -328,6 +356,8 @@ def _desired(field: FieldSpec, references: References) -> Any:
 
 
 def _actual(field: FieldSpec, live: Live) -> Any:
+    if field.keyed is not None:
+        return keyed.actual(field, live)
     value = field.read(live)
     if field.name == "tags":
         return frozenset(tag for tag in live.tags if not is_owner_tag(tag))

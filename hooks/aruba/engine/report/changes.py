@@ -7,7 +7,7 @@ from typing import Any
 
 from hooks.aruba.engine.act.outcome import Done, Outcome
 from hooks.aruba.engine.decide.assessment import Assessment
-from hooks.aruba.engine.observe.diff import ImmutableField, actual_values, desired_values
+from hooks.aruba.engine.observe.diff import ImmutableField, compared_values, value_pairs
 from hooks.aruba.engine.read.policies import keeps_resource
 from hooks.aruba.engine.read.status import Origin
 from hooks.aruba.engine.report.progress import Progress, next_poll
@@ -113,9 +113,9 @@ def _drift(ctx: Assessment) -> str:
 
 def _differences(ctx: Assessment, names: Iterable[str]) -> str:
     live = ctx.observation.live
-    desired = desired_values(ctx.kind, ctx.references)
-    actual = actual_values(ctx.kind, live) if live is not None else {}
-    return _values((name, desired[name], actual.get(name)) for name in names)
+    assert live is not None, "only a resource that was seen can differ"
+    desired, actual = compared_values(ctx, live)
+    return _values(pair for name in names for pair in value_pairs(ctx.kind.by_name[name], desired[name], actual[name]))
 
 
 def _values(fields: Iterable[tuple[str, Any, Any]]) -> str:
@@ -156,9 +156,10 @@ def _unmanaged(ctx: Assessment) -> Iterator[str]:
     """Reports what somebody else attached. It is left alone, but not hidden."""
     for link in ctx.diff.unmanaged:
         ids = ", ".join(sorted(link.ids))
+        add, remove = ("make", "delete") if ctx.kind.by_name[link.field].keyed else ("attach", "detach")
         yield (
-            f"the cloud also has {ids} at spec.{link.field}, which the operator did not attach: "
-            f"add it to the spec, or detach it in the cloud"
+            f"the cloud also has {ids} at spec.{link.field}, which the operator did not {add}: "
+            f"add it to the spec, or {remove} it in the cloud"
         )
 
 

@@ -84,13 +84,14 @@ def request_failed(ctx: Assessment, failure: Failure) -> Progress | RetryLater:
 
 
 def _explained(ctx: Assessment, failure: Failure) -> tuple[Failure, str]:
-    """Returns a refused create with the class and the advice that the kind knows for it."""
-    if failure.cause is not Cause.SEMANTIC or (ctx.previous.resource_id and not ctx.kind.rotation):
+    """Returns a refused request with the class and the advice that the kind knows for it."""
+    if failure.cause is not Cause.SEMANTIC:
         return failure, ""
-    for refusal in ctx.kind.refusals:
+    like_create = not ctx.previous.resource_id or ctx.kind.rotation is not None
+    for refusal in (one for one in ctx.kind.refusals if like_create or one.also_changes):
         if re.search(refusal.pattern, failure.text, re.IGNORECASE) and (advice := refusal.advice(ctx.references.spec)):
             return failure._replace(cause=Cause.NOT_READY) if _may_pass(ctx, refusal) else failure, advice
-    return failure, published.advice(ctx.parent.spec, failure.text)
+    return failure, published.advice(ctx.parent.spec, failure.text) if like_create else ""
 
 
 def _may_pass(ctx: Assessment, refusal: Refusal) -> bool:

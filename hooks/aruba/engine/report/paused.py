@@ -84,7 +84,7 @@ def describe_step(ctx: Assessment) -> str:
         fields = ", ".join(f"spec.{name}" for name in change.fields)
         return f"Would send {requests.change_request(ctx, change, live).target} to change {fields}"
     if step is Step.DELETE:
-        return f"Would send {requests.delete_request(ctx.kind, ctx.resource_path).target}"
+        return f"Would send {requests.delete_request(ctx.kind, ctx.resource_path, ctx.references.spec).target}"
     if step is Step.ADOPT and live is not None:
         return f"Would adopt {live.id}, which has the same name"
     if step in (Step.RECORD_INTENT, Step.RETIRE):

@@ -13,12 +13,14 @@ from hooks.aruba.model.phases import TIMED, Phase, Reason
 from hooks.aruba.model.states import StateClass, classify_state
 from hooks.contract.replies import RetryLater
 from hooks.meta.objects import Raw
-from hooks.meta.times import format_time
+from hooks.meta.times import format_time, parse_time
 from hooks.runtime import requeue
 from hooks.runtime.requeue import seconds_in_phase
 
 QUIET = timedelta(seconds=60)
 """For this long a waiting object keeps a message that is still true: each write wakes all objects that refer to it."""
+HEARTBEAT = timedelta(minutes=5)
+"""How often the status records the progress of a slow resource."""
 
 
 class Progress(NamedTuple):
@@ -102,12 +104,27 @@ def retry_status_write(ctx: Assessment) -> float:
     return min(wait, requeue.MAX_WAIT)
 
 
+def _at_work(ctx: Assessment) -> bool:
+    """Whether it is time to record that the cloud is still working on a slow resource. An annotated timeout wins."""
+    live, last, began = (
+        ctx.observation.live,
+        ctx.previous.phase_start,
+        parse_time(ctx.previous.raw.get("phaseStartTime")),
+    )
+    if ctx.policies.timeout or last is None or began is None or live is None or not live.state:
+        return False
+    working = classify_state(ctx.kind.states, live.state) in (StateClass.IN_PROGRESS, StateClass.DELETING)
+    return working and ctx.now - began < ctx.kind.patience and ctx.now - last >= min(HEARTBEAT, ctx.timeout / 2)
+
+
 def has_progressed(ctx: Assessment) -> bool:
-    """Whether the cloud's state changed since the last pass, so that the timeout starts again.
+    """Whether the cloud's state changed since the last pass, or it works on a slow resource: the timeout restarts.
 
     Leaving the ready state is no progress, nor is a change of state that does not apply an accepted change.
     """
     live, before = ctx.observation.live, ctx.previous.cloud_state
+    if _at_work(ctx):
+        return True
     if ctx.resending or live is None or not before or live.state == before:
         return False
     return classify_state(ctx.kind.states, before) is not StateClass.READY

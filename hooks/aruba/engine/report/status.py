@@ -13,6 +13,7 @@ from hooks.aruba.engine.act.outcome import Done, Outcome
 from hooks.aruba.engine.decide.assessment import Assessment
 from hooks.aruba.engine.decide.step import PRESENT, Step
 from hooks.aruba.engine.observe.diff import as_set
+from hooks.aruba.engine.observe.made import records
 from hooks.aruba.engine.observe.observation import OTHERS, ResourceState
 from hooks.aruba.engine.observe.resource_owner import own_tag
 from hooks.aruba.engine.observe.rotation import sent_secret
@@ -144,6 +145,7 @@ def _resource(step: Step, ctx: Assessment, outcome: Outcome, progress: Progress,
             "namesakes": list(ctx.namesakes),
             **_shown(ctx, live),
             **_references(ctx, live),
+            **_made(ctx),
         }
     new = outcome.live if isinstance(outcome, Done) and not outcome.rival else None
     if new is not None and new.id and step in (Step.CREATE, Step.ADOPT):
@@ -221,6 +223,11 @@ def _shown(ctx: Assessment, live: Live) -> Raw:
         if isinstance(mark, (Seen, At)) and fields[name] in (None, "") and live.id == ctx.previous.id_of("resourceID"):
             del fields[name]  # a list may show less than a GET did
     return fields
+
+
+def _made(ctx: Assessment) -> Raw:
+    live = ctx.observation.ready
+    return {f.made_field: [" ".join(one) for one in records(ctx, f, live)] for f in ctx.kind.keyed} if live else {}
 
 
 def _plain(value: Any) -> str | int | None:

@@ -8,7 +8,7 @@ from datetime import datetime, timedelta
 from typing import Any
 
 from hooks.aruba.engine.decide.assessment import Assessment
-from hooks.aruba.engine.observe.diff import PendingChange, actual_values, desired_values
+from hooks.aruba.engine.observe.diff import PendingChange, compared_values, value_pairs
 from hooks.aruba.model.kind import Action, Rotate
 from hooks.aruba.model.live import Live
 from hooks.meta.text import one_line
@@ -54,8 +54,11 @@ def describe_change(ctx: Assessment, change: PendingChange, live: Live) -> str:
         return " and ".join(_moves(ctx, change))
     if isinstance(change.change, Rotate):
         return f"set the present value of spec.{change.change.field}"
-    desired, actual = desired_values(ctx.kind, ctx.references), actual_values(ctx.kind, live)
-    values = (f"spec.{name} {show_value(actual[name])} → {show_value(desired[name])}" for name in change.fields)
+    desired, actual = compared_values(ctx, live)
+    pairs = (
+        pair for name in change.fields for pair in value_pairs(ctx.kind.by_name[name], actual[name], desired[name])
+    )
+    values = (f"spec.{name} {show_value(old)} → {show_value(new)}" for name, old, new in pairs)
     return f"change {', '.join(values)}"
 
 

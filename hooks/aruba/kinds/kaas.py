@@ -1,0 +1,175 @@
+"""KaaS: a managed Kubernetes cluster. One PUT has all its node pools, and removes those that it lacks (api §8.15)."""
+
+from __future__ import annotations
+
+from datetime import timedelta
+from typing import Annotated
+
+from pydantic import Field
+
+from hooks.aruba.kinds import nodepool
+from hooks.aruba.kinds.elasticip import Period, billing_period
+from hooks.aruba.model.fields import version_numbers, without_none
+from hooks.aruba.model.impossible import ADDRESS, PREFIX
+from hooks.aruba.model.kind import Collection, Kind, Names, Part, Put, Refusal, Translation
+from hooks.aruba.model.live import Live
+from hooks.aruba.model.marks import At, AtLeast, Column, Grows, Ignored, Keyed, OnDelete, Seen, To, Version
+from hooks.aruba.model.schema import CommonStatus, InVpcSpec, Ref, Schema
+from hooks.meta.objects import Raw
+
+_CIDR = Field(pattern=f"^{ADDRESS}/{PREFIX}$", max_length=18)
+_VERSION = Field(pattern=r"^[0-9]{1,3}\.[0-9]{1,3}\.[0-9]{1,3}$", max_length=11)
+_ACCESS = "apiServerAccessProfile"
+
+
+def allowed_ranges(live: Live) -> object:
+    """A profile without ranges is open to all, which must not pass for a value that the cloud hides."""
+    return None if live.get(_ACCESS) is None else live.get(f"{_ACCESS}.authorizedIpRanges") or []
+
+
+class ApiServer(Schema):
+    """Who can reach the API server."""
+
+    allowedCIDRs: Annotated[
+        tuple[Annotated[str, _CIDR], ...] | None,
+        At(f"{_ACCESS}.authorizedIpRanges"),
+        Seen(allowed_ranges),
+        Field(max_length=100),
+    ] = None
+    """Address ranges that may connect to the API server. An empty list allows all."""
+    private: Annotated[bool | None, At(f"{_ACCESS}.enablePrivateCluster")] = None
+    """Whether the API server has only a private address."""
+
+
+class KaaSSpec(InVpcSpec):
+    """A managed Kubernetes cluster."""
+
+    kubernetesVersion: Annotated[str, At("kubernetesVersion.value"), Version(), Grows(), AtLeast(), _VERSION]
+    """Least version of Kubernetes, for example 1.33.2. A higher one upgrades the cluster."""
+    vpcReference: Annotated[Ref, To("VPC"), At("vpc")]
+    """The VPC of the cluster."""
+    subnetReference: Annotated[Ref, To("Subnet"), At("subnet")]
+    """The subnet that the cluster is connected to."""
+    nodeCIDR: Annotated[str, At("nodeCidr.address"), _CIDR]
+    """Range of the subnet that the cluster makes for its nodes. It must not overlap with a subnet of the VPC."""
+    podCIDR: Annotated[str | None, At("podCidr"), _CIDR] = None
+    """Range of the Pods' addresses. By default the platform chooses it."""
+    nodePools: Annotated[
+        tuple[nodepool.NodePool, ...],
+        At("nodePools"),
+        Keyed("name", nodepool.dates),
+        Field(min_length=1, max_length=50),
+    ]
+    """The node pools. A pool that you remove here is deleted only if the operator made it."""
+    highAvailability: Annotated[bool | None, At("ha"), Grows()] = None
+    """Whether the control plane is redundant. It cannot be turned off again."""
+    maxStorageGB: Annotated[int | None, At("storage.maxCumulativeVolumeSize"), Field(ge=1, le=1_000_000)] = None
+    """Limit in GB for all volumes of the cluster together."""
+    apiServer: ApiServer | None = None
+    """Who can reach the API server."""
+    billingPeriod: Annotated[Period, At("billingPlan.billingPeriod"), Seen(billing_period)] = "Hour"
+    """Billing period of the cluster."""
+    deleteLoadBalancerIPs: Annotated[bool, OnDelete("deleteOnCascade"), Ignored("only the deletion uses it")] = False
+    """Deletes the addresses of the cluster's load balancers with it, also those that have an ElasticIP object."""
+
+
+class KaaSStatus(CommonStatus):
+    """Observed state of a KaaS."""
+
+    kubernetesVersion: Annotated[str | None, At("kubernetesVersion.value"), Column("Version")] = None
+    """Version that the cluster runs. If an upgrade was refused, the spec can go back to this one."""
+    nodes: Annotated[int | None, Seen(nodepool.count), Column("Nodes", type="integer")] = None
+    """Number of nodes in all pools."""
+    managementIP: Annotated[str | None, At("managementIp"), Column("Management IP", priority=1)] = None
+    """Management address of the cluster, if the cloud tells it."""
+
+
+def write(properties: Raw) -> Raw:
+    return {**properties, "nodePools": [nodepool.write(pool) for pool in properties["nodePools"]]}
+
+
+def read(live: Live) -> Live:
+    """Returns the resource in the shape of a request. A plan's resource has that shape already."""
+    properties = {
+        "kubernetesVersion": {"value": live.get("kubernetesVersion.value")},
+        "nodeCidr": {"address": live.get("nodecidr.address") or live.get("nodeCidr.address")},
+        "podCidr": live.get("podcidr.address") or live.get("podCidr"),
+        "nodePools": nodepool.read(live),
+        **{name: live.get(name) for name in ("vpc", "subnet", "ha", "storage", "billingPlan", _ACCESS)},
+    }
+    return live._replace(body={**live.body, "properties": without_none(properties)})
+
+
+def newer_version(spec: KaaSSpec, live: Live) -> str | None:
+    """The platform upgrades a cluster whose version has lost its support."""
+    runs = str(live.get("kubernetesVersion.value") or "")
+    if version_numbers(runs) <= version_numbers(spec.kubernetesVersion):
+        return None
+    return (
+        f"the cluster runs {runs} and cannot go back to {spec.kubernetesVersion}: set spec.kubernetesVersion to {runs}"
+    )
+
+
+def known_version(spec: KaaSSpec) -> str:
+    return f"The cloud does not offer spec.kubernetesVersion {spec.kubernetesVersion} here: choose one from its console"
+
+
+def free_range(spec: KaaSSpec) -> str:
+    return f"Set spec.nodeCIDR to a private range that no subnet of the VPC overlaps with, instead of {spec.nodeCIDR}"
+
+
+_CHANGING = ("kubernetesVersion", "nodePools", "highAvailability", "maxStorageGB", "billingPeriod")
+_POOL = {"name": "main", "flavorName": "K2A4", "zone": "ITBG-1", "nodes": 2}
+_SAMPLE = {
+    "kubernetesVersion": "1.33.2",
+    "vpcReference": {"name": "shop-net", "namespace": "default"},
+    "subnetReference": {"name": "shop-front", "namespace": "default"},
+    "nodeCIDR": "172.16.0.0/24",
+    "nodePools": [_POOL],
+    "projectReference": {"name": "shop-prod", "namespace": "default"},
+}
+
+KAAS = Kind(
+    names=Names("KaaS", "kaases", "kas", "arukas"),
+    spec=KaaSSpec,
+    status=KaaSStatus,
+    collection=Collection("/projects/{project}/providers/Aruba.Container/kaas"),
+    fixed={"preset": False, "ha": False},
+    delete_query={"deleteOnCascade": "false"},
+    parts=(Part("nodeCidr.name", "nodecidr.uri"), Part("securityGroup.name", "securityGroup.uri")),
+    changes=(
+        Put(
+            ("tags", *_CHANGING, "apiServer.allowedCIDRs", "apiServer.private"),
+            body=("kubernetesVersion", "nodePools", "ha", "storage", "billingPlan", _ACCESS),
+            doubtful=("nodePools",),  # each PUT disturbs the cluster for minutes
+            translated=True,
+        ),
+    ),
+    translation=Translation(write, read, dict),
+    checks=nodepool.CHECKS,
+    impossible=nodepool.IMPOSSIBLE,
+    notes=(newer_version,),
+    refusals=(
+        Refusal(r"\bKubernetesVersion\b", known_version, also_changes=True),
+        Refusal(r"\bNodeCidr\b", free_range),
+        *nodepool.REFUSALS,
+    ),
+    recreate=False,
+    group="containers",
+    precious=True,
+    patience=timedelta(minutes=45),
+    sample=_SAMPLE,
+    full_sample={
+        "tenant": "ARU-000001",
+        "region": "ITBG-Bergamo",
+        "tags": ["shop"],
+        **_SAMPLE,
+        "podCIDR": "10.244.0.0/16",
+        "nodePools": [_POOL, _POOL | {"name": "jobs", "zone": "ITBG-2", "autoscaling": {"min": 1, "max": 5}}],
+        "highAvailability": True,
+        "maxStorageGB": 200,
+        "apiServer": {"allowedCIDRs": ["203.0.113.0/24"], "private": False},
+        "billingPeriod": "Hour",
+        "deleteLoadBalancerIPs": False,
+    },
+)

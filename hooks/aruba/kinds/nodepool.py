@@ -1,0 +1,114 @@
+"""The node pools of a KaaS. They are no kind, because the API can neither create nor delete one alone (api §8.15)."""
+
+from __future__ import annotations
+
+from typing import Annotated, Any
+
+from pydantic import Field
+
+from hooks.aruba.model.fields import raw_at, without_none
+from hooks.aruba.model.kind import Check, Impossible, Refusal
+from hooks.aruba.model.live import Live
+from hooks.aruba.model.marks import At, CaseInsensitive, Unless
+from hooks.aruba.model.schema import Schema
+from hooks.meta.objects import Raw
+
+
+class Bounds(Schema):
+    """Lets the cloud choose the number of nodes."""
+
+    min: Annotated[int, At("minCount"), Field(ge=0, le=1000)]
+    """Least number of nodes."""
+    max: Annotated[int, At("maxCount"), Field(ge=1, le=1000)]
+    """Greatest number of nodes."""
+
+
+class NodePool(Schema):
+    """Nodes of one flavor in one data center."""
+
+    name: Annotated[str, At("name"), Field(pattern=r"^[A-Za-z0-9][-A-Za-z0-9_.]*$", max_length=63)]
+    """Name of the pool. Another name is another pool."""
+    flavorName: Annotated[str, At("instance"), CaseInsensitive(), Field(min_length=1, max_length=63)]
+    """Flavor of the nodes, for example K2A4 with 2 CPUs and 4 GB of memory."""
+    zone: Annotated[str, At("dataCenter"), CaseInsensitive(), Field(min_length=1, max_length=63)]
+    """Data center of the nodes, for example ITBG-1."""
+    nodes: Annotated[int | None, At("nodes"), Unless("autoscaling"), Field(ge=0, le=1000)] = None
+    """Number of nodes. With autoscaling it is optional, and only a new pool starts with it."""
+    autoscaling: Bounds | None = None
+    """Lets the cloud choose the number of nodes. Without it, autoscaling is off."""
+
+
+def _shown(live: Live) -> list[Any]:
+    """Aruba's SDK expects the second spelling."""
+    pools = live.get("nodePools") or live.get("nodesPool")
+    return pools if isinstance(pools, list) else []
+
+
+def dates(live: Live) -> list[Any]:
+    return [raw_at(pool, "creationDate") for pool in _shown(live)]
+
+
+def count(live: Live) -> int | None:
+    return sum(pool["nodes"] for pool in read(live) or ()) if read(live) else None
+
+
+def read(live: Live) -> list[Raw] | None:
+    """Returns the pools in the shape of a request, or None unless a request could repeat each one as it is."""
+    pools = [_as_requested(pool) for pool in _shown(live)]
+    return pools if pools and all(map(_complete, pools)) else None
+
+
+def _as_requested(pool: Any) -> Raw:
+    scaling = raw_at(pool, "autoscaling") is True
+    shown = {name: raw_at(pool, name) for name in ("name", "nodes", *(("minCount", "maxCount") if scaling else ()))}
+    for name in ("instance", "dataCenter"):
+        shown[name] = raw_at(pool, f"{name}.code") or raw_at(pool, f"{name}.name") or raw_at(pool, name)
+    return without_none(shown | {"autoscaling": scaling})
+
+
+def _complete(pool: Raw) -> bool:
+    numbers = ("nodes", "minCount", "maxCount") if pool["autoscaling"] else ("nodes",)
+    texts = all(isinstance(pool.get(name), str) and pool[name] for name in ("name", "instance", "dataCenter"))
+    return texts and all(isinstance(pool.get(name), int) for name in numbers)
+
+
+def write(pool: Raw) -> Raw:
+    """The API needs the flag, and a count within the bounds."""
+    if "maxCount" not in pool:
+        return pool | {"autoscaling": False}
+    return pool | {"autoscaling": True, "nodes": min(max(pool.get("nodes", 1), pool["minCount"]), pool["maxCount"])}
+
+
+def pools_have_a_size(spec: Any) -> str | None:
+    for pool in spec.nodePools:
+        if pool.autoscaling is None and not pool.nodes:
+            return f"spec.nodePools[{pool.name}] needs nodes of at least 1, or autoscaling"
+        if pool.autoscaling is not None and pool.autoscaling.min > pool.autoscaling.max:
+            return f"spec.nodePools[{pool.name}].autoscaling.min is above max: lower it, or raise max"
+    return None
+
+
+def known_flavors(spec: Any) -> str:
+    flavors = ", ".join(dict.fromkeys(pool.flavorName for pool in spec.nodePools))
+    return f"The cloud does not offer a flavorName of spec.nodePools ({flavors}): choose another one, such as K2A4"
+
+
+def same_zone(spec: Any) -> str:
+    return "A pool cannot move: restore its zone in spec.nodePools, or give the pool a new name to replace it"
+
+
+CHECKS = (Check(("nodePools",), pools_have_a_size),)
+IMPOSSIBLE = (
+    Impossible(
+        "self.nodePools.exists(one, !has(one.autoscaling) && (!has(one.nodes) || one.nodes < 1))",
+        "each pool of spec.nodePools needs nodes of at least 1, or autoscaling",
+    ),
+    Impossible(
+        "self.nodePools.exists(one, has(one.autoscaling) && one.autoscaling.min > one.autoscaling.max)",
+        "autoscaling.min of a pool in spec.nodePools is above its max: lower it, or raise max",
+    ),
+)
+REFUSALS = (
+    Refusal(r"\bInstance\b.*not found", known_flavors, also_changes=True),
+    Refusal(r"\bDataCenter cannot be modified", same_zone, also_changes=True),
+)

@@ -1,0 +1,249 @@
+"""A PUT of a cluster has all its pools. It must undo neither the autoscaler nor a person."""
+
+from __future__ import annotations
+
+import asyncio
+from typing import Any
+
+import pytest
+
+from tests.kinds.data.kaas import JOBS, MAIN
+from tests.support import kinds
+from tests.support.adoption import key, orphaned_resources, with_resource_id
+from tests.support.console import last_call
+from tests.support.edits import attempt, edit, ready, up, up_to_date
+from tests.support.running_system import running_system
+from tests.support.system import HOOKS, System
+
+pytestmark = pytest.mark.kinds("KaaS")
+
+Object = dict[str, Any]
+KAAS = "KaaS"
+SOON = {"ARUBA_LISTING_AGE": "10s"}
+SCALING = MAIN | {"autoscaling": {"min": 1, "max": 6}}
+REFUSAL = {"status": 400, "body": {"title": "Bad Request", "errors": [{"field": "Quota", "message": "exceeded"}]}}
+
+
+async def pools(system: System, made: str) -> dict[str, int]:
+    return {pool["name"]: pool["nodes"] for pool in await system.admin("GET", f"resources/{made}/pools")}
+
+
+async def at_console(system: System, made: str, name: str, nodes: int) -> None:
+    await system.admin("POST", f"resources/{made}/pools", {"name": name, "nodes": nodes})
+
+
+async def change(system: System, field: str, value: Any) -> None:
+    await edit(system, KAAS, field, value)
+    await system.until(lambda: up_to_date(system, KAAS))
+
+
+async def told(system: System, text: str) -> None:
+    async def says() -> bool:
+        return text in (await system.status(KAAS, "shop")).get("message", "")
+
+    await system.until(says)
+
+
+async def next_put(system: System, then: Object) -> None:
+    await system.faults({"match": {"method": "PUT"}, "times": 1, "then": then})
+
+
+@pytest.mark.quick
+async def test_neither_the_autoscaler_nor_a_person_is_undone() -> None:
+    """The operator's last reading is older than both changes."""
+    async with running_system() as system:
+        made = await up(system, KAAS)
+        await change(system, "nodePools", [SCALING, JOBS])
+        await at_console(system, made, "main", 5)
+        await at_console(system, made, "theirs", 3)
+        await change(system, "nodePools", [SCALING])
+        assert await pools(system, made) == {"main": 5, "theirs": 3}
+        await told(system, "also has theirs at spec.nodePools, which the operator did not make")
+        await at_console(system, made, "main", 6)
+        await change(system, "tags", ["other-tag"])
+        await change(system, "kubernetesVersion", "1.33.2")
+        assert await pools(system, made) == {"main": 6, "theirs": 3}
+        status = await system.status(KAAS, "shop")
+        assert (status["nodes"], status["kubernetesVersion"]) == (9, "1.33.2")
+
+
+async def test_the_count_of_a_scaling_pool_is_no_difference_and_follows_new_bounds() -> None:
+    async with running_system(environ=SOON) as system:
+        made = await up(system, KAAS)
+        await change(system, "nodePools", [SCALING])
+        since = await last_call(system)
+        await at_console(system, made, "main", 6)
+        await change(system, "nodePools", [SCALING | {"nodes": 3}])
+        await asyncio.sleep(60)
+        assert await system.writes(since) == []
+        for pool, nodes in (
+            (SCALING | {"autoscaling": {"min": 1, "max": 7}}, 6),
+            (SCALING | {"autoscaling": {"min": 1, "max": 4}}, 4),
+            (MAIN, 2),
+        ):
+            await change(system, "nodePools", [pool])
+            assert await pools(system, made) == {"main": nodes}
+
+
+async def test_no_put_for_what_somebody_has_done_meanwhile() -> None:
+    async with running_system() as system:
+        made = await up(system, KAAS)
+        await asyncio.sleep(30)
+        since = await last_call(system)
+        await at_console(system, made, "main", 3)
+        await change(system, "nodePools", [MAIN | {"nodes": 3}])
+        assert await system.writes(since) == []
+
+
+@pytest.mark.parametrize("killed", [False, True])
+async def test_a_pool_is_ours_although_the_reply_was_lost(killed: bool) -> None:
+    async with running_system() as system:
+        made = await up(system, KAAS)
+        await system.quirks(neverSettle=KAAS)
+        await next_put(system, {"drop": "after", "delay": 1})
+        await edit(system, KAAS, "nodePools", [MAIN, JOBS])
+        await system.until(lambda: system.calls(method="PUT"), every=0.01)
+        if killed:
+            system.net.cut(HOOKS)
+        await asyncio.sleep(3)
+        assert "jobs" in await pools(system, made)
+        await edit(system, KAAS, "nodePools", [MAIN])
+        if killed:
+            system.operator.gate.cut_off()
+            system.start_hooks()
+        await system.quirks(neverSettle=None)
+        await system.until(lambda: up_to_date(system, KAAS), within=400)
+        await asyncio.sleep(400)
+        assert await pools(system, made) == {"main": 2}
+
+
+async def test_a_pool_of_the_create_is_ours_although_the_spec_dropped_it_at_once() -> None:
+    async with running_system() as system:
+        await ready(system, KAAS)
+        await system.faults({"match": {"method": "POST", "path": "kaas$"}, "times": 1, "then": {"drop": "after"}})
+        await system.apply(kinds.subject(KAAS, nodePools=[MAIN, JOBS]))
+        await system.until(lambda: kinds.posted(system, KAAS), every=0.01)
+        await change(system, "nodePools", [MAIN])
+        assert await pools(system, (await system.status(KAAS, "shop"))["resourceID"]) == {"main": 2}
+
+
+@pytest.mark.parametrize("history", ["replaced", "removed", "lost", "refused", "named"])
+async def test_a_persons_pool_stays_whatever_its_name_once_meant(history: str) -> None:
+    async with running_system(environ=SOON) as system:
+        made = await up(system, KAAS)
+        if history in ("replaced", "removed"):
+            await change(system, "nodePools", [MAIN, JOBS])
+        if history in ("lost", "refused"):
+            await system.faults(
+                {"match": {"method": "PUT"}, "then": {"drop": "before"} if history == "lost" else REFUSAL}
+            )
+            await edit(system, KAAS, "nodePools", [MAIN, JOBS])
+            await told(system, "Change failed")
+        if history in ("removed", "lost"):
+            await change(system, "nodePools", [MAIN])
+        await system.admin("DELETE", "faults")
+        await system.admin("DELETE", f"resources/{made}/pools/jobs")
+        theirs = {"name": "jobs", "nodes": 1, "instance": "K4A8", "dataCenter": "ITBG-2"}
+        await system.admin("POST", f"resources/{made}/pools", theirs)
+        if history == "named":
+            await change(system, "nodePools", [MAIN, JOBS])
+        await change(system, "nodePools", [MAIN | {"nodes": 3}])
+        assert await pools(system, made) == {"main": 3, "jobs": 1}
+
+
+async def test_no_pool_of_an_adopted_cluster_is_ours_also_after_a_create_that_failed() -> None:
+    async with running_system() as system:
+        items = [*kinds.needs(KAAS), kinds.subject(KAAS, nodePools=[MAIN, JOBS])]
+        ids = await orphaned_resources(system, *items)
+        await system.apply(*(with_resource_id(item, ids[key(item)]) for item in items[:-1]))
+        items[-1]["metadata"]["annotations"] = {"arubacloud.com/resource-name": "another"}
+        await system.apply(items[-1])
+        await told(system, "Set spec.nodeCIDR")
+        named = {"arubacloud.com/resource-id": ids[KAAS, "shop"], "arubacloud.com/adoption-policy": "always"}
+        await system.patch(KAAS, "shop", {"metadata": {"annotations": named | {"arubacloud.com/resource-name": None}}})
+        await change(system, "nodePools", [MAIN | {"nodes": 3}])
+        assert await pools(system, ids[KAAS, "shop"]) == {"main": 3, "jobs": 1}
+        assert (await system.status(KAAS, "shop"))["origin"] == "Adopted"
+
+
+@pytest.mark.parametrize("shown", [None, [], [{"name": "main", "nodes": 2}]])
+async def test_nothing_is_sent_while_the_cloud_hides_pools(shown: Any) -> None:
+    async with running_system() as system:
+        made = await up(system, KAAS)
+        since = await last_call(system)
+        await system.admin("POST", f"resources/{made}", {"properties": {"nodePools": shown}})
+        await edit(system, KAAS, "tags", ["other-tag"])
+        await told(system, "does not show all of spec.nodePools")
+        assert await system.writes(since) == []
+
+
+async def test_other_shapes_of_a_cluster() -> None:
+    async with running_system() as system:
+        await system.quirks(thinCluster=True, poolsMisnamed=True, putResetsOmitted=True)
+        made = await up(system, KAAS)
+        await change(system, "nodePools", [JOBS])
+        await asyncio.sleep(400)
+        assert (await pools(system, made), len(await system.calls(method="PUT"))) == ({"jobs": 1}, 1)
+
+
+async def test_a_removal_that_the_cloud_ignores_is_sent_once() -> None:
+    async with running_system() as system:
+        await system.quirks(putKeepsPools=True)
+        await up(system, KAAS)
+        await edit(system, KAAS, "nodePools", [JOBS])
+        await system.until(lambda: kinds.reason_is(system, KAAS, "Timeout"), within=900, every=10)
+        assert len(await system.calls(method="PUT")) == 1
+
+
+async def test_drift_names_the_pool_and_the_field() -> None:
+    async with running_system(environ=SOON) as system:
+        made = await up(system, KAAS)
+        await system.patch(KAAS, "shop", {"metadata": {"annotations": {"arubacloud.com/drift-policy": "report"}}})
+        await at_console(system, made, "main", 4)
+        await told(system, "Drift: spec.nodePools[main].nodes is 2, the cloud has 4. ")
+
+
+async def test_bad_input_names_the_field_and_the_next_edit_mends_it() -> None:
+    async with running_system() as system:
+        made = await up(system, KAAS)
+        for field, value, text in (
+            ("nodePools", [MAIN | {"nodes": 0}], "spec.nodePools[main] needs nodes"),
+            ("nodePools", [MAIN | {"autoscaling": {"min": 3, "max": 2}}], "autoscaling.min is above max"),
+            ("nodePools", [MAIN | {"flavorName": "K9A9"}], "flavorName of spec.nodePools (K9A9)"),
+            ("nodePools", [MAIN | {"zone": "ITBG-2"}], "restore its zone in spec.nodePools"),
+            ("kubernetesVersion", "1.99.0", "does not offer spec.kubernetesVersion 1.99.0"),
+        ):
+            await edit(system, KAAS, field, value)
+            await told(system, text)
+            await change(system, field, kinds.subject(KAAS)["spec"][field])
+        assert await pools(system, made) == {"main": 2}
+        for wrong in ([], [MAIN, MAIN]):
+            assert (await attempt(system, KAAS, {"nodePools": wrong})).status_code == 422
+
+
+async def test_versions_and_redundancy_only_go_up() -> None:
+    async with running_system(environ=SOON) as system:
+        made = await up(system, KAAS)
+        await change(system, "highAvailability", True)
+        for spec in ({"kubernetesVersion": "1.9.9"}, {"kubernetesVersion": "1.32.2"}, {"highAvailability": False}):
+            refusal = await attempt(system, KAAS, spec)
+            assert (refusal.status_code, f"{next(iter(spec))} can only" in refusal.text) == (422, True)
+        await change(system, "highAvailability", None)
+        await system.admin("POST", f"resources/{made}", {"properties": {"kubernetesVersion": {"value": "1.34.1"}}})
+        await told(system, "set spec.kubernetesVersion to 1.34.1")
+        await change(system, "tags", ["other-tag"])
+        sent = (await system.calls(method="PUT"))[-1]["requestBody"]["properties"]
+        assert (sent["kubernetesVersion"], sent["ha"]) == ({"value": "1.34.1"}, True)
+
+
+@pytest.mark.parametrize("asked", [False, True])
+async def test_the_addresses_of_load_balancers_go_only_on_request(asked: bool) -> None:
+    async with running_system() as system:
+        made = await up(system, KAAS)
+        project = (await system.status("Project", "shop"))["resourceID"]
+        address = await system.admin("POST", "resources", {"kind": "ElasticIP", "projectId": project, "name": "front"})
+        await system.admin("POST", f"resources/{made}", {"uses": [address["id"]]})
+        await change(system, "deleteLoadBalancerIPs", asked)
+        await system.delete(KAAS, "shop")
+        await system.until(lambda: kinds.absent(system, KAAS))
+        assert (len(await system.resources("ElasticIP")), await system.calls(method="PUT")) == (0 if asked else 1, [])

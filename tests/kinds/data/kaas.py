@@ -1,0 +1,92 @@
+from tests.kinds.data import (
+    ELSEWHERE,
+    IN_PROJECT,
+    LOWER_CASE_REGION,
+    OTHER_TENANT,
+    SECOND,
+    SHOP,
+    TAGS,
+    Fixed,
+    KindData,
+    Object,
+    by_cloud,
+    by_rule,
+)
+
+MAIN = {"name": "main", "flavorName": "K2A4", "zone": "ITBG-1", "nodes": 2}
+JOBS = {"name": "jobs", "flavorName": "K4A8", "zone": "ITBG-2", "nodes": 1}
+SPEC = {
+    **IN_PROJECT,
+    "tags": ["cluster"],
+    "kubernetesVersion": "1.32.3",
+    "vpcReference": SHOP,
+    "subnetReference": SHOP,
+    "nodeCIDR": "172.16.0.0/24",
+    "podCIDR": "10.200.0.0/16",
+    "nodePools": [MAIN],
+    "highAvailability": False,
+    "maxStorageGB": 100,
+    "apiServer": {"allowedCIDRs": ["192.0.2.0/24"], "private": False},
+    "billingPeriod": "Hour",
+}
+
+
+def put(given: Object) -> Object:
+    spec = SPEC | given
+    return {
+        "kubernetesVersion": {"value": spec["kubernetesVersion"]},
+        "nodePools": [
+            {"name": p["name"], "instance": p["flavorName"], "dataCenter": p["zone"], "nodes": p["nodes"]}
+            | {"autoscaling": False}
+            for p in spec["nodePools"]
+        ],
+        "ha": spec["highAvailability"],
+        "storage": {"maxCumulativeVolumeSize": spec["maxStorageGB"]},
+        "billingPlan": {"billingPeriod": spec["billingPeriod"]},
+        "apiServerAccessProfile": {
+            "authorizedIpRanges": spec["apiServer"]["allowedCIDRs"],
+            "enablePrivateCluster": spec["apiServer"]["private"],
+        },
+    }
+
+
+DATA = KindData(
+    plural="kaases",
+    spec=SPEC,
+    fixed={
+        "region": Fixed(by_rule("ITBG-Other", "RegionMustMatchVPC")),
+        "projectReference": Fixed(OTHER_TENANT),
+        "vpcReference": Fixed(by_rule(ELSEWHERE, "VPCMustMatchSubnet")),
+        "subnetReference": Fixed(by_rule(ELSEWHERE, "ProjectMustMatchSubnet"), SECOND),
+        "nodeCIDR": Fixed(by_cloud("192.168.0.0/16", "Set spec.nodeCIDR to a private range"), "172.17.0.0/24"),
+        "podCIDR": Fixed(good="10.201.0.0/16"),
+    },
+    edits={
+        "tags": TAGS,
+        "kubernetesVersion": ("1.33.2", "1.34.1"),
+        "nodePools": ([MAIN, JOBS], [MAIN | {"nodes": 3}]),
+        "highAvailability": (),
+        "maxStorageGB": (200, 300),
+        "billingPeriod": ("Month", "Year"),
+        "apiServer.allowedCIDRs": (["198.51.100.0/24", "203.0.113.0/24"], []),
+        "apiServer.private": (True, False),
+    },
+    spelled={"properties": {"kubernetesVersion": {"value": "v1.32.3"}}, **LOWER_CASE_REGION},
+    drift=({"properties": {"kubernetesVersion": {"value": "1.32.3"}, "apiServerAccessProfile": {"x": 1}}}, "PUT"),
+    recreated=False,
+    put=put,
+    put_has_region=True,
+    never_hidden=("nodePools",),
+    unset={
+        "podCIDR": {"properties": {"podcidr": {"address": "10.9.0.0/16"}}},
+        "highAvailability": {"properties": {"ha": True}},
+        "maxStorageGB": {"properties": {"storage": {"maxCumulativeVolumeSize": 7}}},
+        "billingPeriod": {"properties": {"billingPlan": {"billingPeriod": "Month"}}},
+    },
+    parts=2,
+    columns=(
+        ("Version", ".status.kubernetesVersion", 0),
+        ("Nodes", ".status.nodes", 0),
+        ("Management IP", ".status.managementIP", 1),
+    ),
+)
