@@ -13,7 +13,7 @@ from tests.support import kinds
 from tests.support.adoption import key, orphaned_resources, with_resource_id
 from tests.support.checks import settled
 from tests.support.console import last_call
-from tests.support.edits import cloud_has, edit, spares, up, up_to_date, values
+from tests.support.edits import cloud_has, edit, present, spares, up, up_to_date, values
 from tests.support.importing import check_adoption, imported
 from tests.support.kinds import shown
 from tests.support.manifests import TARGETS, ref
@@ -90,7 +90,12 @@ async def omitted(kind: str, field: str) -> None:
         made = await adopted(system, kind, field)
         before = resource(system, made)
         for other in sorted(kinds.KINDS[kind].mutable - {field} - set(TARGETS)):
-            await edit(system, kind, other, values(kind, other)[0] if other != "billingPeriod" else "Hour")
+            await edit(
+                system,
+                kind,
+                other,
+                next(iter(values(kind, other)), present(kind, other)) if other != "billingPeriod" else "Hour",
+            )
             await system.until(lambda: up_to_date(system, kind), within=20)
         now, member = resource(system, made), member_of(kind, field)
         assert now[member] == before[member]

@@ -61,7 +61,7 @@ def _enum_values(schema: Any) -> Iterator[str]:
 
 def _spec_value(kind: Kind, field: FieldSpec, raw: dict[str, Any], actual: Any, allowed: tuple[str, ...]) -> Any:
     """Returns the first value that equals the actual one: from the schema, from the API, or after its translation."""
-    candidates = allowed if isinstance(actual, str) else ()
+    candidates = allowed if isinstance(actual, str) and not field.at_least else ()
     for candidate in (*candidates, raw[field.name], actual):
         desired = {**raw, field.name: candidate}
         if kind.translation is not None:

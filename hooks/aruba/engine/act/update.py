@@ -50,6 +50,10 @@ async def update(ctx: Assessment, ports: Ports, deadline: Deadline) -> Outcome:
     held = held or await held_by_other(ctx, pending.add, ports, deadline)
     if held is not None:
         return held
+    return await _send(ctx, pending, live, ports, deadline)
+
+
+async def _send(ctx: Assessment, pending: PendingChange, live: Live, ports: Ports, deadline: Deadline) -> Outcome:
     if isinstance(pending.change, Action):
         return await attach(ctx, pending, live, ports, deadline)
     if isinstance(pending.change, Rotate):
