@@ -105,6 +105,8 @@ def member_of(kind: str, field: str) -> str:
     """Returns the member of `resource` that holds this field."""
     if field in TARGETS or field == "powerState":
         return "links" if field in TARGETS else "state"
+    if field == "podCIDR":
+        return "podcidr"
     at = kinds.KINDS[kind].by_name[field].at
     return at.path.split(".")[0] if at is not None else "location" if field == "region" else field
 

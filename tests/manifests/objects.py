@@ -70,5 +70,5 @@ def refusals(crd: dict[str, Any], old: dict[str, Any], new: dict[str, Any]) -> l
 
 def _broken(schema: dict[str, Any], old: Any, new: Any) -> list[str]:
     names = {"self": new, "oldSelf": old}
-    context = cel.Context(variables=names)
+    context = cel.Context(variables=names, functions={"split": lambda text, mark: text.split(mark)})
     return [r["fieldPath"] for r in schema.get(RULES, ()) if compiled(r["rule"]).execute(context) is not True]

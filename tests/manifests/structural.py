@@ -27,6 +27,7 @@ WORDS = {
 EITHER = "x-kubernetes-int-or-string"
 ANYWHERE = {"type", "description", "default", "nullable", RULES}
 REASONS = {"FieldValueInvalid", "FieldValueForbidden", "FieldValueRequired", "FieldValueDuplicate"}
+FOR_VERSIONS = {"int", "split"}
 CORE = {"has", "size"}
 PYTHON = {"string": str, "integer": int, "number": (int, float), "boolean": bool, "array": list, "object": dict}
 
@@ -93,7 +94,11 @@ def _rules(node: Node, path: str) -> Iterator[str]:
     for rule in node.get(RULES, ()):
         where = f"{path}: rule {rule.get('rule', '')[:30]!r}"
         program = cel.compile(rule["rule"])
-        if named := {word for word in program.functions() if word.isidentifier() and word[0] != "_"} - CORE:
+        if (
+            named := {word for word in program.functions() if word.isidentifier() and word[0] != "_"}
+            - CORE
+            - FOR_VERSIONS
+        ):
             yield f"{where}: outside the common core: {named}"
         if rule.get("reason", "FieldValueInvalid") not in REASONS:
             yield f"{where}: reason {rule['reason']}"

@@ -70,9 +70,10 @@ def test_the_immutable_fields_have_a_rule_with_a_message(crd_of, kind):
         for rule in schema_of(crd_of[kind]).get("x-kubernetes-validations", [])
     }
     seeds = {field.name for field in CATALOG[kind].fields if field.seed}
-    assert set(rules) - {"sizeGB"} - seeds == set(data(kind).fixed) - set(CATALOG[kind].replace.fields)
+    growing = {"sizeGB": "grow", "kubernetesVersion": "go up", "highAvailability": "be turned on or raised"}
+    assert set(rules) - set(growing) - seeds == set(data(kind).fixed) - set(CATALOG[kind].replace.fields)
     for name, rule in rules.items():
-        end = "can only grow" if name == "sizeGB" else "cannot be changed"
+        end = f"can only {growing[name]}" if name in growing else "cannot be changed"
         assert rule["message"].startswith(f"{name} {end} once the resource exists")
         assert "Do not use --force" in rule["message"]
         assert rule["reason"] == "FieldValueForbidden"
@@ -122,6 +123,13 @@ def test_an_existing_volume_can_grow_but_not_shrink(crd_of):
     assert refusals(crd_of["BlockStorage"], old, with_field(old, "sizeGB", 41)) == []
     assert refusals(crd_of["BlockStorage"], old, with_field(old, "sizeGB", 39)) == [".spec.sizeGB"]
     assert refusals(crd_of["BlockStorage"], old, with_field(old, "sizeGB", None)) == [".spec.sizeGB"]
+
+
+def test_a_version_goes_up_by_its_numbers_or_back_to_the_one_that_runs(crd_of):
+    old = with_field(thing("KaaS", resourceID="abc", kubernetesVersion="1.8.0"), "kubernetesVersion", "1.9.9")
+    for version in ("1.9.9", "1.9.10", "1.10.0", "2.0.0", "1.8.0", "1.9.8", "1.8.999", "0.10.10"):
+        lower = [".spec.kubernetesVersion"] * (version in ("1.9.8", "1.8.999", "0.10.10"))
+        assert refusals(crd_of["KaaS"], old, with_field(old, "kubernetesVersion", version)) == lower, version
 
 
 def test_a_volume_can_shrink_before_it_exists(crd_of):

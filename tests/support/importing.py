@@ -47,7 +47,8 @@ async def check_adoption(system: System, items: list[Object]) -> None:
     await system.apply(*reversed(items))
     await system.until(lambda: all_settled(system))
     ids = {item["status"]["resourceID"] for item in await system.objects()}
-    assert ids == set(before)
+    parts = {own.id for one in system.simulator.world.store for own in one.hidden.get("own", ())}
+    assert ids == set(before) - parts
     await asyncio.sleep(400)  # longer than the interval between two reads
     assert await all_settled(system), await system.told()
     for item in await system.objects():

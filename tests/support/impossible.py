@@ -79,6 +79,16 @@ CASES = [
         "CloudServer", "dataVolumeReferences", [[_ref("shop-web1-boot")], [_ref("a")] * 2], [[_ref("a"), _ref("b")]]
     ),
     *_each("CloudServer", "elasticIPReference", [], [_ref("")]),
+    *_each(
+        "DBaaS", "autoscaling", [{}, {"freeGB": 2}, {"enabled": True}], [{"enabled": False}, {"freeGB": 2, "stepGB": 5}]
+    ),
+    *_each(
+        "KaaS",
+        "nodePools",
+        [{}, {"nodes": 0}, {"autoscaling": {"min": 2, "max": 1}}],
+        [{"nodes": 1}, {"autoscaling": {"min": 0, "max": 1}}],
+        lambda size: {"nodePools": [{"name": "main", "flavorName": "K2A4", "zone": "ITBG-1", **size}]},
+    ),
     *_each("VPC", "projectReference", [_ref("")], []),
     *_each("KeyPair", "value", ["~/.ssh/id_rsa.pub", "AAAAC3Nz", "-----BEGIN"], ["ecdsa-sha2-nistp256 AAAAE2Vj\n"]),
 ]
