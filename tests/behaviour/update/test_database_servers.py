@@ -30,6 +30,15 @@ async def test_storage_that_grew_by_itself_stays() -> None:
         assert cloud_has(system, DBAAS, made, "autoscaling.stepGB") == 5
 
 
+async def test_the_numbers_turn_autoscaling_on() -> None:
+    async with running_system() as system:
+        made = await up(system, DBAAS)
+        for enabled in (False, None):
+            await edit(system, DBAAS, "autoscaling.enabled", enabled)
+            await system.until(lambda: up_to_date(system, DBAAS))
+            assert cloud_has(system, DBAAS, made, "autoscaling.enabled") is (enabled is None)
+
+
 @pytest.mark.parametrize("hidden", [False, True])
 async def test_its_address_is_shown_and_held_also_if_the_cloud_hides_the_network(hidden: bool) -> None:
     async with running_system() as system:

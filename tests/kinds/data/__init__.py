@@ -78,7 +78,7 @@ class KindData:
     unset: Mapping[str, Object] = field(default_factory=dict)
     """For each optional field but tags, region and references: a change in the cloud away from its default."""
     never_hidden: tuple[str, ...] = ()
-    """Properties without which the operator sends no PUT."""
+    """Properties without which the operator sends no PUT, or one with other members."""
     parts: int = 0
     """How many resources the cloud makes with this one."""
     shown: tuple[str, ...] = ()

@@ -13,7 +13,7 @@ from tests.kinds.data import (
     by_rule,
 )
 
-SCALING = {"freeGB": 2, "stepGB": 5}
+SCALING = {"enabled": True, "freeGB": 2, "stepGB": 5}
 
 
 def put(spec: Object) -> Object:
@@ -68,6 +68,7 @@ DATA = KindData(
     recreated=False,
     put=put,
     put_has_region=True,
+    never_hidden=("billingPlan", "storage"),
     put_repeats=("networking",),
     put_if_changed={"sizeGB": lambda size: {"storage": {"sizeGb": size}}},
     unset={

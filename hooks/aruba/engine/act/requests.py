@@ -9,7 +9,7 @@ from typing import Any, NamedTuple
 
 from hooks.aruba.engine.decide.assessment import Assessment
 from hooks.aruba.engine.observe.attachments import collection_of
-from hooks.aruba.engine.observe.diff import PendingChange, as_set
+from hooks.aruba.engine.observe.diff import PendingChange, as_set, desired_values
 from hooks.aruba.engine.observe.made import own_keys
 from hooks.aruba.engine.read.references import References, reference_uri
 from hooks.aruba.engine.read.status import Origin
@@ -137,6 +137,8 @@ def put_body(subject: Subject, put: Put, fields: Collection[str], live: Live) ->
                 continue
             # An old resource has old words, such as `hourly`, which the API no longer accepts. `read` replaces them.
             value = _value(field, subject.references) if changed else plain(field.read(live))
+            if value is None and field.name in fields:  # the translation derives it from other fields
+                value = desired_values(kind, subject.references)[field.name]
             if changed and field.keyed is not None and (spec := subject.references.spec) is not None:
                 value = keyed.request(field, spec, keyed.rows(field, live) or {}, subject.made.get(field.name, ()))
             if value is not None:
