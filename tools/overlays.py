@@ -17,6 +17,10 @@ from collections.abc import Iterator, Mapping
 from pathlib import Path
 from types import MappingProxyType
 
+import yaml
+
+from hooks.aruba.kinds import discover
+from hooks.manifests.text import to_yaml
 from tools.charts import COMPONENT, TOP, Object, mixed, rendered
 
 FOLDER = "metacontroller/overlays"
@@ -65,7 +69,54 @@ def files() -> dict[str, str]:
     for folder, templates in folders.items():
         made[f"{folder}/kustomization.yaml"] = HEAD + KUSTOMIZATION
         made[f"{folder}/operator.yaml"] = HEAD + "---\n".join(_documents(templates))
+    for group in discover().groups:
+        made |= {f"{FOLDER}/{group}/{name}": HEAD + text for name, text in _group(group).items()}
     return made
+
+
+def _group(group: str) -> dict[str, str]:
+    """Returns a Kustomize component that adds a group of kinds to an overlay. It only appends, so groups combine."""
+    before, after = (_objects(mixed(_ALL, {"kindGroups": groups})) for groups in ([], [group]))
+    added = [item for key, item in after.items() if key not in before]
+    for item in added:
+        item["metadata"]["annotations"] = {"kind-group": group}
+    patches = [
+        {"target": {"kind": kind, "name": name}, "patch": to_yaml(operations)}
+        for (kind, name), item in before.items()
+        if kind != "Deployment" and (operations := list(_appended(item, after[kind, name], "")))
+    ]
+    source = {"kind": added[0]["kind"], "name": added[0]["metadata"]["name"]}
+    variable = {
+        "select": {"kind": "Deployment", "labelSelector": f"app.kubernetes.io/name={IMAGE_NAME}"},
+        "fieldPaths": ["spec.template.spec.containers.0.env.[name=ARUBA_KIND_GROUPS].value"],
+        "options": {"create": True, "delimiter": ",", "index": 99},
+    }
+    component = {
+        "apiVersion": "kustomize.config.k8s.io/v1alpha1",
+        "kind": "Component",
+        "resources": ["compositecontrollers.yaml"],
+        "patches": patches,
+        "replacements": [{"source": source | {"fieldPath": "metadata.annotations.kind-group"}, "targets": [variable]}],
+    }
+    return {"kustomization.yaml": to_yaml(component), "compositecontrollers.yaml": "---\n".join(map(to_yaml, added))}
+
+
+def _objects(values: Object) -> dict[tuple[str, str], Object]:
+    """Leaves out what metacontroller/secrets has."""
+    templates = {path: text for path, text in rendered(values).items() if Path(path).stem != "connection-secrets"}
+    found = (yaml.load(text, yaml.CSafeLoader) for text in _documents(templates))
+    return {(item["kind"], item["metadata"]["name"]): item for item in found if item}
+
+
+def _appended(before: object, after: object, path: str) -> Iterator[Object]:
+    """Yields a JSON patch with the items by which lists have grown."""
+    if isinstance(before, dict) and isinstance(after, dict):
+        for key, value in before.items():
+            yield from _appended(value, after[key], f"{path}/{key}")
+    elif isinstance(before, list) and isinstance(after, list):
+        for index, value in enumerate(before):
+            yield from _appended(value, after[index], f"{path}/{index}")
+        yield from ({"op": "add", "path": f"{path}/-", "value": value} for value in after[len(before) :])
 
 
 def _documents(templates: Mapping[str, str]) -> Iterator[str]:

@@ -37,6 +37,10 @@ crds:
   # install and upgrade the CRDs; they stay after `helm uninstall`
   enabled: true
 
+# setting `kind-groups`: [further kinds](../../docs/how-to/install.md#groups-of-kinds), any of `containers`,
+# `databases`
+kindGroups: []
+
 config:
   # existing ConfigMap with the settings; the chart then creates none and uses only the credentials below
   # `config`
@@ -308,6 +312,9 @@ admission:
     enabled: true
   names:
     # `kubectl apply` warns about names, tags and values that the cloud rejects
+    enabled: true
+  connectionSecrets:
+    # with `kindGroups`, the API server lets the operator write no other Secrets than connection Secrets
     enabled: true
   tenants:
     # the API server rejects tenants that the Namespace's annotation `arubacloud.com/tenants` does not list

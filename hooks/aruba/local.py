@@ -9,10 +9,12 @@ from typing import Any
 
 from hooks import stack
 from hooks.aruba.kinds import discover
-from hooks.aruba.manifests import crds, names
+from hooks.aruba.manifests import crds
 from hooks.aruba.manifests.admission import impossible_values, warnings
 from hooks.aruba.model.annotations import DELETE_POLICY
+from hooks.aruba.model.groups import GROUPS
 from hooks.aruba.model.phases import GROUP
+from hooks.aruba.names import operator_names
 from hooks.aruba.operator import METRICS, assemble
 from hooks.aruba.settings import Settings
 from hooks.clock import SystemClock, seeded
@@ -46,7 +48,8 @@ async def local(options: LocalOptions, environ: Mapping[str, str]) -> AsyncItera
             warn=partial(warnings, impossible_values(discover())),
         )
         own = _without_earlier_session(environ)
-        settings = load_settings(Settings, own, _defaults(cloud))
+        settings = load_settings(Settings, own, _defaults(cloud) | {"ARUBA_KIND_GROUPS": ",".join(GROUPS)})
+        catalog = discover(settings.kind_groups)
         operator = assemble(
             settings,
             kube=cluster.kube,
@@ -56,7 +59,9 @@ async def local(options: LocalOptions, environ: Mapping[str, str]) -> AsyncItera
             telemetry=stack.start_telemetry(settings, clock, METRICS),
         )
         others = {"cloud": settings.api_gateway, "token": settings.token_url, "admin": cloud + ADMIN}
-        yield await install(opened, cluster, operator, crds(discover()), names, options, **others)
+        yield await install(
+            opened, cluster, operator, crds(catalog), partial(operator_names, catalog), options, **others
+        )
         await operator.gate.drain(2.0)
 
 

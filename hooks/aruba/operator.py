@@ -5,7 +5,7 @@ from __future__ import annotations
 from argparse import Namespace
 from collections.abc import Callable
 from functools import partial
-from typing import TypeVar
+from typing import Any, TypeVar
 
 from hooks import stack
 from hooks.aruba.cloud.client import Cloud, Limits
@@ -23,6 +23,7 @@ from hooks.aruba.monitoring import Monitoring
 from hooks.aruba.names import NAME
 from hooks.aruba.settings import Settings
 from hooks.aruba.sources import VaultPort, sources
+from hooks.aruba.still_used import still_used
 from hooks.clock import Clock, Random
 from hooks.edge import OPEN, Front
 from hooks.http import AsyncClient
@@ -37,7 +38,20 @@ METRICS = "aruba"
 
 async def serve(settings: Watched[Settings], args: Namespace) -> int:
     """Serves the webhooks until SIGTERM and returns the exit code."""
-    return await stack.serve(settings, args, assemble, user_agent=NAME, metrics=METRICS)
+    return await stack.serve(settings, args, start, user_agent=NAME, metrics=METRICS)
+
+
+async def start(
+    settings: Watched[Settings] | Settings, *, kube: AsyncClient, clock: Clock, front: Front = OPEN, **ports: Any
+) -> stack.Operator:
+    """Assembles the operator for the groups of kinds that are enabled, and for those that still have objects."""
+    enabled, kinds = stack.reader(settings)().kind_groups, discover()
+    kept = await still_used(kinds, enabled, Kube(kube, clock, GROUP, VERSION, NAME, summary=partial(summary, kinds)))
+    noted = front._replace(notes=lambda: (*front.notes(), *kept.values()))
+    operator = assemble(settings, kube=kube, clock=clock, front=noted, catalog=kinds.only({*enabled, *kept}), **ports)
+    for line in kept.values():
+        operator.telemetry.log.warning(line)
+    return operator
 
 
 def assemble(  # noqa: PLR0913 - the assembly gets every port by name
@@ -54,11 +68,11 @@ def assemble(  # noqa: PLR0913 - the assembly gets every port by name
 ) -> stack.Operator:
     """Returns the operator. `kube` is the client for Kubernetes, `http` the one for the cloud and its token endpoint.
 
-    `front` authenticates callers; `vault` replaces the calls to Vault in tests; `catalog` is all kinds by default.
+    `front` authenticates callers; `vault` replaces the calls to Vault in tests; `catalog` replaces `kind-groups`.
     """
     now = stack.reader(settings)
     current = now()
-    catalog = catalog or discover()
+    catalog = catalog or discover(current.kind_groups)
     monitoring = Monitoring(catalog, telemetry, clock, now)
     kube_port = Kube(kube, clock, GROUP, VERSION, NAME, monitoring.kubernetes, partial(summary, catalog))
     limits = Limits(rate=current.rate_limit / current.replicas)

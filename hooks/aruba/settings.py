@@ -7,6 +7,7 @@ from dataclasses import dataclass, field
 from datetime import timedelta
 from typing import ClassVar
 
+from hooks.aruba.model.groups import parse_groups
 from hooks.aruba.model.phases import GROUP
 from hooks.settings import CommonSettings
 from hooks.settings.common import by
@@ -55,6 +56,7 @@ class Settings(CommonSettings):
     rate_limit: float = field(default=50.0, metadata=by(rate))
     replicas: int = field(default=1, metadata=by(count(1000)))
     cluster_name: str = field(default="", metadata=by(text))
+    kind_groups: tuple[str, ...] = field(default=(), metadata=by(parse_groups))
 
     @property
     def policies(self) -> dict[str, str]:

@@ -5,6 +5,7 @@ They replace those in metacontroller/, which call a Service inside the cluster b
 
 from __future__ import annotations
 
+from hooks.cli.shared.kind_groups import add_kind_groups
 import ssl
 import sys
 from argparse import ArgumentParser, ArgumentTypeError, Namespace
@@ -29,6 +30,7 @@ EXAMPLES = """
 
 def add_arguments(parser: ArgumentParser) -> None:
     add_operator(parser)
+    add_kind_groups(parser)
     parser.add_argument("--base-url", help="URL of the hooks (default: that of their Service in the cluster)")
     parser.add_argument("--ca-file", type=Path, help="CA certificate, in PEM, that signed the hooks' certificate")
     parser.add_argument(
@@ -67,7 +69,7 @@ def run(args: Namespace) -> int:
         return 2
     bearer = args.bearer_secret and args.bearer_secret._replace(key=args.bearer_secret.key or TOKEN)
     trust = Trust(ca, bearer, args.client_secret, quote(args.edition, safe=""))
-    names = manifests.names(base_url)
+    names = manifests.names(base_url, args.kind_groups) if args.kind_groups else manifests.names(base_url)
     items = composite_controllers(names, resync_period=args.resync_period, trust=trust)
     if bearer or args.client_secret:
         items.append(metacontroller_secrets(names))
@@ -76,6 +78,8 @@ def run(args: Namespace) -> int:
 
 
 def _argument_error(args: Namespace, base_url: str, usual: str) -> str:
+    if args.kind_groups and args.operator != "aruba":
+        return "--kind-groups is only for --operator aruba"
     parts = urlsplit(base_url)
     if parts.scheme not in ("http", "https") or not parts.hostname or parts.query or parts.fragment:
         return f"--base-url {base_url!r}: expected a URL such as {usual}"

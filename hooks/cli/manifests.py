@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+from hooks.cli.shared.kind_groups import add_kind_groups
 import sys
 from argparse import ArgumentParser, Namespace
 from collections.abc import Iterable, Iterator, Sequence
@@ -27,7 +28,7 @@ PRINTED = MappingProxyType(
 """The files of each part and operator, by their path in a checkout."""
 WRITTEN = MappingProxyType(
     {
-        "crds": PRINTED["crds"],
+        "crds": {"aruba": "crds/**/*.yaml", "component": PRINTED["crds"]["component"]},
         "controllers": {
             "aruba": "metacontroller/**/*",
             "component": "component-operator/metacontroller/* component-operator/overlay/*",
@@ -56,6 +57,7 @@ def add_arguments(parser: ArgumentParser) -> None:
         help="controllers come with their RBAC; image is what builds the images (default with --to: all of these)",
     )
     parser.add_argument("--operator", choices=(*OPERATORS, BOTH), default=BOTH, help="default: %(default)s")
+    add_kind_groups(parser)
     parser.add_argument(
         "--to", type=Path, metavar="DIR", help="write files, with the paths that they have in a checkout"
     )
@@ -70,10 +72,17 @@ def run(args: Namespace) -> int:
     if args.part not in PRINTED:
         print(f"manifests: name a part to print ({', '.join(PRINTED)}), or write files with --to DIR", file=sys.stderr)
         return 2
-    for _, file in carried(PRINTED[args.part][operator] for operator in operators):
+    grouped = _of_groups(args.part, args.kind_groups) if "aruba" in operators else []
+    for _, file in carried((*(PRINTED[args.part][operator] for operator in operators), *grouped)):
         if file.name != "kustomization.yaml":
             sys.stdout.buffer.write(b"---\n" + file.read_bytes())
     return 0
+
+
+def _of_groups(part: str, groups: Sequence[str]) -> list[str]:
+    if part == "controllers" and groups:
+        return [f"metacontroller/{folder}/*.yaml" for folder in ("secrets", *groups)]
+    return [f"crds/{group}/*.yaml" for group in groups if part == "crds"]
 
 
 def _patterns(part: str | None, operators: Sequence[str]) -> list[str]:

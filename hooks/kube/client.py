@@ -16,7 +16,7 @@ from cachetools import TTLCache
 
 from hooks.clock import Clock
 from hooks.http import AsyncClient, Response
-from hooks.kube.answers import found_nothing, object_in, patched, refused_precondition, stale, trouble
+from hooks.kube.answers import body, found_nothing, object_in, patched, refused_precondition, stale, trouble
 from hooks.kube.events import Events
 from hooks.kube.lists import Listed, Lists
 from hooks.kube.shared import SharedReads
@@ -204,6 +204,12 @@ class Kube:
             meta = found.get("metadata") if isinstance(found, dict) else None
             self._cluster_id = str((meta or {}).get("uid") or "")
         return self._cluster_id
+
+    async def plurals(self, deadline: Deadline) -> frozenset[str]:
+        """Returns the kinds of the group that the API server is known to serve. Asking needs no right."""
+        answer = await self._wire.ask("GET", self._prefix, deadline, what="discovery")
+        found = {} if isinstance(answer, KubeFailure) else body(answer)
+        return frozenset(resource["name"] for resource in found.get("resources") or ())
 
     async def crd_deleting(self, plural: str, deadline: Deadline) -> bool | KubeFailure:
         """Returns whether the CustomResourceDefinition is deleted or being deleted, and its objects with it."""

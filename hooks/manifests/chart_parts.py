@@ -3,8 +3,8 @@
 Each chart gets the templates of the folder `templates`, with its names in place of `@operator@`, `@chart@` and
 `@group@`. Unlike a library chart, this needs no `helm dependency build` before an installation.
 
-A chart's own templates define `<operator>.validate`, `.rules`, `.image`, `.args`, `.env`, `.mounts`, `.volumes` and
-`.secretSources`. Each one that renders begins with `<operator>.defaults`.
+A chart's own templates define `<operator>.validate`, `.rules`, `.controllers`, `.image`, `.args`, `.env`, `.mounts`,
+`.volumes` and `.secretSources`. Each one that renders begins with `<operator>.defaults`.
 """
 
 from __future__ import annotations

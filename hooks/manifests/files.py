@@ -42,7 +42,7 @@ def operator_files(banner: str, folders: Folders, operator: Operator) -> dict[st
             folders.metacontroller, _metacontroller(banner, operator, relpath(folders.crds, folders.metacontroller))
         ),
         **_below(folders.pages, operator.pages),
-        **_below(folders.samples, _samples(banner, operator.kinds)),
+        **sample_files(banner, folders, operator.kinds),
     }
 
 
@@ -52,7 +52,7 @@ def _crds(banner: str, operator: Operator) -> dict[str, str]:
         f"{kind.names['plural']}.yaml": manifest(banner, [custom_resource_definition(group, version, kind)])
         for kind in operator.kinds
     }
-    return {**files, "kustomization.yaml": manifest(banner, [_kustomization(sorted(files))])}
+    return {**files, "kustomization.yaml": manifest(banner, [kustomization(sorted(files))])}
 
 
 def _metacontroller(banner: str, operator: Operator, crds: str) -> dict[str, str]:
@@ -72,18 +72,18 @@ def _metacontroller(banner: str, operator: Operator, crds: str) -> dict[str, str
         "rbac-metacontroller.yaml": manifest(banner, operator.metacontroller_rbac, *restrict),
         "rbac-hooks.yaml": manifest(banner, operator.hooks_rbac, f"Create the Namespace {names.namespace} first."),
     }
-    return {**files, "kustomization.yaml": manifest(banner, [_kustomization([crds, *sorted(files)])])}
+    return {**files, "kustomization.yaml": manifest(banner, [kustomization([crds, *sorted(files)])])}
 
 
-def _samples(banner: str, kinds: Sequence[Served]) -> dict[str, str]:
+def sample_files(banner: str, folders: Folders, kinds: Sequence[Served]) -> dict[str, str]:
     return {
-        f"{kind.names['plural']}-{size}.yaml": manifest(banner, [sample])
+        f"{folders.samples}/{kind.names['plural']}-{size}.yaml": manifest(banner, [sample])
         for kind in kinds
         for size, sample in kind.samples.items()
     }
 
 
-def _kustomization(resources: list[str]) -> dict[str, Any]:
+def kustomization(resources: list[str]) -> dict[str, Any]:
     return {"apiVersion": "kustomize.config.k8s.io/v1beta1", "kind": "Kustomization", "resources": resources}
 
 

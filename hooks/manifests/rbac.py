@@ -26,13 +26,13 @@ def metacontroller_rbac(names: OperatorNames, watched: Iterable[tuple[str, list[
         rule("", ["events"], ["create", "patch"]),
         *(rule(other, resources, _READ) for other, resources in watched),
     ]
-    return [_cluster_role(names.metacontroller_role, rules, {names.aggregate_label: "true"})]
+    return [cluster_role(names.metacontroller_role, rules, {names.aggregate_label: "true"})]
 
 
 def metacontroller_secrets(names: OperatorNames) -> Raw:
     """Returns the ClusterRole for Secrets: Metacontroller watches all of them if a CompositeController names one."""
     name = f"{names.metacontroller_role}-secrets"
-    return _cluster_role(name, [rule("", ["secrets"], _READ)], {names.aggregate_label: "true"})
+    return cluster_role(name, [rule("", ["secrets"], _READ)], {names.aggregate_label: "true"})
 
 
 def hooks_rbac(names: OperatorNames) -> list[Raw]:
@@ -55,7 +55,7 @@ def account_rbac(names: OperatorNames, rules: list[Raw]) -> list[Raw]:
     """Returns the webhooks' ServiceAccount, a ClusterRole with these rules and the binding."""
     name, namespace = names.account, names.namespace
     account = {"apiVersion": "v1", "kind": "ServiceAccount", "metadata": {"name": name, "namespace": namespace}}
-    return [account, _cluster_role(name, rules), _binding(name, namespace)]
+    return [account, cluster_role(name, rules), _binding(name, namespace)]
 
 
 def namespace_rbac(names: OperatorNames, namespace: str, name: str, rules: list[Raw]) -> list[Raw]:
@@ -63,7 +63,7 @@ def namespace_rbac(names: OperatorNames, namespace: str, name: str, rules: list[
     metadata = {"name": name, "namespace": namespace}
     role = {"apiGroup": _RBAC, "kind": "Role", "name": name}
     return [
-        _cluster_role(name, rules) | {"kind": "Role", "metadata": metadata},
+        cluster_role(name, rules) | {"kind": "Role", "metadata": metadata},
         _binding(names.account, names.namespace) | {"kind": "RoleBinding", "metadata": metadata, "roleRef": role},
     ]
 
@@ -72,7 +72,7 @@ def rule(group: str, resources: list[str], verbs: list[str]) -> Raw:
     return {"apiGroups": [group], "resources": resources, "verbs": verbs}
 
 
-def _cluster_role(name: str, rules: list[Raw], labels: dict[str, str] | None = None) -> Raw:
+def cluster_role(name: str, rules: list[Raw], labels: dict[str, str] | None = None) -> Raw:
     metadata: Raw = {"name": name, "labels": labels} if labels else {"name": name}
     return {"apiVersion": f"{_RBAC}/v1", "kind": "ClusterRole", "metadata": metadata, "rules": rules}
 

@@ -7,7 +7,7 @@ import gc
 import os
 import sys
 from argparse import Namespace
-from collections.abc import Callable
+from collections.abc import Awaitable, Callable
 from contextlib import suppress
 from ipaddress import ip_address
 
@@ -28,7 +28,7 @@ CLOSED = (
 )
 
 
-Assemble = Callable[..., Operator]
+Assemble = Callable[..., Operator | Awaitable[Operator]]
 """Called with the `Watched` settings, and with kube, http, clock, chance, telemetry and front as keywords."""
 
 
@@ -51,7 +51,7 @@ async def serve(
         telemetry = start_telemetry(settings.current, clock, metrics)
         access = Access(settings, args, certificates)
         async with kube, pool() as http:
-            operator = assemble(
+            made = assemble(
                 settings,
                 kube=kube,
                 http=http,
@@ -60,6 +60,7 @@ async def serve(
                 telemetry=telemetry,
                 front=Front(access.authorise, access.reasons, access.notes),
             )
+            operator = made if isinstance(made, Operator) else await made
             access.log(telemetry.log)
             servers = _servers(operator, access, args)
             telemetry.log.info("serving", url=servers[0].url, watch=servers[-1].url)

@@ -28,8 +28,8 @@ def test_the_committed_files_are_current():
 def test_generate_creates_all_files(fresh, capsys):
     assert run(generate, "--check", "--root", str(fresh)) == 0
     assert capsys.readouterr().out == ""
-    many = len(kinds.ALL)
-    counts = [(many + 1, 4, many + 2, many + 1, 5, 14), (4, 4, 4, 4, 3, 14)]
+    always, many = len(kinds.ALWAYS), len(kinds.KINDS)
+    counts = [(always + 1, 4, many + 2, many + 2, 6, 14), (4, 4, 4, 4, 3, 14)]
     for operator, expected in zip(generate.MANIFESTS, counts, strict=True):
         folders = [(fresh / folder).iterdir() for folder in operator.FOLDERS]
         assert tuple(sum(path.is_file() for path in folder) for folder in folders) == expected

@@ -22,7 +22,7 @@ def build(folder: Path) -> Counter[str]:
 
 
 def test_the_crds():
-    assert build(TOP / "crds") == {"CustomResourceDefinition": len(kinds.ALL)}
+    assert build(TOP / "crds") == {"CustomResourceDefinition": len(kinds.ALWAYS)}
 
 
 def test_the_component_operator():
@@ -38,8 +38,8 @@ def test_the_component_operator():
 
 def test_the_whole_installation():
     assert build(TOP / "metacontroller") == {
-        "CustomResourceDefinition": len(kinds.ALL),
-        "CompositeController": len(kinds.ALL),
+        "CustomResourceDefinition": len(kinds.ALWAYS),
+        "CompositeController": len(kinds.ALWAYS),
         "ServiceAccount": 1,
         "ClusterRole": 2,
         "ClusterRoleBinding": 1,

@@ -17,6 +17,8 @@ KINDS = {kind.names.kind: kind for kind in discover()}
 BY_NAME = sorted(name for name, kind in KINDS.items() if kind.collection.by_name)
 """Kinds without tags. tests/behaviour/databases has their tests."""
 ALL = sorted(KINDS.keys() - BY_NAME)
+ALWAYS = sorted(name for name, kind in KINDS.items() if not kind.group)
+"""The kinds of an installation without groups."""
 CHILDREN = [name for name in ALL if name != "Project"]
 STATEFUL = [name for name in ALL if data(name).rest is not None]
 """Kinds whose resources report a state. The others are ready as soon as they exist."""

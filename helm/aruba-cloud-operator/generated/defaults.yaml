@@ -59,6 +59,10 @@ items:
     name: enabled
     default: true
     always: true
+  - section: []
+    name: kindGroups
+    default: []
+    always: true
   - section:
       - config
     name: existingConfigMap
@@ -668,6 +672,12 @@ items:
   - section:
       - admission
       - names
+    name: enabled
+    default: true
+    always: true
+  - section:
+      - admission
+      - connectionSecrets
     name: enabled
     default: true
     always: true

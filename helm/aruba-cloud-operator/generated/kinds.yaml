@@ -4,12 +4,7 @@ plurals:
   - backups
   - blockstorages
   - cloudservers
-  - dbaasdatabases
-  - dbaases
-  - dbaasgrants
-  - dbaasusers
   - elasticips
-  - kaases
   - keypairs
   - projects
   - securitygroups
@@ -17,6 +12,7 @@ plurals:
   - snapshots
   - subnets
   - vpcs
+namedInSpec: []
 name:
   pattern: '[A-Za-z0-9][A-Za-z0-9-]{2,48}[A-Za-z0-9]'
   rule: 'is invalid in the cloud, which accepts 4 to 50 letters, digits and hyphens, with no hyphen first or last: set another
@@ -28,11 +24,6 @@ impossible:
   - kinds:
       - Backup
       - CloudServer
-      - DBaaSDatabase
-      - DBaaS
-      - DBaaSGrant
-      - DBaaSUser
-      - KaaS
       - SecurityGroup
       - SecurityRule
       - Snapshot
@@ -83,8 +74,6 @@ impossible:
     text: 'spec.dataVolumeReferences contains the boot volume: remove it there'
   - kinds:
       - CloudServer
-      - DBaaS
-      - KaaS
       - SecurityGroup
       - Subnet
     when: has(self.vpcReference) && [self.vpcReference].exists(one, !one.name.matches('^([a-z0-9]([-a-z0-9.]*[a-z0-9])?)$'))
@@ -126,57 +115,8 @@ impossible:
     text: spec.dataVolumeReferences names an object more than once
   - kinds:
       - CloudServer
-      - DBaaS
     when: has(self.elasticIPReference) && [self.elasticIPReference].exists(one, !one.name.matches('^([a-z0-9]([-a-z0-9.]*[a-z0-9])?|)$'))
     text: 'spec.elasticIPReference needs the name of an object: lowercase letters, digits, hyphens and dots'
-  - kinds:
-      - DBaaSDatabase
-    when: '!self.name.matches(''^[a-z][a-z0-9_]*$'')'
-    text: 'spec.name may only have lower-case letters, digits and underscores, with a letter first: write _ for a hyphen'
-  - kinds:
-      - DBaaSDatabase
-      - DBaaSUser
-    when: has(self.dbaasReference) && [self.dbaasReference].exists(one, !one.name.matches('^([a-z0-9]([-a-z0-9.]*[a-z0-9])?)$'))
-    text: 'spec.dbaasReference needs the name of an object: lowercase letters, digits, hyphens and dots'
-  - kinds:
-      - DBaaS
-    when: has(self.autoscaling) && !(has(self.autoscaling) && has(self.autoscaling.enabled) && !self.autoscaling.enabled)
-      && !(has(self.autoscaling.freeGB) && has(self.autoscaling.stepGB))
-    text: 'spec.autoscaling needs freeGB and stepGB, or enabled: false'
-  - kinds:
-      - DBaaS
-      - KaaS
-    when: has(self.subnetReference) && [self.subnetReference].exists(one, !one.name.matches('^([a-z0-9]([-a-z0-9.]*[a-z0-9])?)$'))
-    text: 'spec.subnetReference needs the name of an object: lowercase letters, digits, hyphens and dots'
-  - kinds:
-      - DBaaS
-      - SecurityRule
-    when: has(self.securityGroupReference) && [self.securityGroupReference].exists(one, !one.name.matches('^([a-z0-9]([-a-z0-9.]*[a-z0-9])?)$'))
-    text: 'spec.securityGroupReference needs the name of an object: lowercase letters, digits, hyphens and dots'
-  - kinds:
-      - DBaaSGrant
-    when: has(self.dbaasReference) && [self.dbaasReference].exists(one, !one.name.matches('^([a-z0-9]([-a-z0-9.]*[a-z0-9])?|)$'))
-    text: 'spec.dbaasReference needs the name of an object: lowercase letters, digits, hyphens and dots'
-  - kinds:
-      - DBaaSGrant
-    when: has(self.databaseReference) && [self.databaseReference].exists(one, !one.name.matches('^([a-z0-9]([-a-z0-9.]*[a-z0-9])?)$'))
-    text: 'spec.databaseReference needs the name of an object: lowercase letters, digits, hyphens and dots'
-  - kinds:
-      - DBaaSGrant
-    when: has(self.userReference) && [self.userReference].exists(one, !one.name.matches('^([a-z0-9]([-a-z0-9.]*[a-z0-9])?)$'))
-    text: 'spec.userReference needs the name of an object: lowercase letters, digits, hyphens and dots'
-  - kinds:
-      - DBaaSUser
-    when: '!self.username.matches(''^[a-z][a-z0-9_]*$'')'
-    text: 'spec.username may only have lower-case letters, digits and underscores, with a letter first: write _ for a hyphen'
-  - kinds:
-      - KaaS
-    when: self.nodePools.exists(one, !has(one.autoscaling) && (!has(one.nodes) || one.nodes < 1))
-    text: each pool of spec.nodePools needs nodes of at least 1, or autoscaling
-  - kinds:
-      - KaaS
-    when: self.nodePools.exists(one, has(one.autoscaling) && one.autoscaling.min > one.autoscaling.max)
-    text: 'autoscaling.min of a pool in spec.nodePools is above its max: lower it, or raise max'
   - kinds:
       - KeyPair
     when: '!self.value.matches(''(ssh|ecdsa|sk)-[^ ]+[[:space:]]+AAAA'')'
@@ -204,6 +144,10 @@ impossible:
       - SecurityRule
     when: has(self.target) && has(self.target.elasticIPReference) && [self.target.elasticIPReference].exists(one, !one.name.matches('^([a-z0-9]([-a-z0-9.]*[a-z0-9])?|)$'))
     text: 'spec.target.elasticIPReference needs the name of an object: lowercase letters, digits, hyphens and dots'
+  - kinds:
+      - SecurityRule
+    when: has(self.securityGroupReference) && [self.securityGroupReference].exists(one, !one.name.matches('^([a-z0-9]([-a-z0-9.]*[a-z0-9])?)$'))
+    text: 'spec.securityGroupReference needs the name of an object: lowercase letters, digits, hyphens and dots'
   - kinds:
       - SecurityRule
     when: has(self.vpcReference) && [self.vpcReference].exists(one, !one.name.matches('^([a-z0-9]([-a-z0-9.]*[a-z0-9])?|)$'))

@@ -66,10 +66,6 @@ role-secret: {{ $auth.multi.vault.roleSecret | quote }}
 {{ list "rate-limit" "body-limit" "in-flight" "log-level" | toJson }}
 {{- end }}
 
-{{- define "aruba.rules" -}}
-{{ .Files.Get "generated/rbac.yaml" }}
-{{- end }}
-
 {{- define "aruba.args" -}}
 - --config-dir=/etc/aruba/config
 {{- end }}
@@ -81,6 +77,10 @@ role-secret: {{ $auth.multi.vault.roleSecret | quote }}
   value: {{ max 1 .Values.controller.replicas | quote }}
 - name: ARUBA_HOOK_AUTH
   value: {{ .Values.hookAuth.mode | default "required" }}
+{{- with include "aruba.groups" . | fromJsonArray }}
+- name: ARUBA_KIND_GROUPS
+  value: {{ join "," . | quote }}
+{{- end }}
 {{- range $key, $said := .Values.settings }}
 {{- if has $key $once }}
 - name: ARUBA_{{ $key | upper | replace "-" "_" }}

@@ -1,5 +1,5 @@
 {{- include "aruba.defaults" . -}}
-{{- $kinds := .Files.Get "generated/kinds.yaml" | fromYaml }}
+{{- $kinds := include "aruba.withGroups" (list . "kinds") | fromYaml }}
 {{- if .Values.admission.deletionProtection.enabled }}
 apiVersion: admissionregistration.k8s.io/v1
 kind: ValidatingAdmissionPolicy
@@ -246,6 +246,9 @@ spec:
   validations:
     - expression: >-
         variables.adopts || variables.objectName == variables.oldObjectName ||
+        {{- with $kinds.namedInSpec }}
+        object.kind in {{ toJson . }} ||
+        {{- end }}
         variables.objectName.matches('^{{ $kinds.name.pattern }}$')
       messageExpression: >-
         object.kind + " " + object.metadata.name + ": the name '" + variables.objectName + "' {{ $kinds.name.rule }}"

@@ -1,8 +1,8 @@
 {{- include "aruba.defaults" . -}}
 {{- /* The CRDs are templates because Helm never upgrades the folder crds/. `helm uninstall` keeps them. */}}
 {{- if .Values.crds.enabled }}
-{{- range $path, $_ := .Files.Glob "generated/crds/*.yaml" }}
+{{- range (include "aruba.withGroups" (list . "kinds") | fromYaml).plurals }}
 ---
-{{ $.Files.Get $path }}
+{{ $.Files.Get (printf "generated/crds/%s.yaml" .) }}
 {{- end }}
 {{- end }}

@@ -11,5 +11,11 @@ metadata:
     {{- include "aruba.labels" . | nindent 4 }}
 data:
   config.yaml: |
-    {{- .Files.Get "generated/kube-state-metrics.yaml" | nindent 4 }}
+    {{- $config := .Files.Get "generated/kube-state-metrics.yaml" }}
+    {{- /* The file ends with the list of resources. */}}
+    {{- range include "aruba.groups" . | fromJsonArray }}
+    {{- $group := get ($.Files.Get "generated/groups.yaml" | fromYaml).groups . }}
+    {{- $config = printf "%s%s\n" $config (toYaml $group.metrics | indent 4) }}
+    {{- end }}
+    {{- $config | nindent 4 }}
 {{- end }}

@@ -54,6 +54,10 @@
 {{- toYaml $rules -}}
 {{- end }}
 
+{{- define "component.controllers" -}}
+{{ .Files.Get "generated/compositecontrollers.yaml" }}
+{{- end }}
+
 {{/* Rejects values that cannot work or are not safe, with all errors at once. */}}
 {{- define "component.validate" -}}
 {{- $wrong := include "component.wrongCallers" . | fromJsonArray -}}

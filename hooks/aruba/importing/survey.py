@@ -17,6 +17,8 @@ from hooks.aruba.model.paths import segment
 from hooks.aruba.model.states import StateClass, classify_state
 from hooks.aruba.model.wire import Listing, Reading
 
+REFUSALS = (400, 401, 402, 403, 404)
+
 Lister = Callable[[str], Awaitable[Listing | Failure]]
 """Reads the collection at a path."""
 Getter = Callable[[str, str], Awaitable[Reading | Failure]]
@@ -28,22 +30,30 @@ class Survey(NamedTuple):
 
     found: tuple[Found, ...]
     doubts: tuple[str, ...] = ()
+    refused: tuple[str, ...] = ()
+    """Messages about services that the account cannot use."""
 
 
 async def survey(catalog: Catalog, root: Found, lister: Lister, getter: Getter) -> Survey | Failure:
     """Reads a project and everything in it, owners first.
 
-    It stops at the first failure, because users could mistake a part of the project for the whole.
+    It stops at the first failure, because users could mistake a part of the project for the whole. Only the kinds of
+    a group may fail, because not every account has their service.
     """
     rows: dict[str, list[Found]] = {root.kind.names.kind: [root]}
     doubts: list[str] = []
+    refused: list[str] = []
     for kind in sorted(catalog, key=lambda one: len(one.collection.placeholders)):
         owner = kind.owner
         for above in rows.get(owner.to.kind, ()) if owner is not None and owner.to is not None else ():
             path = kind.collection.at(above.ids)
             listing = await lister(path)
             if isinstance(listing, Failure):
-                return listing._replace(text=f"{kind.names.plural} at {path}: {listing.text}")
+                if not kind.group:
+                    return listing._replace(text=f"{kind.names.plural} at {path}: {listing.text}")
+                unusable = above is root and listing.status in REFUSALS
+                (refused if unusable else doubts).append(f"{kind.names.plural} at {path} are left out: {listing.text}")
+                continue
             if not listing.complete:
                 doubts.append(f"the list of {kind.names.plural} at {path} may be incomplete: run the import again")
             for live in listing.rows:
@@ -53,7 +63,7 @@ async def survey(catalog: Catalog, root: Found, lister: Lister, getter: Getter) 
                     rows.setdefault(kind.names.kind, []).append(
                         Found(kind, path, await _complete(kind, path, live, getter))
                     )
-    return Survey(tuple(found for some in rows.values() for found in some), tuple(doubts))
+    return Survey(tuple(found for some in rows.values() for found in some), tuple(doubts), tuple(refused))
 
 
 def _is_valid(resource_id: str) -> bool:

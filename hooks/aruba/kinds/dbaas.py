@@ -128,6 +128,7 @@ _SAMPLE = {
 
 DBAAS = Kind(
     names=Names("DBaaS", "dbaases", "dbs", "arudbs"),
+    group="databases",
     spec=DBaaSSpec,
     status=DBaaSStatus,
     collection=Collection("/projects/{project}/providers/Aruba.Database/dbaas"),

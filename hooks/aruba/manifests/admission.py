@@ -2,18 +2,20 @@
 
 from __future__ import annotations
 
-from collections.abc import Iterator
+from functools import cache
+from hooks.aruba.kinds import discover
+from collections.abc import Iterable, Iterator
 
 from hooks.aruba.model import naming
 from hooks.aruba.model.annotations import RESOURCE_ID
-from hooks.aruba.model.catalog import Catalog
 from hooks.aruba.model.fields import raw_at
 from hooks.aruba.model.impossible import impossible
+from hooks.aruba.model.kind import Kind
 from hooks.aruba.model.phases import API_VERSION
 from hooks.meta.objects import Raw
 
 
-def impossible_values(catalog: Catalog) -> list[Raw]:
+def impossible_values(catalog: Iterable[Kind]) -> list[Raw]:
     """Returns each rule once, with the kinds that have it."""
     kinds: dict[tuple[str, str], list[str]] = {}
     for kind in catalog:
@@ -22,9 +24,19 @@ def impossible_values(catalog: Catalog) -> list[Raw]:
     return [{"kinds": names, "when": when, "text": text} for (when, text), names in kinds.items()]
 
 
+def named_in_spec(kinds: Iterable[Kind]) -> list[str]:
+    """Returns the kinds whose resources do not get the name of their object."""
+    return [str(kind) for kind in kinds if kind.collection.by_name]
+
+
+@cache
+def _named_in_spec() -> list[str]:
+    return named_in_spec(discover())
+
+
 def warnings(rules: list[Raw], new: Raw, old: Raw | None) -> Iterator[str]:
     """Yields the warnings about what this write makes wrong. A resource that is adopted may have any values."""
-    yield from naming.warnings(new, old)
+    yield from naming.warnings(new, old, named_in_spec=new.get("kind") in _named_in_spec())
     if new.get("apiVersion") != API_VERSION or RESOURCE_ID in (raw_at(new, "metadata.annotations") or {}):
         return
     spec, before = new.get("spec") or {}, (old or {}).get("spec")

@@ -2,15 +2,18 @@
 
 from __future__ import annotations
 
+from collections.abc import Collection
+
 from hooks.aruba.kinds import discover
 from hooks.aruba.manifests.chart import FOLDER, TEMPLATES, chart
 from hooks.aruba.manifests.crd import served
+from hooks.aruba.manifests.groups import group_files
 from hooks.aruba.manifests.pages import kind_pages
 from hooks.aruba.manifests.samples import stack
 from hooks.aruba.manifests.text import BANNER
 from hooks.aruba.names import BASE_URL, operator_names
 from hooks.manifests import OperatorNames, hooks_rbac, metacontroller_rbac
-from hooks.manifests.files import Folders, Operator, operator_files
+from hooks.manifests.files import Folders, Operator, operator_files, sample_files
 
 _FOLDERS = Folders("crds", "metacontroller", "docs/reference/kinds", "docs/reference/samples")
 FOLDERS = (*_FOLDERS, FOLDER, TEMPLATES)
@@ -19,9 +22,9 @@ OVERLAYS = f"{_FOLDERS.metacontroller}/overlays"
 """An exception in these folders: tools/overlays.py generates its files from the chart."""
 
 
-def names(base_url: str = BASE_URL) -> OperatorNames:
-    """Returns the names of an installation that serves all kinds at this URL."""
-    return operator_names(discover(), base_url)
+def names(base_url: str = BASE_URL, groups: Collection[str] = ()) -> OperatorNames:
+    """Returns the names of an installation that serves these groups of kinds at this URL."""
+    return operator_names(discover(groups), base_url)
 
 
 def generated() -> dict[str, str]:
@@ -30,9 +33,15 @@ def generated() -> dict[str, str]:
     installed = names()
     operator = Operator(
         installed,
-        [served(kind)._replace(samples=stack(catalog, kind)) for kind in catalog],
+        [served(kind)._replace(samples={}) for kind in catalog.only(())],
         hooks_rbac(installed),
         metacontroller_rbac(installed),
         kind_pages(catalog),
     )
-    return {**operator_files(BANNER, _FOLDERS, operator), **chart(catalog)}
+    sampled = [served(kind)._replace(samples=stack(catalog, kind)) for kind in catalog]
+    return {
+        **operator_files(BANNER, _FOLDERS, operator),
+        **sample_files(BANNER, _FOLDERS, sampled),
+        **group_files(_FOLDERS, catalog),
+        **chart(catalog),
+    }

@@ -93,7 +93,8 @@ def _section(title: str, rows: list[Row], common: list[Row]) -> str:
 
 
 def _family(catalog: Catalog, kind: Kind) -> str:
-    sentences = []
+    enable = f"It needs the [group](../../how-to/install.md#groups-of-kinds) `{kind.group}`."
+    sentences = [enable] if kind.group else []
     if kind.owner is not None:
         sentences.append(
             f"Its owner is the {_owner(kind)} in `spec.{kind.owner.name}`, and it is deleted with its owner."

@@ -33,6 +33,9 @@ class Catalog:
         """Returns the kinds of these groups, and those without a group."""
         return Catalog(kind for kind in self if not kind.group or kind.group in groups)
 
+    def of(self, group: str) -> tuple[Kind, ...]:
+        return tuple(kind for kind in self if kind.group == group)
+
     @cached_property
     def groups(self) -> tuple[str, ...]:
         return tuple(sorted({kind.group for kind in self if kind.group}))

@@ -3,3 +3,17 @@
 from __future__ import annotations
 
 GROUPS = ("containers", "databases")
+NONE = "none"
+"""Stands for no group where an empty value would mean the default."""
+
+
+def parse_groups(text: str) -> tuple[str, ...]:
+    """Returns the groups in a list with commas. Raises ValueError for an unknown one."""
+    words = {word.strip() for word in text.split(",")} - {""}
+    if words != {NONE} and not words <= set(GROUPS):
+        raise ValueError(f"expected {NONE}, or some of {', '.join(GROUPS)} with commas between them")
+    return tuple(group for group in GROUPS if group in words)
+
+
+def needs(group: str) -> str:
+    return f"it needs the group {group} in the setting kind-groups (chart value kindGroups)"

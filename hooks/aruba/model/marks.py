@@ -159,3 +159,9 @@ class Of(NamedTuple):
 
     reference: str
     field: str
+
+
+CONNECTION = "arubacloud.com/connection"
+"""The type of the Secrets that the operator writes."""
+SECRETS_ROLE = "aruba-cloud-operator-secrets"
+"""The ClusterRole that a Namespace binds to let the operator read passwords and write connection Secrets."""

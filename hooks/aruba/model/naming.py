@@ -27,13 +27,13 @@ SQL_NAME_RULE = "may only have lower-case letters, digits and underscores, with 
 TAG_RULE = "but the cloud accepts 4 to 30 letters, digits and hyphens"
 
 
-def warnings(new: Raw, old: Raw | None) -> Iterator[str]:
+def warnings(new: Raw, old: Raw | None, *, named_in_spec: bool) -> Iterator[str]:
     """Yields the warnings of local mode: about a name or tag that this write adds, unless it adopts a resource."""
     adopts = RESOURCE_ID in (raw_at(new, "metadata.annotations") or {})
     if new.get("apiVersion") != API_VERSION or (adopts and old is None):
         return
     who, name = f"{new['kind']} {new['metadata']['name']}", _name(new)
-    if not adopts and name != _name(old) and not NAME_PATTERN.fullmatch(name):
+    if not (adopts or named_in_spec) and name != _name(old) and not NAME_PATTERN.fullmatch(name):
         yield f"{who}: the name {name!a} {NAME_RULE}"
     wrong = [tag for tag in _tags(new) if tag not in _tags(old) and not TAG_PATTERN.fullmatch(tag)]
     if wrong:

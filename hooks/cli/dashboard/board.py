@@ -7,8 +7,8 @@ from typing import NamedTuple
 
 from hooks.aruba.kinds import discover
 from hooks.aruba.model.phases import API_VERSION
-from hooks.cli.dashboard.mirror import Mirror
-from hooks.cli.shared.cluster import OURS, at, meta
+from hooks.cli.dashboard.mirror import RETRY_REFUSED, Mirror
+from hooks.cli.shared.cluster import OURS, Cluster, at, meta
 from hooks.cli.shared.forest import Forest, Node
 from hooks.cli.shared.hierarchy import Family, Member, component_member
 from hooks.clock import Clock
@@ -45,6 +45,8 @@ class Board:
             raise ValueError(f"--namespace {namespace!r} is not a valid namespace name") from None
         self._clock = clock
         self._catalog = discover()
+        self._cluster = Cluster(kube, clock)
+        self._off: list[Mirror] = []
         self._rows: list[Row] | None = None
         self._cloud = [Mirror(kube, path_of(OURS, kind.names.plural, namespace), self._stale) for kind in self._catalog]
         self._components = Mirror(kube, path_of(f"/apis/{COMPONENTS}", COMPONENT.plural, namespace), self._stale)
@@ -57,7 +59,15 @@ class Board:
 
     async def follow(self) -> None:
         """Runs until it is cancelled."""
-        await asyncio.gather(*(mirror.follow(self._clock) for mirror in self._mirrors))
+        await asyncio.gather(self._follow_groups(), *(mirror.follow(self._clock) for mirror in self._mirrors))
+
+    async def _follow_groups(self) -> None:
+        """Finds the kinds without a CRD, whose lists the API server refuses to most users."""
+        while True:
+            served = await self._cluster.served(self._catalog)
+            kinds = zip(self._catalog, self._cloud, strict=True)
+            self._off = [mirror for kind, mirror in kinds if served.get(str(kind)) is None]
+            await self._clock.sleep(RETRY_REFUSED)
 
     def unauthorized(self) -> bool:
         return any(mirror.status == 401 for mirror in self._mirrors)
@@ -90,7 +100,8 @@ class Board:
         """Returns what cannot be read. Users of one operator need no rights for the other."""
         operators = (self._cloud, [self._components])
         used = [one for mirrors in operators if any(m.status not in (403, 404) for m in mirrors) for one in mirrors]
-        found = [mirror.problem for mirror in (*(used or self._mirrors), *self._events) if mirror.problem]
+        shown = (*(used or self._mirrors), *self._events)
+        found = [mirror.problem for mirror in shown if mirror.problem and mirror not in self._off]
         return list(dict.fromkeys(found)) if found or used else [NO_KINDS]
 
 

@@ -19,6 +19,7 @@ from hooks.cli.doctor import component
 from hooks.cli.doctor.config import config
 from hooks.cli.doctor.expected import Expected
 from hooks.cli.doctor.finding import Finding, Level, skip
+from hooks.cli.doctor.groups import enabled, groups
 from hooks.cli.doctor.installation import installation
 from hooks.cli.doctor.objects import go_operator, objects
 from hooks.cli.doctor.rights import needed
@@ -120,13 +121,17 @@ async def examine(
     cluster: Cluster, direct: AsyncClient, catalog: Catalog, namespace: str = ""
 ) -> AsyncIterator[Finding]:
     """Runs all checks of the Aruba operator. `direct` sends requests to URLs outside the cluster's API."""
+    known, catalog = catalog, await enabled(cluster, catalog)
     names = operator_names(catalog)
-    findings, found = await installation(cluster, direct, Expected(names, crds(catalog)), namespace)
+    expected = Expected(names, crds(catalog), groups=catalog.groups)
+    findings, found = await installation(cluster, direct, expected, namespace)
     for finding in findings:
         yield finding
     if found is None:
         return
     for finding in await found.check_rights(cluster, needed(hooks_rbac(names)), needed(metacontroller_rbac(names))):
+        yield finding
+    async for finding in groups(cluster, known, catalog.groups, found):
         yield finding
     if found.local and found.workload is None:
         yield skip("settings not checked: local mode has its own")

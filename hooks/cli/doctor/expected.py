@@ -14,6 +14,7 @@ class Expected(NamedTuple):
     names: OperatorNames
     crds: list[Raw]
     folder: str = ""
+    groups: tuple[str, ...] = ()
 
     @property
     def kinds(self) -> dict[str, str]:
@@ -23,4 +24,5 @@ class Expected(NamedTuple):
 
     def apply(self, part: str = "metacontroller") -> str:
         """Returns the command that installs a part."""
-        return f"kubectl apply -k {self.folder}{part} (of this version)"
+        more = "".join(f", and -k {self.folder}{part}/{group}" for group in self.groups)
+        return f"kubectl apply -k {self.folder}{part}{more} (of this version)"

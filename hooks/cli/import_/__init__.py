@@ -81,7 +81,7 @@ def run(args: Namespace) -> int:
 
 async def _run(catalog: Catalog, settings: Settings, args: Namespace) -> int:
     try:
-        objects, namespace = await read_existing(catalog, args)
+        catalog, objects, namespace = await read_existing(catalog, args)
     except (Unusable, InvalidURL) as fault:
         # The cluster may be the lost one that is to be rebuilt. The exit code keeps a script from applying duplicates.
         if not args.force:
@@ -130,7 +130,7 @@ def _import(catalog: Catalog, found: Survey, objects: list[Raw], place: Place, a
     if count := len(by_resource(objects).keys() & {one.key for one in only or found.found}):
         _log(f"resources that have an object in the cluster already, and get no manifest: {count}")
     if args.output != STDOUT or not sys.stdout.isatty():  # otherwise the terminal shows them as comments
-        for line in [*found.doubts, *map(str, made.left)]:
+        for line in [*found.doubts, *found.refused, *map(str, made.left)]:
             print(line, file=sys.stderr)
     return 1 if made.left or found.doubts else 0
 

@@ -15,15 +15,19 @@ from hooks.meta.objects import Raw
 from hooks.meta.outcomes import KubeFailure
 
 
-async def read_existing(catalog: Catalog, args: Namespace) -> tuple[list[Raw], str]:
-    """Returns the objects, none without a kubeconfig, and the default namespace. Raises `Unusable`."""
+async def read_existing(catalog: Catalog, args: Namespace) -> tuple[Catalog, list[Raw], str]:
+    """Returns the cluster's kinds, objects and default namespace; all kinds without a cluster. Raises `Unusable`."""
     if args.no_cluster or not (args.context or find_files(args.kubeconfig, os.environ)):
-        return [], "default"
+        return catalog, [], "default"
     client, namespace = connection(args)
     found: list[Raw] = []
     async with client:
-        for kind, items in (await Cluster(client, SystemClock()).objects(catalog)).items():
+        cluster = Cluster(client, SystemClock())
+        served = await cluster.served(catalog)
+        listed = await cluster.objects(served)
+        for kind, items in listed.items():
             if isinstance(items, KubeFailure):
                 raise Unusable(items.text)
             found += [{"apiVersion": API_VERSION, "kind": kind, **item} for item in items or ()]
-    return found, namespace
+    installed = any(items is not None for items in listed.values())
+    return served if installed else catalog, found, namespace

@@ -6,6 +6,7 @@ from collections.abc import Iterator
 from pathlib import Path
 
 from hooks.aruba.importing import Adopted, Import, Survey
+from hooks.aruba.model.groups import needs
 from hooks.manifests.text import to_yaml
 from hooks.meta.text import one_line
 
@@ -51,7 +52,8 @@ def _file(one: Adopted) -> str:
 
 
 def _document(one: Adopted) -> str:
-    return "".join(f"# {one.found}: {remark}\n" for remark in one.remarks) + to_yaml(one.manifest)
+    remarks = (*([needs(group)] if (group := one.found.kind.group) else []), *one.remarks)
+    return "".join(f"# {one.found}: {remark}\n" for remark in remarks) + to_yaml(one.manifest)
 
 
 def _head(made: Import, project: str) -> Iterator[str]:
@@ -61,4 +63,5 @@ def _head(made: Import, project: str) -> Iterator[str]:
 
 def _left(made: Import, found: Survey) -> Iterator[str]:
     yield from found.doubts
+    yield from found.refused
     yield from map(str, made.left)

@@ -18,6 +18,7 @@ from hooks import stack
 from hooks.aruba import operator
 from hooks.aruba.kinds import discover
 from hooks.aruba.model.catalog import Catalog
+from hooks.aruba.model.groups import needs
 from hooks.aruba.model.phases import API_VERSION, GROUP
 from hooks.aruba.model.published import unpublished
 from hooks.aruba.planning import Objects, Resources, play
@@ -144,12 +145,16 @@ async def plan_aruba(
     delete: bool,
 ) -> Report:
     """Returns the plan for objects, each with the name of its file. Raises `CannotPlan`."""
-    catalog = discover()
-    manifests = checked(catalog, given, cluster.namespace)
+    known = discover()
+    manifests = checked(known, given, cluster.namespace)
+    served = await cluster.served(known)
+    unserved = sorted({item["kind"] for item in manifests if served.get(item["kind"]) is None})
+    catalog = known.only({*served.groups, *(known[kind].group for kind in unserved)})
     others = [item for _, item in given if item.get("apiVersion") != API_VERSION]
     namespaces = [at(item, "metadata", "name") for item in others if item.get("kind") == "Namespace"]
     objects = await shadow(catalog, cluster, manifests)
     notes = [*noted, *await admit(cluster, objects, manifests, namespaces, delete=delete)]
+    notes += [f"the cluster has no kind {kind}: {needs(known[kind].group)}" for kind in unserved]
     if alike := [f"{one.get('apiVersion')} {one['kind']}" for one in others if catalog.get(str(one.get("kind")))]:
         notes.append(f"left out, because the apiVersion is not {API_VERSION}: {some_of(alike)}")
     time = ShadowClock(cluster.now())
@@ -179,7 +184,7 @@ def _doubts(manifests: list[Raw], planned: list[Planned], objects: Objects) -> I
 async def shadow(catalog: Catalog, cluster: Cluster, manifests: list[Raw]) -> Objects:
     """Copies the objects of the cluster. Kinds that are not installed yet have none."""
     found: list[Raw] = []
-    for name, items in (await cluster.objects(catalog)).items():
+    for name, items in (await cluster.objects(await cluster.served(catalog))).items():
         if isinstance(items, KubeFailure):
             raise CannotPlan(f"{name}: {items.text}")
         found += [{"apiVersion": API_VERSION, "kind": name, **item} for item in items or ()]

@@ -54,9 +54,10 @@ def run(args: Namespace) -> int:
         return 2
 
     async def work(cluster: Cluster) -> int:
-        print(HEAD.format(names=" ".join(f"{kind.names.plural}.{GROUP}" for kind in kinds)))
+        chosen = kinds if args.kind else list(await cluster.served(catalog))
+        print(HEAD.format(names=" ".join(f"{kind.names.plural}.{GROUP}" for kind in chosen)))
         named = list(dict.fromkeys((namespace or cluster.namespace, name) for namespace, name in paths))
-        done = [await _kind(cluster, kind, named, args) for kind in kinds]
+        done = [await _kind(cluster, kind, named, args) for kind in chosen]
         shown, refused = sum(d[0] for d in done), [name for d in done for name in d[1]]
         print(_summary(shown, refused, args.yes))
         return 1 if refused else 0

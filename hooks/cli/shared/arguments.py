@@ -9,6 +9,7 @@ from difflib import get_close_matches
 
 from hooks.aruba.kinds import discover
 from hooks.aruba.model.catalog import Catalog
+from hooks.aruba.model.groups import needs
 from hooks.aruba.model.phases import GROUP
 from hooks.cli.shared.cluster import OURS, Cluster, add_kubeconfig, with_cluster
 from hooks.cli.shared.components import is_component
@@ -50,7 +51,8 @@ def run_with(command: str, args: Namespace, work: Callable[[Objects, str, Namesp
             path_of(OURS, "projects", namespace)
         except ValueError:
             raise Unusable(f"--namespace {namespace!r} is not a valid namespace name") from None
-        return await work(Objects(cluster, discover(), getattr(args, "timeout", 0.0)), namespace, args)
+        catalog = await cluster.served(discover())
+        return await work(Objects(cluster, catalog, getattr(args, "timeout", 0.0)), namespace, args)
 
     try:
         return with_cluster(command, args, connected)
@@ -92,6 +94,8 @@ def kinds_and_names(catalog: Catalog, words: Sequence[str], default: str = "") -
         prefix, _, name = word.rpartition("/")
         kind = _kind(catalog, prefix)
         if prefix and not kind:
+            if other := _kind(discover(), prefix):
+                raise CommandError(f"the cluster has no kind {other}: {needs(discover()[other].group)}")
             raise CommandError(f"{prefix!r} is not a kind of these operators: write {NAMES}, and -n for the namespace")
         yield kind or default, name
 

@@ -15,6 +15,7 @@ from datetime import datetime
 from pathlib import Path
 from typing import Any
 
+from hooks.aruba.model.catalog import Catalog
 from hooks.aruba.model.kind import Kind
 from hooks.aruba.model.phases import API_VERSION
 from hooks.aruba.names import NAME
@@ -104,6 +105,14 @@ class Cluster:
         if answer.status_code == 200:
             return Patched(body(answer))
         return stale(answer) if answer.status_code == 404 or refused_precondition(answer) else trouble(answer)
+
+    async def served(self, catalog: Catalog) -> Catalog:
+        """Leaves out the groups of kinds that have no CRD. A list of such a kind would be refused, and not missing."""
+        found = await self.get(OURS) if catalog.groups else None
+        if isinstance(found, KubeFailure):
+            return catalog
+        names = {at(resource, "kind") for resource in at(found, "resources") or ()}
+        return catalog.only({kind.group for kind in catalog if str(kind) in names})
 
     async def objects(self, kinds: Iterable[Kind], namespace: str = "") -> dict[str, list[Raw] | KubeFailure | None]:
         """Lists the objects of each kind in one namespace or in all. The keys are the names of the kinds."""

@@ -1,7 +1,7 @@
 {{- if .Values.compositeControllers.enabled }}
 {{- $base := include "@operator@.url" . }}
 {{- $auth := .Values.hookAuth }}
-{{- range $controller := (.Files.Get "generated/compositecontrollers.yaml" | fromYaml).items }}
+{{- range $controller := (include "@operator@.controllers" . | fromYaml).items }}
 {{- $spec := $controller.spec }}
 {{- /* A kind whose objects choose their own interval keeps its long period. */}}
 {{- if not $spec.resyncPeriodSeconds }}

@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+from hooks.aruba.model.groups import GROUPS
 import copy
 import json
 from collections.abc import Mapping
@@ -141,6 +142,7 @@ def _modes() -> dict[str, Object]:
         "on": mixed(mixed(mixed(BASE, TLS), CLIENT), ON),
         "upstream single": upstream,
         "upstream multi": mixed(upstream, UPSTREAM_MULTI),
+        "groups": mixed(BASE, {"kindGroups": list(GROUPS)}),
         "one replica": mixed(BASE, {"controller": {"replicas": 1}}),
         "stopped": mixed(BASE, {"controller": {"replicas": 0}}),
     }

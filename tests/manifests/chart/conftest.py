@@ -10,7 +10,7 @@ from hooks.aruba.model.catalog import Catalog
 
 @pytest.fixture(scope="session")
 def catalog() -> Catalog:
-    return discover()
+    return discover(())
 
 
 ALWAYS = ("token", "on", "approle", "upstream single")

@@ -37,7 +37,7 @@ def test_case_61_the_notes_explain_how_to_uninstall():
 
 def test_case_107_the_crds_stay_after_an_uninstallation():
     found = of("CustomResourceDefinition", objects(BASE))
-    assert len(found) == len(kinds.ALL)
+    assert len(found) == len(kinds.ALWAYS)
     for item in found:
         assert item["metadata"]["annotations"] == {"helm.sh/resource-policy": "keep"}
 
@@ -159,7 +159,7 @@ def test_case_112_the_notes_name_metacontrollers_version_and_flags():
 def test_case_113_an_upgrade_includes_the_crds():
     """Helm installs the folder crds/ only once and never upgrades it. New fields would then be dropped silently."""
     assert [one for one in loaded().crds if "arubacloud.com" in one["data"]] == []
-    assert len(of("CustomResourceDefinition", objects(BASE))) == len(kinds.ALL)
+    assert len(of("CustomResourceDefinition", objects(BASE))) == len(kinds.ALWAYS)
     assert of("CustomResourceDefinition", objects(mixed(BASE, at("crds.enabled", False)))) == []
 
 

@@ -55,7 +55,7 @@ def test_the_validation_finds_a_misspelt_field():
 @pytest.mark.parametrize("version", VERSIONS)
 def test_kubernetes_accepts_the_crds(version):
     found = of("CustomResourceDefinition", objects(BASE))
-    assert len(found) == len(kinds.ALL)
+    assert len(found) == len(kinds.ALWAYS)
     for item in found:
         kubernetes_validate.validate(item, version, strict=True)
 
@@ -76,11 +76,12 @@ def test_every_object_is_unique_and_in_the_right_namespace(mode):
 
 
 def test_templates_use_no_random_values_and_no_lookups():
-    """They would differ between `helm template`, a GitOps tool and the cluster."""
+    """They would differ between `helm template`, a GitOps tool and the cluster. One lookup can only refuse."""
     words = ("rand", "genCA", "genSelfSigned", "genPrivateKey", "uuidv4", "now", "lookup", "htpasswd", "bcrypt")
     for template in loaded().templates:
         calls = [part.partition("}}")[0].split() for part in template["data"].split("{{")[1:]]
-        assert not [word for call in calls for word in call if word.strip("(").startswith(words)], template["name"]
+        found = [word for call in calls for word in call if word.strip("(").startswith(words)]
+        assert found == (["(lookup"] if template["name"].endswith("_groups.tpl") else []), template["name"]
 
 
 def test_without_options_only_the_webhooks_remain():

@@ -45,6 +45,8 @@ CHANGED = {
     "image.pullPolicy": (BASE, "Always"),
     "image.pullSecrets": (BASE, [{"name": "registry"}]),
     "crds.enabled": (BASE, False),
+    "kindGroups": (BASE, ["databases"]),
+    "admission.connectionSecrets.enabled": (mixed(BASE, {"kindGroups": ["databases"]}), False),
     "nameOverride": (BASE, "other"),
     "kubernetesClusterDomain": (BASE, "cluster.local"),
     "config.existingConfigMap": (BASE, "other"),
@@ -286,7 +288,7 @@ def test_only_settings_that_need_a_restart_cause_one():
         assert changed == (key in AT_START), key
     page = (TOP / "docs" / "reference" / "settings.md").read_text().partition("Only changes of")[2].partition("\n\n")[0]
     named = set(page.split("`")[1::2])
-    assert named == {*AT_START, "replicas", "hook-auth"}
+    assert named == {*AT_START, "replicas", "hook-auth", "kind-groups"}
     assert pod(mixed(BASE, at("config.gateway", "https://api.example"))) == pod(BASE)
     assert "annotations" not in pod(BASE)["metadata"]
 

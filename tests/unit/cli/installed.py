@@ -41,8 +41,8 @@ def status(code: int, message: str = "") -> tuple[int, Object]:
 class Installed(AsyncBaseTransport):
     """`paths` are the cluster's responses, `urls` those of other servers. `may` answers access reviews."""
 
-    def __init__(self) -> None:
-        self.paths = _paths()
+    def __init__(self, groups: tuple[str, ...] = ()) -> None:
+        self.paths = _paths(groups)
         self.urls: dict[str, tuple[int, Object]] = {ISSUER: (200, {}), GATEWAY: (404, {})}
         self.may: Callable[[Object], bool] = lambda spec: True
         self.asked: list[str] = []
@@ -71,8 +71,8 @@ class Installed(AsyncBaseTransport):
                 return [finding async for finding in examine(cluster, direct, discover(), namespace)]
 
 
-def _paths() -> dict[str, Any]:
-    kinds = discover()
+def _paths(groups: tuple[str, ...]) -> dict[str, Any]:
+    kinds = discover(groups)
     return {
         "/version": {"gitVersion": "v1.36.3"},
         **{f"{DEFINITIONS}/{crd['metadata']['name']}": established(crd) for crd in crds(kinds)},

@@ -24,7 +24,7 @@ Object = dict[str, Any]
 VPCS = f"{installed.DEFINITIONS}/vpcs.arubacloud.com"
 ENGINE_CRD = f"{installed.DEFINITIONS}/compositecontrollers.metacontroller.k8s.io"
 
-MANY = len(kinds.ALL)
+MANY = len(kinds.ALWAYS)
 
 
 def problems(findings: list[Finding]) -> list[Finding]:
@@ -41,7 +41,7 @@ async def test_a_complete_installation_has_no_problems() -> None:
     findings = await Installed().run_doctor()
     assert problems(findings) == []
     told = "\n".join(map(str, findings))
-    count = len(needed(hooks_rbac(operator_names(discover()))))
+    count = len(needed(hooks_rbac(operator_names(discover(())))))
     for words in (
         "v1.36.3", f"all {MANY} are established", f"{MANY} of {MANY} match this",
         "metacontroller:v4.17.2", "1 ready endpoint",

@@ -3,7 +3,7 @@
 {{- if .Values.compositeControllers.enabled }}
 {{- $base := include "component.url" . }}
 {{- $auth := .Values.hookAuth }}
-{{- range $controller := (.Files.Get "generated/compositecontrollers.yaml" | fromYaml).items }}
+{{- range $controller := (include "component.controllers" . | fromYaml).items }}
 {{- $spec := $controller.spec }}
 {{- /* A kind whose objects choose their own interval keeps its long period. */}}
 {{- if not $spec.resyncPeriodSeconds }}

@@ -2,17 +2,21 @@
 
 from __future__ import annotations
 
-from hooks.aruba.manifests.admission import impossible_values
+from collections.abc import Iterable, Sequence
+
+from hooks.aruba.manifests.admission import impossible_values, named_in_spec
 from hooks.aruba.manifests.chart.prose import AFTER, BEFORE
 from hooks.aruba.manifests.chart.values import VALUES
 from hooks.aruba.manifests.crd import crd
+from hooks.aruba.manifests.secrets import secrets_policy, secrets_role
 from hooks.aruba.manifests.text import BANNER as KINDS_BANNER
 from hooks.aruba.manifests.text import manifest
 from hooks.aruba.model import naming
 from hooks.aruba.model.catalog import Catalog
-from hooks.aruba.model.phases import GROUP, VERSION, Phase
+from hooks.aruba.model.kind import Kind
+from hooks.aruba.model.phases import API_VERSION, GROUP, VERSION, Phase
 from hooks.aruba.names import operator_names
-from hooks.manifests import hooks_rbac, metacontroller_rbac
+from hooks.manifests import OperatorNames, composite_controllers, hooks_rbac, metacontroller_rbac
 from hooks.manifests.chart import readme, schema, values
 from hooks.manifests.chart_parts import SHARED, role_rules, shared_files
 from hooks.manifests.text import banner
@@ -27,15 +31,49 @@ BANNER = banner("hooks/aruba/manifests/chart")
 
 def chart(catalog: Catalog) -> dict[str, str]:
     """Returns the text of each file by its path in the repository."""
-    names = operator_names(catalog)
-    rules = role_rules(names, hooks_rbac(names), metacontroller_rbac(names))
+    always = catalog.only(())
+    names = operator_names(always)
     return {
-        **shared_files(KINDS_BANNER, CHART, "aruba", names, map(crd, catalog), rules, VALUES),
-        f"{FOLDER}/kinds.yaml": manifest([_names(catalog)]),
-        f"{FOLDER}/kube-state-metrics.yaml": manifest([kube_state_metrics(catalog)]),
+        **shared_files(KINDS_BANNER, CHART, "aruba", names, map(crd, catalog), _rules(names), VALUES),
+        f"{FOLDER}/kinds.yaml": manifest([_names(always)]),
+        f"{FOLDER}/kube-state-metrics.yaml": manifest([kube_state_metrics(always)]),
+        f"{FOLDER}/groups.yaml": manifest([_groups(catalog)]),
         f"{CHART}/values.yaml": values(BANNER, VALUES),
         f"{CHART}/values.schema.json": schema(BANNER, VALUES),
         f"{CHART}/README.md": readme(BANNER, BEFORE, VALUES, AFTER),
+    }
+
+
+def _rules(names: OperatorNames) -> Raw:
+    return role_rules(names, hooks_rbac(names), metacontroller_rbac(names))
+
+
+def _groups(catalog: Catalog) -> Raw:
+    secrets = {"role": [secrets_role()], "policy": secrets_policy("request.userInfo.username == '@user@'")}
+    return {"groups": {group: _group(catalog.of(group)) for group in catalog.groups}, "secrets": secrets}
+
+
+def _group(kinds: Sequence[Kind]) -> Raw:
+    """Returns what a group adds to the lists of the other generated files: if it is enabled, or only its CRDs are left.
+
+    Commands list every kind that has a CRD, and Metacontroller goes on watching it. So the rights to read stay.
+    """
+    names, common = operator_names(kinds, ""), _rules(operator_names(()))
+    rules = {
+        role: [one for one in all_rules if one not in common[role]]
+        for role, all_rules in _rules(names).items()
+        if role in ("hooks", "metacontroller", "view", "edit")
+    }
+    return {
+        "apiVersion": API_VERSION,
+        "kinds": [str(kind) for kind in kinds],
+        "enabled": {
+            "rbac": rules,
+            "compositecontrollers": {"items": composite_controllers(names, resync_period=0)},
+            "kinds": {"plurals": list(names.plurals), "namedInSpec": named_in_spec(kinds), "impossible": impossible_values(kinds)},
+        },
+        "left": {"rbac": dict.fromkeys(rules, rules["view"])},
+        "metrics": kube_state_metrics(kinds)["spec"]["resources"],
     }
 
 
@@ -43,13 +81,14 @@ def _names(catalog: Catalog) -> Raw:
     return {
         "group": GROUP,
         "plurals": [kind.names.plural for kind in catalog],
+        "namedInSpec": named_in_spec(catalog),
         "name": {"pattern": naming.NAME_PATTERN.pattern, "rule": naming.NAME_RULE},
         "tag": {"pattern": naming.TAG_PATTERN.pattern, "rule": naming.TAG_RULE},
         "impossible": impossible_values(catalog),
     }
 
 
-def kube_state_metrics(catalog: Catalog) -> Raw:
+def kube_state_metrics(catalog: Iterable[Kind]) -> Raw:
     """Returns the configuration of kube-state-metrics for `aruba_object_*`.
 
     `phase` is 1 for the current phase of an object and 0 for the others, so its sum counts the objects in a phase.

@@ -13,7 +13,7 @@ AT_START = ("rate-limit", "body-limit", "in-flight", "log-level")
 _PLACED = (
     "api-gateway keycloak-url realm-api client-id client-secret vault-enabled vault-address vault-auth vault-role "
     "vault-token-file vault-ca-file role-path role-id role-secret kv-mount kv-prefix role-namespace replicas hook-auth "
-    "hook-token"
+    "hook-token kind-groups"
 ).split()
 """Settings that have their own value in the chart, so `settings` does not accept them."""
 

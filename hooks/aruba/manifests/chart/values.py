@@ -7,6 +7,7 @@ so the chart and the process always agree. The names are those of the Go operato
 from __future__ import annotations
 
 from hooks.aruba.manifests.chart.settings import SETTINGS, UPSTREAM_ONLY
+from hooks.aruba.model.groups import GROUPS
 from hooks.aruba.settings import Settings
 from hooks.manifests.chart import Value
 from hooks.manifests.metacontroller import METACONTROLLER
@@ -158,6 +159,12 @@ _AROUND = (
         "`kubectl apply` warns about names, tags and values that the cloud rejects",
     ),
     Value(
+        "admission.connectionSecrets.enabled",
+        True,
+        FLAG,
+        "with `kindGroups`, the API server lets the operator write no other Secrets than connection Secrets",
+    ),
+    Value(
         "admission.tenants.enabled",
         False,
         FLAG,
@@ -168,6 +175,13 @@ _AROUND = (
 VALUES = (
     *image_and_names("aruba-cloud-operator"),
     Value("crds.enabled", True, FLAG, "install and upgrade the CRDs; they stay after `helm uninstall`"),
+    Value(
+        "kindGroups",
+        [],
+        {"type": "array", "items": {"enum": [*GROUPS, ""]}},
+        "setting `kind-groups`: [further kinds](../../docs/how-to/install.md#groups-of-kinds), "
+        f"any of {', '.join(f'`{group}`' for group in GROUPS)}",
+    ),
     *_CONFIG,
     *CALLERS,
     *METACONTROLLER,

@@ -1,0 +1,41 @@
+"""The rights for passwords and connection Secrets. They apply only in a Namespace that binds the ClusterRole."""
+
+from __future__ import annotations
+
+from hooks.aruba.model.marks import CONNECTION, SECRETS_ROLE
+from hooks.aruba.model.phases import GROUP
+from hooks.manifests.rbac import cluster_role, rule
+from hooks.meta.objects import Raw
+
+POLICY = f"connection-secrets.{GROUP}"
+_ADMISSION = "admissionregistration.k8s.io/v1"
+
+
+def secrets_role() -> Raw:
+    return cluster_role(SECRETS_ROLE, [rule("", ["secrets"], ["get", "create", "patch", "delete"])])
+
+
+def secrets_policy(is_hooks: str) -> list[Raw]:
+    """Returns the policy and its binding. `is_hooks` is a CEL condition on the request.
+
+    RBAC cannot limit a right to one type, and with `create` alone the hooks could get the token of any ServiceAccount.
+    """
+    writes = {"apiGroups": [""], "apiVersions": ["v1"], "operations": ["CREATE", "UPDATE", "DELETE"]}
+    spec = {
+        "failurePolicy": "Fail",
+        "matchConstraints": {"resourceRules": [writes | {"resources": ["secrets"]}]},
+        "matchConditions": [{"name": "by-the-hooks", "expression": is_hooks}],
+        "validations": [
+            {
+                "expression": f"{secret} == null || (has({secret}.type) && {secret}.type == '{CONNECTION}')",
+                "reason": "Forbidden",
+                "message": f"the Aruba operator may write only Secrets of the type {CONNECTION}",
+            }
+            for secret in ("object", "oldObject")
+        ],
+    }
+    binding = {"policyName": POLICY, "validationActions": ["Deny"]}
+    return [
+        {"apiVersion": _ADMISSION, "kind": kind, "metadata": {"name": POLICY}, "spec": content}
+        for kind, content in (("ValidatingAdmissionPolicy", spec), ("ValidatingAdmissionPolicyBinding", binding))
+    ]
