@@ -83,7 +83,7 @@ def _group(group: str) -> dict[str, str]:
     patches = [
         {"target": {"kind": kind, "name": name}, "patch": to_yaml(operations)}
         for (kind, name), item in before.items()
-        if kind != "Deployment" and (operations := list(_appended(item, after[kind, name], "")))
+        if kind not in ("Deployment", "ConfigMap") and (operations := list(_appended(item, after[kind, name], "")))
     ]
     source = {"kind": added[0]["kind"], "name": added[0]["metadata"]["name"]}
     variable = {
@@ -109,7 +109,7 @@ def _objects(values: Object) -> dict[tuple[str, str], Object]:
 
 
 def _appended(before: object, after: object, path: str) -> Iterator[Object]:
-    """Yields a JSON patch with the items by which lists have grown."""
+    """Yields a JSON patch with the items by which lists have grown. Any other change is the same for all groups."""
     if isinstance(before, dict) and isinstance(after, dict):
         for key, value in before.items():
             yield from _appended(value, after[key], f"{path}/{key}")
@@ -117,6 +117,8 @@ def _appended(before: object, after: object, path: str) -> Iterator[Object]:
         for index, value in enumerate(before):
             yield from _appended(value, after[index], f"{path}/{index}")
         yield from ({"op": "add", "path": f"{path}/-", "value": value} for value in after[len(before) :])
+    elif before != after:
+        yield {"op": "replace", "path": path, "value": after}
 
 
 def _documents(templates: Mapping[str, str]) -> Iterator[str]:

@@ -5,7 +5,6 @@ They replace those in metacontroller/, which call a Service inside the cluster b
 
 from __future__ import annotations
 
-from hooks.cli.shared.kind_groups import add_kind_groups
 import ssl
 import sys
 from argparse import ArgumentParser, ArgumentTypeError, Namespace
@@ -13,6 +12,7 @@ from pathlib import Path
 from urllib.parse import quote, urlsplit
 
 from hooks.cli.serve import whole_number
+from hooks.cli.shared.kind_groups import add_kind_groups
 from hooks.cli.shared.operators import add_operator, part
 from hooks.manifests import composite_controllers, metacontroller_secrets
 from hooks.manifests.controllers import RESYNC_PERIOD, SecretKey, Trust

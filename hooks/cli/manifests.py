@@ -2,7 +2,6 @@
 
 from __future__ import annotations
 
-from hooks.cli.shared.kind_groups import add_kind_groups
 import sys
 from argparse import ArgumentParser, Namespace
 from collections.abc import Iterable, Iterator, Sequence
@@ -10,6 +9,7 @@ from pathlib import Path
 from types import MappingProxyType
 
 from hooks.cli.shared.installation import PACKAGE, top
+from hooks.cli.shared.kind_groups import add_kind_groups
 from hooks.cli.shared.operators import BOTH, OPERATORS
 from hooks.meta.text import some_of
 

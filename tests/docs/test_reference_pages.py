@@ -75,7 +75,7 @@ def test_a_row_says_type_default_need_and_freedom():
 
 def test_what_the_kinds_share_is_on_one_page():
     assert rows(page("common"), "Status")["phase"][-1] == "all"
-    assert rows(page("common"), "Spec")["region"][-1].startswith("all but Project")
+    assert rows(page("common"), "Spec")["region"][-1].startswith("all but DBaaSDatabase, ")
     assert "phase" not in rows(page("Subnet"), "Status")
     assert {"projectReference", "projectReference.name"} <= set(rows(page("Subnet"), "Status"))
     assert "[common fields](common.md#spec) `tenant`, `tags`" in page("Subnet")

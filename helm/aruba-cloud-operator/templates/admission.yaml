@@ -247,7 +247,7 @@ spec:
     - expression: >-
         variables.adopts || variables.objectName == variables.oldObjectName ||
         {{- with $kinds.namedInSpec }}
-        object.kind in {{ toJson . }} ||
+        object.kind in {{ uniq . | toJson }} ||
         {{- end }}
         variables.objectName.matches('^{{ $kinds.name.pattern }}$')
       messageExpression: >-

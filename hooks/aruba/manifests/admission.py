@@ -2,10 +2,10 @@
 
 from __future__ import annotations
 
-from functools import cache
-from hooks.aruba.kinds import discover
 from collections.abc import Iterable, Iterator
+from functools import cache
 
+from hooks.aruba.kinds import discover
 from hooks.aruba.model import naming
 from hooks.aruba.model.annotations import RESOURCE_ID
 from hooks.aruba.model.fields import raw_at

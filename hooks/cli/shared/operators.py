@@ -5,13 +5,12 @@ An operator is a package of `hooks`. Its modules `settings`, `operator`, `manife
 
 from __future__ import annotations
 
-from argparse import ArgumentParser, ArgumentTypeError
+from argparse import ArgumentParser
 from importlib import import_module
 from importlib.util import find_spec
 from types import MappingProxyType, ModuleType
 from typing import NamedTuple
 
-from hooks.aruba.model.groups import GROUPS, parse_groups
 from hooks.cli.shared.installation import install_command
 
 

@@ -2,7 +2,6 @@
 
 from __future__ import annotations
 
-from hooks.aruba.model.groups import GROUPS
 import copy
 import json
 from collections.abc import Mapping
@@ -14,6 +13,7 @@ from typing import Any
 import helm_python
 import yaml
 
+from hooks.aruba.kinds import discover
 from tools.charts import CHART, NAMESPACE, Object, mixed, rendered
 
 NAME = "aruba-cloud-operator-hooks"
@@ -142,7 +142,7 @@ def _modes() -> dict[str, Object]:
         "on": mixed(mixed(mixed(BASE, TLS), CLIENT), ON),
         "upstream single": upstream,
         "upstream multi": mixed(upstream, UPSTREAM_MULTI),
-        "groups": mixed(BASE, {"kindGroups": list(GROUPS)}),
+        "groups": mixed(BASE, {"kindGroups": list(discover().groups)}),
         "one replica": mixed(BASE, {"controller": {"replicas": 1}}),
         "stopped": mixed(BASE, {"controller": {"replicas": 0}}),
     }

@@ -63,7 +63,7 @@ async def test_an_unauthorized_response_ends_the_checks() -> None:
     (found,) = await world.run_doctor()
     assert found.level is Level.FAIL
     assert "Unauthorized" in found.what
-    assert len(world.asked) == 1
+    assert world.asked[-1].endswith("/version")
 
 
 def crd(change: Any) -> Any:

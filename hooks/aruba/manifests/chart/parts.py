@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from collections.abc import Iterable, Sequence
+from collections.abc import Iterable
 
 from hooks.aruba.manifests.admission import impossible_values, named_in_spec
 from hooks.aruba.manifests.chart.prose import AFTER, BEFORE
@@ -50,14 +50,15 @@ def _rules(names: OperatorNames) -> Raw:
 
 def _groups(catalog: Catalog) -> Raw:
     secrets = {"role": [secrets_role()], "policy": secrets_policy("request.userInfo.username == '@user@'")}
-    return {"groups": {group: _group(catalog.of(group)) for group in catalog.groups}, "secrets": secrets}
+    return {"groups": {group: _group(catalog, group) for group in catalog.groups}, "secrets": secrets}
 
 
-def _group(kinds: Sequence[Kind]) -> Raw:
+def _group(catalog: Catalog, group: str) -> Raw:
     """Returns what a group adds to the lists of the other generated files: if it is enabled, or only its CRDs are left.
 
     Commands list every kind that has a CRD, and Metacontroller goes on watching it. So the rights to read stay.
     """
+    kinds = catalog.of(group)
     names, common = operator_names(kinds, ""), _rules(operator_names(()))
     rules = {
         role: [one for one in all_rules if one not in common[role]]
@@ -70,7 +71,11 @@ def _group(kinds: Sequence[Kind]) -> Raw:
         "enabled": {
             "rbac": rules,
             "compositecontrollers": {"items": composite_controllers(names, resync_period=0)},
-            "kinds": {"plurals": list(names.plurals), "namedInSpec": named_in_spec(kinds), "impossible": impossible_values(kinds)},
+            "kinds": {
+                "plurals": list(names.plurals),
+                "namedInSpec": named_in_spec(catalog),
+                "impossible": impossible_values(kinds),
+            },
         },
         "left": {"rbac": dict.fromkeys(rules, rules["view"])},
         "metrics": kube_state_metrics(kinds)["spec"]["resources"],
