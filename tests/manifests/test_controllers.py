@@ -4,10 +4,9 @@ from __future__ import annotations
 
 from hooks.aruba.names import operator_names
 from hooks.manifests import HOOK_TIMEOUT, composite_controllers, hooks_rbac, metacontroller_rbac
-from tests.kinds.data import data
-from tests.support.kinds import ALL
+from tests.support.kinds import KINDS
 
-PLURALS = sorted(data(kind).plural for kind in ALL)
+PLURALS = sorted(kind.names.plural for kind in KINDS.values())
 
 
 def test_each_kind_has_one_controller_with_a_fixed_name(catalog):

@@ -4,15 +4,15 @@ from __future__ import annotations
 
 from argparse import ArgumentParser, ArgumentTypeError
 
-from hooks.aruba.model.groups import GROUPS, parse_groups
-
 
 def add_kind_groups(parser: ArgumentParser) -> None:
     def groups(text: str) -> tuple[str, ...]:
+        from hooks.aruba.model.groups import parse_groups  # noqa: PLC0415 - only the chosen operator is imported
+
         try:
             return parse_groups(text)
         except ValueError as fault:
             raise ArgumentTypeError(f"{text!r}: {fault}") from None
 
-    about = f"also print these groups of Aruba kinds, such as {','.join(GROUPS)}"
+    about = "also print these groups of Aruba kinds, such as databases,containers"
     parser.add_argument("--kind-groups", type=groups, default=(), metavar="GROUPS", help=about)

@@ -192,6 +192,10 @@ patches:
       - op: add
         path: /spec/matchConstraints/resourceRules/0/resources/-
         value: dbaasusers
+      - op: replace
+        path: /spec/validations/0/expression
+        value: variables.adopts || variables.objectName == variables.oldObjectName || object.kind in ["DBaaSDatabase","DBaaSGrant","DBaaSUser"]
+          || variables.objectName.matches('^[A-Za-z0-9][A-Za-z0-9-]{2,48}[A-Za-z0-9]$')
       - op: add
         path: /spec/validations/-
         value:

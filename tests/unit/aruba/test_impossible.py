@@ -28,7 +28,13 @@ def test_each_impossible_value_is_named_and_no_other():
 
 
 def test_each_kind_with_checks_has_warnings():
-    assert all(len(kind.impossible) >= len(kind.checks) for kind in CATALOG)
+    """Only a new user needs a password, and the policy cannot know whether an object adopts one by its name."""
+    assert [str(kind) for kind in CATALOG if len(kind.impossible) < len(kind.checks)] == ["DBaaSUser"]
+
+
+def test_the_name_of_an_object_is_free_if_the_spec_names_the_resource():
+    for kind, warned in (("DBaaS", True), ("DBaaSDatabase", False)):
+        assert bool(list(warnings(RULES, stored(kind, {}) | {"metadata": {"name": "db"}}, None))) == warned
 
 
 def test_only_the_write_that_makes_it_wrong_is_warned_and_no_adoption():
