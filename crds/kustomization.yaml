@@ -6,7 +6,6 @@ resources:
   - blockstorages.yaml
   - cloudservers.yaml
   - elasticips.yaml
-  - kaases.yaml
   - keypairs.yaml
   - projects.yaml
   - securitygroups.yaml

@@ -111,33 +111,6 @@ spec:
 apiVersion: metacontroller.k8s.io/v1alpha1
 kind: CompositeController
 metadata:
-  name: kaases.arubacloud.com
-spec:
-  generateSelector: true
-  resyncPeriodSeconds: 300
-  parentResource:
-    apiVersion: arubacloud.com/v1alpha1
-    resource: kaases
-  hooks:
-    sync:
-      version: v2
-      webhook:
-        url: http://aruba-cloud-operator-hooks.aruba-system.svc:8080/v2/kaases/sync
-        timeout: 30s
-    finalize:
-      version: v2
-      webhook:
-        url: http://aruba-cloud-operator-hooks.aruba-system.svc:8080/v2/kaases/finalize
-        timeout: 30s
-    customize:
-      version: v2
-      webhook:
-        url: http://aruba-cloud-operator-hooks.aruba-system.svc:8080/v2/kaases/customize
-        timeout: 5s
----
-apiVersion: metacontroller.k8s.io/v1alpha1
-kind: CompositeController
-metadata:
   name: keypairs.arubacloud.com
 spec:
   generateSelector: true

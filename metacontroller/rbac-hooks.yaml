@@ -18,7 +18,6 @@ rules:
       - blockstorages
       - cloudservers
       - elasticips
-      - kaases
       - keypairs
       - projects
       - securitygroups
@@ -48,7 +47,6 @@ rules:
       - blockstorages.arubacloud.com
       - cloudservers.arubacloud.com
       - elasticips.arubacloud.com
-      - kaases.arubacloud.com
       - keypairs.arubacloud.com
       - projects.arubacloud.com
       - securitygroups.arubacloud.com

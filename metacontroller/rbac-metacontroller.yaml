@@ -17,7 +17,6 @@ rules:
       - blockstorages
       - cloudservers
       - elasticips
-      - kaases
       - keypairs
       - projects
       - securitygroups
@@ -37,7 +36,6 @@ rules:
       - blockstorages/status
       - cloudservers/status
       - elasticips/status
-      - kaases/status
       - keypairs/status
       - projects/status
       - securitygroups/status

@@ -108,32 +108,6 @@ items:
   - apiVersion: metacontroller.k8s.io/v1alpha1
     kind: CompositeController
     metadata:
-      name: kaases.arubacloud.com
-    spec:
-      generateSelector: true
-      resyncPeriodSeconds: 0
-      parentResource:
-        apiVersion: arubacloud.com/v1alpha1
-        resource: kaases
-      hooks:
-        sync:
-          version: v2
-          webhook:
-            url: /v2/kaases/sync
-            timeout: 30s
-        finalize:
-          version: v2
-          webhook:
-            url: /v2/kaases/finalize
-            timeout: 30s
-        customize:
-          version: v2
-          webhook:
-            url: /v2/kaases/customize
-            timeout: 5s
-  - apiVersion: metacontroller.k8s.io/v1alpha1
-    kind: CompositeController
-    metadata:
       name: keypairs.arubacloud.com
     spec:
       generateSelector: true

@@ -8,7 +8,6 @@ hooks:
       - blockstorages
       - cloudservers
       - elasticips
-      - kaases
       - keypairs
       - projects
       - securitygroups
@@ -38,7 +37,6 @@ hooks:
       - blockstorages.arubacloud.com
       - cloudservers.arubacloud.com
       - elasticips.arubacloud.com
-      - kaases.arubacloud.com
       - keypairs.arubacloud.com
       - projects.arubacloud.com
       - securitygroups.arubacloud.com
@@ -61,7 +59,6 @@ metacontroller:
       - blockstorages
       - cloudservers
       - elasticips
-      - kaases
       - keypairs
       - projects
       - securitygroups
@@ -81,7 +78,6 @@ metacontroller:
       - blockstorages/status
       - cloudservers/status
       - elasticips/status
-      - kaases/status
       - keypairs/status
       - projects/status
       - securitygroups/status
@@ -141,7 +137,6 @@ view:
       - blockstorages
       - cloudservers
       - elasticips
-      - kaases
       - keypairs
       - projects
       - securitygroups
@@ -153,7 +148,6 @@ view:
       - blockstorages/status
       - cloudservers/status
       - elasticips/status
-      - kaases/status
       - keypairs/status
       - projects/status
       - securitygroups/status
@@ -173,7 +167,6 @@ edit:
       - blockstorages
       - cloudservers
       - elasticips
-      - kaases
       - keypairs
       - projects
       - securitygroups
@@ -185,7 +178,6 @@ edit:
       - blockstorages/status
       - cloudservers/status
       - elasticips/status
-      - kaases/status
       - keypairs/status
       - projects/status
       - securitygroups/status
@@ -204,7 +196,6 @@ edit:
       - blockstorages
       - cloudservers
       - elasticips
-      - kaases
       - keypairs
       - projects
       - securitygroups

@@ -151,7 +151,6 @@ DBAAS = Kind(
     ),
     refusals=(Refusal(r"\bEngine\b.*not found", known_engine), Refusal(r"\bFlavor\b.*not found", known_flavor)),
     recreate=False,
-    group="databases",
     precious=True,
     patience=timedelta(minutes=45),
     sample=_SAMPLE,
