@@ -83,6 +83,28 @@ async def _impossible_values(kube: AsyncClient) -> None:
     assert (await kube.delete(f"{url}/sample")).is_success
 
 
+async def test_a_cluster_keeps_its_pools_by_name_and_its_version_only_goes_up(cluster: Cluster) -> None:
+    url = f"{API}/namespaces/default/kaases"
+    async with cluster.client() as kube:
+        await install(kube)
+        item = kinds.subject("KaaS", kubernetesVersion="1.9.5", highAvailability=True)
+        assert (await kube.post(url, json=item)).is_success
+        status = {"status": {"resourceID": "abc", "kubernetesVersion": "1.9.1"}}
+        assert (await kube.patch(f"{url}/shop/status", json=status, headers=MERGE)).is_success
+        for field, value, refusal in (
+            ("kubernetesVersion", "1.10.0", ""),
+            ("kubernetesVersion", "1.9.1", ""),
+            ("kubernetesVersion", "1.9.4", "kubernetesVersion can only go up"),
+            ("kubernetesVersion", "latest", "should match"),
+            ("highAvailability", False, "highAvailability can only be turned on"),
+            ("highAvailability", None, ""),
+            ("nodePools", item["spec"]["nodePools"] * 2, "Duplicate value"),
+        ):
+            answer = await kube.patch(f"{url}/shop", json={"spec": {field: value}}, headers=MERGE, params=DRY)
+            assert (answer.is_success, refusal in answer.text) == (not refusal, True), answer.text
+        assert (await kube.delete(f"{url}/shop")).is_success
+
+
 async def test_the_samples_become_active_once_the_chart_allows_the_secret(cluster: Cluster, tmp_path: Path) -> None:
     items = [item for kind in discover() for item in stack(discover(), kind).values()]
     server = next(item for item in items if item["kind"] == "CloudServer")

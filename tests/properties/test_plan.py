@@ -28,7 +28,10 @@ from hooks.cli.shared.cluster import Cluster
 from hooks.clock import Random, seeded
 from hooks.http import AsyncClient
 from hooks.meta.times import format_time
+from tests.kinds.data.kaas import JOBS, MAIN
+from tests.support import kinds
 from tests.support.adoption import key, orphaned_resources, with_resource_id
+from tests.support.console import last_call
 from tests.support.manifests import spread
 from tests.support.stacks import stack_of
 from tests.support.system import System, running_system
@@ -174,6 +177,30 @@ async def test_a_plan_follows_short_references_and_hides_user_data() -> None:
     assert [end.phase for end in made.ends] == ["Active"] * len(items), made.ends
     assert "nginx" in str(items)
     assert "nginx" not in str(report(made.planned, made.ends).data)
+
+
+@pytest.mark.kinds("DBaaS", "KaaS")
+async def test_a_plan_of_clusters_and_database_servers() -> None:
+    items = [*kinds.needs("DBaaS"), kinds.subject("DBaaS"), kinds.subject("KaaS", nodePools=[MAIN, JOBS])]
+    async with running_system() as system:
+        assert {end.phase for end in (await plan(system, deepcopy(items))).ends} == {"Active"}
+        await system.apply(*items)
+        await system.until(system.all_active)
+        cluster = (await system.status("KaaS", "shop"))["resourceID"]
+        await system.admin("POST", f"resources/{cluster}/pools", {"name": "theirs"})
+        items[-2]["spec"] |= {"sizeGB": 60, "autoscaling": {"enabled": True, "freeGB": 2, "stepGB": 9}}
+        items[-1]["spec"] |= {"nodePools": [MAIN | {"nodes": 3}], "kubernetesVersion": "1.33.2"}
+        made, since = await plan(system, deepcopy(items)), await last_call(system)
+        await _apply(system, items)
+        await asyncio.sleep(60)
+        happened = [(row["method"], row["path"], row["requestBody"]) for row in await system.writes(since)]
+    assert (_grouped(happened, {}), len(happened)) == (said(made, {}), 2)
+    shown = str(report(made.planned, made.ends).data)
+    assert [name in shown for name in ("nodePools[main].nodes", "nodePools[jobs]", "nodePools[theirs]")] == [
+        True,
+        True,
+        False,
+    ]
 
 
 async def _apply(system: System, manifests: list[Object]) -> None:

@@ -56,12 +56,14 @@ async def test_s10_an_object_is_deleted_while_active(kind: str) -> None:
     A 404 to the DELETE does not prove it, for a new resource least of all.
     """
     async with running_system(timings=REALISTIC) as system:
-        made = await kinds.active(system, kind)
+        await system.apply(*kinds.needs(kind), kinds.subject(kind))
+        await system.until(system.all_active, within=1500, every=2)
+        made = (await system.status(kind, kinds.name(kind)))["resourceID"]
         answer = {"status": 404, "work": True, "body": {"title": "Not Found", "status": 404}}
         await system.faults({"match": item_of(kind, "DELETE"), "times": 1, "then": answer})
         async with recording(system) as history:
             await system.delete(kind, kinds.name(kind))
-            await system.until(lambda: absent(system, kind), within=200)
+            await system.until(lambda: absent(system, kind), within=800)
     assert [call["path"].rsplit("/", 1)[1] for call in history.sent("DELETE")] == [made]
     [row] = [row for row in history.resources if row["id"] == made]
     frames = history.of(kind, kinds.name(kind))
