@@ -1,6 +1,6 @@
 """`probe`: checks with a real account which of the operator's assumptions about the cloud hold.
 
-It needs no cluster. It only reads, unless `--network` or `--billable` let it create a project of its own.
+It needs no cluster. It only reads, unless `--network`, `--billable` or `--managed` let it create a project of its own.
 """
 
 from __future__ import annotations
@@ -19,7 +19,7 @@ import uvloop
 from hooks import stack
 from hooks.aruba.kinds import discover
 from hooks.aruba.settings import Settings
-from hooks.cli.probe import trials
+from hooks.cli.probe import clusters, databases, trials
 from hooks.cli.probe.account import Account, Stop, must
 from hooks.cli.probe.cleanup import clean_up
 from hooks.cli.probe.findings import Findings
@@ -40,6 +40,7 @@ PROJECTS = 5
 EXAMPLES = """
 %(prog)s
 %(prog)s --network
+%(prog)s --managed
 %(prog)s --cleanup probe-journal.json
 """
 
@@ -49,12 +50,14 @@ def add_arguments(parser: ArgumentParser) -> None:
     what.add_argument("--project", metavar="ID", help=f"the project to read (default: the first {PROJECTS})")
     what.add_argument("--network", action="store_true", help=f"create and delete {trials.NETWORK}")
     what.add_argument("--billable", action="store_true", help=f"as --network, and {trials.BILLABLE}")
+    what.add_argument("--managed", action="store_true", help=f"as --network, and {trials.MANAGED}")
     what.add_argument("--cleanup", type=Path, metavar="JOURNAL", help="delete what an interrupted probe has left")
     parser.add_argument("--yes", action="store_true", help="do not ask before creating")
     parser.add_argument("--report", type=Path, default=Path("probe-report.json"), help="default: %(default)s")
     parser.add_argument("--journal", type=Path, default=Path("probe-journal.json"), help="default: %(default)s")
-    limit = "limit for the trial, and again for the cleanup (default: 45m)"
-    parser.add_argument("--timeout", type=parse_duration, default=timedelta(minutes=45), help=limit)
+    limit = "limit for the trial, and again for the cleanup (default: 45m; with --managed, 3h)"
+    parser.add_argument("--timeout", type=parse_duration, help=limit)
+    parser.add_argument("--kubernetes-version", default="1.33.2", help="for --managed (default: %(default)s)")
     parser.add_argument("--tenant", default="", help="whose API key to read from Vault")
     parser.add_argument("--config-dir", type=Path, help="directory with the ConfigMap's settings, one file per key")
     parser.add_argument("--secret-dir", type=Path, help="directory with the Secret's settings, one file per key")
@@ -66,7 +69,7 @@ def run(args: Namespace) -> int:
     if watched.current is None or watched.faults:
         print(*watched.faults, sep="\n", file=sys.stderr)
         return 2
-    if (args.network or args.billable) and not _agreed(args):
+    if _writes(args) and not _agreed(args):
         return 2
 
     async def work(settings: Settings) -> int:
@@ -79,13 +82,21 @@ def run(args: Namespace) -> int:
         return 2
 
 
+def _writes(args: Namespace) -> bool:
+    return bool(args.network or args.billable or args.managed)
+
+
+def _limit(args: Namespace) -> timedelta:
+    return timedelta(minutes=180 if args.managed else 45) if args.timeout is None else args.timeout
+
+
 def _agreed(args: Namespace) -> bool:
     if args.journal.exists():
         _tell_of_journal(args)
         return False
     _log(f"this creates {trials.NETWORK}")
-    if args.billable:
-        _log(f"and {trials.BILLABLE}")
+    if args.billable or args.managed:
+        _log(f"and {trials.BILLABLE if args.billable else trials.MANAGED}")
     if not args.yes:
         _log("it deletes all that again. Type yes to go on:")
     if args.yes or sys.stdin.readline().strip().lower() == "yes":
@@ -94,15 +105,19 @@ def _agreed(args: Namespace) -> bool:
     return False
 
 
-async def probe(args: Namespace, settings: Settings, http: AsyncClient, clock: Clock) -> int:
+async def probe(
+    args: Namespace, settings: Settings, http: AsyncClient, clock: Clock, connect: clusters.Connect = clusters.connect
+) -> int:
     findings, finished = Findings(), False
     async with RetryingCloud(settings, http, clock, args.tenant, _log) as cloud:
         account = Account(discover(), cloud, clock)
         try:
             if args.cleanup:
-                return 0 if await _clean(account, args.cleanup, settings, args.timeout) else 2
-            writes = args.network or args.billable
-            finished = await (_try(account, findings, settings, args) if writes else _read(account, findings, args))
+                return 0 if await _clean(account, args.cleanup, settings, _limit(args)) else 2
+            if _writes(args):
+                finished = await _try(account, findings, settings, args, connect)
+            else:
+                finished = await _read(account, findings, args)
         except (Stop, OSError) as why:
             _log(str(why))
         finally:
@@ -128,21 +143,28 @@ async def _read(account: Account, findings: Findings, args: Namespace) -> bool:
     return True
 
 
-async def _try(account: Account, findings: Findings, settings: Settings, args: Namespace) -> bool:
+async def _try(
+    account: Account, findings: Findings, settings: Settings, args: Namespace, connect: clusters.Connect
+) -> bool:
     journal = Journal.begin(await _key(account), account.clock.now())
     journal.save(args.journal)
     shop, finished = Workshop(account, findings, journal, args.journal, _log), False
     try:
-        async with asyncio.timeout(args.timeout.total_seconds()):
+        async with asyncio.timeout(_limit(args).total_seconds()):
             network = await trials.network(shop)
             machine = await trials.machine(shop, network) if args.billable else None
             await examine(account, network.project.found, findings)
             if machine is not None:
                 await trials.take_apart(shop, machine)
+            if args.managed:
+                service = await databases.service(shop, network)
+                await examine(account, network.project.found, findings)
+                await databases.take_apart(shop, service)
+                await clusters.cluster(shop, network, service, args.kubernetes_version, connect)
             finished = True
     except (Stop, TimeoutError) as why:
         _log(f"stopped: {str(why) or 'the time is over; --timeout allows more'}")
-    return await _clean(account, args.journal, settings, args.timeout) and finished
+    return await _clean(account, args.journal, settings, _limit(args)) and finished
 
 
 async def _key(account: Account) -> str:

@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+import re
 from collections.abc import Sequence
 
 from hooks.aruba.importing import Found
@@ -10,6 +11,7 @@ from hooks.aruba.model.failure import Failure
 from hooks.aruba.model.live import COPIES, Live, last_segment, users
 from hooks.cli.probe.account import Account, must
 from hooks.cli.probe.findings import Findings
+from hooks.meta.times import parse_time
 
 EACH_KIND = 5
 """Resources of a kind that are read one by one."""
@@ -31,8 +33,10 @@ async def examine(account: Account, project: Found, findings: Findings) -> None:
                 findings.note("list-tags", "" if set(row.tags) == set(live.tags) else f"no tags on a {kind}")
             if str(kind) == "CloudServer":
                 await _server(account, row, live, everything, findings)
-            elif str(kind) == "SecurityRule":
-                _rule(live, findings)
+            elif check := {"SecurityRule": _rule, "DBaaS": _service, "KaaS": _cluster}.get(str(kind)):
+                check(live, findings)
+            elif kind.collection.by_name:
+                findings.note("date-form", _date_form(row.get("creationDate")) or _date_form(live.get("creationDate")))
             elif kind.source is not None:
                 await _copy(account, str(kind.source.read(live)), everything, findings)
 
@@ -59,6 +63,29 @@ def _rule(live: Live, findings: Findings) -> None:
     if (protocol := str(live.get("protocol")).upper()) in expected:
         seen = {None: "null", "*": "*"}.get(live.get("port") and str(live.get("port")), "another port")
         findings.note("portless", "" if live.get("port") == expected[protocol] else seen)
+
+
+def _service(live: Live, findings: Findings) -> None:
+    if live.state == "Active":
+        findings.note("dbaas-network", _lacking(live, "networking.vpc.uri", "privateIpAddress"))
+
+
+def _cluster(live: Live, findings: Findings) -> None:
+    if live.state == "Active":
+        findings.note("cluster-details", _lacking(live, "managementIp", "podcidr.address"))
+        findings.note("cluster-pools", _lacking(live, "nodePools"))
+
+
+def _lacking(live: Live, *members: str) -> str:
+    return next((f"no {member}" for member in members if not live.get(member)), "")
+
+
+def _date_form(date: object) -> str:
+    if parse_time(date) is None:
+        return "null" if date is None else "no date"
+    if not re.search(r"(Z|[+-]\d\d:?\d\d)$", str(date)):
+        return "noZone"
+    return "" if "." in str(date) else "whole seconds"
 
 
 async def _copy(account: Account, source: str, everything: Sequence[Found], findings: Findings) -> None:

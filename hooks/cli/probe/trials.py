@@ -13,6 +13,9 @@ from hooks.cli.probe.workshop import Made, Workshop
 
 NETWORK = "a project with a VPC, two subnets, a security group, two rules and two key pairs"
 BILLABLE = "a CSO1A2 server, two volumes of 20 GB, an address, a snapshot and a backup, all BILLED by the hour"
+MANAGED = (
+    "a DBO1A2 database server and a cluster of two K2A4 nodes with a volume and a load balancer, all BILLED by the hour"
+)
 KEY = "ssh-ed25519 AAAAC3NzaC1lZDI1NTE5AAAAIK1JJzKh0a81UmVv6+Qy/MZcV+5Vr9yXbUB2w2qxuBWT probe"
 """Random bytes, so nobody has the private key."""
 POWER_OFF = "#cloud-config\npower_state: {mode: poweroff}\n"
@@ -47,8 +50,8 @@ async def network(shop: Workshop) -> Network:
     rule = await shop.create("SecurityRule", "probe-any", {"protocol": "ALL", **EGRESS}, group, vpc, project)
     key = await shop.create("KeyPair", "probe-key", {"value": KEY}, project)
     twin = await shop.try_create("KeyPair", "probe-key", {"value": KEY}, project)
-    note("same-name", _refusal(twin))
-    await _retag(shop, project, vpc, subnet, group, rule)
+    note("same-name", refusal(twin))
+    await retag(shop, project, vpc, subnet, group, rule)
     for enabled in (False, True):  # a server needs it again
         note("put-dhcp", await shop.change(subnet, {"dhcp": {"enabled": enabled}}, "dhcp.enabled", _has_dhcp(enabled)))
     await shop.delete(basic)
@@ -70,10 +73,10 @@ async def machine(shop: Workshop, net: Network) -> Machine:
     address = await shop.create("ElasticIP", "probe-address", {}, project)
     snapshot = await shop.create("Snapshot", "probe-snapshot", {}, data, project)
     backup = await shop.try_create("Backup", "probe-backup", {"type": "Incremental"}, data, project)
-    note("incremental", _refusal(backup))
+    note("incremental", refusal(backup))
     if isinstance(backup, Failure):
         backup = await shop.create("Backup", "probe-full", {}, data, project)
-    await _retag(shop, data, address, snapshot, backup)
+    await retag(shop, data, address, snapshot, backup)
     spec = {"flavorName": "CSO1A2", "userData": POWER_OFF}
     server = await shop.create("CloudServer", "probe-server", spec, *net, boot, address)
     booted = await shop.settled(server.found, lambda live: live.state != "Active", round(BOOTS_WITHIN / POLL))
@@ -81,7 +84,7 @@ async def machine(shop: Workshop, net: Network) -> Machine:
     if booted.live.state != "Active":
         must(await shop.send(Call("POST", f"{server.found.item}/poweron")))
         await shop.settled(server.found, lambda live: live.state == "Active")
-    note("second-associate", _refusal(await shop.attach(server, "securityGroupReferences", net.group)))
+    note("second-associate", refusal(await shop.attach(server, "securityGroupReferences", net.group)))
     must(await shop.attach(server, "dataVolumeReferences", data))
     await shop.settled(data.found, lambda live: live.state.lower() != "notused")
     await shop.settled(server.found)
@@ -104,7 +107,7 @@ def _has_dhcp(enabled: bool) -> Callable[[Live], bool]:
     return lambda live: live.get("dhcp.enabled") is enabled
 
 
-async def _retag(shop: Workshop, *some: Made) -> None:
+async def retag(shop: Workshop, *some: Made) -> None:
     for made in some:
         wrong = await shop.change(made, {"tags": ["probed"]}, "tags", lambda live: "probed" in live.tags)
         shop.findings.note("put-tags", wrong)
@@ -116,7 +119,7 @@ def _note_default(shop: Workshop, made: Made) -> bool:
     return default
 
 
-def _refusal(answer: object) -> str:
+def refusal(answer: object) -> str:
     """Any other failure than a refusal leaves it open whether the request had an effect."""
     if not isinstance(answer, Failure):
         return ""

@@ -44,13 +44,26 @@ class Workshop:
         self.findings = findings
         self.journal = journal
         self._file = file
-        self._log = log
+        self.log = log
 
-    async def create(self, kind: str, name: str, spec: Mapping[str, Any], *needs: Made) -> Made:
-        return must(await self.try_create(kind, name, spec, *needs))
+    async def create(
+        self, kind: str, name: str, spec: Mapping[str, Any], *needs: Made, body: Raw | None = None
+    ) -> Made:
+        return must(await self.try_create(kind, name, spec, *needs, body=body))
 
-    async def try_create(self, of: str, name: str, spec: Mapping[str, Any], *needs: Made) -> Made | Failure:
-        """Creates a resource and waits until it is ready. Each reference gets the first of `needs` that fits."""
+    async def try_create(
+        self,
+        of: str,
+        name: str,
+        spec: Mapping[str, Any],
+        *needs: Made,
+        secret: Mapping[str, bytes] | None = None,
+        body: Raw | None = None,
+    ) -> Made | Failure:
+        """Creates a resource and waits until it is ready. Each reference gets the first of `needs` that fits.
+
+        `secret` has the values that an object takes from Secrets. `body` replaces that of the operator.
+        """
         kind = self.account.catalog[of]
         objects = [
             _as_object(fits[0].found, field.name)
@@ -65,11 +78,17 @@ class Workshop:
         )
         path = kind.collection.at({key: value for one in needs for key, value in one.found.ids.items()})
         before = {row.id for row in must(await self.account.cloud.listing(path)).rows}
-        self._log(f"creating {kind} {name}")
+        self.log(f"creating {kind} {name}")
         user_data = {"userData": spec["userData"].encode()} if "userData" in spec else {}
-        answer = await self._post(create_request(kind, subject.meta, references, path, user_data))
+        call = create_request(kind, subject.meta, references, path, secret or user_data)
+        answer = await self._post(call._replace(body=body or call.body))
         if isinstance(answer, Failure):
             return answer
+        if kind.collection.by_name:  # its ID follows from a date, in which the response and the list may differ
+            found = await self._appeared(Found(kind, path, Live({})), name, before)
+            if told := kind.collection.by_name.live(path, answer.body).id:
+                self.findings.note("date-stable", "" if told == found.live.id else f"another one for a {kind}")
+            return Made(found, subject)
         self.findings.note("create-response", "" if answer.id else "no ID")
         found = await self._appeared(Found(kind, path, answer), name, before)
         return Made(await self.settled(found), subject)
@@ -77,6 +96,8 @@ class Workshop:
     async def _post(self, call: Call) -> Live | Failure:
         assert call.body is not None
         answer = await self.send(call)
+        if "metadata" not in call.body:
+            return answer
         if isinstance(answer, Failure) and answer.cause is Cause.SEMANTIC and "Tag" in answer.text:
             self.findings.note("create-tags", "refused")
             metadata = {key: value for key, value in call.body["metadata"].items() if key != "tags"}
@@ -136,17 +157,27 @@ class Workshop:
                 return answer
             await self.account.clock.sleep(answer.retry_after or POLL)
 
-    async def change(self, made: Made, spec: Raw, field: str, shown: Callable[[Live], bool]) -> str:
-        """Sends the PUT for a changed spec. Returns what went wrong, in words that a report may have."""
+    async def put(self, made: Made, spec: Raw, field: str) -> Raw:
+        """Returns the body of the operator's PUT for a changed spec."""
         kind, old = made.found.kind, made.subject.references
         assert old.spec is not None
         put = next(one for one in kind.changes if isinstance(one, Put))
         new = kind.spec.model_validate({**old.spec.model_dump(exclude_unset=True), **spec})
         live = (await self.settled(made.found)).live
-        body = put_body(made.subject._replace(references=old._replace(spec=new)), put, [field], live)
-        answer = await self.send(Call("PUT", made.found.item, body))
+        return put_body(made.subject._replace(references=old._replace(spec=new)), put, [field], live)
+
+    async def send_put(self, made: Made, body: Raw, properties: Raw) -> Live | Failure:
+        """Sends the body with other properties, as soon as the resource is ready. None removes one."""
+        await self.settled(made.found)
+        changed = {name: value for name, value in (body["properties"] | properties).items() if value is not None}
+        return await self.send(Call("PUT", made.found.item, body | {"properties": changed}))
+
+    async def change(self, made: Made, spec: Raw, field: str, shown: Callable[[Live], bool]) -> str:
+        """Sends the PUT for a changed spec. Returns what went wrong, in words that a report may have."""
+        kind = made.found.kind
+        answer = await self.send(Call("PUT", made.found.item, await self.put(made, spec, field)))
         if isinstance(answer, Failure):
-            self._log(answer.text)
+            self.log(answer.text)
             return f"HTTP {answer.status} for a {kind}"
         return "" if shown((await self.settled(made.found, shown, ATTEMPTS)).live) else f"no effect on a {kind}"
 
@@ -156,11 +187,12 @@ class Workshop:
         body = {action.add: [{"uri": other.found.item}], action.remove: []}
         return await self.send(Call("POST", f"{found.item}/{action.name}", body))
 
-    async def delete(self, made: Made) -> None:
+    async def delete(self, made: Made, **query: str) -> None:
         """Waits until the resource is gone, and notes how the cloud shows that."""
         found = await self.settled(made.found)
-        self._log(f"deleting {found.kind} {found.live.name}")
-        must(await self.send(delete_request(found.kind, found.item)))
+        self.log(f"deleting {found.kind} {found.live.name}")
+        call = delete_request(found.kind, found.item)
+        must(await self.send(call._replace(query={**call.query, **query})))
         while not await self.gone(made):
             await self.account.clock.sleep(POLL)
         self.findings.note("deleted-list", "" if await self.account.row(found) is None else "Deleted")

@@ -57,6 +57,29 @@ QUIRKS = [
     ("backup-stays", {"volumeTakesBackups": True}),
 ]
 """The assumption that each quirk contradicts."""
+MANAGED_QUIRKS = [
+    ("dbaas-network", {"hiddenNetworking": True}),
+    *(("date-form", {"flatDates": word}) for word in ("seconds", "noZone", "null")),
+    ("users-lag", {"usersLag": 700.0}),
+    ("password-form", {"plainPasswords": True}),
+    *(("password-call", {"noPasswordCall": code}) for code in (404, 405)),
+    ("password-quoted", {"refusalQuotesPassword": True}),
+    *(("second-create", {"secondCreate": code}) for code in (201, 409)),
+    ("hyphens", {"hyphensAllowed": True}),
+    ("name-case", {"namesIgnoreCase": True}),
+    ("grants-hold", {"grantsGoAlong": True}),
+    ("same-size", {"sameSizeRefused": True}),
+    ("put-omits", {"putResetsOmitted": True}),
+    *(("flavor-fixed", {"flavorChange": word}) for word in ("works", "ignored")),
+    ("cluster-details", {"thinCluster": True}),
+    ("cluster-pools", {"poolsMisnamed": True}),
+    ("put-pools", {"putKeepsPools": True}),
+    ("kubeconfig-form", {"kubeconfigForm": "plain"}),
+    ("kubeconfig-login", {"kubeconfigForm": "exec"}),
+    ("cluster-leftovers", {"clusterLeavesVolume": True}),
+]
+MANAGED = {key for key, _ in MANAGED_QUIRKS} | {"date-zone", "date-stable", "kubeconfig-life", "pods-reach"}
+"""The assumptions about databases and clusters."""
 
 
 class Cloud(Loopback):
@@ -82,9 +105,12 @@ class Cloud(Loopback):
         probe.add_arguments(parser)
         args = parser.parse_args([f"--journal={self.journal}", f"--report={self.report}", *words])
         settings = Settings.load({}, {}, ENVIRON).settings
-        self.task = asyncio.create_task(probe.probe(args, settings, self.http, LoopClock()))
+        self.task = asyncio.create_task(probe.probe(args, settings, self.http, LoopClock(), self.connect))
         await asyncio.wait([self.task])
         return None if self.task.cancelled() else self.task.result()
+
+    def connect(self, access) -> AsyncClient:
+        return AsyncClient(transport=self, base_url=access.server)
 
     async def quirks(self, quirks) -> None:
         (await self.http.post(f"{ADMIN}/quirks", json=quirks)).raise_for_status()
@@ -105,7 +131,7 @@ def having(report, verdict: str) -> dict[str, str]:
 async def test_the_simulator_confirms_every_assumption_and_the_report_identifies_nobody(tmp_path):
     cloud = Cloud(tmp_path)
     assert await cloud.probe("--billable") == 0
-    assert cloud.having("confirmed").keys() == ASSUMPTIONS.keys()
+    assert cloud.having("confirmed").keys() == ASSUMPTIONS.keys() - MANAGED
     assert (await cloud.resources(), cloud.journal.exists()) == ([], False)
     assert not re.search(r"\d+\.\d+\.\d+\.\d+|[0-9a-f]{16}|probe|ssh-|aruba-local|ARU-", cloud.report.read_text())
     assert not [one for one in cloud.writes if re.search(rb'"(default|preset)": ?true', one.content)]
@@ -176,8 +202,9 @@ def test_it_asks_first_and_keeps_an_old_journal(tmp_path, monkeypatch, capsys):
     monkeypatch.chdir(tmp_path)
     monkeypatch.setattr(probe, "probe", None)
     monkeypatch.setattr("sys.stdin", io.StringIO("y\n"))
-    assert main(["probe", "--billable"]) == 2
-    assert re.search("BILLED.*nothing was created", capsys.readouterr().err, re.DOTALL)
+    for option in ("--billable", "--managed"):
+        assert main(["probe", option]) == 2
+        assert re.search("BILLED.*nothing was created", capsys.readouterr().err, re.DOTALL)
     Path("probe-journal.json").touch()
     assert main(["probe", "--network", "--yes"]) == 2
     assert "--cleanup probe-journal.json" in capsys.readouterr().err
@@ -198,10 +225,10 @@ async def test_the_simulator_can_replay_a_report(tmp_path):
     seen = having(report, "contradicted")
     again = Cloud(tmp_path)
     for key, words in seen.items():
-        quirks = [quirk for known, quirk in QUIRKS if known == key]
+        quirks = [quirk for known, quirk in QUIRKS + MANAGED_QUIRKS if known == key]
         assert quirks, f"no quirk for {key}"
         await again.quirks(next((one for one in quirks if str(*one.values()) in words), quirks[0]))
-    await again.probe("--billable")
+    await again.probe("--managed" if MANAGED - having(report, "not tried").keys() else "--billable")
     assert again.having("contradicted").keys() == seen.keys()
     replayed = json.loads(again.report.read_text())["responses"]
     for name, shapes in report["responses"].items():

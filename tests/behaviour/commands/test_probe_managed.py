@@ -1,0 +1,128 @@
+"""`probe --managed` against the simulated cloud, whose KaaS leads to a small Kubernetes API."""
+
+from __future__ import annotations
+
+import asyncio
+import json
+import re
+from base64 import urlsafe_b64encode
+from datetime import UTC, datetime, timedelta
+
+import pytest
+import trustme
+
+from hooks.cli.probe.clusters import UNREACHED, expiry
+from hooks.clock import seeded
+from hooks.http import Response
+from hooks.kube.kubeconfig import Access
+from hooks.local.kubernetes import KubernetesApi
+from hooks.simulator import ADMIN, REALISTIC, Simulator
+from tests.behaviour.commands.test_probe import MANAGED, MANAGED_QUIRKS, Cloud
+from tests.support.time import LoopClock
+
+
+class WithCluster(Cloud):
+    """Plays the cluster's controllers: the Pod ends with `exit_code`. `shift` is added to the dates in reads of databases."""
+
+    def __init__(self, folder, kill_at=0, exit_code=0, shift=timedelta(0)) -> None:
+        super().__init__(folder, kill_at)
+        self.hosts["kaas.test"] = KubernetesApi(LoopClock(), seeded(1)).app
+        self.exit_code, self.shift = exit_code, shift
+
+    async def login(self, life=timedelta(days=30)) -> None:
+        claims = urlsafe_b64encode(json.dumps({"exp": (LoopClock().now() + life).timestamp()}).encode()).decode()
+        parts = {
+            "cluster": {"server": "http://kaas.test"},
+            "user": {"token": f"x.{claims.rstrip('=')}.x"},
+            "context": {"cluster": "x", "user": "x"},
+        }
+        whole = {"current-context": "x"} | {f"{name}s": [{"name": "x", name: one}] for name, one in parts.items()}
+        (await self.http.post(f"{ADMIN}/kubeconfig", json={"content": json.dumps(whole)})).raise_for_status()
+
+    async def handle_async_request(self, request):
+        response = await super().handle_async_request(request)
+        if request.method != "GET" or response.status_code != 200:
+            return response
+        text = (await response.aread()).decode()
+        if "/databases" in request.url.path:
+            dates = r'(?<="creationDate":")[^"]+'
+            shifted = re.sub(dates, lambda date: (datetime.fromisoformat(date[0]) + self.shift).isoformat(), text)
+            text = shifted if self.shift else text
+        elif request.url.host == "kaas.test":
+            ended = [{"state": {"terminated": {"exitCode": self.exit_code}}}]
+            status = {
+                "Pod": {"phase": "Failed" if self.exit_code else "Succeeded", "containerStatuses": ended},
+                "PersistentVolumeClaim": {"phase": "Bound"},
+                "Service": {"loadBalancer": {"ingress": [{"ip": "203.0.113.9"}]}},
+            }
+            text = json.dumps({"status": status[json.loads(text)["kind"]]})
+        return Response(200, text=text, headers={"Content-Type": "application/json"}, request=request)
+
+
+async def test_all_is_confirmed_in_time_and_nothing_shows_a_password_or_a_login(tmp_path, capsys):
+    cloud = WithCluster(tmp_path)
+    cloud.hosts["cloud.test"] = Simulator(LoopClock(), timings=REALISTIC).app
+    await cloud.login()
+    assert await cloud.probe("--managed") == 0
+    assert cloud.having("confirmed").keys() >= MANAGED
+    assert (await cloud.resources(), cloud.journal.exists()) == ([], False)
+    assert not re.search(r"\d+\.\d+\.\d+\.\d+|[0-9a-f]{14}|probe|kaas\.test|ARU-", cloud.report.read_text())
+    assert not re.search(r"aA1!|x\.eyJ", "".join(capsys.readouterr()))
+    assert not [one for one in cloud.writes if re.search("Storage|cloudServers", one.url.path)]
+
+
+@pytest.mark.parametrize(("key", "quirk"), MANAGED_QUIRKS, ids=str)
+async def test_a_quirk_contradicts_its_assumption_and_no_other(tmp_path, key, quirk):
+    cloud = Cloud(tmp_path)
+    await cloud.quirks(quirk)
+    assert await cloud.probe("--managed") == 1
+    assert (list(cloud.having("contradicted")), await cloud.resources()) == ([key], [])
+    assert {"pods-reach", "kubeconfig-life"} <= cloud.having("not tried").keys(), "the cluster does not answer"
+
+
+async def test_what_only_a_cluster_or_a_clock_can_show(tmp_path):
+    cloud = WithCluster(tmp_path, exit_code=UNREACHED, shift=timedelta(hours=2))
+    await cloud.login(timedelta(hours=8))
+    assert await cloud.probe("--managed") == 1
+    seen = {"date-zone": "+2.0 hours", "kubeconfig-life": "8 hours", "pods-reach": "no connection"}
+    assert cloud.having("contradicted") == seen | {"date-stable": "another one for a DBaaSDatabase"}
+
+
+async def test_a_pod_that_fails_for_another_reason_proves_nothing(tmp_path):
+    cloud = WithCluster(tmp_path, exit_code=127)
+    await cloud.login()
+    assert (await cloud.probe("--managed"), "pods-reach" in cloud.having("not tried")) == (0, True)
+
+
+async def test_a_cleanup_after_a_kill_at_later_writes_leaves_nothing(tmp_path):
+    first = Cloud(tmp_path)
+    await first.probe("--managed")
+    paths = [one.url.path for one in first.writes]
+    for kill_at in [number for number, path in enumerate(paths, 1) if re.search("/dbaas|/kaas", path)][::4]:
+        cloud = Cloud(tmp_path, kill_at)
+        assert await cloud.probe("--managed") is None
+        assert await cloud.probe("--cleanup", str(cloud.journal)) == 0, kill_at
+        assert (await cloud.resources(), cloud.journal.exists()) == ([], False), kill_at
+
+
+async def test_reading_settles_what_existing_resources_show(tmp_path):
+    first = Cloud(tmp_path)
+    await first.probe("--managed")
+    cloud = Cloud(tmp_path, kill_at=[one.url.path.endswith("/kaas") for one in first.writes].index(True) + 1)
+    await cloud.probe("--managed")
+    await asyncio.sleep(10)
+    assert (await cloud.probe(), len(cloud.writes)) == (0, cloud.kill_at)
+    assert cloud.having("confirmed").keys() & MANAGED == {
+        "dbaas-network",
+        "date-form",
+        "cluster-details",
+        "cluster-pools",
+    }
+
+
+@pytest.mark.parametrize("year", [2031, 2060])
+def test_the_end_of_a_certificate(year):
+    end = datetime(year, 3, 4, 5, 6, 7, tzinfo=UTC)
+    pem = trustme.CA().issue_cert("admin.test", not_after=end).cert_chain_pems[0].bytes()
+    assert expiry(Access("", certificate=pem)) == end
+    assert [expiry(Access("", token=token)) for token in ("", "opaque", "a.b.c", "a.W10.c")] == [None] * 4
