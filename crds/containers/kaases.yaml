@@ -426,9 +426,9 @@ spec:
                 || !(has(oldSelf.spec) && has(oldSelf.spec.kubernetesVersion))
                 || (has(self.spec) && has(self.spec.kubernetesVersion) && int(self.spec.kubernetesVersion.split('.')[0]) * 1000000 + int(self.spec.kubernetesVersion.split('.')[1]) * 1000 + int(self.spec.kubernetesVersion.split('.')[2]) * 1 >= int(oldSelf.spec.kubernetesVersion.split('.')[0]) * 1000000 + int(oldSelf.spec.kubernetesVersion.split('.')[1]) * 1000 + int(oldSelf.spec.kubernetesVersion.split('.')[2]) * 1)
                 || (has(self.spec) && has(self.spec.kubernetesVersion) && has(oldSelf.status.kubernetesVersion) && self.spec.kubernetesVersion == oldSelf.status.kubernetesVersion)
-              message: 'kubernetesVersion can only go up once the resource exists. Create another KaaS with a new name,
-                and then delete this one. Do not use --force: it deletes the cloud resource and its data, unless deletion-protection
-                is set'
+              message: 'kubernetesVersion can only go up once the resource exists. Set it to status.kubernetesVersion, or
+                else start anew. Create another KaaS with a new name, and then delete this one. Do not use --force: it deletes
+                the cloud resource and its data, unless deletion-protection is set'
               reason: FieldValueForbidden
               fieldPath: .spec.kubernetesVersion
             - rule: |-

@@ -51,7 +51,8 @@ def test_the_index_names_every_kind_and_its_owner():
 
 @pytest.mark.parametrize("kind", [str(kind) for kind in CATALOG])
 def test_every_field_has_its_row(kind):
-    assert set(described(kind, "Spec")) == {field.name for field in CATALOG[kind].fields}
+    parts = {f"{field.name}[].{part.name}" for field in CATALOG[kind].fields for part in field.parts}
+    assert set(described(kind, "Spec")) == {field.name for field in CATALOG[kind].fields} | parts
     status = CRDS[kind]["spec"]["versions"][0]["schema"]["openAPIV3Schema"]["properties"]["status"]["properties"]
     assert set(status) <= set(described(kind, "Status"))
     columns = CRDS[kind]["spec"]["versions"][0]["additionalPrinterColumns"]

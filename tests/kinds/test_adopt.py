@@ -9,6 +9,7 @@ from typing import Any
 import pytest
 
 from tests.kinds.data import data
+from tests.kinds.test_drift import holes
 from tests.support import kinds
 from tests.support.adoption import key, orphaned_resources, with_resource_id
 from tests.support.checks import settled
@@ -73,6 +74,7 @@ async def test_an_imported_resource_is_adopted_without_a_write(kind: str) -> Non
         ids = await orphaned_resources(system, *kinds.needs(kind), kinds.subject(kind))
         made, items = await imported(system, ids["Project", "shop"])
         assert made.left == ()
+        assert holes([item["spec"] for item in items]) == []
         await check_adoption(system, items)
 
 

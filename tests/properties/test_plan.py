@@ -17,6 +17,7 @@ import pytest
 
 from hooks.aruba.kinds import discover
 from hooks.aruba.manifests.samples import stack
+from hooks.aruba.model.published import unpublished
 from hooks.aruba.operator import policy
 from hooks.aruba.planning import Outcome, Planned, Resources, play
 from hooks.aruba.planning.play import ShadowClock
@@ -183,7 +184,10 @@ async def test_a_plan_follows_short_references_and_hides_user_data() -> None:
 async def test_a_plan_of_clusters_and_database_servers() -> None:
     items = [*kinds.needs("DBaaS"), kinds.subject("DBaaS"), kinds.subject("KaaS", nodePools=[MAIN, JOBS])]
     async with running_system() as system:
-        assert {end.phase for end in (await plan(system, deepcopy(items))).ends} == {"Active"}
+        first = await plan(system, deepcopy(items))
+        assert {end.phase for end in first.ends} == {"Active"}
+        assert "nodePools[jobs].flavorName" in str(report(first.planned, first.ends).data)
+        assert [doubt for item in items for doubt in unpublished(item["spec"])] == []
         await system.apply(*items)
         await system.until(system.all_active)
         cluster = (await system.status("KaaS", "shop"))["resourceID"]

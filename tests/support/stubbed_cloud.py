@@ -128,6 +128,8 @@ def one_of_many(kind: str, number: int) -> Object:
     item["metadata"]["name"] = f"case-{number:02}"
     if kind == "Subnet":
         item["spec"]["cidr"] = f"192.168.{100 + number}.0/24"
+    if kind == "KaaS":
+        item["spec"]["nodeCIDR"] = f"172.18.{number}.0/24"
     if kind == "SecurityRule":
         item["spec"]["target"] = {"type": "Ip", "value": f"10.{number}.0.0/16"}
     if kind == "CloudServer":

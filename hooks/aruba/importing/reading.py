@@ -67,7 +67,9 @@ def _spec_value(kind: Kind, field: FieldSpec, raw: dict[str, Any], actual: Any, 
         if kind.translation is not None:
             desired = kind.translation.plain(desired)
         one = desired[field.name]
-        if one is not None and not diff.differs(kind, field, frozenset(one) if isinstance(one, list) else one, actual):
+        if None not in (candidate, one) and not diff.differs(
+            kind, field, frozenset(one) if isinstance(one, list) else one, actual
+        ):
             return candidate
     return raw[field.name]
 

@@ -65,9 +65,10 @@ def _rule(kind: Kind, freedom: Freedom, name: str) -> Rule | None:
     if freedom is Freedom.GROWS:
         field = kind.by_name[name]
         way = "go up" if field.version else "grow" if field.default is not None else "be turned on or raised"
+        keep = f"Set it to status.{name}, or else start anew. " if field.version else ""
         return _worded(
             _any(UNBORN, *_grown(field), *_refused(kind, name)),
-            f"{name} can only {way} once the resource exists. {_next_step(kind)}",
+            f"{name} can only {way} once the resource exists. {keep}{_next_step(kind)}",
             f".spec.{name}",
         )
     return None

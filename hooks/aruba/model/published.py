@@ -15,6 +15,8 @@ class Published(NamedTuple):
     values: list[str]
     refusal: str
     """A pattern for the cloud's words about a wrong value, which name no field of the spec."""
+    beside: str = ""
+    """The values are only for specs that have this field too."""
 
 
 _FLAVORS = "1I1 1A2 1A4 2A4 2A8 4A8 4A16 8A16 8A32 12A24 16A32 16A64 24A48 32A64"
@@ -25,7 +27,9 @@ PUBLISHED = MappingProxyType(
     {
         "region": Published(["ITBG-Bergamo"], r"\bLocation Value:"),
         "zone": Published(["ITBG-1", "ITBG-2", "ITBG-3"], r"\bDataCenter:"),
-        "flavorName": Published([f"CSO{size}" for size in _FLAVORS.split()], r"\bProduct not found in catalog"),
+        "flavorName": Published(
+            [f"CSO{size}" for size in _FLAVORS.split()], r"\bProduct not found in catalog", "bootVolumeReference"
+        ),
         "image": Published(_IMAGES.split(), r"\bImage:"),
     }
 )
@@ -33,9 +37,9 @@ PUBLISHED = MappingProxyType(
 
 def unpublished(spec: Raw) -> Iterator[tuple[str, str]]:
     """Yields each field whose value is not in the catalog, with a sentence about it."""
-    for field, (values, _) in PUBLISHED.items():
+    for field, (values, _, beside) in PUBLISHED.items():
         given, spelt = str(spec.get(field) or ""), {one.lower(): one for one in values}
-        if given and given.lower() not in spelt:
+        if given and given.lower() not in spelt and (not beside or beside in spec):
             near = [spelt[one] for one in get_close_matches(given.lower(), spelt, n=1)]
             yield field, f"spec.{field} {given[:80]!r} is not in the catalog, which has {_some(near, values)}"
 

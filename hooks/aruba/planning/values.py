@@ -30,6 +30,10 @@ def created_values(spec: Raw, prefix: str = "") -> Iterator[Value]:
             yield Value(prefix + name, None, _reference(value))
         elif isinstance(value, dict):
             yield from created_values(value, f"{prefix}{name}.")
+        elif value and isinstance(value, list) and all(isinstance(one, dict) and "name" in one for one in value):
+            for one in value:
+                rest = {part: inner for part, inner in one.items() if part != "name"}
+                yield from created_values(rest, f"{prefix}{name}[{one['name']}].")
         elif value is not None:
             yield Value(prefix + name, None, value)
 

@@ -102,7 +102,7 @@ async def test_edited_during_the_create(kind: str, field: str) -> None:
 def journeys(kind: str, field: str) -> list[list[Any]]:
     """Returns series of values to set quickly one after the other. A size can only grow."""
     if kinds.KINDS[kind].by_name[field].grows:
-        return [[50, 55, 60, 65]]
+        return [list(values(kind, field)) if field == "kubernetesVersion" else [50, 55, 60, 65]]
     one, two, start = *values(kind, field)[:2], "On" if field == "powerState" else present(kind, field)
     return [[one, start, two, start, one], [two, one, start]]
 
@@ -183,6 +183,8 @@ async def test_case_13_a_failed_change_is_reported(kind: str, field: str) -> Non
         await asyncio.sleep(300)
         assert [call["status"] // 100 for call in await system.writes(since)] == [5, 5, 2, 4]
         grows = kinds.KINDS[kind].by_name[field].grows
+        if field == "kubernetesVersion":
+            return  # the simulator has no third version to go up to
         for value in (70,) if grows else (one, other):
             await edit(system, kind, field, value)
             await system.until(lambda wanted=value: fulfilled(system, kind, made, field, wanted), within=20)
