@@ -129,6 +129,19 @@ spec:
                   type: string
                   default: liteadmin
                   minLength: 1
+                connectionSecret:
+                  description: Gets the keys host, port, database, username, password and, if the DBaaS has an ElasticIP,
+                    publicHost.
+                  type: object
+                  properties:
+                    name:
+                      description: Name of a new Secret in this Namespace. It gets the type arubacloud.com/connection, and
+                        goes with this object.
+                      type: string
+                      pattern: ^[a-z0-9]([-a-z0-9.]*[a-z0-9])?$
+                      maxLength: 253
+                  required:
+                    - name
               required:
                 - databaseReference
                 - userReference
@@ -216,6 +229,26 @@ spec:
                 lastHandledReconcileAt:
                   description: Last value of the annotation arubacloud.com/reconcile-at that the operator has handled.
                   type: string
+                connection:
+                  description: What the operator knows of the Secret in spec.connectionSecret.
+                  type: object
+                  properties:
+                    names:
+                      description: Secrets that this object may have written. Earlier ones are deleted as soon as the present
+                        one exists.
+                      type: array
+                      items:
+                        type: string
+                    version:
+                      description: UID and version of the Secret. Another version means that somebody has edited it.
+                      type: string
+                    source:
+                      description: Version of the password, or of the resource at the download.
+                      type: string
+                    time:
+                      description: Time when the operator last read the password or made the download.
+                      type: string
+                      format: date-time
                 projectReference:
                   description: What follows from spec.dbaasReference, if the spec omits projectReference.
                   type: object

@@ -18,7 +18,7 @@ from hooks.aruba.engine.read.summary import summary
 from hooks.aruba.kinds import discover
 from hooks.aruba.model.catalog import Catalog
 from hooks.aruba.model.phases import GROUP, VERSION
-from hooks.aruba.model.ports import Ports
+from hooks.aruba.model.ports import Outputs, Ports
 from hooks.aruba.monitoring import Monitoring
 from hooks.aruba.names import NAME
 from hooks.aruba.settings import Settings
@@ -89,7 +89,8 @@ def assemble(  # noqa: PLR0913 - the assembly gets every port by name
         shapes=Shapes(kind.collection for kind in catalog),
     )
     pauses = partial(Pauses, clock.sleep, current.replicas)
-    table = controllers(catalog, Ports(cloud_port, kube_port, kube_port), _derived(now, policy), pauses)
+    ports = Ports(cloud_port, kube_port, kube_port, Outputs(kube_port.secrets, cloud_port.download))
+    table = controllers(catalog, ports, _derived(now, policy), pauses)
     return stack.assemble(
         [table], settings, kube=kube_port, clock=clock, telemetry=telemetry, front=front, peers=monitoring.peers
     )

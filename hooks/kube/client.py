@@ -19,6 +19,7 @@ from hooks.http import AsyncClient, Response
 from hooks.kube.answers import body, found_nothing, object_in, patched, refused_precondition, stale, trouble
 from hooks.kube.events import Events
 from hooks.kube.lists import Listed, Lists
+from hooks.kube.secrets import Secrets
 from hooks.kube.shared import SharedReads
 from hooks.kube.wire import JSON_PATCH, MERGE_PATCH, Observe, Wire, path_of
 from hooks.meta.deadline import Deadline
@@ -58,6 +59,7 @@ class Kube:
         self._prefix = f"/apis/{group}/{version}"
         self._component = component
         self._events = Events(self._wire, component)
+        self.secrets = Secrets(self._wire, component)
         self._cluster_id: str | None = None
         self._gets: SharedReads[Raw | KubeFailure | None] = SharedReads(clock)
         self._summary = summary

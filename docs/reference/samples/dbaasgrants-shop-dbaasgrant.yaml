@@ -10,3 +10,5 @@ spec:
   userReference:
     name: shop
   role: liteadmin
+  connectionSecret:
+    name: shop-database

@@ -35,3 +35,5 @@ spec:
     private: false
   billingPeriod: Hour
   deleteLoadBalancerIPs: false
+  connectionSecret:
+    name: shop-kubeconfig

@@ -29,6 +29,7 @@ from hooks.aruba.model.wire import Call, Listing, ProjectVisibility, Reading
 from hooks.clock import Clock, Random
 from hooks.http import AsyncClient
 from hooks.meta.deadline import Deadline
+from hooks.meta.objects import Raw
 from hooks.transport.pool import Answer
 
 SESSIONS = 1024
@@ -169,6 +170,19 @@ class Cloud:
             return answer
         body = read_json(answer.body)
         return Live(body if isinstance(body, dict) else {})
+
+    async def download(self, tenant: str, path: str, deadline: Deadline) -> Raw | Failure:
+        """Reads something confidential, which no cache keeps and no other pass shares."""
+
+        async def read(connection: _Connection) -> Answer | Failure:
+            session, url = connection.session, paths.checked(path)
+            return session.may_read(url, joins=False) or await session.read(url, deadline)
+
+        answer = await self._run(tenant, deadline, read)
+        if isinstance(answer, Failure):
+            return answer
+        body = read_json(answer.body)
+        return body if isinstance(body, dict) else {}
 
     async def drain(self, seconds: float) -> None:
         """Waits up to `seconds` for running requests, then cancels them."""

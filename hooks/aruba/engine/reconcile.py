@@ -4,7 +4,9 @@ from __future__ import annotations
 
 from typing import NamedTuple
 
+from hooks.aruba.engine.act.connection import Connection, connect
 from hooks.aruba.engine.act.dispatch import act
+from hooks.aruba.engine.act.outcome import Done
 from hooks.aruba.engine.act.stale import at_rest, same_policies
 from hooks.aruba.engine.decide.assessment import assess
 from hooks.aruba.engine.decide.standing import asker
@@ -27,7 +29,7 @@ from hooks.aruba.engine.report.events import record_events
 from hooks.aruba.engine.report.progress import retry_cloud
 from hooks.aruba.engine.report.reply import report
 from hooks.aruba.model.catalog import Catalog
-from hooks.aruba.model.failure import Cause
+from hooks.aruba.model.failure import Cause, Failure
 from hooks.aruba.model.kind import Kind
 from hooks.aruba.model.long_form import omitted
 from hooks.aruba.model.phases import Phase
@@ -113,10 +115,13 @@ async def _pass(
     step = apply_mode(assessment.decided_step, ctx)
 
     outcome = diff.failure or await act(step, assessment, ports, deadline)
+    connection = await connect(step, assessment, ports, deadline) if isinstance(outcome, Done | Failure) else None
+    if not isinstance(connection, Connection):  # a doubt must not hide what another step has done
+        outcome, connection = (step is Step.DONE and connection) or outcome, None
     if isinstance(outcome, SchemaChanged):
         return outcome
 
-    reply = report(step, assessment, outcome, ports.clock.now())
+    reply = report(step, assessment, outcome, ports.clock.now(), connection)
     record_events(step, assessment, outcome, reply, ports.kube)
     if isinstance(reply, SyncReply) and not at_rest(step, assessment):
         memory.replies.record(call.parent, reply)

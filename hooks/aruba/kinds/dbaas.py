@@ -152,6 +152,7 @@ DBAAS = Kind(
     refusals=(Refusal(r"\bEngine\b.*not found", known_engine), Refusal(r"\bFlavor\b.*not found", known_flavor)),
     recreate=False,
     precious=True,
+    privileged=True,
     patience=timedelta(minutes=45),
     sample=_SAMPLE,
     full_sample={

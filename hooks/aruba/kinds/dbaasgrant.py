@@ -2,14 +2,16 @@
 
 from __future__ import annotations
 
+from types import MappingProxyType
 from typing import Annotated
 
 from pydantic import Field
 
-from hooks.aruba.model.by_name import ByName
+from hooks.aruba.model.by_name import ByName, unstamped
 from hooks.aruba.model.kind import Collection, Kind, Names
 from hooks.aruba.model.marks import At, CaseInsensitive, Column, Ignored, Inherited, To
-from hooks.aruba.model.schema import CommonStatus, InDbaasSpec, Ref
+from hooks.aruba.model.output import Accepted, ConnectedStatus, ConnectionSecret, From, Output
+from hooks.aruba.model.schema import InDbaasSpec, Ref
 from hooks.aruba.model.states import States
 
 
@@ -24,10 +26,20 @@ class DBaaSGrantSpec(InDbaasSpec):
     """The user."""
     role: Annotated[str, At("role.name"), CaseInsensitive(), Column("Role"), Field(min_length=1)] = "liteadmin"
     """The role."""
+    connectionSecret: ConnectionSecret | None = None
+    """Gets the keys host, port, database, username, password and, if the DBaaS has an ElasticIP, publicHost."""
 
 
-class DBaaSGrantStatus(CommonStatus):
+class DBaaSGrantStatus(ConnectedStatus):
     """Observed state of a DBaaSGrant."""
+
+
+PORTS = MappingProxyType({"mysql": "3306", "mssql": "1433", "postgresql": "5432"})
+"""By the first word of the engine, because the API returns no port."""
+
+
+def port(engine: str) -> str:
+    return PORTS.get(engine.lower().partition("-")[0], "")
 
 
 DBAAS_GRANT = Kind(
@@ -42,6 +54,16 @@ DBAAS_GRANT = Kind(
     located=False,
     privileged=True,
     group="databases",
+    output=Output(
+        Accepted("password", "userReference"),
+        (
+            From("host", "dbaasReference", "status.privateIP"),
+            From("publicHost", "dbaasReference", "status.publicIP", required=False),
+            From("port", "dbaasReference", "spec.engine", port, required=False),
+            From("database", "databaseReference", "status.resourceID", unstamped),
+            From("username", "userReference", "status.resourceID", unstamped),
+        ),
+    ),
     sample={
         "databaseReference": {"name": "shop", "namespace": "default"},
         "userReference": {"name": "shop", "namespace": "default"},
@@ -53,5 +75,6 @@ DBAAS_GRANT = Kind(
         "databaseReference": {"name": "shop", "namespace": "default"},
         "userReference": {"name": "shop", "namespace": "default"},
         "role": "liteadmin",
+        "connectionSecret": {"name": "shop-database"},
     },
 )

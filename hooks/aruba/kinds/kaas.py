@@ -14,7 +14,8 @@ from hooks.aruba.model.impossible import ADDRESS, PREFIX
 from hooks.aruba.model.kind import Collection, Kind, Names, Part, Put, Refusal, Translation
 from hooks.aruba.model.live import Live
 from hooks.aruba.model.marks import At, AtLeast, Column, Grows, Ignored, Keyed, OnDelete, Seen, To, Version
-from hooks.aruba.model.schema import CommonStatus, InVpcSpec, Ref, Schema
+from hooks.aruba.model.output import ConnectedStatus, ConnectionSecret, Download, Output, kubeconfig
+from hooks.aruba.model.schema import InVpcSpec, Ref, Schema
 from hooks.meta.objects import Raw
 
 _CIDR = Field(pattern=f"^{ADDRESS}/{PREFIX}$", max_length=18)
@@ -71,9 +72,11 @@ class KaaSSpec(InVpcSpec):
     """Billing period of the cluster."""
     deleteLoadBalancerIPs: Annotated[bool, OnDelete("deleteOnCascade"), Ignored("only the deletion uses it")] = False
     """Deletes the addresses of the cluster's load balancers with it, also those that have an ElasticIP object."""
+    connectionSecret: ConnectionSecret | None = None
+    """Gets the kubeconfig under the key value. It is downloaded again daily and after an upgrade."""
 
 
-class KaaSStatus(CommonStatus):
+class KaaSStatus(ConnectedStatus):
     """Observed state of a KaaS."""
 
     kubernetesVersion: Annotated[str | None, At("kubernetesVersion.value"), Column("Version")] = None
@@ -154,9 +157,11 @@ KAAS = Kind(
         Refusal(r"\bNodeCidr\b", free_range),
         *nodepool.REFUSALS,
     ),
+    output=Output(Download("value", "download", kubeconfig, "kubernetesVersion.value")),
     recreate=False,
     group="containers",
     precious=True,
+    privileged=True,
     patience=timedelta(minutes=45),
     sample=_SAMPLE,
     full_sample={
@@ -171,5 +176,6 @@ KAAS = Kind(
         "apiServer": {"allowedCIDRs": ["203.0.113.0/24"], "private": False},
         "billingPeriod": "Hour",
         "deleteLoadBalancerIPs": False,
+        "connectionSecret": {"name": "shop-kubeconfig"},
     },
 )

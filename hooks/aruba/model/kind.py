@@ -14,6 +14,7 @@ from hooks.aruba.model.fields import FieldSpec, spec_fields
 from hooks.aruba.model.groups import GROUPS
 from hooks.aruba.model.live import Live, last_segment
 from hooks.aruba.model.marks import UsedBy
+from hooks.aruba.model.output import Output
 from hooks.aruba.model.paths import is_id, segment
 from hooks.aruba.model.schema import BaseSpec, CommonStatus
 from hooks.aruba.model.states import States
@@ -246,6 +247,7 @@ class Kind:
     states: States = States.SHOWN
     changes: tuple[Change, ...] = ()
     checks: tuple[Check, ...] = ()
+    output: Output | None = None
     fixed: Mapping[str, Any] = field(default_factory=dict)
     """Properties that every create contains: the API's default would do harm, or it accepts only one value."""
     delete_query: Mapping[str, str] = field(default_factory=dict)
@@ -281,8 +283,13 @@ class Kind:
     """An object gives access to data. So adoptions and references to other Namespaces always need a grant."""
 
     def __post_init__(self) -> None:
+        if bool(self.output) != ("connectionSecret.name" in self.by_name and "connection" in self.status.model_fields):
+            raise ValueError(f"{self.names.kind}: an Output, spec.connectionSecret and ConnectedStatus go together")
         if self.group and self.group not in GROUPS:
             raise ValueError(f"{self.names.kind}: the group {self.group} is not one of {', '.join(GROUPS)}")
+        self._check_fields()
+
+    def _check_fields(self) -> None:
         kinds = {f.to.kind.lower() for f in self.fields if f.to is not None and not f.many}
         for name in self.collection.placeholders:
             if name not in kinds:

@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+from collections.abc import Awaitable, Callable
 from datetime import datetime
 from typing import NamedTuple, Protocol
 
@@ -10,6 +11,8 @@ from hooks.aruba.model.failure import Failure
 from hooks.aruba.model.live import Live
 from hooks.aruba.model.wire import Call, Listing, ProjectVisibility, Reading
 from hooks.meta.deadline import Deadline
+from hooks.meta.objects import Raw
+from hooks.meta.outcomes import KubeFailure, Stale
 from hooks.runtime.ports import Clock, KubePort
 
 
@@ -54,9 +57,30 @@ class CloudPort(Protocol):
         """
 
 
+class SecretsPort(Protocol):
+    """Single Secrets. A write is `Stale` unless the Secret is still missing, or still has the version `seen`."""
+
+    async def get(self, namespace: str, name: str, deadline: Deadline) -> Raw | KubeFailure | None: ...
+
+    async def create(self, secret: Raw, deadline: Deadline) -> Raw | Stale | KubeFailure: ...
+
+    async def set_data(self, seen: Raw, data: Raw, deadline: Deadline) -> Raw | Stale | KubeFailure: ...
+
+    async def delete(self, seen: Raw, deadline: Deadline) -> Raw | Stale | KubeFailure: ...
+
+
+class Outputs(NamedTuple):
+    """What connection Secrets need. `download` takes a tenant and a path."""
+
+    secrets: SecretsPort
+    download: Callable[[str, str, Deadline], Awaitable[Raw | Failure]]
+
+
 class Ports(NamedTuple):
     """The interfaces that a pass needs."""
 
     cloud: CloudPort
     kube: KubePort
     clock: Clock
+    outputs: Outputs | None = None
+    """A plan has none, so it neither downloads nor writes a Secret."""

@@ -234,6 +234,18 @@ spec:
                     object.
                   type: boolean
                   default: false
+                connectionSecret:
+                  description: Gets the kubeconfig under the key value. It is downloaded again daily and after an upgrade.
+                  type: object
+                  properties:
+                    name:
+                      description: Name of a new Secret in this Namespace. It gets the type arubacloud.com/connection, and
+                        goes with this object.
+                      type: string
+                      pattern: ^[a-z0-9]([-a-z0-9.]*[a-z0-9])?$
+                      maxLength: 253
+                  required:
+                    - name
               required:
                 - kubernetesVersion
                 - vpcReference
@@ -324,6 +336,26 @@ spec:
                 lastHandledReconcileAt:
                   description: Last value of the annotation arubacloud.com/reconcile-at that the operator has handled.
                   type: string
+                connection:
+                  description: What the operator knows of the Secret in spec.connectionSecret.
+                  type: object
+                  properties:
+                    names:
+                      description: Secrets that this object may have written. Earlier ones are deleted as soon as the present
+                        one exists.
+                      type: array
+                      items:
+                        type: string
+                    version:
+                      description: UID and version of the Secret. Another version means that somebody has edited it.
+                      type: string
+                    source:
+                      description: Version of the password, or of the resource at the download.
+                      type: string
+                    time:
+                      description: Time when the operator last read the password or made the download.
+                      type: string
+                      format: date-time
                 kubernetesVersion:
                   description: Version that the cluster runs. If an upgrade was refused, the spec can go back to this one.
                   type: string

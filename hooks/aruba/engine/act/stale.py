@@ -54,6 +54,24 @@ async def before_write(step: Step, ctx: Assessment, kube: KubePort, deadline: De
     return await check_fresh(kube, ctx.kind.names.plural, ctx.parent, deadline, whole=True)
 
 
+async def before_output(ctx: Assessment, kube: KubePort, deadline: Deadline) -> Doubt:
+    """Checks a call before anything confidential is read, or a Secret written. Any status may give a value."""
+    checks = [_check_namespace(name, used, kube, deadline) for name, used in ctx.namespaces_used]
+    used = ctx.kind.output.references if ctx.kind.output else ()
+    checks += [_check_whole(other, kube, deadline) for other in ctx.references.objects if other.field in used]
+    doubt = next(filter(None, await kube.together(checks)), None)
+    return doubt or await check_fresh(kube, ctx.kind.names.plural, ctx.parent, deadline, whole=True)
+
+
+async def _check_whole(other: OtherObject, kube: KubePort, deadline: Deadline) -> Doubt:
+    raw = await kube.get_shared(other.kind.names.plural, other.namespace, other.name, deadline)
+    if isinstance(raw, KubeFailure):
+        return raw
+    live = OtherObject(other.kind, other.namespace, other.name, raw)
+    same = (live.uid, live.spec, live.status) == (other.uid, other.spec, other.status)
+    return None if same else Stale(f"{other} has changed since")
+
+
 def _follows_policies(step: Step, ctx: Assessment) -> bool:
     """Whether the step changes the cloud, or which resource the object has. A deletion has read its policies live."""
     forgets_resource = step is Step.RECORD_INTENT and bool(ctx.previous.resource_id)

@@ -2,17 +2,21 @@
 
 from __future__ import annotations
 
+import re
 from typing import NamedTuple
 
 from hooks.aruba.model.fields import FieldSpec, raw_at
 from hooks.aruba.model.kind import Kind
-from hooks.aruba.model.marks import USER_DATA
+from hooks.aruba.model.marks import SECRETS_ROLE, USER_DATA
 from hooks.aruba.model.schema import SecretKey
 from hooks.contract.requests import Parent
 from hooks.meta.deadline import Deadline
+from hooks.meta.objects import Raw
 from hooks.meta.outcomes import KubeFailure
 from hooks.runtime.ports import KubePort
 
+IN_CHART = "ask an administrator to add it to the chart's rbac.userDataSecrets"
+_ACCOUNT = re.compile(r"system:serviceaccount:([a-z0-9-]+:[a-z0-9.-]+)")
 UNSENT = " unsent"
 """Ends `status.sentSecret` while the resource keeps the value that it had before its adoption."""
 
@@ -37,26 +41,37 @@ async def read_secret(field: FieldSpec, key: SecretKey, namespace: str, kube: Ku
     if isinstance(found, KubeFailure):
         if not found.permanent:
             return Given(fault=f"{named}, which cannot be read: {found.text}", failure=found)
-        return Given(fault=f"{named}, which the operator may not read: ask an administrator to {_right(secret_type)}")
+        right = IN_CHART if secret_type == USER_DATA else allow_secrets(namespace, found)
+        return Given(fault=f"{named}, which the operator may not read: {right}")
     value, version = found
     if not value.strip():  # a server would start without its user data, which cannot be added later
         return Given(fault=f"{named}, whose key is empty: fill it")
     return Given(value, version and f"{version}/{key.key}")
 
 
-def _right(secret_type: str) -> str:
-    if secret_type == USER_DATA:
-        return "add it to the chart's rbac.userDataSecrets"
-    return "let it use the Secrets of this Namespace"
+def allow_secrets(namespace: str, refusal: KubeFailure) -> str:
+    """Returns the step that allows a Namespace. The API server's refusal names the account of the webhooks."""
+    account = _ACCOUNT.search(refusal.text)
+    return (
+        f"ask an administrator to create the binding: kubectl -n {namespace} create rolebinding {SECRETS_ROLE} "
+        f"--clusterrole={SECRETS_ROLE} --serviceaccount={account[1] if account else 'NAMESPACE:ACCOUNT'}"
+    )
+
+
+def rotated_key(kind: Kind, spec: Raw) -> tuple[FieldSpec, SecretKey] | None:
+    """Returns the field whose Secret the resource follows, and its value."""
+    if kind.rotation is None:
+        return None
+    try:
+        return kind.by_name[kind.rotation.field], SecretKey.model_validate(raw_at(spec, kind.rotation.field))
+    except ValueError:  # it is unset, or the validation reports it
+        return None
 
 
 async def read_rotating(kind: Kind, parent: Parent, kube: KubePort, deadline: Deadline) -> Given:
     """Reads the Secret whose changes the resource follows, without its value. Metacontroller must not watch Secrets."""
-    if kind.rotation is None or parent.metadata.deleting:
+    named = rotated_key(kind, parent.spec)
+    if named is None or parent.metadata.deleting:
         return Given()
-    try:
-        key = SecretKey.model_validate(raw_at(parent.spec, kind.rotation.field))
-    except ValueError:  # it is unset, or the validation reports it
-        return Given()
-    given = await read_secret(kind.by_name[kind.rotation.field], key, parent.metadata.namespace or "", kube, deadline)
+    given = await read_secret(*named, parent.metadata.namespace or "", kube, deadline)
     return given._replace(value=b"")

@@ -124,6 +124,7 @@ WARNINGS = frozenset(
         "SnapshotsExist",
         "DatabasesExist",
         "SecretUnavailable",
+        "SecretConflict",
         "CloudFailed",
         "CreateOutcomeUnknown",
         "Throttled",

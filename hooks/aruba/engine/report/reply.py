@@ -4,6 +4,7 @@ from __future__ import annotations
 
 from datetime import datetime
 
+from hooks.aruba.engine.act.connection import Connection
 from hooks.aruba.engine.act.outcome import Outcome
 from hooks.aruba.engine.decide.assessment import Assessment
 from hooks.aruba.engine.decide.step import ReferenceState, Step
@@ -13,6 +14,7 @@ from hooks.aruba.engine.read.context import Goal
 from hooks.aruba.engine.read.status import History
 from hooks.aruba.engine.report.changes import retiring, up_to_date, updating
 from hooks.aruba.engine.report.conditions import resumed_status, suspended_status
+from hooks.aruba.engine.report.connection import with_connection, with_record
 from hooks.aruba.engine.report.creating import (
     about_to_create,
     adopted,
@@ -39,13 +41,15 @@ from hooks.runtime.requeue import MAX_WAIT, USUAL_FIRST_POLL, retry_kubernetes
 
 MESSAGE_LENGTH = 4096
 SECRET_POLL = 20.0
-"""Seconds between two reads of a Secret whose changes the resource follows. No event tells of them."""
+"""Seconds between two reads of a password or a connection Secret. No event tells of their changes."""
 CLAIMED = RetryLater(30, "the ownership metadata was updated; the next pass continues")
 HELD = (DependentState.PROTECTED, DependentState.IN_USE)
 """Why a deletion can wait for ever: a policy forbids it, or another object uses the resource."""
 
 
-def report(step: Step, ctx: Assessment, outcome: Outcome, ended: datetime) -> Reply:
+def report(
+    step: Step, ctx: Assessment, outcome: Outcome, ended: datetime, connection: Connection | None = None
+) -> Reply:
     """Returns the new status, or a 429 that leaves the status alone and asks for another call.
 
     `ended` is the time at which the step was carried out.
@@ -53,9 +57,9 @@ def report(step: Step, ctx: Assessment, outcome: Outcome, ended: datetime) -> Re
     progress = _progress(step, ctx, outcome)
     if isinstance(progress, RetryLater):
         return progress
-    progress = _apply_timeout(step, ctx, _with_retry_time(progress, ended))
+    progress = _apply_timeout(step, ctx, _with_retry_time(with_connection(progress, connection), ended))
     progress = _single_line(_with_invalid_policies(ctx, progress))
-    status = _status(step, ctx, outcome, progress, ended)
+    status = with_record(_status(step, ctx, outcome, progress, ended), connection)
     if ctx.observation.failure is not None:
         status = keep_wording(status, ctx.previous.raw, ctx.now)
     elif ctx.reconcile_requested and step is not Step.SUSPEND and not ctx.listing_wait:
@@ -71,7 +75,7 @@ def report(step: Step, ctx: Assessment, outcome: Outcome, ended: datetime) -> Re
 def _requeue_after(ctx: Assessment, progress: Progress) -> float:
     """Returns the seconds until the next pass. After a refused request it is due as soon as a lookup counts."""
     wait = MAX_WAIT if progress.requeue_after is None else progress.requeue_after
-    wait = min(wait, SECRET_POLL) if ctx.kind.rotation else wait
+    wait = min(wait, SECRET_POLL) if ctx.kind.rotation or "connectionSecret" in ctx.parent.spec else wait
     return min(wait, ctx.listing_wait or wait)
 
 

@@ -1,0 +1,97 @@
+"""Decides whether a pass may write the connection Secret, and which of its values are known."""
+
+from __future__ import annotations
+
+from datetime import timedelta
+
+from hooks.aruba.engine.decide.assessment import Assessment
+from hooks.aruba.engine.decide.step import Step
+from hooks.aruba.engine.observe.observation import ResourceState
+from hooks.aruba.engine.read.others import OtherObject
+from hooks.aruba.engine.read.secrets import UNSENT
+from hooks.aruba.model.fields import raw_at
+from hooks.aruba.model.marks import CONNECTION
+from hooks.aruba.model.output import Accepted, Download, Output, Written
+from hooks.meta.objects import Raw
+
+RENEWAL = timedelta(days=1)
+
+
+def wanted_name(ctx: Assessment) -> str:
+    return str(raw_at(ctx.parent.spec, "connectionSecret.name") or "")
+
+
+def recorded(ctx: Assessment) -> Written:
+    return Written.model_validate(ctx.previous.raw.get("connection") or {})
+
+
+def may_write(step: Step, ctx: Assessment) -> bool:
+    """Whether the object has proven its right to the resource: in this pass, or when it wrote the Secret before."""
+    live, state = ctx.observation.live, ctx.situation.resource
+    if ctx.violations or live is None or state not in (ResourceState.READY, ResourceState.IN_PROGRESS):
+        return False
+    return step is Step.DONE or (bool(recorded(ctx).version) and live.id == ctx.previous.id_of("resourceID"))
+
+
+def is_ours(ctx: Assessment, secret: Raw) -> bool:
+    """Kubernetes never changes the type of a Secret, so nobody can point the operator at one with another purpose."""
+    owners = secret["metadata"].get("ownerReferences") or ()
+    return secret.get("type") == CONNECTION and any(owner.get("uid") == ctx.parent.metadata.uid for owner in owners)
+
+
+def version_of(secret: Raw) -> str:
+    return f"{secret['metadata']['uid']}/{secret['metadata']['resourceVersion']}"
+
+
+def plain_values(ctx: Assessment, output: Output) -> dict[str, bytes] | str:
+    """Returns the values that referenced objects give, or what the Secret waits for."""
+    values = {}
+    for key in output.plain:
+        other = next(iter(ctx.references.of(key.reference)), None)
+        if other is None or not _belongs(ctx, other):
+            return f"{other or key.reference} has the resource that this {ctx.kind} was created with"
+        value = key.convert(str(raw_at(other.raw, key.path) or ""))
+        if value:
+            values[key.key] = value.encode()
+        elif key.required:
+            return f"{other} shows the {key.key} in {key.path}"
+    return values
+
+
+def _belongs(ctx: Assessment, other: OtherObject) -> bool:
+    """After an edit of the spec, a reference may lead to a resource that has nothing to do with this one."""
+    kind, ids = other.kind, ctx.kind.collection.ids(ctx.path or "")
+    its = {name: other.status.get(kind.parent_field(name).id_field) for name in kind.collection.placeholders}
+    its[kind.names.singular] = other.id
+    named = ctx.kind.collection.by_name is None or ctx.references.name(ctx.kind) == ctx.name
+    return named and all(str(its[name]).lower() == ids[name].lower() for name in its.keys() & ids.keys())
+
+
+def source_of(ctx: Assessment, key: Accepted | Download) -> str:
+    """Returns a text that changes with the confidential value."""
+    if isinstance(key, Accepted):
+        return str(ctx.references.of(key.reference)[0].status.get("sentSecret") or "")
+    if ctx.observation.ready is None:  # the cloud shows the new version while the upgrade still runs
+        return recorded(ctx).source or ""
+    return f"{ctx.observation.ready.id}/{ctx.observation.ready.get(key.version) or ''}"
+
+
+def withheld(ctx: Assessment, key: Accepted | Download) -> str:
+    """Returns why the Secret does not get the confidential value, if waiting does not help."""
+    if isinstance(key, Download):
+        return ""
+    other, source = ctx.references.of(key.reference)[0], source_of(ctx, key)
+    if other.namespace != ctx.parent.metadata.namespace:
+        return f"{other} is in another Namespace"
+    unknown = source.endswith(UNSENT) or (not source and other.status.get("origin") == "Adopted")
+    return f"{other} was adopted with a {key.key} that the operator does not know: change it" if unknown else ""
+
+
+def is_due(ctx: Assessment, key: Accepted | Download) -> bool:
+    """Whether the confidential value must be read again although nobody has touched the Secret."""
+    written = recorded(ctx)
+    if source_of(ctx, key) != (written.source or ""):
+        return True
+    return isinstance(key, Download) and (
+        ctx.reconcile_requested or written.time is None or ctx.now - written.time >= RENEWAL
+    )

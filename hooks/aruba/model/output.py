@@ -1,0 +1,87 @@
+"""`Output`: the keys of the Secret that an object writes if its spec has a `connectionSecret`."""
+
+from __future__ import annotations
+
+from base64 import b64decode
+from collections.abc import Callable, Mapping
+from contextlib import suppress
+from datetime import datetime
+from typing import Annotated, Any, NamedTuple
+
+from pydantic import Field
+
+from hooks.aruba.model.marks import Ignored
+from hooks.aruba.model.schema import SECRET_NAME, CommonStatus, Schema
+
+
+class From(NamedTuple):
+    """The value at a dotted path of a referenced object, after `convert`. The Secret waits for a `required` one."""
+
+    key: str
+    reference: str
+    path: str
+    convert: Callable[[str], str] = str
+    required: bool = True
+
+
+class Accepted(NamedTuple):
+    """The value of the referenced object's `Rotate` that the cloud has accepted, if it is in the same Namespace."""
+
+    key: str
+    reference: str
+
+
+class Download(NamedTuple):
+    """What `read` finds in the response to `GET <resource>/<name>`; it returns nothing for an unusable one.
+
+    It is downloaded again daily, and when the property `version` changes.
+    """
+
+    key: str
+    name: str
+    read: Callable[[Mapping[str, Any]], bytes]
+    version: str
+
+
+class Output(NamedTuple):
+    confidential: Accepted | Download
+    plain: tuple[From, ...] = ()
+
+    @property
+    def references(self) -> set[str]:
+        return {key.reference for key in (self.confidential, *self.plain) if not isinstance(key, Download)}
+
+
+class ConnectionSecret(Schema):
+    """A Secret that the operator writes."""
+
+    name: Annotated[str, SECRET_NAME, Ignored("it stays in the cluster")]
+    """Name of a new Secret in this Namespace. It gets the type arubacloud.com/connection, and goes with this object."""
+
+
+class Written(Schema):
+    """What the operator knows of its connection Secret. It has no digest of a value, since that could be guessed."""
+
+    names: tuple[str, ...] = Field(default_factory=tuple)
+    """Secrets that this object may have written. Earlier ones are deleted as soon as the present one exists."""
+    version: str | None = None
+    """UID and version of the Secret. Another version means that somebody has edited it."""
+    source: str | None = None
+    """Version of the password, or of the resource at the download."""
+    time: datetime | None = None
+    """Time when the operator last read the password or made the download."""
+
+
+class ConnectedStatus(CommonStatus):
+    """The status fields of kinds with an `Output`."""
+
+    connection: Written | None = None
+    """What the operator knows of the Secret in spec.connectionSecret."""
+
+
+def kubeconfig(response: Mapping[str, Any]) -> bytes:
+    """Returns the member `content` if it is a kubeconfig, in base64 or as text. The API publishes no schema for it."""
+    content = str(response.get("content") or "").encode(errors="replace")
+    with suppress(ValueError):
+        content = b64decode(b"".join(content.split()), validate=True)
+    return content if all(word in content for word in (b"clusters", b"server", b"users")) else b""

@@ -1,0 +1,298 @@
+"""A grant and a cluster write a connection Secret: only their own, and only what their Namespace may know."""
+
+from __future__ import annotations
+
+from base64 import b64decode, b64encode
+from typing import Any
+
+import pytest
+
+from hooks.aruba.engine.read.tenancy import ADOPTION_GRANTS, REFERENCE_GRANTS
+from hooks.aruba.model import annotations
+from hooks.aruba.model.marks import CONNECTION
+from tests.support import kinds
+from tests.support.databases import FLAT, by_hand, database, grant, set_password, until_reason, user, with_service, word
+from tests.support.kubernetes_faults import FaultyKubernetes, refused
+from tests.support.manifests import ref
+from tests.support.manual_calls import Caller
+from tests.support.running_system import running_system
+from tests.support.system import HOOKS, System
+
+Object = dict[str, Any]
+GRANT, KAAS = "DBaaSGrant", "KaaS"
+OUT = {"connectionSecret": {"name": "out"}}
+MERGE = {"Content-Type": "application/merge-patch+json"}
+
+DEBUG = {"ARUBA_LOG_LEVEL": "debug"}
+databases, clusters = pytest.mark.kinds(*FLAT), pytest.mark.kinds(KAAS)
+
+
+def url(name: str = "out", namespace: str = "default") -> str:
+    return f"/api/v1/namespaces/{namespace}/secrets/{name}"
+
+
+async def values(system: System, name: str = "out", namespace: str = "default") -> dict[str, str]:
+    data = (await system.kube.get(url(name, namespace))).json().get("data") or {}
+    return {key: b64decode(value).decode() for key, value in data.items()}
+
+
+async def until_value(system: System, key: str, text: str | None, name: str = "out", within: float = 25) -> None:
+    async def there() -> bool:
+        return (await values(system, name)).get(key) == text
+
+    await system.until(there, within=within)
+
+
+async def annotate(system: System, namespace: str, key: str, value: str) -> None:
+    patch = {"metadata": {"annotations": {key: value}}}
+    assert (await system.kube.patch(f"/api/v1/namespaces/{namespace}", json=patch, headers=MERGE)).is_success
+
+
+async def granted(system: System) -> None:
+    await with_service(system, database(), user(), grant(**OUT))
+    await until_reason(system, GRANT, "Available")
+
+
+async def cluster(system: System, **spec: Any) -> str:
+    await system.apply(*kinds.needs(KAAS), kinds.subject(KAAS, **spec))
+    await until_reason(system, KAAS, "Available")
+    return (await system.status(KAAS, "shop"))["resourceID"]
+
+
+async def kubeconfig(system: System, made: str, method: str = "GET") -> str:
+    return (await system.admin(method, f"resources/{made}/kubeconfig", {} if method == "POST" else None))["content"]
+
+
+async def downloads(system: System) -> int:
+    return len(await system.calls(path="/download"))
+
+
+async def shown(system: System) -> str:
+    return f"{await system.objects()} {await system.events()} {system.log.getvalue()}"
+
+
+@databases
+@pytest.mark.quick
+async def test_a_grant_writes_the_login_and_only_passwords_that_the_cloud_has() -> None:
+    async with running_system(environ=DEBUG) as system:
+        await granted(system)
+        service = await system.status("DBaaS", "shop")
+        login = {"host": service["privateIP"], "port": "3306", "database": "shop", "username": "shop"}
+        public = {"publicHost": service["publicIP"]} if "publicIP" in service else {}
+        assert await values(system) == login | public | {"password": word()}
+        assert (await system.kube.get(url())).json()["type"] == CONNECTION
+
+        await set_password(system, "weak")
+        await system.clock.sleep(45)
+        assert (await values(system))["password"] == word()
+        await system.kube.delete(url())
+        assert "DBaaSUser default/shop" in await until_reason(system, GRANT, "WaitingForSecret")
+        assert await values(system) == {}
+
+        await set_password(system, word(2))
+        await until_value(system, "password", word(2))
+        await until_reason(system, GRANT, "Available")
+        text = await shown(system)
+        assert [one for one in (word(), word(2), b64encode(word(2).encode()).decode()) if one in text] == []
+        await system.delete(GRANT, "shop")
+        await until_value(system, "host", None, within=120)
+
+
+@databases
+async def test_the_secret_is_restored_renamed_and_removed() -> None:
+    async with running_system() as system:
+        await granted(system)
+        right = await values(system)
+        await system.kube.patch(url(), json={"data": {"password": "eA==", "more": "eA==", "host": None}}, headers=MERGE)
+        await until_value(system, "more", None)
+        assert await values(system) == right
+        await system.kube.delete(url())
+        await until_value(system, "password", word())
+
+        before = (await system.kube.get(url())).json(), await system.get(GRANT, "shop")
+        await system.clock.sleep(100)
+        assert ((await system.kube.get(url())).json(), await system.get(GRANT, "shop")) == before
+
+        await system.patch(GRANT, "shop", {"spec": {"connectionSecret": {"name": "new"}}})
+        await until_value(system, "host", None)
+        assert await values(system, "new") == right
+        await system.patch(GRANT, "shop", {"spec": {"connectionSecret": None}})
+        await until_value(system, "host", None, "new")
+        await until_reason(system, GRANT, "Available")
+        assert "connection" not in await system.status(GRANT, "shop")
+
+
+@databases
+@pytest.mark.quick
+async def test_a_secret_of_another_type_or_object_is_never_touched() -> None:
+    async with running_system() as system:
+        await granted(system)
+        owners = (await system.kube.get(url())).json()["metadata"]["ownerReferences"]
+        for name, kind, owned in (("opaque", "Opaque", owners), ("foreign", CONNECTION, [])):
+            body = {"metadata": {"name": name, "ownerReferences": owned}, "type": kind, "data": {"own": "eA=="}}
+            assert (await system.kube.post(url("")[:-1], json={"apiVersion": "v1", "kind": "Secret"} | body)).is_success
+            await system.patch(GRANT, "shop", {"spec": {"connectionSecret": {"name": name}}})
+            await system.clock.sleep(5)
+            assert f"{name} of spec.connectionSecret" in await until_reason(system, GRANT, "SecretConflict")
+            assert (await values(system))["password"] == word(), "the old Secret stays until there is a new one"
+        await system.patch(GRANT, "shop", {"spec": {"connectionSecret": None}})
+        await until_value(system, "host", None)
+        assert await values(system, "opaque") == await values(system, "foreign") == {"own": "x"}
+
+
+@databases
+async def test_the_password_of_another_namespace_is_left_out() -> None:
+    async with running_system() as system:
+        await with_service(system, database(), user())
+        await system.namespace("other")
+        await annotate(system, "default", REFERENCE_GRANTS, "other")
+        await set_password(system, word(3), "other")
+        elsewhere = grant(**OUT)
+        elsewhere["metadata"]["namespace"] = "other"
+        await system.apply(elsewhere)
+        assert "another Namespace" in await until_reason(system, GRANT, "Available", namespace="other")
+        assert {"host", "password"} & (await values(system, namespace="other")).keys() == {"host"}
+
+
+@databases
+async def test_an_adopted_user_gives_its_password_after_the_first_change() -> None:
+    async with running_system() as system:
+        await with_service(system, database())
+        await by_hand(system, "DBaaSUser")
+        await annotate(system, "default", ADOPTION_GRANTS, (await system.status("DBaaS", "shop"))["projectID"])
+        adopting = user()
+        adopting["metadata"]["annotations"] = {annotations.ADOPTION_POLICY: "if-unowned"}
+        await system.apply(adopting, grant(**OUT))
+        assert "adopted" in await until_reason(system, GRANT, "Available")
+        assert "password" not in await values(system)
+        await set_password(system, word(2))
+        await until_value(system, "password", word(2))
+
+
+@databases
+async def test_a_reference_to_another_user_does_not_change_the_login() -> None:
+    async with running_system() as system:
+        await granted(system)
+        await system.apply(user("second", username="second"))
+        await until_reason(system, "DBaaSUser", "Available", "second")
+        await system.kube.patch(
+            f"{system.path(grant())}/shop", json={"spec": {"userReference": ref("second")}}, headers=MERGE
+        )
+        await system.clock.sleep(60)
+        assert (await values(system))["username"] == "shop"
+
+
+@clusters
+@pytest.mark.parametrize("form", [None, "plain"])
+async def test_the_kubeconfig_is_renewed_after_an_upgrade_and_survives_a_failed_download(form: str | None) -> None:
+    async with running_system(environ=DEBUG) as system:
+        await system.quirks(kubeconfigForm=form)
+        made = await cluster(system, **OUT)
+        first = await kubeconfig(system, made)
+        await system.clock.sleep(100)
+        assert (await values(system), await downloads(system)) == ({"value": first}, 1)
+
+        for then in ({"status": 500}, {"status": 200, "body": {"content": "PGh0bWw+"}}):
+            await system.admin("DELETE", "faults")
+            await system.faults({"match": {"path": ".*/download"}, "then": then})
+            await system.patch(KAAS, "shop", {"spec": {"kubernetesVersion": "1.33.2"}})
+            before = await downloads(system)
+            await system.clock.sleep(100)
+            assert 0 < await downloads(system) - before < 20
+            assert "keeps its last value" in await until_reason(system, KAAS, "Available")
+            assert await values(system) == {"value": first}
+        await system.admin("DELETE", "faults")
+        second = await kubeconfig(system, made)
+        await until_value(system, "value", second)
+        assert first != second
+        assert "kaas.invalid" not in await shown(system)
+
+
+@clusters
+async def test_the_kubeconfig_is_renewed_daily() -> None:
+    async with running_system() as system:
+        made = await cluster(system, **OUT)
+        second = await kubeconfig(system, made, "POST")
+        await system.clock.sleep(60)
+        assert await values(system) != {"value": second}
+        yesterday = {"status": {"connection": {"time": f"{system.clock.now().year - 1}-01-01T00:00:00Z"}}}
+        await system.kube.patch(f"{system.path(kinds.subject(KAAS))}/shop/status", json=yesterday, headers=MERGE)
+        await until_value(system, "value", second)
+
+
+@clusters
+@pytest.mark.parametrize("policy", [{annotations.MODE: "observe"}, {annotations.SUSPEND: "true"}])
+async def test_an_object_that_may_change_nothing_writes_no_secret(policy: dict[str, str]) -> None:
+    async with running_system() as system:
+        await cluster(system)
+        await system.patch(KAAS, "shop", {"metadata": {"annotations": policy}, "spec": OUT})
+        await system.clock.sleep(60)
+        assert (await values(system), await downloads(system)) == ({}, 0)
+
+
+@clusters
+async def test_without_the_right_the_message_names_the_command() -> None:
+    async with running_system() as system:
+        await cluster(system)
+        faulty, refuse = FaultyKubernetes(system), refused(403, "Forbidden")
+
+        async def no_secrets(app: Any, scope: Object, receive: Any, send: Any) -> None:
+            await (refuse(app, scope, receive, send) if "/secrets" in scope["path"] else app(scope, receive, send))
+
+        faulty.begin(no_secrets)
+        await system.patch(KAAS, "shop", {"spec": OUT})
+        assert "kubectl -n default create rolebinding" in await until_reason(system, KAAS, "SecretUnavailable")
+        await system.patch(KAAS, "shop", {"spec": {"connectionSecret": None}})
+        assert not await until_reason(system, KAAS, "Available")
+
+
+@clusters
+async def test_a_forged_call_gets_no_kubeconfig() -> None:
+    async with running_system() as system:
+        await cluster(system)
+        caller = Caller(system, KAAS, "shop")
+        parent = await caller.parent()
+        parent["spec"] |= OUT
+        parent["status"]["connection"] = {"names": ["out"]}
+        await caller.call("sync", parent, HOOKS)
+        assert (await values(system), await downloads(system)) == ({}, 0)
+
+
+@clusters
+@pytest.mark.parametrize("may_refer", [False, True])
+async def test_another_namespace_gets_no_kubeconfig_without_a_grant_to_adopt(may_refer: bool) -> None:
+    """The cluster has no object any more, and all settings have their defaults."""
+    async with running_system() as system:
+        made = await cluster(system)
+        await system.patch(KAAS, "shop", {"metadata": {"annotations": {annotations.DELETE_POLICY: "orphan"}}})
+        old = await system.get(KAAS, "shop") or {}
+        await system.delete(KAAS, "shop")
+        await system.clock.sleep(30)
+        await annotate(system, "default", REFERENCE_GRANTS, "other" if may_refer else "")
+        named = {annotations.RESOURCE_NAME: "shop"}
+        records = {
+            key: text for key, text in old["metadata"]["annotations"].items() if key != annotations.DELETE_POLICY
+        }
+        attempts = {
+            "by-name": named | {annotations.ADOPTION_POLICY: "always"},
+            "by-id": {annotations.RESOURCE_ID: made, annotations.ADOPTION_POLICY: "always"},
+            "copied": named | records,
+            "forged": named | records | {annotations.OWNER_TAG: annotations.owner_tag(old["metadata"]["uid"])},
+        }
+        for name, said in attempts.items():
+            item = kinds.subject(KAAS, connectionSecret={"name": name})
+            item["metadata"] = {"name": name, "namespace": "other", "annotations": said}
+            await system.apply(item)
+        uid = (await system.get(KAAS, "forged", "other") or {})["metadata"]["uid"]
+        forged = {key: text.replace(old["metadata"]["uid"], uid) for key, text in attempts["forged"].items()}
+        await system.patch(KAAS, "forged", {"metadata": {"annotations": forged}}, "other")
+        await system.clock.sleep(200)
+        assert not await system.calls(path=f"{made}/download")
+        assert [name for name in attempts if await values(system, name, "other")] == []
+
+        if may_refer:
+            for name in attempts.keys() - {"by-id"}:
+                await system.patch(KAAS, name, {"metadata": {"annotations": {annotations.SUSPEND: "true"}}}, "other")
+            await annotate(system, "other", ADOPTION_GRANTS, old["status"]["projectID"])
+            await until_reason(system, KAAS, "Available", "by-id", "other")
+            assert await values(system, "by-id", "other") == {"value": await kubeconfig(system, made)}
