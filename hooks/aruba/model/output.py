@@ -11,7 +11,9 @@ from typing import Annotated, Any, NamedTuple
 from pydantic import Field
 
 from hooks.aruba.model.marks import Ignored
-from hooks.aruba.model.schema import SECRET_NAME, CommonStatus, Schema
+from hooks.aruba.model.schema import CommonStatus, Schema
+
+_LABEL = "([a-z0-9][-a-z0-9]*)?[a-z0-9]"
 
 
 class From(NamedTuple):
@@ -55,7 +57,7 @@ class Output(NamedTuple):
 class ConnectionSecret(Schema):
     """A Secret that the operator writes."""
 
-    name: Annotated[str, SECRET_NAME, Ignored("it stays in the cluster")]
+    name: Annotated[str, Field(pattern=rf"^({_LABEL}\.)*{_LABEL}$", max_length=253), Ignored("it stays in the cluster")]
     """Name of a new Secret in this Namespace. It gets the type arubacloud.com/connection, and goes with this object."""
 
 

@@ -29,13 +29,10 @@ class Ref(Schema):
         return f"{self.namespace}/{self.name}"
 
 
-SECRET_NAME = Field(pattern=r"^[a-z0-9]([-a-z0-9.]*[a-z0-9])?$", max_length=253)
-
-
 class SecretKey(Schema):
     """A key of a Secret in the object's own Namespace."""
 
-    name: Annotated[str, SECRET_NAME]
+    name: Annotated[str, Field(pattern=r"^[a-z0-9]([-a-z0-9.]*[a-z0-9])?$", max_length=253)]
     """Name of the Secret."""
     key: Annotated[str, Field(min_length=1, max_length=253)]
     """Key in the Secret."""

@@ -242,7 +242,7 @@ spec:
                       description: Name of a new Secret in this Namespace. It gets the type arubacloud.com/connection, and
                         goes with this object.
                       type: string
-                      pattern: ^[a-z0-9]([-a-z0-9.]*[a-z0-9])?$
+                      pattern: ^(([a-z0-9][-a-z0-9]*)?[a-z0-9]\.)*([a-z0-9][-a-z0-9]*)?[a-z0-9]$
                       maxLength: 253
                   required:
                     - name

@@ -59,8 +59,10 @@ async def before_output(ctx: Assessment, kube: KubePort, deadline: Deadline) -> 
     checks = [_check_namespace(name, used, kube, deadline) for name, used in ctx.namespaces_used]
     used = ctx.kind.output.references if ctx.kind.output else ()
     checks += [_check_whole(other, kube, deadline) for other in ctx.references.objects if other.field in used]
-    doubt = next(filter(None, await kube.together(checks)), None)
-    return doubt or await check_fresh(kube, ctx.kind.names.plural, ctx.parent, deadline, whole=True)
+    for doubt in await kube.together(checks):
+        if doubt is not None:
+            return doubt
+    return await check_fresh(kube, ctx.kind.names.plural, ctx.parent, deadline, whole=True)
 
 
 async def _check_whole(other: OtherObject, kube: KubePort, deadline: Deadline) -> Doubt:
