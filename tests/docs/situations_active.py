@@ -218,7 +218,25 @@ CHANGES = [
         "Another resource uses the volume to attach", "DependencyInUse", volume_is_held, "BlockStorage default/next"
     ),
 ]
+
+
+async def secret_is_foreign(system: System) -> str:
+    secret = {"apiVersion": "v1", "kind": "Secret", "metadata": {"name": "shop"}}
+    await system.kube.post("/api/v1/namespaces/default/secrets", json=secret)
+    await system.apply(*kinds.needs("KaaS"), kinds.subject("KaaS", connectionSecret={"name": "shop"}))
+    return "KaaS"
+
+
+async def download_fails(system: System) -> str:
+    await system.faults({"match": {"path": ".*/download"}, "then": {"status": 500}})
+    await system.apply(*kinds.needs("KaaS"), kinds.subject("KaaS", connectionSecret={"name": "shop"}))
+    return "KaaS"
+
+
+CLUSTER = {"kinds": ["KaaS"]}
 STANDING = [
+    Situation("Another Secret has that name", "SecretConflict", secret_is_foreign, "connectionSecret", options=CLUSTER),
+    Situation("There is no kubeconfig yet", "WaitingForSecret", download_fails, saying="download", options=CLUSTER),
     Situation("Drift is only reported", "Drifted", drifted("report"), "spec.sizeGB", options=SOON),
     Situation("Drift, and the drift policy is invalid", "Drifted", drifted("repotr"), "spec.sizeGB", options=SOON),
     Situation(

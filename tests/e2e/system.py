@@ -79,6 +79,7 @@ async def _hooks(opened: AsyncExitStack, system: RealSystem) -> str:
         http=await opened.enter_async_context(stack.pool()),
         clock=system.clock,
         chance=unpredictable(),
+        catalog=discover(),
         telemetry=Telemetry(logger(system.log, "info", system.clock.now), Metrics("aruba")),
     )
     system.operator = operator

@@ -153,7 +153,8 @@ async def plan_aruba(
     others = [item for _, item in given if item.get("apiVersion") != API_VERSION]
     namespaces = [at(item, "metadata", "name") for item in others if item.get("kind") == "Namespace"]
     objects = await shadow(catalog, cluster, manifests)
-    notes = [*noted, *await admit(cluster, objects, manifests, namespaces, delete=delete)]
+    admissible = [item for item in manifests if item["kind"] not in unserved]
+    notes = [*noted, *await admit(cluster, objects, admissible, namespaces, delete=delete)]
     notes += [f"the cluster has no kind {kind}: {needs(known[kind].group)}" for kind in unserved]
     if alike := [f"{one.get('apiVersion')} {one['kind']}" for one in others if catalog.get(str(one.get("kind")))]:
         notes.append(f"left out, because the apiVersion is not {API_VERSION}: {some_of(alike)}")

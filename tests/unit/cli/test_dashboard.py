@@ -145,3 +145,9 @@ async def test_refused_credentials_are_renewed_but_not_with_those_of_another_clu
     async with meanwhile(board.follow()), meanwhile(renew(board, kube, connect, LoopClock())):
         await asyncio.sleep(2 * RENEW)
     assert board.unauthorized() == (server == "other")
+
+
+async def test_missing_rights_for_a_group_without_crds_are_not_reported():
+    async with followed("dbaas") as (board, _, user):
+        await install(user)
+        assert board.state()["problems"] == []

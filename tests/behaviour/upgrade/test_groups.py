@@ -1,0 +1,97 @@
+"""The setting `kind-groups` in the webhooks, and commands in a cluster that lacks a group."""
+
+from __future__ import annotations
+
+import pytest
+
+from hooks.aruba.importing import Found, Place, Survey, select, survey
+from hooks.aruba.kinds import discover
+from hooks.aruba.operator import start
+from hooks.aruba.settings import Settings
+from hooks.cli.import_.text import stream
+from hooks.cli.shared.cloud import RetryingCloud
+from hooks.cli.shared.cluster import Cluster
+from hooks.clock import seeded
+from hooks.http import AsyncClient
+from hooks.local.lean_client import LeanClient
+from hooks.telemetry import Telemetry
+from hooks.telemetry.log import logger
+from hooks.telemetry.metrics import Metrics
+from tests.support import kinds
+from tests.support.kubernetes_faults import FaultyKubernetes, refuse
+from tests.support.running_system import running_system
+from tests.support.system import HOOKS, KUBE, System
+from tests.unit.cli.test_plan_report import plan
+
+GROUPED = [kind.names.plural for kind in discover() if kind.group]
+
+
+async def restart(system: System, groups: str = "") -> set[str]:
+    """Starts the webhooks as `serve` does. Returns the kinds of groups that they serve."""
+    system.operator.gate.cut_off()
+    system.operator = await start(
+        Settings.load({"kind-groups": groups}, {}, system.environ).settings,
+        kube=LeanClient(transport=system.net, base_url=f"http://{KUBE}"),
+        http=AsyncClient(transport=system.net),
+        clock=system.clock,
+        chance=seeded(0),
+        telemetry=Telemetry(logger(system.log, "info", system.clock.now), Metrics("aruba")),
+    )
+    system.net.hosts[HOOKS] = system.operator.app
+    answers = {plural: await system.cloud.post(f"http://{HOOKS}/v2/{plural}/sync", json={}) for plural in GROUPED}
+    return {plural for plural, answer in answers.items() if answer.status_code != 404}
+
+
+@pytest.mark.kinds(*kinds.ALWAYS)
+async def test_without_groups_a_life_asks_for_none_of_their_kinds_and_for_no_secret() -> None:
+    async with running_system() as system:
+        kube = FaultyKubernetes(system)
+        assert await restart(system) == set()
+        await kinds.active(system, "CloudServer")
+        await system.delete("Project", "shop")
+        await system.until(system.all_gone)
+        paths = {one.path for one in kube.asked} | {call["path"] for call in await system.calls()}
+        assert any("elasticips" in path for path in paths)
+        words = (*GROUPED, "secrets", "Aruba.Database", "Aruba.Container")
+        assert [path for path in paths if any(word in path for word in words)] == []
+
+
+@pytest.mark.kinds("KaaS")
+@pytest.mark.quick
+async def test_a_group_stays_on_while_it_has_objects() -> None:
+    async with running_system() as system:
+        await kinds.active(system, "KaaS")
+        assert await restart(system) == {"kaases"}
+        assert "containers stays on" in system.operator.health.notes()[0]
+        await system.delete("KaaS", "shop")
+        await system.until(lambda: kinds.absent(system, "KaaS"))
+        assert await restart(system) == set()
+        assert await restart(system, "containers") == {"kaases"}
+
+
+@pytest.mark.kinds("Subnet")
+async def test_a_plan_names_the_missing_group_and_lists_none_of_its_kinds() -> None:
+    async with running_system() as system:
+        refuse(system, lambda scope: scope["path"].rpartition("/")[2] in GROUPED)
+        assert (await Cluster(system.kube, system.clock).served(discover())).groups == ()
+        made = await plan(system, *kinds.needs("KaaS"), kinds.subject("KaaS", connectionSecret={"name": "out"}))
+        assert "no kind KaaS: it needs the group containers" in " ".join(" ".join(made.lines).split())
+        assert (await system.kube.get("/api/v1/secrets")).json()["items"] == []
+
+
+@pytest.mark.kinds("KaaS")
+@pytest.mark.parametrize("status", [401, 403, 500])
+async def test_an_import_goes_on_if_the_service_of_a_group_refuses(status: int) -> None:
+    async with running_system() as system:
+        await kinds.active(system, "KaaS")
+        await system.faults({"match": {"path": ".*Aruba.Database.*"}, "then": {"status": status}})
+        catalog, settings = discover(), Settings.load({}, {}, system.environ).settings
+        kind, (project,) = catalog["Project"], await system.resources("Project")
+        async with RetryingCloud(settings, AsyncClient(transport=system.net), system.clock, "", print) as cloud:
+            root = Found(kind, kind.collection.path, (await cloud.item(kind.collection.path, project["id"])).live)
+            seen = await survey(catalog, root, cloud.listing, cloud.item)
+        assert isinstance(seen, Survey), seen
+        assert (len(seen.doubts), len(seen.refused)) == ((1, 0) if status == 500 else (0, 1))
+        text = stream(select(catalog, seen.found, Place("shop", take_over=True)), seen, project["id"])
+        assert "dbaases at" in text
+        assert "it needs the group containers" in text
