@@ -27,6 +27,7 @@ def test_every_field_is_compared_or_in_the_path_or_ignored_with_a_reason(name: s
     assert placed == set(data(name).in_path)
     named = {f.name for f in kind.references if kind.collection.by_name and kind.collection.by_name.field == f.name}
     rotated = set(kind.rotation.fields if kind.rotation else ())
+    named |= {"connectionSecret.name"} if kind.output else set()
     assert set(ignored) == IGNORED | named | {f.name for f in kind.fields if f.seed or f.on_delete}
     assert all(len(why.split()) > 3 for why in ignored.values())
     assert compared == {f.name for f in kind.fields} - placed - set(ignored) - ONLY_SENT - rotated
