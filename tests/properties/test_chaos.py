@@ -4,6 +4,7 @@ from __future__ import annotations
 
 import pytest
 
+from tests.properties.campaign import managed
 from tests.properties.campaign.plan import EXTRAS, FAULTS, Plan
 from tests.properties.campaign.trial import trial
 
@@ -19,4 +20,12 @@ async def test_a_small_set_survives_two_periods_with_faults(seed: int) -> None:
 @pytest.mark.parametrize("seed", [5, 6])
 async def test_a_server_with_its_dependencies_survives_two_periods_with_faults(seed: int) -> None:
     result = await trial(seed, Plan("full", tuple(FAULTS), ("lag", "replace", "delete", "deleted_in_use")))
+    assert not result.problems, "\n".join([*result.story, *result.problems])
+
+
+@pytest.mark.parametrize("objects", ["databases", "cluster"])
+@pytest.mark.parametrize("seed", [1, 2])
+async def test_a_managed_service_survives_two_periods_with_faults(objects: str, seed: int) -> None:
+    extras = tuple(name for name in managed.EXTRAS if seed == 2 or name != "cold")
+    result = await managed.trial(seed, Plan(objects, tuple(managed.WEIGHTS), extras))
     assert not result.problems, "\n".join([*result.story, *result.problems])

@@ -5,6 +5,7 @@ from __future__ import annotations
 from base64 import b64encode
 from typing import Any
 
+from hooks.aruba.engine.read.tenancy import ADOPTION_GRANTS
 from hooks.aruba.model.marks import PASSWORD
 from tests.support import kinds
 from tests.support.manifests import make, ref
@@ -40,6 +41,11 @@ async def set_password(system: System, text: str, namespace: str = "default", ki
     if answer.status_code == 404:
         answer = await system.kube.post(path, json=body)
     assert answer.is_success, answer.text
+
+
+async def allow_adoption(system: System) -> None:
+    change, merge = {"annotations": {ADOPTION_GRANTS: "*"}}, {"Content-Type": "application/merge-patch+json"}
+    await system.kube.patch("/api/v1/namespaces/default", json={"metadata": change}, headers=merge)
 
 
 async def with_service(system: System, *items: Object) -> None:

@@ -2,11 +2,23 @@
 
 from __future__ import annotations
 
+import re
+
 import pytest
 
 from tests.support import kinds
 from tests.support.daily import annotate
-from tests.support.databases import FLAT, by_hand, database, drop, grant, until_reason, user, with_service
+from tests.support.databases import (
+    FLAT,
+    allow_adoption,
+    by_hand,
+    database,
+    drop,
+    grant,
+    until_reason,
+    user,
+    with_service,
+)
 from tests.support.running_system import running_system
 from tests.support.system import System
 
@@ -116,6 +128,31 @@ async def test_a_database_that_is_found_after_a_lost_answer_goes_only_with_its_s
         assert (await system.status("DBaaSDatabase", "shop"))["origin"] == "Adopted"
         await gone(system, "DBaaSDatabase" if alone else "Project")
         assert await names(system) == ["shop"] * alone
+
+
+async def test_a_database_that_appears_after_a_refusal_can_be_adopted_as_the_message_says() -> None:
+    async with running_system() as system:
+        await with_service(system)
+        await allow_adoption(system)
+        refusal = {"status": 422, "work": True, "body": {"title": "No", "status": 422}}
+        await system.faults({"match": {"method": "POST", "path": "/databases$"}, "then": refusal})
+        await system.apply(database())
+        message = await until_reason(system, "DBaaSDatabase", "AlreadyExists")
+        await annotate(system, "DBaaSDatabase", "shop", "resource-id", re.findall(r"resource-id: (\S+);", message)[0])
+        await until_reason(system, "DBaaSDatabase", "Available")
+        assert (await system.status("DBaaSDatabase", "shop"))["origin"] == "Adopted"
+
+
+async def test_a_database_whose_object_has_lost_its_annotations_is_deleted_only_when_confirmed() -> None:
+    async with running_system() as system:
+        await with_service(system, database())
+        await system.replace(database())
+        await system.clock.sleep(60)
+        await system.delete("DBaaSDatabase", "shop")
+        assert "is named only by the status" in await until_reason(system, "DBaaSDatabase", "Ambiguous")
+        await annotate(system, "DBaaSDatabase", "shop", "delete-policy", "delete")
+        await system.until(lambda: absent(system, "DBaaSDatabase"), within=600)
+        assert await names(system) == []
 
 
 @pytest.mark.quick

@@ -6,10 +6,10 @@ from base64 import b64encode
 
 import pytest
 
-from hooks.aruba.engine.read.tenancy import ADOPTION_GRANTS
 from tests.support import kinds
 from tests.support.databases import (
     FLAT,
+    allow_adoption,
     by_hand,
     password_in_cloud,
     set_password,
@@ -97,8 +97,7 @@ async def test_an_adopted_user_keeps_its_password_until_the_secret_changes() -> 
         item["metadata"]["annotations"] = {"arubacloud.com/resource-id": "shop"}
         await system.apply(item)
         await until_reason(system, "DBaaSUser", "AdoptionNotAllowed")
-        merge, change = {"Content-Type": "application/merge-patch+json"}, {"annotations": {ADOPTION_GRANTS: "*"}}
-        await system.kube.patch("/api/v1/namespaces/default", json={"metadata": change}, headers=merge)
+        await allow_adoption(system)
         assert await until_reason(system, "DBaaSUser", "Available") == ""
         await system.clock.sleep(600)
         assert await has(system, word(7))

@@ -35,7 +35,8 @@ OF_REQUESTS = ("slow_post", "lost_call", "bad_answer", "done_but_refused", "thro
 OF_RESOURCES = ("removed_in_console", "copied_in_console", "tags_removed", "moved_in_console")
 """These need a resource, and at a write it often does not exist yet."""
 COLLECTIONS = (
-    "(projects|resources|vpcs|subnets|securityGroups|securityRules|elasticIps|blockStorages|cloudServers|keyPairs)"
+    "(projects|resources|vpcs|subnets|securityGroups|securityRules|elasticIps|blockStorages|cloudServers|keyPairs"
+    "|dbaas|databases|users|grants|password|kaas)"
 )
 
 
@@ -152,11 +153,9 @@ class Chaos:
 
     def _place(self) -> str:
         """Returns a pattern for the collection of the target, or for any."""
-        return (
-            re.findall(COLLECTIONS, self._target.path, re.IGNORECASE)[-1]
-            if self._target
-            else self._chance.choice(("", COLLECTIONS))
-        )
+        if not self._target:
+            return self._chance.choice(("", COLLECTIONS))
+        return re.findall(COLLECTIONS, self._target.path, re.IGNORECASE)[-1]
 
     def _method(self) -> str | None:
         if self._target and self._chance.random() < 0.7:

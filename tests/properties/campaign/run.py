@@ -11,7 +11,11 @@ from pkgutil import resolve_name
 from tests.properties.campaign.result import Result
 from tests.support.time import virtual_loop
 
-TRIALS = {"aruba": "tests.properties.campaign.trial:trial", "component": "tests.properties.component_campaign:trial"}
+TRIALS = {
+    "aruba": "tests.properties.campaign.trial:trial",
+    "managed": "tests.properties.campaign.managed:trial",
+    "component": "tests.properties.component_campaign:trial",
+}
 """By name, so that a process loads only one operator."""
 IN_CI = range(1, 251)
 """The seeds that `.ci/run` runs."""

@@ -43,7 +43,7 @@ async def trial(seed: int, plan: Plan | None = None) -> Result:
         replicas, traffic = Replicas(system, seeded(seed + 2)), Traffic(system.net)
         try:
             await _live(system, replicas, delivery, traffic, plan, result)
-            _hooks_were_well(system, replicas, result)
+            hooks_were_well(system, replicas, result)
         finally:
             replicas.end()
         cloud, hooks = len(await system.calls()), sum(system.metacontroller.calls.values())
@@ -69,11 +69,11 @@ async def _live(
     user = User(system, wanted, leaves, chaos.copies, chance, note)
     length = chance.choice((8.0, 8.0, 20.0, 20.0, 45.0, 90.0))
     faults = chaos.storm(length, chance.randint(2, 4 + len(wanted)))
-    await _together(faults, _busy(user, length, chance, traffic, plan))
+    await together(faults, _busy(user, length, chance, traffic, plan))
     await chaos.calm()
     copies = set(chaos.copies)
     result.problems += await _abandoned(system, copies)
-    await _within(system, lambda: _whole(system, user, copies), result, "not all Active")
+    await within(system, lambda: _whole(system, user, copies), result, "not all Active")
     await _judge(result, system, chaos, copies)
     result.problems += [] if result.problems else await _wrong_ports(system, user, copies)
     result.problems += [] if result.problems else _wrong_networks(system, user, copies)
@@ -87,13 +87,13 @@ async def _live(
     elif "regret" in plan.extras:
         await _protected_just_in_time(system, chaos, user, result)
     length = chance.choice((6.0, 15.0, 40.0))
-    await _together(
+    await together(
         chaos.storm(length, chance.randint(1, 3 + len(wanted) // 2)), user.delete_all(chance.uniform(0.0, 3.0))
     )
     await chaos.calm()
     copies |= chaos.copies
     result.problems += [f"a copy was deleted: {one}" for one in await chaos.missing_copies()]
-    await _within(system, user.all_gone, result, "not all gone")
+    await within(system, user.all_gone, result, "not all gone")
     await _judge(result, system, chaos, copies)
     result.problems += [f"left over {row['kind']} {row['id']}" for row in await system.resources()]
     _judge_writes(result, await system.writes(), copies)
@@ -119,13 +119,13 @@ async def _busy(user: User, seconds: float, chance: Random, traffic: Traffic, pl
     await user.meddle(seconds / 2, chance.randint(1, 6), traffic, plan.extras)
 
 
-async def _together(*work: Any) -> None:
+async def together(*work: Any) -> None:
     async with asyncio.TaskGroup() as group:
         for one in work:
             group.create_task(one)
 
 
-async def _within(system: System, condition: Callable[[], Any], result: Result, otherwise: str) -> None:
+async def within(system: System, condition: Callable[[], Any], result: Result, otherwise: str) -> None:
     try:
         await system.until(condition, within=PATIENCE, every=2.0)
     except AssertionError as late:
@@ -170,7 +170,7 @@ async def _deleted_while_in_use(system: System, chaos: Chaos, user: User, result
     rows = [row for row in await system.resources() if row["kind"] != "Subnet" or row["name"] not in spare]
     used = {row["id"] for row in rows if row["kind"] in USED}
     servers = {row["id"] for row in await system.resources("CloudServer")} - chaos.copies
-    await _together(chaos.storm(30.0, 4), user.delete_used())
+    await together(chaos.storm(30.0, 4), user.delete_used())
     asked = {call["path"].rpartition("/")[2] for call in await system.calls(method="DELETE")}
     if servers - asked - {row["id"] for row in await system.resources()}:
         return  # somebody removed the server in the console
@@ -228,7 +228,7 @@ async def _judge(result: Result, system: System, chaos: Chaos, copies: set[str])
     result.problems += [f"untagged {row['kind']} {row['id']}" for row in unknown]
 
 
-def _hooks_were_well(system: System, replicas: Replicas, result: Result) -> None:
+def hooks_were_well(system: System, replicas: Replicas, result: Result) -> None:
     odd = {status: count for status, count in replicas.answers.items() if status not in REPLIES}
     if odd:
         result.problems.append(f"hooks answered {odd}")

@@ -90,7 +90,7 @@ class User:
 
     async def complete(self) -> bool:
         """Checks that all wanted objects exist and are Active. Missing ones are applied again."""
-        await self._answer()
+        await self.answer()
         whole = True
         found = {(item["kind"], name_of(item)): item for item in await self._system.objects()}
         for item in self.wanted:
@@ -101,15 +101,15 @@ class User:
         return whole
 
     async def all_gone(self) -> bool:
-        await self._answer()
+        await self.answer()
         return await self._system.all_gone()
 
-    async def _answer(self) -> None:
+    async def answer(self) -> None:
         """Does what the operator asks a person to do."""
         for item in await self._system.objects():
             status = item.get("status", {})
             if condition(item, "Ready").get("reason") in ("Ambiguous", "AlreadyExists"):
-                await self._decide(item, re.findall(r"\b[0-9a-f]{24}\b", status["message"])[0])
+                await self._decide(item)
             elif "API key is not the one" in status.get("message", "") and not status.get("resourceID"):
                 await self._give_up(item)
             elif "(HTTP 422). Correct the spec" in status.get("message", ""):
@@ -120,15 +120,19 @@ class User:
         if name_of(item) not in {row["name"] for row in await self._system.resources(item["kind"])}:
             await self._annotate(item, {RECONCILE_AT: item["status"].get("nextAttemptTime", "now")})
 
-    async def _decide(self, item: Object, resource: str) -> None:
+    async def _decide(self, item: Object) -> None:
         """Removes a copy, or confirms the object's own resource. If it is gone, the operator must notice that."""
+        resource = re.findall(r"\b[0-9a-f]{24}\b", item["status"]["message"])[0]
         if resource in self._copies:
             self._note(f"the copy {resource} removed in the console")
             self._copies.remove(resource)
             await self._system.admin("DELETE", f"resources/{resource}")
         elif resource in {row["id"] for row in await self._system.resources()}:
-            self._note(f"{item['kind']} {name_of(item)} gets {resource}")
-            await self._annotate(item, {RESOURCE_ID: resource, DELETE_POLICY: "delete"})
+            await self._adopt(item, resource)
+
+    async def _adopt(self, item: Object, resource: str) -> None:
+        self._note(f"{item['kind']} {name_of(item)} gets {resource}")
+        await self._annotate(item, {RESOURCE_ID: resource, DELETE_POLICY: "delete"})
 
     async def _give_up(self, item: Object) -> None:
         """A create with an unknown result went to another account, where the operator can no longer look."""

@@ -67,7 +67,8 @@ async def _look_up(ctx: Context, cloud: CloudPort, deadline: Deadline) -> Observ
     found = await (_by_id if ctx.previous.resource_id else _by_tag)(ctx, ctx.path, cloud, deadline)
     missing = ctx.goal is Goal.KEEP and found.state is ResourceState.GONE
     named = ctx.named_id.lower() not in ("", ctx.previous.resource_id.lower())
-    if named and (missing or found.state is ResourceState.AMBIGUOUS):
+    taken = ctx.goal is Goal.KEEP and found.state is ResourceState.NOT_OURS and not ctx.previous.resource_id
+    if named and (missing or taken or found.state is ResourceState.AMBIGUOUS):
         return await find_named(ctx, ctx.path, ctx.named_id, cloud, deadline)  # a person said which one it is
     return found
 

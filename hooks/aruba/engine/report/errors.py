@@ -275,7 +275,9 @@ def which_resource(ctx: Assessment, live: Live) -> str:
         return f"{what}. The operator neither uses nor deletes them. {choice}"
     tagged = ctx.owner_tag in live.tags
     why = "has this object's tag, but may be a copy" if tagged else "has no tag that proves whose it is"
-    why = "was not made when this object made its own" if ctx.kind.collection.by_name else why
+    if ctx.kind.collection.by_name:
+        recorded = live.id == ctx.previous.resource_id  # the annotations that prove its creation are lost
+        why = "is named only by the status" if recorded else "was not made when this object made its own"
     return (
         f"The resource {live.name!r} with ID {live.id} {why}, so the operator neither uses nor deletes it. "
         f"If it is this object's, set the annotation {RESOURCE_ID}: {live.id}"
