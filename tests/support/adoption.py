@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+from hooks.aruba.engine.read.tenancy import ADOPTION_GRANTS
 from copy import deepcopy
 from typing import Any
 
@@ -29,11 +30,21 @@ async def orphaned_resources(system: System, *items: Object, tags: bool = False)
     await system.patch("Project", project["metadata"]["name"], annotations_patch(delete_policy="orphan"))
     await system.delete("Project", project["metadata"]["name"])
     await system.until(system.all_gone)
+    await allow_adoption(system, *(item["kind"] for item in items))
     if not tags:
         for row in await system.resources():
             kept = [tag for tag in row["tags"] if tag not in owner_tags(row)]
             await system.admin("POST", f"resources/{row['id']}", {"metadata": {"tags": kept}})
     return ids
+
+
+async def allow_adoption(system: System, *adopting: str, namespace: str = "default") -> None:
+    """Gives the Namespace the grant for all projects, if one of these kinds needs it whatever the settings say."""
+    if any(kinds.KINDS[kind].privileged for kind in adopting):
+        await system.namespace(namespace)
+        projects = ",".join(row["id"] for row in await system.resources("Project"))
+        patch, merge = {"metadata": {"annotations": {ADOPTION_GRANTS: projects}}}, "application/merge-patch+json"
+        await system.kube.patch(f"/api/v1/namespaces/{namespace}", json=patch, headers={"Content-Type": merge})
 
 
 def key(item: Object) -> Key:
@@ -102,6 +113,7 @@ async def _properties(system: System, kind: str) -> Object:
 async def foreign_resource(system: System, kind: str, tags: list[str]) -> str:
     """Creates a resource with the subject's name, in the place of the subject's, that the operator did not create."""
     project = (await system.status("Project", "shop")).get("resourceID", "")
+    await allow_adoption(system, kind)
     made = {"kind": kind, "name": kinds.name(kind), "tags": tags, **({"projectId": project} if project else {})}
     if kind not in STACK or kind == "BlockStorage":  # the simulator has no defaults for these
         made["properties"] = await _properties(system, kind)

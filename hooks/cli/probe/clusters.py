@@ -115,7 +115,7 @@ def expiry(access: Access) -> datetime | None:
         if not access.certificate:
             claims = json.loads(urlsafe_b64decode(str(access.token).split(".")[1] + "=="))
             return datetime.fromtimestamp(claims["exp"], UTC)
-        # The standard library reads no certificates. In DER, the validity is the first pair of times (RFC 5280 §4.1).
+        # The standard library reads no certificates. In DER, the validity is the first pair of times (RFC 5280).
         der, time = b64decode(access.certificate.split(b"-----")[2]), rb"(?:\x17\x0d|\x18\x0f)(\d{12,14})Z"
         end = re.findall(time * 2, der)[0][1].decode()
         return datetime.strptime(f"20{end}"[-14:], "%Y%m%d%H%M%S").replace(tzinfo=UTC)
