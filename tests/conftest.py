@@ -12,7 +12,7 @@ import pytest
 from hypothesis import settings
 
 from tests.selection import WHOLE_SYSTEM, few
-from tests.support.system import NEEDED, PLURALS, STACK
+from tests.support.system import NEEDED, PLURALS, STACK, System
 from tests.support.time import virtual_loop
 
 # Every run uses the same inputs. There is no deadline, since test machines can be busy.
@@ -33,10 +33,16 @@ def pytest_configure(config: pytest.Config) -> None:
         "real_time: needs real sockets or processes, so real time",
         "every_kind(*preferred): tests the engine, so only `make all-kinds` runs it for more than three kinds",
         "kinds(*names): the kinds that its systems start, besides its parameter `kind`",
+        "without_grants: adopts or refers across Namespaces with the default settings, so not for privileged kinds",
         "quick: runs in `make test` although it starts the whole system; only for one kind if it takes several",
         "sweep: runs in `make sweep`, not in `make test`",
     ):
         config.addinivalue_line("markers", line)
+
+
+def _lacks_grants(item: pytest.Item) -> bool:
+    kind = _kind(item)
+    return bool(kind and item.get_closest_marker("without_grants") and System.catalog[kind].privileged)
 
 
 def _kind(item: pytest.Item) -> str | None:
@@ -50,6 +56,7 @@ def pytest_pycollect_makeitem(collector: pytest.Collector) -> Generator[None, An
     made = yield
     if not isinstance(made, list) or not all(isinstance(item, pytest.Function) for item in made):
         return made
+    made = [item for item in made if not _lacks_grants(item)]
     if asked := collector.config.getoption("kind"):
         return [item for item in made if _kind(item) and asked in ("all", _kind(item))]
     return list(_staged(made))

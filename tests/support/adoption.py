@@ -2,10 +2,10 @@
 
 from __future__ import annotations
 
-from hooks.aruba.engine.read.tenancy import ADOPTION_GRANTS
 from copy import deepcopy
 from typing import Any
 
+from hooks.aruba.engine.read.tenancy import ADOPTION_GRANTS
 from tests.support import kinds
 from tests.support.checks import owner_tags
 from tests.support.edits import laid, uris

@@ -13,6 +13,7 @@ from hooks.aruba.settings import Settings
 from hooks.cli.import_.text import stream
 from hooks.cli.shared.cloud import RetryingCloud
 from hooks.http import AsyncClient
+from tests.support.adoption import allow_adoption
 from tests.support.apply_and_delete import all_settled
 from tests.support.system import System
 
@@ -44,6 +45,7 @@ async def check_adoption(system: System, items: list[Object]) -> None:
     """Applies the objects in reverse order, waits, and deletes them. The cloud must not change."""
     before = by_id(await system.resources())
     writes = len(await system.writes())
+    await allow_adoption(system, *(item["kind"] for item in items), namespace=items[0]["metadata"]["namespace"])
     await system.apply(*reversed(items))
     await system.until(lambda: all_settled(system))
     ids = {item["status"]["resourceID"] for item in await system.objects()}

@@ -5,6 +5,7 @@ from __future__ import annotations
 from collections.abc import Iterator
 from pathlib import Path
 
+from hooks.aruba.engine.read.tenancy import ADOPTION_GRANTS
 from hooks.aruba.importing import Adopted, Import, Survey
 from hooks.aruba.model.groups import needs
 from hooks.manifests.text import to_yaml
@@ -52,7 +53,9 @@ def _file(one: Adopted) -> str:
 
 
 def _document(one: Adopted) -> str:
-    remarks = (*([needs(group)] if (group := one.found.kind.group) else []), *one.remarks)
+    kind = one.found.kind
+    grant = f"its Namespace needs the ID of the project in the annotation {ADOPTION_GRANTS}"
+    remarks = (*([needs(kind.group)] if kind.group else []), *([grant] if kind.privileged else []), *one.remarks)
     return "".join(f"# {one.found}: {remark}\n" for remark in remarks) + to_yaml(one.manifest)
 
 

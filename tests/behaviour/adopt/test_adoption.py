@@ -166,6 +166,7 @@ async def test_case_20_the_id_to_adopt_does_not_exist(kind: str) -> None:
 
 @pytest.mark.quick
 @pytest.mark.parametrize("kind", kinds.ALL)
+@pytest.mark.without_grants
 async def test_case_20_a_second_object_with_the_same_id_is_rejected(kind: str) -> None:
     """A second object with the same ID, such as a copied manifest, is rejected and the message names the first object.
 
@@ -194,6 +195,7 @@ async def _gone_from(system: System, kind: str, namespace: str) -> bool:
 
 
 @pytest.mark.parametrize("kind", kinds.ALL)
+@pytest.mark.without_grants
 async def test_two_objects_adopt_one_resource_at_the_same_time(kind: str) -> None:
     """One object gets the resource. The other fails and names the first. Nothing is written."""
     async with running_system() as system:
@@ -270,6 +272,7 @@ async def test_two_objects_of_one_name_are_created_at_the_same_time(kind: str) -
 
 
 @pytest.mark.parametrize("kind", kinds.ALL)
+@pytest.mark.without_grants
 async def test_a_later_object_of_the_same_name_is_rejected(kind: str) -> None:
     """The second object creates nothing, writes nothing, and names the first."""
     async with running_system() as system:

@@ -488,6 +488,7 @@ async def test_one_name_in_two_namespaces_with_adoption_by_name(kind: str, polic
 
 @pytest.mark.quick
 @pytest.mark.parametrize("kind", kinds.ALL)
+@pytest.mark.without_grants
 async def test_a_copied_object_does_not_take_the_resource(kind: str) -> None:
     """An object is copied to another Namespace with all annotations and labels. The copy adopts and deletes nothing."""
     async with running_system() as system:

@@ -182,6 +182,7 @@ async def _has(system: System, kind: str, resource: str) -> bool:
 
 @pytest.mark.quick
 @pytest.mark.parametrize("kind", kinds.TAGGED)
+@pytest.mark.without_grants
 async def test_the_records_of_another_object_are_copied(kind: str) -> None:
     """Somebody writes the ID and the tag of the subject's resource on another object. It can neither change nor delete
     the resource, and its message names the subject.

@@ -137,6 +137,7 @@ async def _project_says(system: System, reason: str) -> bool:
 
 
 @pytest.mark.parametrize("kind", kinds.ALL)
+@pytest.mark.without_grants
 async def test_the_manifest_of_an_adopted_object_is_copied_to_a_second_cluster(kind: str) -> None:
     """The copy has the annotations `resource-id` and `adoption-policy`, and an old spec. It changes nothing until the
     Namespace allows it.

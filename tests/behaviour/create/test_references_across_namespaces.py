@@ -60,6 +60,7 @@ async def ids(system: System, kind: str, namespace: str) -> set[str]:
 
 
 @pytest.mark.parametrize("kind", kinds.CHILDREN)
+@pytest.mark.without_grants
 async def test_case_101_an_object_of_the_same_name_in_the_own_namespace_is_not_used(kind: str) -> None:
     """The object waits for its references in the other Namespace and names them.
 
@@ -98,6 +99,7 @@ def last_active(history: History, kind: str) -> datetime:
 
 
 @pytest.mark.parametrize("kind", kinds.CHILDREN)
+@pytest.mark.without_grants
 async def test_case_101_only_changes_in_the_referenced_namespace_trigger_a_reconcile(kind: str) -> None:
     """A change of the referenced object appears in the message within a second.
 

@@ -151,6 +151,7 @@ async def test_an_object_is_deleted_before_the_cloud_shows_its_resource(kind: st
 
 
 @pytest.mark.parametrize("kind", kinds.ALL)
+@pytest.mark.without_grants
 async def test_the_answer_and_the_tags_are_lost(kind: str) -> None:
     """The untagged resource may be the object's, so the operator asks and sends no second request."""
     async with running_system() as system:

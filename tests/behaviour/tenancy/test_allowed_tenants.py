@@ -73,6 +73,7 @@ async def test_case_3_a_namespace_may_use_only_its_tenants(kind: str) -> None:
 
 @pytest.mark.parametrize("kind", kinds.CHILDREN)
 @pytest.mark.parametrize("said", [OWN, ""])
+@pytest.mark.without_grants
 async def test_case_3_a_child_cannot_use_another_tenant_through_its_parent(kind: str, said: str) -> None:
     """The child refers to a Project in another Namespace, with that Project's tenant or without any."""
     async with two_tenants(**BY_NAMESPACE) as system:

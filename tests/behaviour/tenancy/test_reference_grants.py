@@ -203,6 +203,7 @@ async def test_case_84_references_in_the_own_namespace_need_no_permission(kind: 
 
 
 @pytest.mark.parametrize("kind", kinds.CHILDREN)
+@pytest.mark.without_grants
 async def test_case_84_by_default_all_references_are_allowed(kind: str) -> None:
     """The setting `reference-policy` must ask for permissions."""
     async with running_system() as system:
