@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+import asyncio
 from base64 import b64decode, b64encode
 from typing import Any
 
@@ -206,6 +207,22 @@ async def test_the_kubeconfig_is_renewed_after_an_upgrade_and_survives_a_failed_
         await until_value(system, "value", second)
         assert first != second
         assert "kaas.invalid" not in await shown(system)
+
+
+@clusters
+async def test_the_kubeconfig_goes_only_with_the_proof_that_its_cluster_is_lost() -> None:
+    async with running_system() as system:
+        made = await cluster(system, **OUT)
+        await system.faults({"match": {"method": "GET", "path": "/projects"}, "times": 1000, "then": {"status": 404}})
+        await asyncio.sleep(900)
+        assert await values(system), "a gateway that finds nothing proves nothing"
+        await system.admin("DELETE", "faults")
+        await system.admin("DELETE", f"resources/{made}")
+        await until_value(system, "value", None, within=900)
+        await asyncio.sleep(5)
+        before = await system.get(KAAS, "shop")
+        await asyncio.sleep(600)
+        assert await system.get(KAAS, "shop") == before, "the status comes to rest"
 
 
 @clusters

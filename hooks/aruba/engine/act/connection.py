@@ -16,7 +16,7 @@ from hooks.aruba.engine.read.context import Goal
 from hooks.aruba.engine.read.secrets import allow_secrets, read_secret, rotated_key
 from hooks.aruba.model.failure import Cause, Failure
 from hooks.aruba.model.marks import CONNECTION
-from hooks.aruba.model.output import Accepted, Download, Output, Written
+from hooks.aruba.model.output import Accepted, Download, Written
 from hooks.aruba.model.ports import Outputs, Ports
 from hooks.meta.deadline import Deadline
 from hooks.meta.objects import Raw
@@ -50,7 +50,8 @@ async def connect(step: Step, ctx: Assessment, ports: Ports, deadline: Deadline)
     if ctx.policies.observing:
         text = f"the mode is observe, so the operator does not write the Secret {name} of spec.connectionSecret"
         return Connection(written, "" if written.version else WAITING, text) if name else None
-    writer = _Writer(ctx, ctx.kind.output, ports, ports.outputs, deadline)
+    name = "" if decide.is_void(step, ctx, ctx.kind.output) else name
+    writer = _Writer(ctx, name, ports, ports.outputs, deadline)
     if not name:
         return await writer.delete_others(written)
     if name not in written.names:
@@ -59,10 +60,11 @@ async def connect(step: Step, ctx: Assessment, ports: Ports, deadline: Deadline)
 
 
 class _Writer:
-    def __init__(self, ctx: Assessment, output: Output, ports: Ports, outputs: Outputs, deadline: Deadline) -> None:
-        self._ctx, self._output, self._kube, self._deadline = ctx, output, ports.kube, deadline
+    def __init__(self, ctx: Assessment, name: str, ports: Ports, outputs: Outputs, deadline: Deadline) -> None:
+        assert ctx.kind.output is not None, "only such a kind has a Secret"
+        self._ctx, self._output, self._kube, self._deadline = ctx, ctx.kind.output, ports.kube, deadline
         self._secrets, self._download = outputs
-        self._namespace, self._name = ctx.parent.metadata.namespace or "", decide.wanted_name(ctx)
+        self._namespace, self._name = ctx.parent.metadata.namespace or "", name
         self._before = decide.recorded(ctx)
         self._secret = f"the Secret {self._namespace}/{self._name} of spec.connectionSecret"
         self._checked = False

@@ -33,6 +33,12 @@ def may_write(step: Step, ctx: Assessment) -> bool:
     return step is Step.DONE or (bool(recorded(ctx).version) and live.id == ctx.previous.id_of("resourceID"))
 
 
+def is_void(step: Step, ctx: Assessment, output: Output) -> bool:
+    """Whether the Secret has a download of a resource that is proven lost. Its readers learn that from its deletion."""
+    lost = ctx.situation.resource is ResourceState.GONE and step in (Step.BLOCKED, Step.RECORD_INTENT)
+    return lost and isinstance(output.confidential, Download) and bool(recorded(ctx).version)
+
+
 def is_ours(ctx: Assessment, secret: Raw) -> bool:
     """Kubernetes never changes the type of a Secret, so nobody can point the operator at one with another purpose."""
     owners = secret["metadata"].get("ownerReferences") or ()
