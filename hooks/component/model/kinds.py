@@ -24,7 +24,7 @@ WITH_DATA = CONTAINERS | {
     ("", "PersistentVolumeClaim"),
     ("", "PersistentVolume"),
     ("snapshot.storage.k8s.io", "VolumeSnapshot"),
-    *(("arubacloud.com", kind) for kind in ("BlockStorage", "Snapshot", "Backup")),
+    *(("arubacloud.com", kind) for kind in ("BlockStorage", "Snapshot", "Backup", "DBaaS", "DBaaSDatabase", "KaaS")),
 }
 """Kinds whose deletion can lose something that no manifest brings back."""
 

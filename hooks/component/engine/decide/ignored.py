@@ -23,6 +23,8 @@ _IRREVERSIBLE = {
     CRD: ("spec",),
     ("", "PersistentVolumeClaim"): ("spec", "resources", "requests", "storage"),
     ("arubacloud.com", "BlockStorage"): ("spec", "sizeGB"),
+    ("arubacloud.com", "DBaaS"): ("spec", "sizeGB"),
+    ("arubacloud.com", "KaaS"): ("spec", "kubernetesVersion"),
 }
 _LEFT_OUT = object()
 
@@ -44,7 +46,7 @@ def with_live_values(dependent: Dependent, live: Raw | None) -> Dependent:
 
 
 def without_loss(dependent: Dependent) -> Dependent:
-    """For a rollback: a volume cannot shrink, and with an older definition its objects would lose fields."""
+    """For a rollback: storage and versions cannot go down, and objects would lose fields with an older definition."""
     pointer = _IRREVERSIBLE.get(dependent.key[:2])
     return dependent._replace(ignored=(*dependent.ignored, pointer)) if pointer else dependent
 
