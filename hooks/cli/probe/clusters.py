@@ -11,7 +11,6 @@ from datetime import UTC, datetime, timedelta
 from functools import partial
 
 from hooks.aruba.model.failure import Failure
-from hooks.aruba.model.wire import Call
 from hooks.cli.probe.account import POLL, Stop, must
 from hooks.cli.probe.reading import examine
 from hooks.cli.probe.trials import GOING, Network, refusal, retag
@@ -76,10 +75,10 @@ async def _pools(shop: Workshop, made: Made) -> None:
 
 
 async def _kubeconfig(shop: Workshop, made: Made) -> str:
-    answer = await shop.send(Call("GET", f"{made.found.item}/download"))
+    answer = await shop.account.cloud.download(f"{made.found.item}/download")
     if isinstance(answer, Failure) and answer.status not in range(400, 500):
         raise Stop(answer.text)
-    content = None if isinstance(answer, Failure) else answer.body.get("content")
+    content = None if isinstance(answer, Failure) else answer.get("content")
     if not isinstance(content, str):
         shop.findings.note("kubeconfig-form", f"HTTP {answer.status}" if isinstance(answer, Failure) else "no content")
         return ""

@@ -19,6 +19,7 @@ from hooks.aruba.sources import sources
 from hooks.clock import Clock, unpredictable
 from hooks.http import AsyncClient
 from hooks.meta.deadline import Deadline
+from hooks.meta.objects import Raw
 
 READ_WITHIN = 60.0
 """Seconds for one collection."""
@@ -72,6 +73,9 @@ class RetryingCloud:
                 self._tenant, path, resource_id, self._clock.now(), self._deadline(), proof=True
             )
         )
+
+    async def download(self, path: str) -> Raw | Failure:
+        return await self._retried(lambda: self._cloud.download(self._tenant, path, self._deadline()))
 
     async def write(self, call: Call) -> Live | Failure:
         """Sends a write once, because it may have had an effect even if it failed."""

@@ -22,7 +22,7 @@ from tests.support.time import LoopClock
 
 
 class WithCluster(Cloud):
-    """Plays the cluster's controllers: the Pod ends with `exit_code`. `shift` is added to the dates in reads of databases."""
+    """Plays the cluster's controllers: the Pod ends with `exit_code`. Reads of databases get the `shift`."""
 
     def __init__(self, folder, kill_at=0, exit_code=0, shift=timedelta(0)) -> None:
         super().__init__(folder, kill_at)
@@ -71,12 +71,14 @@ async def test_all_is_confirmed_in_time_and_nothing_shows_a_password_or_a_login(
     assert not [one for one in cloud.writes if re.search("Storage|cloudServers", one.url.path)]
 
 
-@pytest.mark.parametrize(("key", "quirk"), MANAGED_QUIRKS, ids=str)
-async def test_a_quirk_contradicts_its_assumption_and_no_other(tmp_path, key, quirk):
-    cloud = Cloud(tmp_path)
-    await cloud.quirks(quirk)
+@pytest.mark.parametrize("first", range(8))
+async def test_a_quirk_contradicts_its_assumption_and_no_other(tmp_path, first):
+    """Three unrelated quirks share a run, which takes a second."""
+    cloud, some = Cloud(tmp_path), dict(MANAGED_QUIRKS[first::8])
+    for quirk in some.values():
+        await cloud.quirks(quirk)
     assert await cloud.probe("--managed") == 1
-    assert (list(cloud.having("contradicted")), await cloud.resources()) == ([key], [])
+    assert (cloud.having("contradicted").keys(), await cloud.resources()) == (some.keys(), [])
     assert {"pods-reach", "kubeconfig-life"} <= cloud.having("not tried").keys(), "the cluster does not answer"
 
 
