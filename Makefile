@@ -20,7 +20,7 @@ COMMANDS := $(addprefix $(BIN)/,aruba-hooks kubectl-aruba kubectl_complete-aruba
 INSTALL := $(RUN) -m pip install --quiet --disable-pip-version-check --require-hashes
 
 .DEFAULT_GOAL := help
-.PHONY: help demo demo-component demo-environment local install test check sweep all-kinds generate e2e-setup e2e compare-charts compare-histories install-charts bench campaign fmt requirements wheel image release sbom audit clean
+.PHONY: help demo demo-component demo-environment demo-platform local install test check sweep all-kinds generate e2e-setup e2e compare-charts compare-histories install-charts bench campaign fmt requirements wheel image release sbom audit clean
 
 help: ## this list
 	@sed -n 's/^\([a-z0-9-]*\):.*## /\1\t/p' $(MAKEFILE_LIST) | expand -t 19
@@ -33,6 +33,9 @@ demo-component: $(VENV)/.component ## the Component operator: a Helm chart in th
 
 demo-environment: $(VENV)/.component ## both operators: one Component with a cloud server and its application, and away
 	@$(RUN) -m hooks demo --operator both
+
+demo-platform: $(VENV)/.component ## one Component with a managed cluster, a database and the application; a new password; and away
+	@$(RUN) -m hooks demo --platform
 
 local: $(VENV)/$(if $(filter component both,$(OPERATOR)),.component,.local) ## stay up for hands-on use with kubectl: make local [OPERATOR=component|both] [TIMINGS=realistic]
 	@mkdir -p .local-state && ln -sfn aruba/kubeconfig .local-state/kubeconfig

@@ -66,7 +66,7 @@ nav:
           - reference/*
           - Helm values: repository/helm/aruba-cloud-operator/README.md
   - Components:
-      - Guides: [how-to/component.md, how-to/environment.md, how-to/component-*]
+      - Guides: [how-to/component.md, how-to/environment.md, how-to/platform.md, how-to/component-*]
       - Reference: [reference/component-operator/*]
   - Project:
       - repository/CONTRIBUTING.md

@@ -19,7 +19,7 @@ from hooks.aruba.operator import METRICS, assemble
 from hooks.aruba.settings import Settings
 from hooks.clock import SystemClock, seeded
 from hooks.simulator import ADMIN, Simulator, load_timings, token_path
-from hooks.stack.local import LocalOptions, install, load_settings, open_cluster, served
+from hooks.stack.local import LocalOptions, install, load_settings, open_cluster, second_cluster, served
 
 SESSION = "SIMULATOR_ADMIN"
 NO_ORPHANS = (
@@ -37,7 +37,9 @@ async def local(options: LocalOptions, environ: Mapping[str, str]) -> AsyncItera
     """
     clock = SystemClock()
     async with AsyncExitStack() as opened:
-        cloud = await served(opened, Simulator(clock, seed=options.seed, timings=load_timings(options.timings)).app)
+        simulator = Simulator(clock, seed=options.seed, timings=load_timings(options.timings))
+        simulator.world.kubeconfig = await second_cluster(opened, options, clock)
+        cloud = await served(opened, simulator.app)
         cluster = await open_cluster(
             opened,
             options,

@@ -37,6 +37,7 @@ WRITTEN = MappingProxyType(
         "examples": {
             "aruba": "hooks/cli/first-steps.yaml hooks/cli/demo/shop.yaml docs/reference/samples/*",
             "component": "hooks/cli/first-component.yaml hooks/cli/demo/environment.yaml hooks/cli/demo/component.yaml "
+            "hooks/cli/demo/platform.yaml hooks/cli/demo/wordpress.yaml "
             "hooks/cli/demo/chart/**/* docs/reference/component-operator/samples/*",
         },
     }

@@ -46,6 +46,8 @@ class LocalOptions:
     kubernetes: str = "builtin"
     metacontroller: str = "builtin"
     ready_file: Path | None = None
+    kaas: str = "builtin"
+    """The cluster that each simulated KaaS leads to: `builtin`, or the path of a kubeconfig."""
 
 
 class Cluster(NamedTuple):
@@ -150,11 +152,22 @@ async def served(stack: AsyncExitStack, app: Any) -> str:
 
 async def _kubernetes(stack: AsyncExitStack, options: LocalOptions, api: KubernetesApi) -> Path:
     """Serves the small Kubernetes API and returns its kubeconfig."""
+    file = (options.state_dir / "kubeconfig").absolute()
+    _write(file, kubeconfig(await _served_api(stack, api)))
+    return file
+
+
+async def second_cluster(stack: AsyncExitStack, options: LocalOptions, clock: Clock) -> str:
+    """Returns the text of a kubeconfig for the cluster of `options.kaas`. Raises OSError."""
+    if options.kaas != "builtin":
+        return Path(options.kaas).read_text(encoding="utf-8")  # noqa: ASYNC240 - once, before anything is served
+    return kubeconfig(await _served_api(stack, KubernetesApi(clock, unpredictable())))
+
+
+async def _served_api(stack: AsyncExitStack, api: KubernetesApi) -> str:
     url = await served(stack, api.app)
     stack.push_async_callback(api.aclose)  # ends open watches first, because the server waits for them
-    file = (options.state_dir / "kubeconfig").absolute()
-    _write(file, kubeconfig(url))
-    return file
+    return url
 
 
 async def _apply(cluster: Cluster, path: str, objects: list[dict[str, Any]]) -> None:

@@ -14,6 +14,7 @@ from tests.bench.hostile import hostile
 from tests.bench.life import whole_life
 from tests.bench.lookups import lookups
 from tests.bench.neighbours import neighbours
+from tests.bench.platform import platform
 from tests.bench.rendering import kustomizing, rendering
 from tests.bench.rest import at_rest
 from tests.bench.restart import restart
@@ -33,6 +34,7 @@ class Scenario(NamedTuple):
 
 SCENARIOS = {
     "realistic": Scenario(whole_life, virtual_time=True),
+    "platform": Scenario(platform, virtual_time=True),
     "idle": Scenario(at_rest, virtual_time=True),
     "life": Scenario(stacks, (1, 5, 20), either_plane=True),
     "rest": Scenario(restart, (100, 1_000, 10_000)),

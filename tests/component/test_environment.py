@@ -3,17 +3,13 @@
 from __future__ import annotations
 
 import asyncio
-import re
 from collections.abc import AsyncIterator
 from contextlib import asynccontextmanager
-
-import yaml
 
 from hooks.cli.demo.both import MANIFESTS, RESOURCES
 from tests.support.checks import no_leftovers, no_refusals
 from tests.support.component.running import running_components
 from tests.support.component.user import User
-from tests.support.pages import TOP
 from tests.support.system import System, running_system
 
 USES = {
@@ -28,13 +24,6 @@ USES = {
 async def both() -> AsyncIterator[tuple[User, System]]:
     async with running_components() as cluster, running_system(kubernetes=cluster.api) as system:
         yield cluster.user(), system
-
-
-def test_the_readme_shows_a_part_of_this_component() -> None:
-    blocks = re.findall(r"```yaml\n(.*?)```", (TOP / "README.md").read_text(), re.DOTALL)
-    (shown,) = [yaml.safe_load(block) for block in blocks if "{name: environment}" in block]
-    whole = next(yaml.safe_load_all(MANIFESTS.read_text()))
-    assert shown == whole | {"spec": {field: whole["spec"][field] for field in shown["spec"]}}
 
 
 async def test_it_is_ready_only_when_the_cloud_is() -> None:

@@ -21,23 +21,30 @@ from hooks.clock import SystemClock, unpredictable
 EXAMPLES = """
 %(prog)s
 %(prog)s --operator component
+%(prog)s --platform
 """
 
 
 def add_arguments(parser: ArgumentParser) -> None:
     add_operator(parser, BOTH)
+    story = parser.add_mutually_exclusive_group()
+    story.add_argument(
+        "--platform",
+        action="store_true",
+        help="both operators: a cluster, a database, and the application in that cluster",
+    )
     parser.add_argument(
         "--timings",
         default="fast",
         help="speed of the simulated cloud: fast, realistic, or a YAML file (default: fast)",
     )
-    parser.add_argument("--tenants", choices=("vault",), help="use two tenants with API keys in a real OpenBao")
+    story.add_argument("--tenants", choices=("vault",), help="use two tenants with API keys in a real OpenBao")
     parser.add_argument("--seed", type=int, help="seed for the order of manifests and the IDs (default: random)")
 
 
 def run(args: Namespace) -> int:
     """Returns 0 if everything went as expected, 1 if not, and 2 if a package is missing."""
-    if lacking := missing(args.operator):
+    if lacking := missing(BOTH if args.platform else args.operator):
         sys.stderr.write(f"demo: {lacking}\n")
         return 2
     seed = unpredictable().randrange(10_000) if args.seed is None else args.seed
@@ -45,7 +52,7 @@ def run(args: Namespace) -> int:
         try:
             if args.tenants:
                 return asyncio.run(tenants.play(Path(folder), args.timings, seed, SystemClock(), unpredictable()))
-            story = import_module(f"{__name__}.{args.operator}")
+            story = import_module(f"{__name__}.{'platform' if args.platform else args.operator}")
             return int(asyncio.run(story.play(Path(folder), args.timings, seed, SystemClock())))
         except DemoFailed as fault:
             sys.stdout.flush()

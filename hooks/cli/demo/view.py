@@ -52,8 +52,13 @@ class View:
     """
 
     def __init__(
-        self, clock: Clock, rows: Callable[[list[Raw]], list[Row]], headline: Callable[[list[Raw]], str] = lambda _: ""
+        self,
+        clock: Clock,
+        rows: Callable[[list[Raw]], list[Row]],
+        headline: Callable[[list[Raw]], str] = lambda _: "",
+        patience: float = PATIENCE,
     ) -> None:
+        self._patience = patience
         self._clock = clock
         self._rows = rows
         self._headline = headline
@@ -82,8 +87,8 @@ class View:
                 self._show(self._rows(objects), elapsed, self._headline(objects))
                 if await condition(objects):
                     return objects
-                if elapsed > PATIENCE:
-                    raise DemoFailed(f"{failure} within {PATIENCE:.0f} s:\n{await kubectl.listing()}")
+                if elapsed > self._patience:
+                    raise DemoFailed(f"{failure} within {self._patience:.0f} s:\n{await kubectl.listing()}")
                 await self._clock.sleep(EVERY)
 
     @contextmanager

@@ -36,6 +36,11 @@ def add_arguments(parser: ArgumentParser) -> None:
     parser.add_argument("--seed", type=int, default=0, help="seed for the IDs in the simulated cloud (default: 0)")
     parser.add_argument("--kubernetes", default="builtin", help="builtin, or the kubeconfig of an empty test cluster")
     parser.add_argument(
+        "--kaas",
+        default="builtin",
+        help="the cluster behind each simulated KaaS: builtin, or a test cluster's kubeconfig",
+    )
+    parser.add_argument(
         "--metacontroller",
         choices=("builtin", "external"),
         default="builtin",

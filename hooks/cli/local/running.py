@@ -36,7 +36,9 @@ FOUND = "Our commands find it without `source`. If you have a kubeconfig of your
 
 
 def stay_up(operator: str, state: Path, args: Namespace, announce: Callable[[Variables], None]) -> int:
-    options = LocalOptions(state, args.timings, args.seed, args.kubernetes, args.metacontroller, args.ready_file)
+    options = LocalOptions(
+        state, args.timings, args.seed, args.kubernetes, args.metacontroller, args.ready_file, args.kaas
+    )
     with asyncio.Runner(loop_factory=uvloop.new_event_loop) as runner:
         return runner.run(_stay_up(operator, options, args.live, announce))
 

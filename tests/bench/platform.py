@@ -1,0 +1,41 @@
+"""The platform of `make demo-platform` at realistic timings: up, new passwords, and down."""
+
+from __future__ import annotations
+
+import asyncio
+
+from hooks.cli.demo.platform import ARRIVES_WITHIN, MANIFESTS
+from hooks.simulator import REALISTIC
+from tests.bench.figures import Figure, limited
+from tests.support import shortest_time
+from tests.support.checks import twins
+from tests.support.databases import word
+from tests.support.platform import running_platform
+
+CHANGES = 12
+"""Two polls lie on the way of a password, so its time depends on the moment of the change."""
+LIMITS = {"apply_to_ready_ratio": 1.1, "delete_to_gone_ratio": 1.1, "password_slowest": ARRIVES_WITHIN}
+
+
+async def platform() -> list[Figure]:
+    async with running_platform(timings=REALISTIC) as running:
+        system, there = running.system, await running.new_cluster()
+        await running.user.apply(MANIFESTS.read_text())
+        up = await running.until_ready()
+        items, arrivals = await system.objects(), []
+        for number in range(CHANGES):
+            await asyncio.sleep(7 * number)
+            arrivals.append(await running.change_password(there, word(number)))
+        down = await running.remove()
+        figures = [
+            Figure("apply_to_ready", up, "seconds"),
+            Figure("apply_to_ready_ratio", up / shortest_time.to_active(items, REALISTIC), "of-critical-path"),
+            Figure("password_mean", sum(arrivals) / CHANGES, "seconds"),
+            Figure("password_slowest", max(arrivals), "seconds"),
+            Figure("delete_to_gone", down, "seconds"),
+            Figure("delete_to_gone_ratio", down / shortest_time.to_gone(items, REALISTIC), "of-critical-path"),
+            Figure("cloud_calls", len(await system.calls()), "calls"),
+            Figure("duplicates", len(twins(await system.resources(everything=True))), "pairs"),
+            Figure("leftovers", len(await system.resources()), "resources"),
+        ]
+    return [one._replace(name=f"platform_{one.name}") for one in limited(figures, duplicates=0, leftovers=0, **LIMITS)]

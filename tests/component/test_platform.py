@@ -1,0 +1,104 @@
+"""The examples with a managed database: the platform with its second cluster, and WordPress."""
+
+from __future__ import annotations
+
+import asyncio
+import re
+
+import pytest
+import yaml
+
+from hooks.cli.demo.platform import ARRIVES_WITHIN, MANIFESTS
+from hooks.component.model.names import ROLLBACK
+from tests.support.checks import no_leftovers
+from tests.support.databases import drop, password_in_cloud, word
+from tests.support.pages import TOP
+from tests.support.platform import running_platform, value_of
+
+
+def test_the_readme_shows_a_part_of_this_component() -> None:
+    blocks = re.findall(r"```yaml\n(.*?)```", (TOP / "README.md").read_text(), re.DOTALL)
+    (shown,) = [yaml.safe_load(block) for block in blocks if "{name: platform}" in block]
+    whole = next(yaml.safe_load_all(MANIFESTS.read_text()))
+    assert shown == whole | {"spec": {field: whole["spec"][field] for field in shown["spec"]}}
+
+
+async def test_a_new_password_arrives_and_stays_and_the_application_goes_before_its_cluster() -> None:
+    async with running_platform() as running:
+        (_, user, system), there = running, await running.new_cluster()
+        await user.apply(MANIFESTS.read_text())
+        await running.until_ready()
+        assert await value_of(there, "database", "password") == await password_in_cloud(system)
+        assert await running.change_password(there, word()) <= ARRIVES_WITHIN
+        again = {"component-operator.cs.sap.com/reconcile-at": "now"}
+        await user.patch("Component", "shop", {"metadata": {"annotations": again}})
+        await asyncio.sleep(ARRIVES_WITHIN)
+        assert await password_in_cloud(system) == word()
+        assert (await there.live("Deployment", "web"))["metadata"]["generation"] == 2, "new Pods, and only once"
+
+        await there.patch("Deployment", "web", {"metadata": {"finalizers": ["example.com/slow"]}})
+        removal = asyncio.ensure_future(running.remove())
+        await asyncio.sleep(10)
+        assert await system.calls(method="DELETE") == []
+        await there.patch("Deployment", "web", {"metadata": {"finalizers": None}})
+        await removal
+        await no_leftovers(system)
+
+
+@pytest.mark.parametrize("first", ["Project", "console"])
+async def test_the_deletion_ends_if_somebody_deletes_the_cluster_first(first: str) -> None:
+    async with running_platform() as running:
+        (cluster, user, system), _ = running, await running.new_cluster()
+        await user.apply(MANIFESTS.read_text())
+        await running.until_ready()
+        cluster.net.cut("kaas.test")
+        await (drop(system, "KaaS") if first == "console" else user.delete(first, "shop"))
+        assert await running.remove() < 900
+        await no_leftovers(system)
+
+
+async def test_the_application_moves_to_the_cluster_that_replaces_a_deleted_one() -> None:
+    async with running_platform() as running:
+        (cluster, user, system), _ = running, await running.new_cluster()
+        await user.apply(MANIFESTS.read_text())
+        await running.until_ready()
+        await user.delete("KaaS", "shop")
+        cluster.net.cut("kaas.test")
+        successor = await running.new_cluster("successor.test")
+        await system.until(lambda: successor.get("Deployment", "web"), within=900, every=1)
+        assert len(await system.resources("KaaS")) == 1
+
+
+async def test_data_stays_when_it_leaves_the_chart_and_a_rollback_shrinks_nothing() -> None:
+    async with running_platform() as running:
+        (_, user, system), _ = running, await running.new_cluster()
+        await user.apply(MANIFESTS.read_text())
+        await running.until_ready()
+        await user.patch("Component", "shop", {"spec": {"values": {"databaseGB": 40, "kubernetesVersion": "1.34.1"}}})
+        await user.until_state("Ready", "shop")
+        await user.patch("Component", "shop", {"metadata": {"annotations": {ROLLBACK: "1"}}})
+        await asyncio.sleep(10)
+        assert (await user.live("DBaaS", "shop"))["spec"]["sizeGB"] == 40
+        assert (await user.live("KaaS", "shop"))["spec"]["kubernetesVersion"] == "1.34.1"
+        await user.patch("Component", "shop", {"metadata": {"annotations": {ROLLBACK: None}}})
+        files = dict.fromkeys(f"templates/{name}.yaml" for name in ("cluster", "database", "application"))
+        await user.patch("Blueprint", "platform", {"spec": {"files": files}})
+        await user.until_state("Ready", "shop", "wait for consent")
+        assert {"DBaaS", "DBaaSDatabase", "KaaS"} <= {row["kind"] for row in await system.resources()}
+
+
+async def test_wordpress_starts_with_the_login_of_its_database() -> None:
+    async with running_platform() as running:
+        _, user, system = running
+        await user.apply(MANIFESTS.with_name("wordpress.yaml").read_text())
+        await running.until_ready("blog")
+        assert await system.all_active()
+        start = yaml.safe_load(await value_of(user, "blog-start", "userData"))
+        assert dict(line.split("=", 1) for line in start["write_files"][0]["content"].split()) == {
+            "WORDPRESS_DB_HOST": f"{(await system.status('ElasticIP', 'blog-db'))['address']}:3306",
+            "WORDPRESS_DB_NAME": "wordpress",
+            "WORDPRESS_DB_USER": "wordpress",
+            "WORDPRESS_DB_PASSWORD": await password_in_cloud(system),
+        }
+        await running.remove("blog")
+        await no_leftovers(system)

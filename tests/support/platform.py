@@ -1,0 +1,65 @@
+"""Both operators in one cluster, in virtual time, and a second cluster behind the simulated KaaS."""
+
+from __future__ import annotations
+
+from base64 import b64decode
+from collections.abc import AsyncIterator
+from contextlib import asynccontextmanager
+from typing import Any, NamedTuple
+
+from hooks.clock import seeded
+from hooks.local.kubernetes import KubernetesApi, kubeconfig
+from hooks.local.lean_client import LeanClient
+from tests.support.component.running import RunningCluster, running_components
+from tests.support.component.user import User
+from tests.support.system import STACK, System, running_system
+
+KINDS = (*STACK, "DBaaSGrant", "KaaS")
+
+
+class Platform(NamedTuple):
+    cluster: RunningCluster
+    user: User
+    system: System
+
+    async def new_cluster(self, host: str = "kaas.test") -> User:
+        """Starts the API server that a KaaS leads to from now on."""
+        net, clock = self.cluster.net, self.cluster.clock
+        net.hosts[host] = KubernetesApi(clock, seeded(len(net.hosts) + 1)).app
+        await self.system.admin("POST", "kubeconfig", {"content": kubeconfig(f"http://{host}")})
+        return User(LeanClient(transport=net, base_url=f"http://{host}"), clock)
+
+    async def until_ready(self, name: str = "shop") -> float:
+        async def ready() -> bool:
+            return (await self.cluster.status(name)).get("state") == "Ready"
+
+        return await self.system.until(ready, within=3600, every=1)
+
+    async def remove(self, name: str = "shop") -> float:
+        async def gone() -> bool:
+            return await self.user.get("Component", name) is None
+
+        await self.user.delete("Component", name)
+        return await self.system.until(gone, within=3600, every=1)
+
+    async def change_password(self, there: User, password: str) -> float:
+        """Returns the seconds until the second cluster has it."""
+
+        async def arrived() -> bool:
+            return await value_of(there, "database", "password") == password
+
+        await self.user.patch("Secret", "shop-password", {"stringData": {"password": password}})
+        return await self.system.until(arrived, within=900, every=1)
+
+
+async def value_of(user: User, secret: str, key: str) -> str:
+    return b64decode((await user.live("Secret", secret))["data"][key]).decode()
+
+
+@asynccontextmanager
+async def running_platform(**options: Any) -> AsyncIterator[Platform]:
+    async with (
+        running_components() as cluster,
+        running_system(kubernetes=cluster.api, kinds=KINDS, **options) as system,
+    ):
+        yield Platform(cluster, cluster.user(), system)
