@@ -25,6 +25,7 @@ from hooks.local.lean_client import LeanClient
 from hooks.local.loopback import Loopback
 from hooks.local.metacontroller import Metacontroller
 from hooks.manifests import OperatorNames, composite_controllers
+from hooks.reading.text import decoded
 from hooks.settings.common import S
 from hooks.stack.operator import Operator
 from hooks.telemetry.log import Log
@@ -160,7 +161,7 @@ async def _kubernetes(stack: AsyncExitStack, options: LocalOptions, api: Kuberne
 async def second_cluster(stack: AsyncExitStack, options: LocalOptions, clock: Clock) -> str:
     """Returns the text of a kubeconfig for the cluster of `options.kaas`. Raises OSError."""
     if options.kaas != "builtin":
-        return Path(options.kaas).read_text(encoding="utf-8")  # noqa: ASYNC240 - once, before anything is served
+        return decoded(Path(options.kaas).read_bytes())  # noqa: ASYNC240 - once, before anything is served
     return kubeconfig(await _served_api(stack, KubernetesApi(clock, unpredictable())))
 
 
