@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+from hooks.aruba.model.groups import GROUPS
 from pathlib import Path
 
 import pytest
@@ -24,7 +25,9 @@ async def test_install_look_switch_on_upgrade_and_take_away(tmp_path: Path) -> N
         await here.until(lambda: _says_what_it_would_send(here))
         assert await here.writes() == []
         _switch_on(here)
+        await _add_groups(here)
         await walk(here, PAGE, ["Upgrade"])
+        assert (await here.sh("aruba-hooks doctor")).count("ok    the group") == len(GROUPS)
         await live(here)
         await _rotated(here)
         before, calls = await uids(here), await here.writes()
@@ -66,6 +69,15 @@ def _switch_on(here: Site) -> None:
     file = here.folder / "operator" / "kustomization.yaml"
     assert "mode: observe" in file.read_text()
     file.write_text(file.read_text().replace("mode: observe", "mode: manage"))
+
+
+async def _add_groups(here: Site) -> None:
+    """Enables all groups of kinds as the page says."""
+    file = here.folder / "operator" / "kustomization.yaml"
+    made = yaml.safe_load(file.read_text())
+    made["resources"].append("../metacontroller/secrets")
+    file.write_text(yaml.safe_dump(made | {"components": [f"../metacontroller/overlays/{one}" for one in GROUPS]}))
+    await here.sh(" && ".join(f"kubectl apply -k crds/{group}" for group in GROUPS))
 
 
 async def _rotated(here: Site) -> None:

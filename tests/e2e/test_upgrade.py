@@ -94,6 +94,7 @@ async def test_a_released_version_is_upgraded_in_place(tmp_path: Path, commit: s
         await here.sh("aruba-hooks reconcile --all --timeout 5m")
         await here.sh("kubectl wait --for=condition=Ready -f stack.yaml --timeout=90s")
         assert await here.writes() == calls
+        assert "dbaas" not in await here.sh("kubectl get crd,compositecontrollers -o name"), "groups stay off"
         await here.sh(f"aruba-hooks doctor --back-to {old}/crds")
 
         await here.sh("kubectl delete -f stack.yaml --timeout=90s")

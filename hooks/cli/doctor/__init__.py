@@ -5,6 +5,8 @@ It only reads. Objects that the user has no right to read cause warnings, not fa
 
 from __future__ import annotations
 
+from pathlib import Path
+from hooks.aruba.model.groups import GROUPS
 import json
 import sys
 from argparse import ArgumentParser, Namespace
@@ -92,7 +94,8 @@ def run(args: Namespace) -> int:
 def _definitions(name: str) -> list[Raw]:
     """Other files may lie beside the CRDs. A folder without any is reported by the check."""
     left_out: list[str] = []
-    return [item for _, item in read_objects(named_files([name], left_out.append), left_out.append)]
+    folders = [name, *(str(Path(name, group)) for group in GROUPS if Path(name, group).is_dir())]
+    return [item for _, item in read_objects(named_files(folders, left_out.append), left_out.append)]
 
 
 def _checks(

@@ -241,6 +241,7 @@ async def test_two_resources_of_the_same_name_are_ambiguous(kind: str) -> None:
 
 
 @pytest.mark.parametrize("kind", kinds.ALL)
+@pytest.mark.without_grants
 async def test_two_objects_of_one_name_are_created_at_the_same_time(kind: str) -> None:
     """Two objects in different Namespaces may both create a resource. Each keeps its own and names the other.
 

@@ -176,9 +176,10 @@ async def test_a_reference_to_another_user_does_not_change_the_login() -> None:
         await granted(system)
         await system.apply(user("second", username="second"))
         await until_reason(system, "DBaaSUser", "Available", "second")
-        await system.kube.patch(
-            f"{system.path(grant())}/shop", json={"spec": {"userReference": ref("second")}}, headers=MERGE
-        )
+        no_rules = [{"op": "remove", "path": "/spec/versions/0/schema/openAPIV3Schema/x-kubernetes-validations"}]
+        crd = "/apis/apiextensions.k8s.io/v1/customresourcedefinitions/dbaasgrants.arubacloud.com"
+        await system.kube.patch(crd, json=no_rules, headers={"Content-Type": "application/json-patch+json"})
+        await system.patch(GRANT, "shop", {"spec": {"userReference": ref("second")}})
         await system.clock.sleep(60)
         assert (await values(system))["username"] == "shop"
 
