@@ -2,12 +2,12 @@
 
 from __future__ import annotations
 
-from hooks.aruba.model.groups import GROUPS
 from pathlib import Path
 
 import pytest
 import yaml
 
+from hooks.aruba.model.groups import GROUPS
 from tests.e2e.pages import walk
 from tests.e2e.site import Site, metacontroller, site
 from tests.e2e.test_install import TREE, edited, live, refused, uids

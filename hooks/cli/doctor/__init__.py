@@ -5,17 +5,17 @@ It only reads. Objects that the user has no right to read cause warnings, not fa
 
 from __future__ import annotations
 
-from pathlib import Path
-from hooks.aruba.model.groups import GROUPS
 import json
 import sys
 from argparse import ArgumentParser, Namespace
 from collections import Counter
 from collections.abc import AsyncIterator
+from pathlib import Path
 
 from hooks.aruba.kinds import discover
 from hooks.aruba.manifests import crds
 from hooks.aruba.model.catalog import Catalog
+from hooks.aruba.model.groups import GROUPS
 from hooks.aruba.names import operator_names
 from hooks.cli.doctor import component
 from hooks.cli.doctor.config import config
