@@ -57,7 +57,6 @@ async def test_without_groups_a_life_asks_for_none_of_their_kinds_and_for_no_sec
 
 
 @pytest.mark.kinds("KaaS")
-@pytest.mark.quick
 async def test_a_group_stays_on_while_it_has_objects() -> None:
     async with running_system() as system:
         await kinds.active(system, "KaaS")

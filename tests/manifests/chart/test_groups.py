@@ -24,7 +24,7 @@ from tools.charts import CHART, TOP
 from tools.overlays import OVERLAYS
 
 SOME = discover().groups
-CHOICES = [*((group,) for group in SOME), SOME]
+CHOICES = [*(pytest.param((group,), marks=pytest.mark.sweep) for group in SOME), SOME]
 
 
 def with_groups(groups, values=BASE):
@@ -44,6 +44,7 @@ def setting(found):
     return parse_groups({one["name"]: one.get("value") for one in container["env"]}.get("ARUBA_KIND_GROUPS", ""))
 
 
+@pytest.mark.sweep
 def test_without_groups_the_chart_has_the_objects_and_rights_of_the_release(tmp_path):
     folder = f"helm/{CHART.name}"
     before, now = objects(BASE, chart=released("166ccbf", tmp_path, folder) / folder), objects(BASE)
@@ -102,6 +103,7 @@ def test_the_components_of_an_overlay_do_the_same(groups, tmp_path):
         assert only(item["kind"], found, item["metadata"]["name"])["spec"] == item["spec"]
 
 
+@pytest.mark.sweep
 def test_the_command_manifests_prints_the_groups_on_request(capsysbinary):
     def printed(*words):
         assert run(manifests, *words, "--operator", "aruba") == 0
