@@ -135,6 +135,10 @@ def test_case_87_random_values_and_names_are_distinguished(value, random):
     assert random_looking(value) is random
 
 
+FOR_NAMESPACES = "aruba-cloud-operator-secrets"
+"""No installation binds this role. An administrator does so in each Namespace that wants it."""
+
+
 def rules() -> Iterator[tuple[str, dict]]:
     """Yields every rule of every role that an installation applies."""
     for folder in ("metacontroller", "helm"):
@@ -153,14 +157,16 @@ def test_case_87_no_role_grants_secrets_or_wildcards():
         seen.add(role.partition(":")[0])
         core = {"", "*"} & set(rule.get("apiGroups", ()))
         granted = {name.partition("/")[0] for name in rule.get("resources", ())}
-        assert not (core and granted & {"secrets", "*"}), f"{role} reaches Secrets: {rule}"
+        refused = {"*"} if role == f"rbac.yaml: {FOR_NAMESPACES}" else {"secrets", "*"}
+        assert not (core and granted & refused), f"{role} reaches Secrets: {rule}"
         assert "*" not in rule["verbs"], f"{role} grants every verb: {rule}"
         assert "*" not in rule.get("apiGroups", ()), f"{role} grants every group: {rule}"
-    assert seen == {"rbac-hooks.yaml", "rbac-metacontroller.yaml"}
+    assert seen == {"rbac-hooks.yaml", "rbac-metacontroller.yaml", "rbac.yaml"}
 
 
 def test_case_87_role_bindings_refer_to_the_operators_own_roles():
-    for path in sorted((ROOT / "metacontroller").glob("*.yaml")):
+    for path in sorted(path for path in (ROOT / "metacontroller").rglob("*.yaml") if "overlays" not in path.parts):
         for document in yaml.safe_load_all(path.read_text("utf-8")):
             if document and document.get("kind", "").endswith("RoleBinding"):
+                assert document["roleRef"]["name"] != FOR_NAMESPACES, path.name
                 assert document["roleRef"]["name"].startswith("aruba-cloud-operator-"), path.name

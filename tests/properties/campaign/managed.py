@@ -7,6 +7,7 @@ may be deleted unasked, and no password may show anywhere.
 
 from __future__ import annotations
 
+import asyncio
 import re
 from base64 import b64decode, b64encode
 from collections import Counter
@@ -75,7 +76,7 @@ class Person:
         self._chance.shuffle(acts)
         for act in acts:
             await traffic.next(self._chance.choice(MOMENTS), self._chance.uniform(0.0, 2 * seconds / len(acts)))
-            await (self._rotate() if act == "rotate" else self._make(CONTESTED if act == "namesake" else act))
+            await (self.rotate() if act == "rotate" else self._make(CONTESTED if act == "namesake" else act))
 
     async def _make(self, name: str) -> None:
         rows = await self._system.resources()
@@ -85,7 +86,7 @@ class Person:
             new = {"kind": "DBaaSDatabase", "name": name, "projectId": services[0]["projectId"]}
             self.made.add((await self._system.admin("POST", "resources", new))["id"])
 
-    async def _rotate(self) -> None:
+    async def rotate(self) -> None:
         self.passwords.append(word(next(self._numbers)))
         with suppress(HTTPError):
             await set_password(self._system, self.passwords[-1])
@@ -244,6 +245,9 @@ async def _databases(scene: Scene, result: Result) -> None:
 async def _whole(system: System, owner: User, person: Person) -> bool:
     if not await owner.complete() or not all(map(settled, await system.objects())):
         return False
+    if "the operator does not know: change it" in (await system.status("DBaaSGrant", "shop")).get("message", ""):
+        await person.rotate()
+        await asyncio.sleep(60)
     rows = {(row["kind"], row["name"]) for row in await system.resources()}
     held = all((item["kind"], name_of(item)) in rows for item in owner.wanted)
     return held and await password_in_cloud(system) == await _connection(system, "password") == person.password
