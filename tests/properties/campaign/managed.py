@@ -19,20 +19,19 @@ from typing import Any, NamedTuple
 from hooks.aruba.model.annotations import DELETE_POLICY, RESOURCE_ID
 from hooks.clock import Random, seeded
 from hooks.http import HTTPError
-from hooks.simulator import FAST
 from tests.kinds.data.kaas import JOBS, MAIN
 from tests.properties.campaign.chaos import Chaos, Lagging
 from tests.properties.campaign.plan import FAULTS, Plan, shape_of
 from tests.properties.campaign.replicas import Replicas
 from tests.properties.campaign.result import Result
 from tests.properties.campaign.traffic import MOMENTS, Traffic
-from tests.properties.campaign.trial import ENVIRON, hooks_were_well, together, within
+from tests.properties.campaign.trial import ENVIRON, played, together, within
 from tests.properties.campaign.user import User
 from tests.support import kinds
 from tests.support.checks import condition, settled, twins
 from tests.support.databases import FLAT, allow_adoption, database, grant, password_in_cloud, set_password, user, word
 from tests.support.manifests import name_of
-from tests.support.system import System, running_system
+from tests.support.system import System
 
 Object = dict[str, Any]
 CONTESTED = "blog"
@@ -154,20 +153,8 @@ class Scene(NamedTuple):
 
 async def trial(seed: int, plan: Plan | None = None) -> Result:
     plan = plan or plan_of(seed)
-    result = Result(seed, plan.objects, story=[f"with {', '.join([*sorted(set(plan.faults)), *plan.extras])}"])
-    delivery = Lagging(seeded(seed + 1))
     environ = ENVIRON | {"ARUBA_LOG_LEVEL": "debug" if seed % 4 == 0 else "info"}
-    started = ("KaaS",) if plan.objects == "cluster" else FLAT
-    async with running_system(timings=FAST, seed=seed, environ=environ, delivery=delivery, kinds=started) as system:
-        replicas, traffic = Replicas(system, seeded(seed + 2)), Traffic(system.net)
-        try:
-            await _live(system, replicas, delivery, traffic, plan, result)
-            hooks_were_well(system, replicas, result)
-        finally:
-            replicas.end()
-        result.figures = f"{system.clock.monotonic():.0f} s, {len(await system.calls())} cloud calls"
-        result.digest = traffic.digest
-    return result
+    return await played(seed, plan, _live, environ=environ, kinds=("KaaS",) if plan.objects == "cluster" else FLAT)
 
 
 async def _live(

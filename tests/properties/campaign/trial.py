@@ -7,7 +7,7 @@ from __future__ import annotations
 
 import asyncio
 import json
-from collections.abc import Callable
+from collections.abc import Awaitable, Callable
 from typing import Any
 
 from hooks.aruba.model.annotations import owner_tag
@@ -36,14 +36,18 @@ REPLIES = {200, 429, 503}
 
 async def trial(seed: int, plan: Plan | None = None) -> Result:
     """Runs a trial that depends only on the seed."""
-    plan = plan or plan_of(seed)
+    return await played(seed, plan or plan_of(seed), _live, environ=ENVIRON)
+
+
+async def played(seed: int, plan: Plan, live: Callable[..., Awaitable[None]], **options: Any) -> Result:
+    """Starts a system with these options, and lets `live` disturb and judge it."""
     result = Result(seed, plan.objects, story=[f"with {', '.join([*sorted(set(plan.faults)), *plan.extras])}"])
     delivery = Lagging(seeded(seed + 1))
-    async with running_system(timings=FAST, seed=seed, environ=ENVIRON, delivery=delivery) as system:
+    async with running_system(timings=FAST, seed=seed, delivery=delivery, **options) as system:
         replicas, traffic = Replicas(system, seeded(seed + 2)), Traffic(system.net)
         try:
-            await _live(system, replicas, delivery, traffic, plan, result)
-            hooks_were_well(system, replicas, result)
+            await live(system, replicas, delivery, traffic, plan, result)
+            _hooks_were_well(system, replicas, result)
         finally:
             replicas.end()
         cloud, hooks = len(await system.calls()), sum(system.metacontroller.calls.values())
@@ -228,7 +232,7 @@ async def _judge(result: Result, system: System, chaos: Chaos, copies: set[str])
     result.problems += [f"untagged {row['kind']} {row['id']}" for row in unknown]
 
 
-def hooks_were_well(system: System, replicas: Replicas, result: Result) -> None:
+def _hooks_were_well(system: System, replicas: Replicas, result: Result) -> None:
     odd = {status: count for status, count in replicas.answers.items() if status not in REPLIES}
     if odd:
         result.problems.append(f"hooks answered {odd}")
