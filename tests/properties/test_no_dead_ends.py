@@ -47,6 +47,7 @@ def test_the_search_finds_every_reason_that_the_engine_can_report() -> None:
     print(*(f"{phase}/{reason}" for phase, reason in sorted(met)))  # noqa: T201 - shown with -s
     assert words()
     assert pairs()
-    assert words() - {reason for _, reason in met} == set()
-    assert pairs() - met == set()
+    # No kind of the search has a password. tests/behaviour/databases/test_passwords.py shows the way out.
+    assert words() - {reason for _, reason in met} == {"SecretUnavailable"}
+    assert pairs() - met == {("Active", "SecretUnavailable")}
     assert {reason for _, reason in met} - words() == set()

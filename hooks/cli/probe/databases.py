@@ -56,10 +56,10 @@ async def take_apart(shop: Workshop, made: Made) -> None:
 
 
 def _password() -> str:
-    """Its base64 has no sign, so a cloud that does not decode it finds it too weak."""
+    """Its base64 has only letters, so a cloud that does not decode it finds it too weak."""
     while True:
         password = f"{secrets.token_hex(7)}aA1!"
-        if b64encode(password.encode()).isalnum():
+        if b64encode(password.encode()).isalpha():
             return password
 
 

@@ -87,6 +87,10 @@ async def test_a_missing_secret_or_one_of_another_type_is_named() -> None:
         message = await until_reason(system, "DBaaSUser", "SecretUnavailable")
         assert "secretKeyRef names the Secret default/password, but there is none with the type" in message
         assert await has(system, word())
+        await system.kube.delete("/api/v1/namespaces/default/secrets/password")
+        await set_password(system, word(2))
+        await until_reason(system, "DBaaSUser", "Available")
+        await system.until(lambda: has(system, word(2)), within=25)
 
 
 async def test_an_adopted_user_keeps_its_password_until_the_secret_changes() -> None:
