@@ -50,7 +50,7 @@ async def test_other_names_tags_and_impossible_values_cause_a_warning_and_stay_v
     async with cluster.client() as kube:
         await install(kube)
         for kind, path in ADMISSION.items():
-            await apply(kube, path, only(kind, objects(BASE), POLICY))
+            await apply(kube, path, only(kind, objects(BASE | {"kindGroups": ["containers", "databases"]}), POLICY))
 
         async def in_force() -> bool:
             return "warning" in (await kube.post(PROJECTS, json=wrong, params=DRY)).headers
@@ -106,7 +106,8 @@ async def test_a_cluster_keeps_its_pools_by_name_and_its_version_only_goes_up(cl
 
 
 async def test_the_samples_become_active_once_the_chart_allows_the_secret(cluster: Cluster, tmp_path: Path) -> None:
-    items = [item for kind in discover() for item in stack(discover(), kind).values()]
+    """The kinds of groups need another right, which test_databases.py grants."""
+    items = [item for kind in discover() if not kind.group for item in stack(discover(), kind).values()]
     server = next(item for item in items if item["kind"] == "CloudServer")
     secret = {"apiVersion": "v1", "kind": "Secret", "metadata": {"name": "init"}, "type": USER_DATA}
     text = server["spec"].pop("userData")
