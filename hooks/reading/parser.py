@@ -13,7 +13,7 @@ from hooks.reading.fault import ParseFault
 from hooks.reading.scalars import TAG, as_key, as_value, resolved
 
 REPEATED = 400_000
-"""How many values aliases may add. A few lines could otherwise fill the memory of whoever copies the result."""
+"""How many values aliases may add. A few lines could otherwise exhaust the memory when the result is copied."""
 _APOSTROPHES = 100
 _OUTDENTED = "this line is indented less than the first one of the document"
 

@@ -86,7 +86,7 @@ class Grows(NamedTuple):
 
 
 class AtLeast(NamedTuple):
-    """The value is a minimum. The cloud may raise it by itself, which is no difference and is never undone."""
+    """The value is a minimum. The cloud may raise it, which is no drift and is never undone."""
 
 
 class Version(NamedTuple):

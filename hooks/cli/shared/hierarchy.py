@@ -85,7 +85,7 @@ class Member(NamedTuple):
 
     @property
     def behind(self) -> bool:
-        """Whether the status is about an earlier version of the spec."""
+        """Whether the status describes an older generation of the spec."""
         seen = _mapping(self.raw.get("status")).get("observedGeneration")
         return bool(seen != self.raw["metadata"].get("generation"))
 

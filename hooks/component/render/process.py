@@ -26,7 +26,7 @@ IDLE_BYTES = 200 * 2**20
 """A worker that holds more memory after a job is replaced."""
 
 # -I ignores the working directory and PYTHONPATH, so the worker is told where this package is. It searches there for
-# nothing else. -I also ignores the packages of `pip install --user`, so it is told about those too.
+# nothing else. -I also ignores the packages of `pip install --user`, so the worker gets their path too.
 _START = """
 import sys
 sys.path.insert(0, sys.argv[1])

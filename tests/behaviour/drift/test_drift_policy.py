@@ -21,7 +21,7 @@ Object = dict[str, Any]
 SOON = {"ARUBA_LISTING_AGE": "10s"}
 POLICY = "arubacloud.com/drift-policy"
 OWN_TESTS = ("CloudServer", "DBaaS", "KaaS")
-"""Attachments (cases 64), node pools, and values that the cloud raises by itself."""
+"""Attachments (cases 64), node pools, and values that the cloud raises."""
 PLAIN = [(kind, field) for kind, field in EDITS if kind not in OWN_TESTS or field == "tags"]
 FIRST = [next(pair for pair in PLAIN if pair[0] == kind) for kind in sorted({kind for kind, _ in PLAIN})]
 PUT_BACK = [(kind, field, None) for kind, field in PLAIN] + [(kind, field, "correct") for kind, field in FIRST]

@@ -1,4 +1,4 @@
-"""A DBaaS: a size that the cloud raises by itself, and responses that differ from requests."""
+"""A DBaaS: a size that autoscaling raises, and responses that differ from requests."""
 
 from __future__ import annotations
 

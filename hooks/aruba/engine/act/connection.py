@@ -80,7 +80,7 @@ class _Writer:
         return Connection(written, WAITING, f"the operator writes {self._secret} next")
 
     def _may_be_ours(self, found: Raw | KubeFailure | None) -> bool:
-        if isinstance(found, KubeFailure):  # whoever never had the right has written nothing
+        if isinstance(found, KubeFailure):  # without the right, the operator never wrote this Secret
             return not found.permanent or bool(self._before.version)
         return found is not None and decide.is_ours(self._ctx, found)
 

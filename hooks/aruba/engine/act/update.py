@@ -75,7 +75,7 @@ async def _rotate(ctx: Assessment, rotate: Rotate, ports: Ports, deadline: Deadl
 
 
 async def _slow_put(ctx: Assessment, pending: PendingChange, live: Live, ports: Ports, deadline: Deadline) -> Outcome:
-    """Sends a PUT that starts a long job, on a resource that also changes by itself. So only the new reading counts."""
+    """Sends a PUT that starts a long job, on a resource that the cloud changes too. So only the new reading counts."""
     still = next((one for one in compare(ctx, live).changes if one.change == pending.change), None)
     if still is None:
         return Done()

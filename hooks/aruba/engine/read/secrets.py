@@ -28,7 +28,7 @@ class Given(NamedTuple):
     version: str = ""
     fault: str = ""
     failure: KubeFailure | None = None
-    """Set if the fault may end by itself."""
+    """Set if a retry may succeed without a person's action."""
 
 
 async def read_secret(field: FieldSpec, key: SecretKey, namespace: str, kube: KubePort, deadline: Deadline) -> Given:
