@@ -167,7 +167,7 @@ metacontroller:
     # tag of its image; `@sha256:…` may follow
     tag: "v4.17.2"
   # its arguments
-  args: ["--discovery-interval=20s", "--client-go-qps=100", "--client-go-burst=200", "--workers=20"]
+  args: ["--discovery-interval=20s", "--client-go-qps=500", "--client-go-burst=1000", "--workers=20"]
   # its resource requests and limits; its memory grows with the objects and Secrets of the cluster
   resources:
     requests:

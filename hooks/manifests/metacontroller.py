@@ -28,7 +28,7 @@ METACONTROLLER = (
     Value("metacontroller.image.tag", f"v{VERSION}", TEXT, "tag of its image; `@sha256:…` may follow"),
     Value(
         "metacontroller.args",
-        ["--discovery-interval=20s", "--client-go-qps=100", "--client-go-burst=200", "--workers=20"],
+        ["--discovery-interval=20s", "--client-go-qps=500", "--client-go-burst=1000", "--workers=20"],
         {"type": "array", "items": TEXT},
         "its arguments",
     ),

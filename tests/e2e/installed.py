@@ -33,7 +33,7 @@ PATHS = {
     "CompositeController": "/apis/metacontroller.k8s.io/v1alpha1/compositecontrollers",
 }
 MC_NAMESPACE, MC_ACCOUNT = "metacontroller", "metacontroller"
-FLAGS = ("--metrics-address=0", "--health-probe-bind-address=0", "--client-go-qps=100", "--client-go-burst=200")
+FLAGS = ("--metrics-address=0", "--health-probe-bind-address=0", "--client-go-qps=500", "--client-go-burst=1000")
 
 
 async def install_operator(kube: AsyncClient, names: OperatorNames, crds: list[Object], rights: list[Object]) -> None:

@@ -37,7 +37,7 @@ async def test_install_restrict_upgrade_and_every_way_to_uninstall(tmp_path: Pat
             await walk(here, PAGE, list(sections), edit=_one_replica)
             left.difference_update(sections)
 
-        await metacontroller(here, ["--discovery-interval=1s", "--client-go-qps=100", "--client-go-burst=200"])
+        await metacontroller(here, ["--discovery-interval=1s", "--client-go-qps=500", "--client-go-burst=1000"])
         await walk(here, PAGE, ["1. An image"], {"make image": nothing, "podman push": nothing})
         await follow("2. Namespace and token", "3. The chart", "4. A first Component", "Without cluster-admin")
         await _without_all_rights(here)
@@ -132,7 +132,7 @@ async def test_the_released_version_is_upgraded_in_place(tmp_path: Path) -> None
     versions = "kubectl -n shop get secrets,configmaps -o jsonpath='{..metadata.resourceVersion}'"
     operations = "kubectl -n shop get components -o jsonpath='{..status.operation.stage}'"
     async with site(tmp_path) as here:
-        await metacontroller(here, ["--discovery-interval=1s", "--client-go-qps=100", "--client-go-burst=200"])
+        await metacontroller(here, ["--discovery-interval=1s", "--client-go-qps=500", "--client-go-burst=1000"])
         await walk(here, PAGE, ["2. Namespace and token"])
         await walk(here, PAGE, ["3. The chart"], {"helm install": nothing, "rollout status": nothing}, _one_replica)
         here.write("source.yaml", {"controller": {"extraEnv": source}})

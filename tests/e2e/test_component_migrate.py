@@ -41,7 +41,7 @@ async def test_over_and_back(tmp_path: Path) -> None:
             await (_roll_out(here, user) if BINARY else sap.lay_out(user, _finished))
             await here.sh("kubectl rollout status deployment/web")
             before = await _state(user)
-            await metacontroller(here, ["--discovery-interval=1s", "--client-go-qps=100", "--client-go-burst=200"])
+            await metacontroller(here, ["--discovery-interval=1s", "--client-go-qps=500", "--client-go-burst=1000"])
             await walk(here, "docs/how-to/component-install.md", ["2. Namespace and token"])
             await walk(here, PAGE, ["1. Replace the CRDs", "2. Observe"], edit=_one_replica)
             await here.until(lambda: sap.forecasts(user))

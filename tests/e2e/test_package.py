@@ -25,7 +25,7 @@ aruba-hooks manifests --to carried
 one="--create-namespace --wait --set hookAuth.mode=none,controller.replicas=1"
 helm install aruba carried/helm/aruba-cloud-operator -n aruba-system $one -f cloud.yaml \\
     --set metacontroller.enabled=true,image.repository=aruba-cloud-operator,config.existingSecret=key \\
-    --set "metacontroller.args={--discovery-interval=1s,--client-go-qps=100,--client-go-burst=200}"
+    --set "metacontroller.args={--discovery-interval=1s,--client-go-qps=500,--client-go-burst=1000}"
 helm install component carried/helm/component-operator -n component-system $one \\
     --set image.repository=component-operator,metacontroller.namespace=aruba-system \\
     --set metacontroller.serviceAccount=metacontroller

@@ -255,8 +255,8 @@ items:
     name: args
     default:
       - --discovery-interval=20s
-      - --client-go-qps=100
-      - --client-go-burst=200
+      - --client-go-qps=500
+      - --client-go-burst=1000
       - --workers=20
     always: false
   - section:

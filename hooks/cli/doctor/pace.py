@@ -13,7 +13,7 @@ from hooks.meta.times import parse_duration
 
 QPS, BURST, WORKERS, FLUSH = 5.0, 10, 5, 1800.0
 """Metacontroller's defaults: requests per second, burst, workers for each kind, seconds between cache flushes."""
-AMPLE_QPS, AMPLE_WORKERS = 100, 20
+AMPLE_QPS, AMPLE_WORKERS = 500, 20
 """The least that is recommended."""
 BRISK = 20.0
 """Requests per second. Below this, even a few objects that are created together have to wait."""
@@ -60,7 +60,7 @@ def pace(workload: Workload, loads: Mapping[str, Load]) -> list[Finding]:
     return [ok(f"Metacontroller's limits suffice: {limits}, of which {count} objects need {HEADROOM * need:.1f}")]
 
 
-_FIX = "set valid numbers, such as --client-go-qps=100 --client-go-burst=200 --workers=20"
+_FIX = "set valid numbers, such as --client-go-qps=500 --client-go-burst=1000 --workers=20"
 
 
 def flags_of(workload: Workload) -> Flags:

@@ -152,7 +152,7 @@ def test_case_112_the_notes_name_metacontrollers_version_and_flags():
     said = " ".join(notes(BASE).split())
     assert "4.17.2 or later" in said
     assert "default of 5 requests a second" in said
-    assert "--client-go-qps=100 --client-go-burst=200" in said
+    assert "--client-go-qps=500 --client-go-burst=1000" in said
     assert "4.17.2 or later" in (CHART / "README.md").read_text()
 
 

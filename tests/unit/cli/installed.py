@@ -117,7 +117,7 @@ def hooks_deployment(**template: Any) -> Object:
     return workload(NAME, NAMESPACE, "aruba-hooks:0.1.0", {"app": "hooks"}, **{"serviceAccountName": NAME, **template})
 
 
-AMPLE = ("--client-go-qps=100", "--client-go-burst=200", "--workers=20")
+AMPLE = ("--client-go-qps=500", "--client-go-burst=1000", "--workers=20")
 
 
 def engine(version: str = "v4.17.2", args: tuple[str, ...] = AMPLE) -> Object:

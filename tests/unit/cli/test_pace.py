@@ -70,9 +70,9 @@ def test_flags_are_compared_with_the_number_of_objects(
 @pytest.mark.parametrize(
     ("args", "objects", "flags"),
     [
-        ((), 30, "--client-go-qps=100 --client-go-burst=200"),
-        ((), 4998, "--client-go-qps=100 --client-go-burst=200"),
-        (rate(20, 40), 15000, "--client-go-qps=200 --client-go-burst=400"),
+        ((), 30, "--client-go-qps=500 --client-go-burst=1000"),
+        ((), 4998, "--client-go-qps=500 --client-go-burst=1000"),
+        (rate(20, 40), 42000, "--client-go-qps=600 --client-go-burst=1200"),
         (rate(400, 800), 36000, "--workers=80"),
     ],
 )
