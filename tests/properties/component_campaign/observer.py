@@ -32,6 +32,8 @@ class Observer:
         self._inventories: dict[str, dict[Key, DeletePolicy]] = {}
         self._released: set[Key] = set()
         """Objects that were left behind because their delete policy says so."""
+        self._taken_over: dict[str, set[Key]] = defaultdict(set)
+        """The objects of each Component that existed before their record. A rollback leaves them."""
         self._shelters: set[str] = set()
         """UIDs of Namespaces and definitions that had no owner, held a kept or foreign object, or were left behind."""
         self._orphaning: set[str] = set()
@@ -68,6 +70,10 @@ class Observer:
             self._orphaning.add(label)
         dropped = before.keys() - after.keys()
         self._released |= {key for key in dropped if before[key].keeps(deleting) or self._may_stay(key, label)}
+        if (change.new.get("status", {}).get("operation") or {}).get("rollback") and not deleting:
+            self._released |= dropped & self._taken_over[label]
+        self._taken_over[label] -= dropped
+        self._taken_over[label] |= (after.keys() - before.keys()) & self.objects.keys()
         left = (self.objects[key] for key in self._released & self.objects.keys() if key.kind == "Namespace")
         self._shelters |= {live["metadata"]["uid"] for live in left}
         self._released -= after.keys()
