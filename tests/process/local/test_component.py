@@ -39,10 +39,11 @@ def test_the_printed_commands_work_and_no_process_outlives_a_kill(tmp_path: Path
     local.kubectl(*delete)
     assert local.kubectl("get", "components,configmaps,deployments", "-o", "name") == ""
 
-    (worker,) = _children(local.process.pid)
+    workers = _children(local.process.pid)  # a slow render starts a second one
+    assert workers
     os.kill(local.process.pid, signal.SIGKILL)
     assert local.ended() == -signal.SIGKILL
-    local.until(lambda: not _runs(worker))
+    local.until(lambda: not any(map(_runs, workers)))
 
 
 def test_the_page_works(newcomer: Newcomer) -> None:
