@@ -23,6 +23,7 @@ from hooks.stack.local import served
 from tests.bench.caller import HOST, TOKEN, Caller
 from tests.bench.figures import Figure
 from tests.bench.process import Process, cpu_seconds, running
+from tests.bench.shipped import metacontroller_flags, workers
 from tests.e2e.controlplane.cluster import Cluster, apply, free_ports
 from tests.e2e.installed import BINARY, MC_ACCOUNT, MC_NAMESPACE, PATHS, install_controllers
 from tests.e2e.system import install
@@ -30,9 +31,9 @@ from tests.support.loopback import Loopback
 
 Report = Callable[[], Awaitable[list[Figure]]]
 """Returns the figures of Metacontroller since its start."""
-WORKERS = 20
-FLAGS = ("--zap-log-level=4", "--discovery-interval=20s", "--client-go-qps=500", "--client-go-burst=1000")
-"""With `WORKERS`, the flags that docs/explanation/performance.md gives for many changes at once."""
+WORKERS = workers("aruba-cloud-operator")
+FLAGS = ("--zap-log-level=4", *metacontroller_flags("aruba-cloud-operator"))
+"""At this level, the log tells when Metacontroller has started."""
 FAILED_CALL = re.compile("http error:|unsupported status code:|can't read response body|webhookResponse")
 SECRET = SecretKey(NAMESPACE, "aruba-hook-token", "token")
 
@@ -92,7 +93,7 @@ class RealPlane:
         await install_controllers(self.kube, composite_controllers(names, trust=Trust(bearer=SECRET)))
         account, (metrics,) = await self._cluster.account(MC_NAMESPACE, MC_ACCOUNT), free_ports(1)
         ports = (f"--metrics-address={HOST}:{metrics}", "--health-probe-bind-address=0")
-        command = [BINARY, f"--kubeconfig={account}", f"--workers={WORKERS}", *FLAGS, *ports]
+        command = [BINARY, f"--kubeconfig={account}", *FLAGS, *ports]
         async with running(command, self._cluster.folder / "metacontroller.log", metrics) as process:
             await process.ready("Waiting for CompositeController caches to sync", len(names.plurals))
             await asyncio.sleep(1)  # it does not log when its caches are filled

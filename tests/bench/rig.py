@@ -3,7 +3,6 @@
 from __future__ import annotations
 
 import asyncio
-import sys
 import time
 from collections.abc import AsyncIterator
 from contextlib import AsyncExitStack, asynccontextmanager
@@ -23,6 +22,7 @@ from tests.bench.figures import Figure
 from tests.bench.objects import Objects
 from tests.bench.planes import RealPlane, SmallPlane
 from tests.bench.process import Process, running
+from tests.bench.shipped import PYTHON
 from tests.e2e.controlplane.cluster import free_ports
 
 CALLS = "aruba_hook_duration_seconds_count"
@@ -117,7 +117,7 @@ class Rig(NamedTuple):
     async def hooks(self) -> AsyncIterator[Hooks]:
         """Starts `serve` as the chart does for one replica."""
         port, metrics = free_ports(2)
-        command = [sys.executable, "-m", "hooks", "serve", f"--port={port}", f"--metrics-port={metrics}"]
+        command = [PYTHON, "-m", "hooks", "serve", f"--port={port}", f"--metrics-port={metrics}"]
         command += [f"--{name}-dir={self.folder / name}" for name in ("config", "secret")]
         command += [f"--kubeconfig={self.plane.kubeconfig}"]
         async with running(command, self.folder / "hooks.log", metrics) as process:

@@ -1,0 +1,22 @@
+"""Runs the operators as users get them: with the flags of the chart, and on the Python of the image."""
+
+from __future__ import annotations
+
+import os
+import sys
+from pathlib import Path
+
+import yaml
+
+ROOT = Path(__file__).parents[2]
+PYTHON = os.environ.get("HOOKS_PYTHON") or sys.executable
+"""The interpreter of the webhooks. It needs their requirements."""
+
+
+def metacontroller_flags(chart: str) -> list[str]:
+    return list(yaml.safe_load((ROOT / "helm" / chart / "values.yaml").read_text())["metacontroller"]["args"])
+
+
+def workers(chart: str) -> int:
+    """Returns the number of Metacontroller's workers for each kind."""
+    return int(dict(flag.partition("=")[::2] for flag in metacontroller_flags(chart))["--workers"])
