@@ -89,7 +89,7 @@ install-charts: $(VENV)/.test ## install, upgrade and delete charts, and count t
 	@$(RUN) -m tests.e2e.installing "$(CHARTS)"
 
 bench: $(VENV)/.test ## figures, one NAME VALUE UNIT a line: make bench ONLY=life:20,rest WRITE=1
-	@$(if $(METACONTROLLER),$(RUN) -m tests.e2e.programs etcd kube-apiserver kube-controller-manager)
+	@$(if $(METACONTROLLER),$(RUN) -m tests.e2e.programs $(REAL))
 	@$(RUN) -m tests.bench --only "$(ONLY)" $(if $(filter 1,$(WRITE)),--write)
 
 campaign: $(VENV)/.test ## fault schedules on all cores: make campaign SEEDS=1000 [FIRST=5000] [OPERATOR=managed|component]

@@ -7,6 +7,7 @@ from __future__ import annotations
 
 import asyncio
 import gc
+import os
 import sys
 from argparse import ArgumentParser
 from pathlib import Path
@@ -15,10 +16,10 @@ import uvloop
 
 from tests.bench.figures import Figure
 from tests.bench.scenarios import SCENARIOS, Scenario
+from tests.bench.shipped import ROOT
 from tests.e2e.installed import BINARY, DEFINITIONS
 from tests.support.time import virtual_loop
 
-ROOT = Path(__file__).parents[2]
 OUTPUT = Path("dist/bench")
 
 
@@ -60,10 +61,15 @@ def main() -> int:
         sys.exit("bench: only one of METACONTROLLER and METACONTROLLER_CRDS is set: set both or none")
     missed = []
     for name, size in chosen(args.only):
+        if unset := " and ".join(one for one in SCENARIOS[name].needs if not os.environ.get(one)):
+            if args.only:
+                sys.exit(f"bench: {name} cannot run: set {unset}")
+            print(f"bench: skipped {name}, which needs {unset}")
+            continue
         real = bool(BINARY) and SCENARIOS[name].either_plane
         series = f"real_{name}" if real else name
         figures = measure(SCENARIOS[name], size, real)
-        prefix = f"{series}_{size}_" if size else ""
+        prefix = f"{series}_{size}_" if size else f"{series}_" * bool(SCENARIOS[name].needs)
         lines = [f"{prefix}{figure}" for figure in figures]
         print(*lines, sep="\n", flush=True)
         missed += [prefix + figure.name for figure in figures if figure.missed]

@@ -1,7 +1,7 @@
-"""A large Component in real time: from apply to Ready, passes at rest, and its deletion.
+"""Runs the Component operator in real time, on the control plane of local mode.
 
 The webhooks run in a process of their own, as in production; the small Kubernetes API and the small Metacontroller run
-in this one. On a busy machine, compare only CPU seconds and counts. The memory does not include the render process.
+in this one. On a busy machine, compare only CPU seconds and counts.
 """
 
 from __future__ import annotations
@@ -25,13 +25,10 @@ from hooks.manifests import composite_controllers
 from hooks.stack.local import served
 from tests.bench.figures import Figure
 from tests.process.serve.process import Serve
-from tests.support.component.user import User, blueprint, component, config_map
+from tests.support.component.user import User
 
-OBJECTS = 1000
-WAVES = 10
-PASSES = 5
 PATIENCE = 600.0
-CPU, MEMORY = "process_cpu_seconds_total", "process_resident_memory_bytes"
+CPU = "process_cpu_seconds_total"
 REQUESTS = re.compile(r'^component_kubernetes_request_duration_seconds_count\{.*verb="(\w+)".*\} (\S+)$', re.MULTILINE)
 
 
@@ -57,59 +54,13 @@ class Hooks(NamedTuple):
     async def _read(self) -> str:
         return (await self.client.get(self.metrics)).text
 
-    async def timed(self, name: str, work: Awaitable[None], times: int = 1) -> list[Figure]:
+    async def timed(self, name: str, work: Awaitable[None]) -> list[Figure]:
         """Returns how long the work takes, and the CPU time of the webhooks."""
         cpu, began = await self.value(CPU), time.monotonic()
         await work
         seconds = time.monotonic() - began
         cpu = await self.value(CPU) - cpu
-        return [Figure(name, seconds / times, "seconds"), Figure(f"{name}_cpu", cpu / times, "cpu-seconds")]
-
-
-async def large_component() -> list[Figure]:
-    """Applies and deletes a Component with many ConfigMaps in several waves."""
-    async with AsyncExitStack() as opened:
-        user, hooks = await start(opened)
-        figures = [Figure("component_objects", OBJECTS, "objects")]
-        figures += await hooks.timed("component_apply_to_ready", _apply(user))
-        figures += await _at_rest(user, hooks)
-        memory = await hooks.value(MEMORY)
-        figures += await hooks.timed("component_delete_to_gone", _delete(user))
-        memory = max(memory, await hooks.value(MEMORY))
-        return [*figures, Figure("component_hooks_memory", memory / 1e6, "megabytes")]
-
-
-async def _apply(user: User) -> None:
-    size = OBJECTS // WAVES
-    manifests = (config_map(f"config-{number}", apply_order=number // size) for number in range(OBJECTS))
-    await user.apply(blueprint("large", *manifests), component("large"))
-    await user.until_state("Ready", "large", within=PATIENCE)
-
-
-async def _delete(user: User) -> None:
-    await user.delete("Component", "large")
-    await user.until_gone("Component", "large", within=PATIENCE)
-
-
-async def _at_rest(user: User, hooks: Hooks) -> list[Figure]:
-    """Calls the webhook as Metacontroller does."""
-    parent = await user.live("Component", "large")
-    call = {"controller": {}, "parent": parent, "children": {}, "related": {}, "finalizing": False}
-
-    async def passes() -> None:
-        for _ in range(PASSES):
-            answer = await hooks.client.post(f"{hooks.url}/v2/components/sync", json=call)
-            assert answer.json()["status"] == parent["status"], answer.text
-
-    before = await hooks.requests()
-    figures = await hooks.timed("component_pass_at_rest", passes(), PASSES)
-    made = await hooks.requests() - before
-    reads = made.pop("GET")
-    return [
-        *figures,
-        Figure("component_pass_at_rest_reads", reads / PASSES, "requests"),
-        Figure("component_pass_at_rest_writes", made.total() / PASSES, "requests"),
-    ]
+        return [Figure(name, seconds, "seconds"), Figure(f"{name}_cpu", cpu, "cpu-seconds")]
 
 
 async def start(opened: AsyncExitStack) -> tuple[User, Hooks]:

@@ -4,12 +4,11 @@ from __future__ import annotations
 
 import asyncio
 from contextlib import AsyncExitStack
-from pathlib import Path
 
 from hooks.manifests import RESYNC_PERIOD
 from tests.bench.component import CPU, PATIENCE, Hooks, start
 from tests.bench.figures import Figure
-from tests.bench.process import peak_memory
+from tests.bench.process import children, peak_memory
 from tests.support.component.app import deployment, manifest
 from tests.support.component.user import Object, User, blueprint, component, config_map
 from tests.support.rights import binding, named
@@ -85,7 +84,3 @@ async def _at_rest(hooks: Hooks, count: int) -> list[Figure]:
 async def _change(user: User) -> None:
     await user.apply(_blueprint("app-0", "second"))
     await _until_ready(user, "app-0", "default", 2)
-
-
-def children(pid: int) -> list[int]:
-    return [int(child) for child in Path(f"/proc/{pid}/task/{pid}/children").read_text().split()]

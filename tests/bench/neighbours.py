@@ -12,8 +12,8 @@ from statistics import median
 
 from hooks.component.archive import ENTRIES
 from tests.bench.component import PATIENCE, Hooks, start
-from tests.bench.components import children
 from tests.bench.figures import Figure
+from tests.bench.process import children
 from tests.support.component.user import Object, User, blueprint, component, config_map
 from tests.support.rights import named
 

@@ -33,8 +33,27 @@ def peak_memory(pid: int) -> float:
 
 def cpu_seconds(pid: int) -> float:
     """Returns the CPU seconds of all threads since the start."""
+    return sum(_times(pid)[:2])
+
+
+def family_cpu_seconds(pid: int) -> float:
+    """Includes all descendants, also those that have ended."""
+    return sum(sum(_times(one)) for one in family(pid))
+
+
+def family(pid: int) -> list[int]:
+    """Returns a process and its descendants."""
+    return [pid, *(one for child in children(pid) for one in family(child))]
+
+
+def children(pid: int) -> list[int]:
+    return [int(child) for child in Path(f"/proc/{pid}/task/{pid}/children").read_text().split()]
+
+
+def _times(pid: int) -> list[float]:
+    """Returns the seconds in user and in kernel mode, and the same for the children that have ended."""
     fields = Path(f"/proc/{pid}/stat").read_text().rpartition(")")[2].split()
-    return (int(fields[11]) + int(fields[12])) / os.sysconf("SC_CLK_TCK")
+    return [int(ticks) / os.sysconf("SC_CLK_TCK") for ticks in fields[11:15]]
 
 
 class Process(NamedTuple):
@@ -67,8 +86,10 @@ class Process(NamedTuple):
 
 
 @asynccontextmanager
-async def running(command: list[str], log: Path, metrics_port: int) -> AsyncIterator[Process]:
-    child = _start(command, log)
+async def running(
+    command: list[str], log: Path, metrics_port: int = 0, environ: dict[str, str] | None = None
+) -> AsyncIterator[Process]:
+    child = _start(command, log, environ)
     try:
         yield Process(child, log, metrics_port)
     finally:
@@ -76,11 +97,12 @@ async def running(command: list[str], log: Path, metrics_port: int) -> AsyncIter
         await asyncio.to_thread(child.wait)
 
 
-def _start(command: list[str], log: Path) -> subprocess.Popen[bytes]:
+def _start(command: list[str], log: Path, environ: dict[str, str] | None) -> subprocess.Popen[bytes]:
     with log.open("wb") as file:
         return subprocess.Popen(
             command,
             stdout=file,
             stderr=file,
+            env=environ,
             preexec_fn=die_with_us,  # noqa: PLW1509 - it makes one system call and takes no lock
         )

@@ -5,7 +5,6 @@ from __future__ import annotations
 from collections.abc import Callable, Coroutine
 from typing import Any, NamedTuple
 
-from tests.bench.component import large_component
 from tests.bench.components import many_components
 from tests.bench.deletion import delete_all, delete_project
 from tests.bench.fairness import FAILING, crowd, fairness
@@ -18,6 +17,7 @@ from tests.bench.platform import platform
 from tests.bench.rendering import kustomizing, rendering
 from tests.bench.rest import at_rest
 from tests.bench.restart import restart
+from tests.bench.rivals import races
 from tests.bench.stacks import stacks
 
 
@@ -30,8 +30,11 @@ class Scenario(NamedTuple):
     """`measure` accepts `real=True`."""
     default: bool = True
     """Otherwise it runs only when it is named."""
+    needs: tuple[str, ...] = ()
+    """The environment variables without which it cannot run."""
 
 
+REAL = ("METACONTROLLER",)
 SCENARIOS = {
     "realistic": Scenario(whole_life, virtual_time=True),
     "platform": Scenario(platform, virtual_time=True),
@@ -43,10 +46,16 @@ SCENARIOS = {
     "fairness": Scenario(fairness, virtual_time=True),
     "crowd": Scenario(crowd, (FAILING,), either_plane=True, default=False),
     "hostile": Scenario(hostile),
-    "component": Scenario(large_component),
     "components": Scenario(many_components, (500,)),
     "neighbours": Scenario(neighbours),
     "rendering": Scenario(rendering),
     "kustomize": Scenario(kustomizing),
     "lookups": Scenario(lookups),
+    "chart": Scenario(races.chart, needs=(*REAL, "CHART")),
+    "waves": Scenario(races.waves, (1_000,), needs=REAL),
+    "chain": Scenario(races.chain, (10,), needs=REAL),
+    "default_chain": Scenario(races.default_chain, (10,), needs=(*REAL, "KUSTOMIZE_CONTROLLER"), default=False),
+    "small": Scenario(races.small, (200,), needs=REAL),
+    "growth": Scenario(races.growth, (2_000,), needs=REAL, default=False),
+    "replicas": Scenario(races.replicas, (50,), needs=REAL),
 }

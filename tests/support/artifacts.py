@@ -127,6 +127,8 @@ class Flux:
     `scenarios_sources.statuses_of_flux` holds for this class and for the real controller.
     """
 
+    interval = "1m"
+
     def __init__(self, user: AppUser, artifacts: Artifacts, definitions: Iterable[str] = ()) -> None:
         self.user = user
         self.artifacts = artifacts
@@ -162,7 +164,7 @@ class Flux:
     async def select(self, source: Repository, tag: str | None = None, meanwhile: Meanwhile = None) -> None:
         """Writes the spec of the source, and returns when Flux has tried to fetch it."""
         self._tags[source] = tag
-        await self.user.apply(self._manifest(source, {"interval": "1m", **selection(source.kind, tag)}))
+        await self.user.apply(self._manifest(source, {"interval": self.interval, **selection(source.kind, tag)}))
         await self.fetch(source, meanwhile)
 
     async def fetch(self, source: Repository, meanwhile: Meanwhile = None) -> None:

@@ -70,10 +70,11 @@ rules:
 class Cluster:
     """`folder` has its data, certificates and logs. `admin` is the administrator's kubeconfig."""
 
-    def __init__(self, folder: Path, *flags: str) -> None:
+    def __init__(self, folder: Path, *flags: str, controllers: Iterable[str] = CONTROLLERS) -> None:
         """The flags are for the API server."""
         self.folder = folder
         self._flags = flags
+        self._controllers = controllers
         self._parts: list[subprocess.Popen[bytes]] = []
         self._ca = trustme.CA(organization_name="control plane of the tests")
         self._write("ca.crt", self._ca.cert_pem.bytes())
@@ -176,7 +177,7 @@ class Cluster:
     def _controller_manager(self) -> list[str]:
         return [
             f"--kubeconfig={self.admin}",
-            f"--controllers={','.join(CONTROLLERS)}",
+            f"--controllers={','.join(self._controllers)}",
             f"--bind-address={HOST}",
             f"--secure-port={free_ports(1)[0]}",
             "--leader-elect=false",

@@ -24,6 +24,8 @@ FLAGS = ("--metrics-addr=0", "--health-addr=0", "--max-retry-delay=1s", f"--watc
 
 
 class RealFlux(Flux):
+    interval = "1s"
+
     def __init__(
         self, user: AppUser, artifacts: Artifacts, definitions: Iterable[str], cluster: Cluster, folder: Path
     ) -> None:
@@ -56,7 +58,7 @@ class RealFlux(Flux):
 
     async def select(self, source: Repository, tag: str | None = None, meanwhile: Meanwhile = None) -> None:
         if source.kind == "HelmChart":
-            spec = {"interval": "1s", **self.servers.spec(source)}
+            spec = {"interval": self.interval, **self.servers.spec(source)}
             await self.user.apply(self._manifest(source, {}) | {"kind": "HelmRepository", "spec": spec})
         await super().select(source, tag)
 
@@ -84,7 +86,7 @@ class RealFlux(Flux):
     def _manifest(self, source: Repository, spec: Object) -> Object:
         chart = {"chart": source.name, "sourceRef": {"kind": "HelmRepository", "name": source.name}}
         found = chart if source.kind == "HelmChart" else self.servers.spec(source)
-        manifest = super()._manifest(source, {**spec, **found, "interval": "1s"})
+        manifest = super()._manifest(source, {**spec, **found})
         manifest["metadata"]["labels"] = {LABEL: "true"}
         return manifest
 

@@ -76,7 +76,7 @@ class Servers:
         await self._git(name, "fast-import", "--quiet", "--force", given=script)
         return f"sha1:{(await self._git(name, 'rev-parse', 'main')).decode().strip()}"
 
-    async def _git(self, name: str, *words: str, given: bytes = b"") -> bytes:
+    async def _git(self, name: str, *words: str, given: bytes | None = None) -> bytes:
         pipe, plain = asyncio.subprocess.PIPE, {"PATH": os.environ["PATH"], "GIT_CONFIG_NOSYSTEM": "1"}
         process = await asyncio.create_subprocess_exec(
             "git", *words, cwd=self._folder / name, env=plain, stdin=pipe, stdout=pipe, stderr=pipe

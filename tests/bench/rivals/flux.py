@@ -1,0 +1,69 @@
+"""Flux's kustomize and helm controllers as sides, set up for speed. Ready means that the objects are ready."""
+
+from __future__ import annotations
+
+import os
+from collections.abc import AsyncIterator
+from contextlib import asynccontextmanager
+
+from tests.bench.process import running
+from tests.bench.rivals.loads import NAMESPACE, Chart, Load, Manifests
+from tests.bench.rivals.sides import Operator, Side, Start, order
+from tests.bench.rivals.stage import WORKERS, Stage, definitions
+from tests.bench.rivals.watched import watching
+from tests.support.component.user import Object
+
+INTERVAL = "10m"
+"""The default of a Component."""
+SHORT_REQUEUE = "--requeue-dependency=250ms"
+"""Flux does not watch a dependency. By default, it looks again after 30 seconds."""
+
+
+class Kustomizations(Operator):
+    VARIABLE, API, PLURAL = "KUSTOMIZE_CONTROLLER", "kustomize.toolkit.fluxcd.io/v1", "kustomizations"
+    FLAGS = (f"--concurrent-ssa={WORKERS}",)
+
+    def orders(self, load: Manifests, _version: str) -> list[Object]:
+        spec = {"sourceRef": {"kind": "GitRepository", "name": load.name}, "interval": INTERVAL}
+        spec |= {"prune": True, "wait": True}
+        return [
+            order(
+                self.API, "Kustomization", name, path=f"apps/{name}", dependsOn=[{"name": after}] * bool(after), **spec
+            )
+            for name, _, after in load.folders
+        ]
+
+
+class HelmReleases(Operator):
+    VARIABLE, API, PLURAL = "HELM_CONTROLLER", "helm.toolkit.fluxcd.io/v2", "helmreleases"
+    FLAGS = ("--feature-gates=CacheSecretsAndConfigMaps=true",)
+
+    def orders(self, load: Chart, version: str) -> list[Object]:
+        spec = {"chartRef": {"kind": "HelmChart", "name": load.name}, "interval": INTERVAL}
+        return [order(self.API, "HelmRelease", load.name, values=load.values(version), **spec)]
+
+    def shows(self, _status: Object, _revision: str) -> bool:
+        """Only the values change, and the generation follows them."""
+        return True
+
+
+def flux_for(load: Load, *flags: str) -> dict[str, Start]:
+    """Returns the side `flux`, if a variable names the controller for this load."""
+    side = HelmReleases if isinstance(load, Chart) else Kustomizations
+    program = os.environ.get(side.VARIABLE)
+
+    @asynccontextmanager
+    async def start(stage: Stage) -> AsyncIterator[Side]:
+        crds = definitions(f"{side.VARIABLE}_CRDS")
+        assert crds, f"{side.VARIABLE}_CRDS is not set: name the file with the CRDs of {side.VARIABLE}"
+        for text in crds:
+            await stage.admin.install(text)
+        own = {"KUBECONFIG": str(await stage.account("flux")), "HOME": str(stage.folder), "TMPDIR": str(stage.folder)}
+        command = [program, "--metrics-addr=0", "--health-addr=0", f"--concurrent={WORKERS}", *side.FLAGS, *flags]
+        async with (
+            running(command, stage.folder / "flux.log", environ=own) as process,
+            watching(stage.admin.client, f"/apis/{side.API}/namespaces/{NAMESPACE}/{side.PLURAL}") as watched,
+        ):
+            yield side(stage, watched, {"flux": [process.child.pid]})
+
+    return {"flux": start} if program else {}

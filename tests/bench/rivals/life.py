@@ -1,0 +1,130 @@
+"""One side applies a load, changes it and deletes it. After each phase, the objects in the cluster must prove that."""
+
+from __future__ import annotations
+
+import time
+from collections import Counter
+from collections.abc import AsyncIterator
+from contextlib import asynccontextmanager, nullcontext
+
+import yaml
+
+from tests.bench.figures import Figure
+from tests.bench.rivals.loads import FIRST, SECOND, Chart, Load, warm_up
+from tests.bench.rivals.sides import Helm, Side, Start
+from tests.bench.rivals.stage import Stage
+from tests.e2e.installing import expected
+from tests.e2e.waiting import until
+from tests.support.component.user import Object
+
+
+class Life:
+    """`objects` has the manifests of each version."""
+
+    def __init__(self, stage: Stage, load: Load, objects: dict[str, list[Object]]) -> None:
+        self._stage, self._load, self._objects = stage, load, objects
+
+    @asynccontextmanager
+    async def started(self, start: Start) -> AsyncIterator[Side]:
+        """Starts new processes, so that no run gains from the caches of an earlier one."""
+        tiny = warm_up(self._load)
+        async with start(self._stage) as side:
+            async with self._stage.publishing(tiny, FIRST) as revision:
+                await side.roll_out(tiny, FIRST, revision)
+            await side.delete(tiny)
+            yield side
+
+    async def whole(self, side: Side) -> list[Figure]:
+        return [*await self.apply(side), *await self.change(side), *await self.delete(side)]
+
+    async def apply(self, side: Side) -> list[Figure]:
+        async with self._stage.publishing(self._load, FIRST) as revision:
+            pass
+        async with self._cost(side, "apply") as figures:
+            began = time.monotonic()
+            await side.roll_out(self._load, FIRST, revision)
+            figures.append(Figure("apply", time.monotonic() - began, "seconds"))
+        await self._check(FIRST)
+        return figures
+
+    async def change(self, side: Side) -> list[Figure]:
+        stays = nullcontext(self._stage.flux.revision(self._load.source, FIRST))
+        source = stays if isinstance(self._load, Chart) else self._stage.publishing(self._load, SECOND)
+        async with self._cost(side, "change") as figures, source as revision:
+            began = time.monotonic()
+            await side.roll_out(self._load, SECOND, revision)
+            figures.append(Figure("change", time.monotonic() - began, "seconds"))
+        await self._check(SECOND)
+        return figures
+
+    async def delete(self, side: Side) -> list[Figure]:
+        async with self._cost(side, "delete") as figures:
+            began = time.monotonic()
+            await side.delete(self._load)
+            figures.append(Figure("delete", time.monotonic() - began, "seconds"))
+        left = [item for item, live in await self._pairs(SECOND) if live]
+        forgotten = [expected.key(item) for item in left if not _may_stay(item)]
+        assert not forgotten, f"the deletion leaves {forgotten[:10]}"
+        for item in left:
+            await self._stage.admin.remove(item)
+        await until(self._nothing_left)
+        return [*figures, *(Figure(f"memory_{name}", peak, "MB") for name, peak in side.memory().items())]
+
+    @asynccontextmanager
+    async def _cost(self, side: Side, phase: str) -> AsyncIterator[list[Figure]]:
+        """Yields a list, and adds the cost of the block to it. That includes the Events that come after its end."""
+        await self._stage.requests()
+        figures, before = [], side.cpu() | {"plane": self._stage.cpu()}
+        yield figures
+        requests = await self._stage.requests()
+        after, verbs = side.cpu() | {"plane": self._stage.cpu()}, Counter()
+        for (_, verb, _), count in requests.items():
+            verbs["reads" if verb in ("get", "list", "watch") else "writes"] += count
+        figures += [Figure(f"{phase}_cpu_{name}", after[name] - before[name], "cpu-seconds") for name in after]
+        figures += [Figure(f"{phase}_{name}", count, "requests") for name, count in verbs.items()]
+        figures.append(Figure(f"{phase}_requests", requests.total(), "requests"))
+        figures += [Figure(f"{phase}:{':'.join(key)}", count, "requests") for key, count in sorted(requests.items())]
+
+    async def _check(self, version: str) -> None:
+        for item, live in await self._pairs(version):
+            if not expected.events(item):
+                assert live, f"{expected.key(item)} is missing"
+                # A chart may generate values, and the API server rewrites some of its fields.
+                known = not isinstance(self._load, Chart) or item["metadata"]["name"].endswith("-bench")
+                assert not known or _contains(live, item), f"{expected.key(item)} is not at {version}: {live}"
+
+    async def _nothing_left(self) -> bool:
+        return not any(live for _, live in await self._pairs(SECOND))
+
+    async def _pairs(self, version: str) -> list[tuple[Object, Object | None]]:
+        """Returns each manifest with its live object."""
+        live = {}
+        for kind in {item["kind"] for item in self._objects[version]}:
+            live |= {(kind, one["metadata"]["name"]): one for one in await self._stage.admin.every(kind)}
+        return [(item, live.get((item["kind"], item["metadata"]["name"]))) for item in self._objects[version]]
+
+
+async def prepared(stage: Stage, load: Load) -> Life:
+    for one in (load, warm_up(load)):
+        await stage.release(one)
+    if not isinstance(load, Chart):
+        return Life(stage, load, {version: load.objects(version) for version in (FIRST, SECOND)})
+    helm, objects = Helm(stage.folder, stage.cluster.admin), {}
+    flags = "--include-crds", "--skip-tests", *await expected.capabilities(stage.admin.client)
+    for version in (FIRST, SECOND):
+        printed = await helm.with_chart("template", load, version, *flags)
+        objects[version] = [item for item in yaml.load_all(printed, expected.Loader) if item]
+    return Life(stage, load, objects)
+
+
+def _may_stay(item: Object) -> bool:
+    return expected.kept(item) or bool(expected.events(item)) or item["kind"] == "CustomResourceDefinition"
+
+
+def _contains(live: object, wanted: object) -> bool:
+    """The items of a list lack their kind."""
+    if isinstance(wanted, dict) and isinstance(live, dict):
+        return all(_contains(live.get(key), wanted[key]) for key in wanted.keys() - {"apiVersion", "kind"})
+    if isinstance(wanted, list) and isinstance(live, list):
+        return len(live) == len(wanted) and all(map(_contains, live, wanted))
+    return live == wanted

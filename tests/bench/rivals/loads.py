@@ -1,0 +1,149 @@
+"""What each side installs, in two versions: folders of manifests, or a chart."""
+
+from __future__ import annotations
+
+import json
+from collections.abc import Callable
+from pathlib import Path
+from typing import NamedTuple
+
+import yaml
+
+from tests.support.artifacts import Repository, pack
+from tests.support.component.user import Object, marks
+
+NAMESPACE = "bench"
+FIRST, SECOND = "v1", "v2"
+WAVES = 10
+
+
+class Folder(NamedTuple):
+    """Becomes a Component or a Kustomization. `objects` returns its manifests for a version."""
+
+    name: str
+    objects: Callable[[str], list[Object]]
+    after: str = ""
+    """The folder that must be ready first."""
+
+
+class Manifests(NamedTuple):
+    """One Git repository with all folders. A change is a new commit."""
+
+    name: str
+    folders: list[Folder]
+    as_waves: bool = False
+    """The folders are the waves of one Component. Flux has no waves, so it still needs a Kustomization for each."""
+
+    @property
+    def source(self) -> Repository:
+        return Repository(self.name, "GitRepository", NAMESPACE)
+
+    def objects(self, version: str) -> list[Object]:
+        return [item for folder in self.folders for item in folder.objects(version)]
+
+    def releases(self) -> dict[str, bytes]:
+        return {version: pack(self._files(version)) for version in (FIRST, SECOND)}
+
+    def _files(self, version: str) -> dict[str, str]:
+        return {
+            f"apps/{folder.name}/all.yaml": yaml.dump_all(folder.objects(version), Dumper=_Dumper)
+            for folder in self.folders
+        }
+
+
+class Chart(NamedTuple):
+    """A chart in a Helm repository. A change is one new value, for a ConfigMap that is added to the chart."""
+
+    name: str
+    files: dict[str, bytes]
+    given: Object
+    """The user's values."""
+
+    @property
+    def source(self) -> Repository:
+        return Repository(self.name, "HelmChart", NAMESPACE)
+
+    def values(self, version: str) -> Object:
+        return self.given | {"global": self.given.get("global", {}) | {"bench": version}}
+
+    def releases(self) -> dict[str, bytes]:
+        return {FIRST: pack({f"{self.name}/{path}": data for path, data in self.files.items()})}
+
+
+Load = Manifests | Chart
+
+
+class _Dumper(yaml.CSafeDumper):
+    def ignore_aliases(self, data: object) -> bool:
+        return True
+
+
+def chart(folder: Path, values: Object) -> Chart:
+    files = {str(file.relative_to(folder)): file.read_bytes() for file in folder.rglob("*") if file.is_file()}
+    return _chart(yaml.safe_load(files["Chart.yaml"])["name"], files, values)
+
+
+def waves(count: int) -> Manifests:
+    """ConfigMaps in ten waves. All of them change."""
+
+    def wave(number: int) -> Folder:
+        names, order = [f"map-{one}" for one in range(number, count, WAVES)], marks({"apply_order": number})
+        after = f"wave-{number - 1}" if number else ""
+        return Folder(f"wave-{number}", lambda version: [_map(name, version, order) for name in names], after)
+
+    return Manifests("waves", [wave(number) for number in range(min(WAVES, count))], as_waves=True)
+
+
+def chain(count: int) -> Manifests:
+    """Each folder has one ConfigMap, and depends on the one before."""
+    links = [_single(f"link-{number}", f"link-{number - 1}" if number else "") for number in range(count)]
+    return Manifests(f"chain-{count}", links)
+
+
+def small(count: int) -> Manifests:
+    """Independent applications of ten objects and six kinds. Their ConfigMaps and images change."""
+    return Manifests(f"small-{count}", [_application(f"app-{number}") for number in range(count)])
+
+
+def warm_up(load: Load) -> Load:
+    """Returns a tiny load of the same sort. It lets a side finish its start before the measurement."""
+    if isinstance(load, Manifests):
+        return Manifests("warm-up", [_single("warm-up-0"), _single("warm-up-1")])
+    return _chart("warm-up", {"Chart.yaml": b"{apiVersion: v2, name: warm-up, version: 1.0.0}"}, {})
+
+
+def _chart(name: str, files: dict[str, bytes], values: Object) -> Chart:
+    added = json.dumps(_map(f"{name}-bench", "{{ .Values.global.bench }}"))
+    return Chart(name, files | {"templates/bench.yaml": added.encode()}, values)
+
+
+def _single(name: str, after: str = "") -> Folder:
+    return Folder(name, lambda version: [_map(name, version)], after)
+
+
+def _application(name: str) -> Folder:
+    labels, reading = {"app": name}, {"apiGroups": [""], "resources": ["pods"], "verbs": ["get"]}
+
+    def objects(version: str) -> list[Object]:
+        pod = {"metadata": {"labels": labels}, "spec": {"containers": [{"name": "app", "image": f"app:{version}"}]}}
+        return [
+            *(_map(f"{name}-{number}", version) for number in range(4)),
+            *(_object("v1", "Secret", f"{name}-{number}", data={"text": "dGV4dA=="}) for number in range(2)),
+            _object("v1", "ServiceAccount", name),
+            _object("rbac.authorization.k8s.io/v1", "Role", name, rules=[reading]),
+            # Headless, because the control plane has only 254 addresses.
+            _object("v1", "Service", name, spec={"clusterIP": "None", "selector": labels, "ports": [{"port": 80}]}),
+            _object("apps/v1", "Deployment", name, spec={"selector": {"matchLabels": labels}, "template": pod}),
+        ]
+
+    return Folder(name, objects)
+
+
+def _map(name: str, version: str, annotations: Object | None = None) -> Object:
+    made = _object("v1", "ConfigMap", name, data={"version": version, "text": "x" * 100})
+    made["metadata"] |= {"annotations": annotations} if annotations else {}
+    return made
+
+
+def _object(api: str, kind: str, name: str, **content: object) -> Object:
+    return {"apiVersion": api, "kind": kind, "metadata": {"name": name, "namespace": NAMESPACE}, **content}

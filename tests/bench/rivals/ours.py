@@ -1,0 +1,94 @@
+"""The Component operator as a side: replicas of the webhooks with default settings, and a real Metacontroller."""
+
+from __future__ import annotations
+
+import asyncio
+from collections.abc import AsyncIterator
+from contextlib import AsyncExitStack, asynccontextmanager, closing, suppress
+from itertools import cycle
+
+from hooks.component.model.names import API_VERSION
+from hooks.component.names import ACCOUNT, operator_names
+from hooks.component.names import NAMESPACE as OPERATOR_NAMESPACE
+from hooks.manifests import composite_controllers
+from tests.bench.process import Process, running
+from tests.bench.rivals.loads import NAMESPACE, Chart, Load
+from tests.bench.rivals.sides import Operator, order
+from tests.bench.rivals.stage import CHART, Stage
+from tests.bench.rivals.watched import Watched, watching
+from tests.bench.shipped import PYTHON, metacontroller_flags
+from tests.e2e.controlplane.cluster import HOST, free_ports
+from tests.e2e.installed import BINARY, MC_ACCOUNT, MC_NAMESPACE, install_controllers
+from tests.support.component.user import Object
+
+
+class Ours(Operator):
+    def __init__(self, stage: Stage, watched: Watched, replicas: list[Process], metacontroller: Process) -> None:
+        pids = {"hooks": [one.child.pid for one in replicas], "metacontroller": [metacontroller.child.pid]}
+        super().__init__(stage, watched, pids)
+        self._replicas = replicas
+
+    def orders(self, load: Load, version: str) -> list[Object]:
+        def component(name: str, path: str, **spec: object) -> Object:
+            return order(API_VERSION, "Component", name, sourceRef=load.source.ref, path=path, **spec)
+
+        if isinstance(load, Chart):
+            return [component(load.name, load.name, values=load.values(version))]
+        if load.as_waves:
+            return [component(load.name, "apps")]
+        return [
+            component(one.name, f"apps/{one.name}", **({"dependencies": [{"name": one.after}]} if one.after else {}))
+            for one in load.folders
+        ]
+
+    async def calls(self) -> list[float]:
+        """Returns the number of passes so far, for each replica."""
+        pages = [await one.metrics() for one in self._replicas]
+        return [page.total("component_hook_duration_seconds_count", hook="sync finalize") for page in pages]
+
+
+@asynccontextmanager
+async def ours(stage: Stage, replicas: int = 1) -> AsyncIterator[Ours]:
+    async with AsyncExitStack() as opened:
+        ports = free_ports(2 * replicas + 1)
+        kubeconfig, hooks = await stage.cluster.account(OPERATOR_NAMESPACE, ACCOUNT), []
+        (empty := stage.folder / "empty").mkdir(exist_ok=True)
+        for number in range(replicas):
+            port, metrics = ports[number], ports[replicas + number]
+            command = [PYTHON, "-m", "hooks", "serve", "--operator=component", f"--kubeconfig={kubeconfig}"]
+            command += [f"--port={port}", f"--metrics-port={metrics}", f"--config-dir={empty}", f"--secret-dir={empty}"]
+            hooks.append(
+                await opened.enter_async_context(running(command, stage.folder / f"hooks-{number}.log", metrics))
+            )
+        address = ports[0] if replicas == 1 else await opened.enter_async_context(_service(ports[:replicas]))
+        await install_controllers(stage.admin.client, composite_controllers(operator_names(f"http://{HOST}:{address}")))
+        for one in hooks:
+            await one.ready("serving")
+        command = [BINARY, f"--kubeconfig={await stage.cluster.account(MC_NAMESPACE, MC_ACCOUNT)}"]
+        command += [
+            *metacontroller_flags(CHART),
+            f"--metrics-address={HOST}:{ports[-1]}",
+            "--health-probe-bind-address=0",
+        ]
+        process = await opened.enter_async_context(running(command, stage.folder / "metacontroller.log", ports[-1]))
+        path = f"/apis/{API_VERSION}/namespaces/{NAMESPACE}/components"
+        yield Ours(stage, await opened.enter_async_context(watching(stage.admin.client, path)), hooks, process)
+
+
+@asynccontextmanager
+async def _service(ports: list[int]) -> AsyncIterator[int]:
+    """Yields one port for all replicas. Like a Service, it chooses a replica for each connection, not for each call."""
+    turns = cycle(ports)
+
+    async def copy(reader: asyncio.StreamReader, writer: asyncio.StreamWriter) -> None:
+        with closing(writer), suppress(OSError):
+            while data := await reader.read(1 << 16):
+                writer.write(data)
+                await writer.drain()
+
+    async def connect(reader: asyncio.StreamReader, writer: asyncio.StreamWriter) -> None:
+        answers, calls = await asyncio.open_connection(HOST, next(turns))
+        await asyncio.gather(copy(reader, calls), copy(answers, writer))
+
+    with closing(await asyncio.start_server(connect, HOST, 0)) as server:
+        yield server.sockets[0].getsockname()[1]

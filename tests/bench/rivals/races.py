@@ -1,0 +1,176 @@
+"""The scenarios. Each figure, and each ratio within a run, is the median of RUNS runs."""
+
+from __future__ import annotations
+
+import json
+import os
+from collections.abc import Awaitable, Callable
+from functools import partial
+from pathlib import Path
+from statistics import median
+
+from tests.bench.figures import Figure
+from tests.bench.rivals import loads
+from tests.bench.rivals.flux import SHORT_REQUEUE, flux_for
+from tests.bench.rivals.life import Life, prepared
+from tests.bench.rivals.ours import ours
+from tests.bench.rivals.sides import Start, helm, plain
+from tests.bench.rivals.stage import Stage, staged
+from tests.support.component.user import Object
+
+RUNS = int(os.environ.get("RUNS") or 3)
+PHASES = ("apply", "change", "delete")
+
+
+class Run(dict[str, Figure]):
+    """The figures of one run, by name."""
+
+    def add(self, side: str, figures: list[Figure]) -> None:
+        self.update({f"{side}_{one.name}": one._replace(name=f"{side}_{one.name}") for one in figures})
+
+    def total(self, *names: str) -> float:
+        return sum(self[name].value for name in names)
+
+    def note(self, name: str, value: float, unit: str, limit: float | None = None) -> None:
+        self[name] = Figure(name, value, unit, limit)
+
+    def ratio(self, name: str, above: list[str], below: list[str], limit: float | None = None) -> None:
+        self.note(name, self.total(*above) / self.total(*below), "times", limit)
+
+
+async def chart() -> list[Figure]:
+    load = loads.chart(Path(os.environ["CHART"]), json.loads(os.environ.get("CHART_VALUES") or "{}"))
+    async with staged() as stage:
+        life = await prepared(stage, load)
+
+        async def once() -> Run:
+            run = await _race(life, {"ours": ours, "helm": helm, **flux_for(load)})
+            run.ratio("apply_to_helm", ["ours_apply"], ["helm_apply"], 1)
+            run.ratio("change_to_helm", ["ours_change"], ["helm_change"])
+            return run
+
+        return await _medians(once)
+
+
+async def waves(count: int) -> list[Figure]:
+    load = loads.waves(count)
+    async with staged() as stage:
+        sides = {"ours": ours, "plain": plain, **flux_for(load, SHORT_REQUEUE)}
+        return await _medians(partial(_race, await prepared(stage, load), sides))
+
+
+async def chain(count: int, flux_flags: tuple[str, ...] = (SHORT_REQUEUE,)) -> list[Figure]:
+    load = loads.chain(count)
+    async with staged() as stage:
+        life = await prepared(stage, load)
+        single = await prepared(stage, loads.chain(1)) if count > 1 else life
+
+        async def once() -> Run:
+            run = Run()
+            async with life.started(ours) as side:
+                run.add("ours", await life.whole(side))
+                await single.apply(side)
+                run.add("single", (await single.delete(side))[:1])
+            await _race(life, {"plain": plain, **flux_for(load, *flux_flags)}, run)
+            run.ratio("delete_to_single", ["ours_delete"], ["single_delete"], 2)
+            return run
+
+        return await _medians(once)
+
+
+async def default_chain(count: int) -> list[Figure]:
+    """Leaves Flux its default `--requeue-dependency`. It then waits for minutes."""
+    return await chain(count, ())
+
+
+async def small(count: int) -> list[Figure]:
+    load = loads.small(count)
+    async with staged() as stage:
+        life = await prepared(stage, load)
+
+        async def once() -> Run:
+            run = await _race(life, {"ours": ours, "plain": plain, **flux_for(load)})
+            run.note("requests_until_ready", run.total("ours_apply_requests") / count, "per-component", 35)
+            cpu = [[f"{side}_{phase}_cpu_plane" for phase in ("apply", "delete")] for side in ("ours", "plain")]
+            run.ratio("plane_cpu_to_plain", *cpu, 3.5)
+            return run
+
+        return await _medians(once)
+
+
+async def growth(count: int) -> list[Figure]:
+    """Compares the CPU time for each small Component with that at a tenth of their number."""
+    sizes = {"tenth": max(1, count // 10), "all": count}
+
+    async def once() -> Run:
+        run = Run()
+        for name, size in sizes.items():
+            async with staged() as stage:
+                await _race(await prepared(stage, loads.small(size)), {name: ours}, run)
+
+        def each(name: str, parts: tuple[str, ...]) -> float:
+            return run.total(*(f"{name}_{phase}_cpu_{part}" for phase in PHASES for part in parts)) / sizes[name]
+
+        for name, parts in {"operator": ("hooks", "metacontroller"), "plane": ("plane",)}.items():
+            run.note(f"{name}_cpu_each_to_tenth", each("all", parts) / each("tenth", parts), "times", 1.3)
+        return run
+
+    return await _medians(once)
+
+
+async def replicas(count: int) -> list[Figure]:
+    """Runs the small Components with one replica of the webhooks, and with two behind one address."""
+    async with staged() as stage:
+        life = await prepared(stage, loads.small(count))
+
+        async def once() -> Run:
+            run, results = Run(), []
+            for name, number in (("one", 1), ("two", 2)):
+                async with life.started(partial(ours, replicas=number)) as side:
+                    run.add(name, [*await life.apply(side), *await life.change(side)])
+                    results.append(await _results(stage))
+                    run.add(name, await life.delete(side))
+                    calls = await side.calls()
+            run.note("calls_of_busier_replica", 100 * max(calls) / sum(calls), "percent", 75)
+            differing = sum(one != two for one, two in zip(*results, strict=True))
+            run.note("different_results", differing, "components", 0)
+            for what in ("reads", "writes"):
+                one, two = (run.total(*(f"{name}_{phase}_{what}" for phase in PHASES)) for name in ("one", "two"))
+                run.note(f"extra_{what}", (two - one) / count, "per-component")
+            return run
+
+        return await _medians(once)
+
+
+async def _results(stage: Stage) -> list[Object]:
+    """Returns what each Component says of itself and of its dependents, without times and digests."""
+
+    def result(status: Object) -> Object:
+        records = [[one.get(key) for key in ("kind", "name", "phase", "status")] for one in status["inventory"]]
+        conditions = [[one[key] for key in ("type", "status", "reason")] for one in status["conditions"]]
+        kept = {key: status[key] for key in ("state", "revision", "lastAppliedRevision")}
+        return {"inventory": records, "conditions": conditions, **kept}
+
+    return [result(item["status"]) for item in await stage.admin.every("Component")]
+
+
+async def _race(life: Life, sides: dict[str, Start], run: Run | None = None) -> Run:
+    """Lets the sides take turns. Only the programs of one side run at a time."""
+    run = Run() if run is None else run
+    for name, start in sides.items():
+        async with life.started(start) as side:
+            run.add(name, await life.whole(side))
+    if "flux" in sides:
+        for phase in ("apply", "change"):
+            run.ratio(f"{phase}_to_flux", [f"ours_{phase}"], [f"flux_{phase}"], 0.8)
+    return run
+
+
+async def _medians(once: Callable[[], Awaitable[Run]]) -> list[Figure]:
+    """A sort of request that a run did not make counts as zero."""
+    runs = [await once() for _ in range(RUNS)]
+    known = {name: figure for run in runs for name, figure in run.items()}
+    return [
+        figure._replace(value=median(run[name].value if name in run else 0 for run in runs))
+        for name, figure in known.items()
+    ]

@@ -1,0 +1,151 @@
+"""The control plane that all sides of a scenario use in turn, with its audit log and Flux's sources."""
+
+from __future__ import annotations
+
+import asyncio
+import json
+import os
+from collections import Counter
+from collections.abc import AsyncIterator
+from contextlib import AsyncExitStack, asynccontextmanager
+from pathlib import Path
+from tempfile import TemporaryDirectory
+
+import yaml
+
+from hooks.clock import SystemClock
+from hooks.component.names import ACCOUNT
+from hooks.component.names import NAMESPACE as OPERATOR_NAMESPACE
+from tests.bench.process import cpu_seconds
+from tests.bench.rivals.loads import NAMESPACE, Load
+from tests.bench.rivals.watched import meanwhile, watching
+from tests.bench.rivals.workloads import GROUPS, report_ready
+from tests.bench.shipped import workers
+from tests.e2e.components import install_components
+from tests.e2e.controlplane.cluster import Cluster
+from tests.e2e.flux import controller
+from tests.e2e.installing.absent import WITHOUT_WEBHOOKS
+from tests.support.artifacts import GROUP, KINDS, Flux, listening
+from tests.support.component.app import AppUser
+from tests.support.component.user import Object
+
+CHART = "component-operator"
+WORKERS = workers(CHART)
+"""Each side works on as many things at a time."""
+CONTROLLERS = ("garbage-collector-controller", "clusterrole-aggregation-controller")
+AUDIT = """
+apiVersion: audit.k8s.io/v1
+kind: Policy
+omitStages: [RequestReceived, ResponseStarted]
+rules: [{level: Metadata, userGroups: ["system:serviceaccounts"]}]
+"""
+"""Only the sides use ServiceAccounts."""
+QUIET = 0.4
+"""Seconds without a request after which a side has sent its queued Events."""
+
+
+class Admin(AppUser):
+    async def every(self, kind: str) -> list[Object]:
+        """Returns the objects of a kind in all Namespaces."""
+        resource = await self._find(kind)
+        found = await self._objects.list(resource, self._soon()) if resource else []
+        assert isinstance(found, list), found
+        return found
+
+    async def remove(self, item: Object) -> None:
+        """Deletes an object with one request."""
+        resource, meta = await self._resource(item["kind"]), item["metadata"]
+        place = f"namespaces/{meta.get('namespace', NAMESPACE)}/" if resource.namespaced else ""
+        root = "apis" if "/" in item["apiVersion"] else "api"
+        answer = await self.client.delete(f"/{root}/{item['apiVersion']}/{place}{resource.plural}/{meta['name']}")
+        assert answer.is_success, answer.text
+
+
+class Stage:
+    def __init__(self, cluster: Cluster, admin: Admin, flux: Flux) -> None:
+        self.cluster, self.admin, self.flux = cluster, admin, flux
+        self.folder = cluster.folder
+        self._audit = cluster.folder / "audit.log"
+        self._read = 0
+
+    async def account(self, name: str) -> Path:
+        """Returns a kubeconfig with all rights. The audit log shows its requests under this name."""
+        account = {"kind": "ServiceAccount", "name": name, "namespace": "default"}
+        binding = {"apiVersion": "rbac.authorization.k8s.io/v1", "kind": "ClusterRoleBinding"}
+        binding |= {"subjects": [account], "roleRef": {"kind": "ClusterRole", "name": "cluster-admin"}}
+        await self.admin.apply(
+            {"apiVersion": "v1", "kind": "ServiceAccount", "metadata": {"name": name}},
+            binding | {"metadata": {"name": f"bench-{name}"}},
+        )
+        return await self.cluster.account("default", name)
+
+    async def release(self, load: Load) -> None:
+        """Puts the versions of a load on the server of its source."""
+        for version, archive in load.releases().items():
+            await self.flux.release(load.source, version, archive)
+
+    @asynccontextmanager
+    async def publishing(self, load: Load, version: str) -> AsyncIterator[str]:
+        """Yields the revision as soon as the source shows it. So the source controller's time counts for no side."""
+        source = load.source
+
+        def shown(item: Object | None) -> bool:
+            artifact = (item or {}).get("status", {}).get("artifact")
+            return bool(artifact) and artifact["revision"] == self.flux.revision(source, version)
+
+        path = f"/apis/{GROUP}/v1/namespaces/{NAMESPACE}/{KINDS[source.kind][1]}"
+        async with watching(self.admin.client, path) as sources, asyncio.TaskGroup() as group:
+            group.create_task(self.flux.select(source, version))
+            await asyncio.sleep(0)  # the revision depends on the tag that the task selects
+            await sources.until([source.name], shown)
+            yield self.flux.revision(source, version)
+
+    def cpu(self) -> float:
+        return sum(map(cpu_seconds, self.cluster.pids))
+
+    async def requests(self) -> Counter[tuple[str, str, str]]:
+        """Waits until the sides are quiet. Returns their requests since the last call, by user, verb and resource."""
+        before = -1
+        while before < (size := self._audit.stat().st_size):
+            before = size
+            await asyncio.sleep(QUIET)
+        with self._audit.open("rb") as log:
+            log.seek(self._read)
+            text = log.read().rpartition(b"\n")[0]
+        self._read += len(text) + bool(text)
+        return Counter(_request(json.loads(line)) for line in text.splitlines())
+
+
+def _request(event: Object) -> tuple[str, str, str]:
+    user, target = event["user"]["username"], event.get("objectRef", {"resource": "discovery"})
+    user = "hooks" if user.endswith(f":{OPERATOR_NAMESPACE}:{ACCOUNT}") else user.rpartition(":")[2]
+    verb = "dry-run" if "dryRun=" in event["requestURI"] else event["verb"]
+    return user, verb, "/".join(filter(None, (target.get("resource"), target.get("subresource"))))
+
+
+def definitions(variable: str) -> list[str]:
+    """Returns the CRDs in the file that an environment variable names."""
+    text = Path(os.environ[variable]).read_text() if os.environ.get(variable) else ""
+    return [json.dumps(item) for item in yaml.load_all(text, yaml.CSafeLoader) if item]
+
+
+@asynccontextmanager
+async def staged() -> AsyncIterator[Stage]:
+    async with AsyncExitStack() as opened:
+        folder = Path(opened.enter_context(TemporaryDirectory(prefix="bench-")))
+        (folder / "everybody.yaml").write_text(AUDIT)
+        audit = f"--audit-policy-file={folder / 'everybody.yaml'}", "--audit-log-maxsize=100000"
+        cluster = Cluster(folder, *audit, WITHOUT_WEBHOOKS, controllers=CONTROLLERS)
+        opened.callback(cluster.stop)
+        await asyncio.to_thread(cluster.start)
+        kube = await opened.enter_async_context(cluster.client())
+        await install_components(kube)
+        admin = Admin(kube, SystemClock(), str, None)
+        await admin.apply({"apiVersion": "v1", "kind": "Namespace", "metadata": {"name": NAMESPACE}})
+        await opened.enter_async_context(meanwhile(*(report_ready(kube, plural) for plural in GROUPS)))
+        played = admin, await opened.enter_async_context(listening()), definitions("SOURCE_CONTROLLER_CRDS")
+        real = controller.real_flux(*played, cluster, folder)
+        flux = await opened.enter_async_context(real) if controller.BINARY else Flux(*played)
+        flux.interval = "1h"  # a poll would disturb the measurement
+        await flux.install()
+        yield Stage(cluster, admin, flux)
