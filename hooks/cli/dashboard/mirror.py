@@ -4,7 +4,9 @@ from __future__ import annotations
 
 import json
 from collections.abc import Callable
+from typing import Generic, TypeVar
 
+from hooks.cli.shared.cluster import PAGE
 from hooks.clock import Clock
 from hooks.http import AsyncClient, HTTPError, Response
 from hooks.kube import Unusable
@@ -18,39 +20,54 @@ RETRY_REFUSED = 30.0
 """Seconds between attempts for a kind that is not installed or not allowed."""
 
 
-class Mirror:
-    """`items` are the objects by UID. They stay while `problem` says why they may be stale."""
+T = TypeVar("T")
 
-    def __init__(self, kube: AsyncClient, path: str, changed: Callable[[], None], fields: str = "") -> None:
+
+class Mirror(Generic[T]):
+    """`items` have what `keep` makes of each object, by UID. They stay while `problem` says why they may be stale."""
+
+    def __init__(
+        self, kube: AsyncClient, path: str, keep: Callable[[Raw], T], changed: Callable[[], None], fields: str = ""
+    ) -> None:
         self._kube = kube
         self._path = path
+        self._keep = keep
         self._changed = changed
         self._query = {"fieldSelector": fields} if fields else {}
-        self.items: dict[str, Raw] = {}
+        self._version = ""
+        """Where the next watch starts. Empty if a list must come first."""
+        self.items: dict[str, T] = {}
         self.problem = ""
         self.status: int | None = None
-        """That of the last response, 0 if there was none, and None during the first request."""
+        """That of the last response, 0 if there was none, and None during the first list."""
 
     async def follow(self, clock: Clock) -> None:
         """Runs until it is cancelled."""
         while True:
             try:
-                await self._list_and_watch()
+                if self._version or await self._list():
+                    await self._watch()
             except (HTTPError, OSError, Unusable, ValueError, KeyError) as fault:
-                self.status = 0
+                self.status, self._version = 0, ""
                 self.problem = f"the request to the Kubernetes API failed: {str(fault) or type(fault).__name__}"
-            self._changed()
             await clock.sleep(RETRY_REFUSED if self.status in (403, 404) else RETRY)
 
-    async def _list_and_watch(self) -> None:
-        answer = await self._kube.get(self._path, params=self._query, timeout=30)
-        if not await self._accepted(answer):
-            return
-        listed = answer.json()
-        self.items = {item["metadata"]["uid"]: item for item in listed["items"] or ()}
-        self._changed()
-        since = listed["metadata"]["resourceVersion"]
-        query = self._query | {"watch": "true", "resourceVersion": since, "timeoutSeconds": str(WATCH)}
+    async def _list(self) -> bool:
+        found: dict[str, T] = {}
+        query = self._query | {"limit": PAGE}
+        while (answer := await self._kube.get(self._path, params=query, timeout=30)).status_code == 200:
+            page = answer.json()
+            found |= {item["metadata"]["uid"]: self._keep(item) for item in page["items"] or ()}
+            if not page["metadata"].get("continue"):
+                self._version = page["metadata"]["resourceVersion"]
+                self._replace(found)
+                break
+            query["continue"] = page["metadata"]["continue"]
+        return await self._accepted(answer)
+
+    async def _watch(self) -> None:
+        query = self._query | {"watch": "true", "resourceVersion": self._version, "timeoutSeconds": str(WATCH)}
+        query["allowWatchBookmarks"] = "true"
         async with self._kube.stream("GET", self._path, params=query, timeout=WATCH + 30) as watch:
             if await self._accepted(watch):
                 rest = b""
@@ -62,16 +79,25 @@ class Mirror:
     def _take(self, change: Raw) -> None:
         """Applies a change. After one of the type ERROR, the server ends the watch."""
         item = change["object"]
+        self._version = "" if change["type"] == "ERROR" else item["metadata"]["resourceVersion"]
         if change["type"] == "DELETED":
             self.items.pop(item["metadata"]["uid"], None)
+            self._changed()
         elif change["type"] in ("ADDED", "MODIFIED"):
-            self.items[item["metadata"]["uid"]] = item
-        self._changed()
+            self.items[item["metadata"]["uid"]] = self._keep(item)
+            self._changed()
+
+    def _replace(self, items: dict[str, T]) -> None:
+        if items or self.items:
+            self.items = items
+            self._changed()
 
     async def _accepted(self, answer: Response) -> bool:
         self.status, self.problem = answer.status_code, ""
+        if self.status != 200:
+            self._version = ""
         if self.status == 404:
-            self.items = {}
+            self._replace({})
         elif self.status != 200:
             await answer.aread()
             self.problem = trouble(answer).text

@@ -1,16 +1,12 @@
 // Draws the state that the command serves. Others write its texts, so they enter the page only as textContent.
 const EVERY = 500;
-const MOST = 500;
+const REST = 4; // After a slow answer, it waits this many times as long, so that the command does not need a whole core.
 const LOST = "The command that serves this page does not answer. Start it again, and open the address that it prints.";
-const TONES = new Map([
-  ["Failed", "bad"], ["Error", "bad"], ["Pending", "idle"], ["Active", "warn"],
-  ["Deleting", "leaving"], ["Deleted", "leaving"], ["DeletionPending", "leaving"],
-]);
 
 const byId = (id) => document.getElementById(id);
-const tone = (object) => (object.ready ? "good" : TONES.get(object.phase) ?? "busy");
 const clock = (time) => new Date(time).toLocaleTimeString("en-GB");
-let state = { source: "", loading: true, problems: [], objects: [], events: [], calls: null };
+let state = { source: "", loading: true, problems: [], objects: [], found: 0, tones: {}, events: [], calls: null };
+let wake = () => {};
 
 function element(tag, className, textContent = "") {
   return Object.assign(document.createElement(tag), { className, textContent });
@@ -40,7 +36,7 @@ function fill(id, items, make) {
 
 function objectRow(object) {
   const made = row(
-    tone(object),
+    object.tone,
     ["quiet", object.kind],
     ["name", object.name],
     ["quiet", object.place],
@@ -82,39 +78,35 @@ function share([name, count]) {
   return made;
 }
 
-function note(found) {
-  if (found > MOST) return `${found - MOST} more objects. Use the filter to find them.`;
-  if (found || state.problems.length) return "";
+function note(total) {
+  const more = state.found - state.objects.length;
+  if (more) return `${more} more objects. Use the filter to find them.`;
+  if (state.found || state.problems.length) return "";
   if (state.loading) return "Reading the cluster…";
-  return state.objects.length ? "No object matches the filter." : "No objects yet. They appear when you apply them.";
+  return total ? "No object matches the filter." : "No objects yet. They appear when you apply them.";
 }
 
 function draw() {
-  const words = byId("filter").value.toLowerCase().split(/\s+/);
-  const matches = (item) => words.every((word) => Object.values(item).join(" ").toLowerCase().includes(word));
-  const several = new Set(state.objects.map((object) => object.namespace).filter(Boolean)).size > 1;
-  const placed = (item) => ({ ...item, place: several && item.namespace ? `in ${item.namespace}` : "" });
-  const labelled = (object) => (tone(object) === "warn" ? { ...object, words: "not ready" } : object);
-  const count = (name) => state.objects.filter((object) => tone(object) === name).length;
-  const objects = state.objects.map(labelled).filter(matches);
-  const failed = count("bad") ? `, ${count("bad")} failed` : "";
+  const placed = (item) => ({ ...item, place: state.namespaces > 1 && item.namespace ? `in ${item.namespace}` : "" });
+  const count = (name) => state.tones[name] ?? 0;
+  const total = Object.values(state.tones).reduce((sum, some) => sum + some, 0);
+  const remarks = (count("bad") ? `, ${count("bad")} failed` : "") + (state.loading ? ", still reading" : "");
   byId("source").textContent = `Cluster at ${state.source}`;
-  byId("summary").textContent = state.objects.length ? `${count("good")} of ${state.objects.length} ready${failed}` : "";
-  byId("note").textContent = note(objects.length);
+  byId("summary").textContent = total ? `${count("good")} of ${total} ready${remarks}` : "";
+  byId("note").textContent = note(total);
   byId("cloud").hidden = !state.calls;
   fill("bar", ["good", "busy", "leaving", "warn", "bad", "idle"].map((name) => [name, count(name)]), share);
   fill("problems", state.problems, (text) => element("li", "", text));
-  fill("objects", objects.slice(0, MOST).map(placed), objectRow);
-  fill("events", state.events.filter(matches).map(placed), eventRow);
+  fill("objects", state.objects.map(placed), objectRow);
+  fill("events", state.events.map(placed), eventRow);
   fill("calls", (state.calls ?? []).filter((call) => byId("reads").checked || call.method !== "GET"), callRow);
 }
 
-async function refresh() {
-  const fresh = await fetch("state", { signal: AbortSignal.timeout(15000) })
+async function refresh(filter) {
+  const fresh = await fetch(`state?${new URLSearchParams({ filter })}`, { signal: AbortSignal.timeout(15000) })
     .then((answer) => answer.json())
     .catch(() => null);
   const next = fresh ?? { ...state, problems: [LOST] };
-  setTimeout(refresh, EVERY);
   document.body.classList.toggle("lost", !fresh);
   if (JSON.stringify(next) !== JSON.stringify(state)) {
     state = next;
@@ -122,5 +114,14 @@ async function refresh() {
   }
 }
 
-document.addEventListener("input", draw);
-refresh();
+byId("reads").addEventListener("input", draw);
+byId("filter").addEventListener("input", () => wake());
+for (;;) {
+  const [filter, began] = [byId("filter").value, performance.now()];
+  await refresh(filter).catch(reportError);
+  if (filter !== byId("filter").value) continue;
+  await new Promise((resolve) => {
+    wake = resolve;
+    setTimeout(resolve, Math.min(Math.max(EVERY, REST * (performance.now() - began)), 10 * EVERY));
+  });
+}

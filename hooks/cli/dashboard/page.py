@@ -42,7 +42,9 @@ def app(board: Board, calls: Calls | None) -> Starlette:
             return PlainTextResponse("Open this page at 127.0.0.1 or localhost.", 403, HEADERS)
         path = request.path_params["path"]
         if path == "state":
-            state = board.state() | {"calls": await calls.newest() if calls else None}
+            state = board.state(request.query_params.get("filter", "")) | {
+                "calls": await calls.newest() if calls else None
+            }
             if calls and state["calls"] is None:
                 state["problems"].append("the simulated cloud does not answer: check --simulator or SIMULATOR_ADMIN")
             return Response(json.dumps(state), 200, HEADERS, "application/json")

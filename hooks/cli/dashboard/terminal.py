@@ -21,7 +21,7 @@ async def show(rows: Callable[[], list[Row]], clock: Clock, console: Console | N
         while True:
             now = rows()
             if now != before and console.is_interactive:
-                live.update(_tree(now), refresh=True)
+                live.update(_tree(now[: console.height + 1]), refresh=True)
             elif now != before:
                 for row in _changes(before, now):
                     console.print(_line(f"{row.kind} {row.namespace}/{row.name}", row), soft_wrap=True)

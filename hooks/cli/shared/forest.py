@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 from collections import defaultdict
-from collections.abc import Iterable, Iterator
+from collections.abc import Callable, Iterable, Iterator
 from typing import NamedTuple
 
 from hooks.cli.shared.hierarchy import Key, Member
@@ -25,9 +25,9 @@ class Node(NamedTuple):
 class Forest:
     """Shows each member once. An object of a Component that is no member is shown as its record."""
 
-    def __init__(self, members: Iterable[Member]) -> None:
+    def __init__(self, members: Iterable[Member], inventory: Callable[[Member], list[Record]] = records) -> None:
         self._members = {one.key: one for one in sorted(members, key=_order)}
-        inventories = {key: records(one) for key, one in self._members.items() if key.is_component}
+        inventories = {key: inventory(one) for key, one in self._members.items() if key.is_component}
         holders = self._holders(inventories)
         self._below: dict[Key | None, list[Member | Record]] = defaultdict(list)
         for key, one in self._members.items():
@@ -62,7 +62,7 @@ class Forest:
                 yield (node := stack.pop())
                 if isinstance(node.one, Member):
                     seen.add(key := node.one.key)
-                    below = [one for one in self._below[key] if isinstance(one, Record) or one.key not in seen]
+                    below = [one for one in self._below.get(key, ()) if isinstance(one, Record) or one.key not in seen]
                     stack += (Node(one, key, (*node.last, one is below[-1])) for one in reversed(below))
 
 
