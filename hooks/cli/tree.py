@@ -39,17 +39,18 @@ def run(args: Namespace) -> int:
 
 
 async def work(objects: Objects, namespace: str, args: Namespace) -> int:
-    reader = Reader(objects)
-    survey = await surveyed(reader, namespace)
-    roots = await named(reader, namespace, args) if args.names else None
-    if roots is None and for_components(args):
-        if failure := survey.unread.get(COMPONENT.kind):
-            raise CommandError(f"cannot list the kind {COMPONENT.kind}: {failure.text}")
-        roots = [one for one in survey.members.values() if one.key.is_component]
-    nodes = _arrange(await _with_inventories(reader, survey.members, roots), roots)
+    with objects.cluster.progress.shown():
+        reader = Reader(objects)
+        survey = await surveyed(reader, namespace)
+        roots = await named(reader, namespace, args) if args.names else None
+        if roots is None and for_components(args):
+            if failure := survey.unread.get(COMPONENT.kind):
+                raise CommandError(f"cannot list the kind {COMPONENT.kind}: {failure.text}")
+            roots = [one for one in survey.members.values() if one.key.is_component]
+        nodes = _arrange(await _with_inventories(reader, survey.members, roots), roots)
+        elsewhere = await _elsewhere(objects, nodes, namespace)
     # The inventory of a Component tells enough about the objects that cannot be read.
     problems = [] if roots is not None and all(one.key.is_component for one in roots) else survey.problems
-    elsewhere = await _elsewhere(objects, nodes, namespace)
     if args.output == "json":
         print(json.dumps({"objects": list(map(_json, nodes)), "elsewhere": elsewhere, "unread": problems}, indent=2))
     elif nodes:
@@ -93,7 +94,7 @@ async def _elsewhere(objects: Objects, nodes: list[Node], namespace: str) -> dic
     if not (namespace and shown):
         return {}
     try:
-        below = Forest((await objects.family("")).members.values()).walk(shown.values())
+        below = Forest((await objects.family("", slim=True)).members.values()).walk(shown.values())
     except CommandError:
         return None
     others = {node.one.key for node in below} - shown.keys()

@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 import json
+from collections import defaultdict
 from collections.abc import Collection, Iterable, Iterator, Mapping
 from copy import deepcopy
 
@@ -11,7 +12,6 @@ from hooks.aruba.engine.decide.failures import CREATING
 from hooks.aruba.model.annotations import ADOPTION_POLICY, RESOURCE_ID, RESOURCE_NAME
 from hooks.aruba.model.catalog import Catalog
 from hooks.aruba.model.failure import Cause
-from hooks.aruba.model.kind import Kind
 from hooks.aruba.model.long_form import named_references
 from hooks.aruba.model.phases import API_VERSION
 from hooks.aruba.model.published import repeats
@@ -19,13 +19,14 @@ from hooks.contract.replies import RelatedRule
 from hooks.contract.requests import Parent, Related
 from hooks.meta.conditions import by_type
 from hooks.meta.deadline import Deadline
-from hooks.meta.labels import selects
 from hooks.meta.objects import Raw
 from hooks.meta.outcomes import KubeFailure, Patched, Stale
 from hooks.runtime.ports import KubePort
 
 Key = tuple[str, str, str]
 """Plural, namespace, name."""
+_Mark = tuple[str, ...]
+"""What a rule of `customize` selects by: plural, namespace and name; or plural and `label=value`."""
 LAST_APPLIED = "kubectl.kubernetes.io/last-applied-configuration"
 _CAUSES = (Cause.SEMANTIC, Cause.NOT_READY, Cause.TRANSIENT, Cause.CONFLICT, Cause.ACCOUNT, Cause.FORBIDDEN)
 _REFUSALS = frozenset(CREATING[cause].reason for cause in _CAUSES)
@@ -40,15 +41,21 @@ class Objects(KubePort):
         self._catalog = catalog
         self._plurals = {kind.names.kind: kind.names.plural for kind in catalog}
         self._items: dict[Key, Raw] = {}
+        self._marked: dict[_Mark, dict[Key, None]] = defaultdict(dict)
+        self._watchers: dict[_Mark, dict[Key, None]] = defaultdict(dict)
+        self._changed: set[_Mark] = set()
+        self._unstamped: list[Key] = []
+        self.names: dict[str, str] = {}
+        """`namespace/name` by the ID of the resource."""
         self._spaces = dict(spaces)
         self._writes = 0
         self.events: list[tuple[str, str]] = []
-        self.deleted: list[Key] = []
+        self.deleted: dict[Key, None] = {}
         """The objects whose deletion this plan asks for, in that order."""
         self.refused: dict[Key, int] = {}
         """The generation that the cloud has refused."""
         for item in found:
-            self._items[self.key(item)] = deepcopy(item)
+            self._put(self.key(item), item)
             status = item.get("status") or {}
             ready = by_type(status.get("conditions")).get("Ready", {})
             if ready.get("reason") in _REFUSALS and status.get("nextAttemptTime"):
@@ -68,7 +75,7 @@ class Objects(KubePort):
         old = self._items.get(key)
         if old is None:
             meta = given | {"namespace": key[1], "uid": f"planned-{len(self._items)}", "generation": 1}
-            self._items[key] = {**deepcopy(manifest), "metadata": {**meta, "creationTimestamp": now}, "status": None}
+            self._write(key, {**deepcopy(manifest), "status": None}, meta | {"creationTimestamp": now})
         else:
             meta, before = dict(old["metadata"]), applied_before(old)
             for part in ("annotations", "labels"):
@@ -84,8 +91,7 @@ class Objects(KubePort):
                 meta["annotations"].get(one) != (old["metadata"].get("annotations") or {}).get(one) for one in _IDENTITY
             ):
                 self.refused.pop(key, None)
-            self._items[key] = {**old, "metadata": meta, "spec": spec}
-        self._touch(key)
+            self._write(key, {**old, "spec": spec}, meta)
         return key
 
     def _is_same(self, kind: str, spec: Raw, stored: Raw | None) -> bool:
@@ -103,36 +109,40 @@ class Objects(KubePort):
 
     def delete_all(self, manifests: Iterable[Raw], namespaces: Collection[str]) -> list[Key]:
         """Asks for deletions like `kubectl delete`. Dependents that are being deleted already take part."""
-        keys = [key for key in map(self.key, manifests) if key in self._items]
-        keys += [key for key in self._items if key[1] in namespaces]
-        self.deleted = [
-            key for key in self.concerned(keys) if key in keys or self._items[key]["metadata"].get("deletionTimestamp")
-        ]
+        keys = dict.fromkeys(key for key in map(self.key, manifests) if key in self._items)
+        keys |= dict.fromkeys(key for key in self._items if key[1] in namespaces)
+        for key in self.concerned(keys):
+            if key in keys or self._items[key]["metadata"].get("deletionTimestamp"):
+                self._ask_to_delete(key)
         return list(self.deleted)
+
+    def _ask_to_delete(self, key: Key) -> None:
+        if key not in self.deleted:
+            self.deleted[key] = None
+            self._unstamped.append(key)
 
     def stamp_deletions(self, now: str) -> list[Key]:
         """Sets the deletionTimestamps that were asked for. Returns the objects that got one."""
-        fresh = [k for k in self.deleted if k in self._items and "deletionTimestamp" not in self._items[k]["metadata"]]
+        asked, self._unstamped = self._unstamped, []
+        fresh = [key for key in asked if key in self._items and "deletionTimestamp" not in self._items[key]["metadata"]]
         for key in fresh:
-            self._touch(key)
-            self._items[key]["metadata"]["deletionTimestamp"] = now
+            self._write(key, self._items[key], {"deletionTimestamp": now})
         return fresh
 
     def remove(self, key: Key) -> None:
-        del self._items[key]
-
-    def names(self) -> dict[str, str]:
-        """Returns `namespace/name` by the ID of the resource."""
-        ids = {key: (item.get("status") or {}).get("resourceID") for key, item in self._items.items()}
-        return {one.lower(): f"{key[1]}/{key[2]}" for key, one in ids.items() if one}
+        item = self._items.pop(key)
+        self.names.pop(_resource_id(item), None)
+        for mark in _marks(key, item):
+            del self._marked[mark][key]
+            self._changed.add(mark)
 
     def concerned(self, applied: Iterable[Key]) -> list[Key]:
         """Returns the applied objects and all that refer to one of them, directly or indirectly."""
         found = dict.fromkeys(applied)
-        for _ in range(len(self._items)):
-            more = [key for key in self._items if key not in found and any(k in found for k in self._refers(key))]
-            if not more:
-                break
+        waiting = {key: set(self._refers(key)) for key in self._items if key not in found}
+        while more := [
+            key for key, named in waiting.items() if key not in found and not found.keys().isdisjoint(named)
+        ]:
             found.update(dict.fromkeys(more))
         return list(found)
 
@@ -143,32 +153,51 @@ class Objects(KubePort):
             if field.to is not None:
                 yield self._plurals[field.to.kind], ref.namespace, ref.name
 
-    def related(self, kind: Kind, parent: Parent) -> Related:
-        """Returns the related objects that Metacontroller would send with this one."""
+    def related(self, key: Key, parent: Parent) -> Related:
+        """Returns the related objects that Metacontroller would send with this one, and watches them for it."""
         groups: Related = {}
-        for rule in related(kind, self._catalog, parent):
+        for rule in related(self._catalog[self._items[key]["kind"]], self._catalog, parent):
             if rule.resource == "namespaces":
                 groups["Namespace.v1"] = {name: self._spaces[name] for name in rule.names or () if name in self._spaces}
                 continue
-            for key, item in self._items.items():
-                group = groups.setdefault(f"{item['kind']}.{API_VERSION}", {}) if key[0] == rule.resource else None
-                if group is not None and _is_selected(rule, key, item):
-                    group[f"{key[1]}/{key[2]}"] = item
+            for mark in _selected(rule):
+                self._watchers[mark][key] = None
+                for other in self._marked.get(mark, ()):
+                    item = self._items[other]
+                    groups.setdefault(f"{item['kind']}.{API_VERSION}", {})[f"{other[1]}/{other[2]}"] = item
         return groups
+
+    def woken(self) -> set[Key]:
+        """Returns the objects with a related one that has changed since their last pass."""
+        changed, self._changed = self._changed, set()
+        return {key for mark in changed for key in self._watchers.pop(mark, ())}
 
     def write_status(self, key: Key, status: Raw) -> bool:
         """Writes the status. Returns whether it has changed."""
         item = self._items[key]
         if item.get("status") == status:
             return False
-        self._items[key] = {**item, "status": status}
-        self._touch(key)
+        self._write(key, {**item, "status": status}, {})
         return True
 
-    def _touch(self, key: Key) -> None:
+    def _write(self, key: Key, item: Raw, metadata: Raw) -> None:
         self._writes += 1
-        item = self._items[key]
-        self._items[key] = {**item, "metadata": {**item["metadata"], "resourceVersion": f"planned-{self._writes}"}}
+        version = {"resourceVersion": f"planned-{self._writes}"}
+        self._put(key, {**item, "metadata": item["metadata"] | metadata | version})
+
+    def _put(self, key: Key, item: Raw) -> None:
+        """Stores an object, which nobody may change afterwards."""
+        before, marks = self._items.get(key), _marks(key, item)
+        for mark in _marks(key, before) - marks if before else ():
+            del self._marked[mark][key]
+            self._changed.add(mark)
+        for mark in marks:
+            self._marked[mark][key] = None
+        self._changed |= marks
+        self._items[key] = item
+        self.names.pop(_resource_id(before or {}), None)
+        if resource_id := _resource_id(item):
+            self.names[resource_id] = f"{key[1]}/{key[2]}"
 
     # The methods of `KubePort`
 
@@ -191,8 +220,7 @@ class Objects(KubePort):
         for part, changes in (("annotations", annotations), ("labels", labels)):
             kept = {**(meta.get(part) or {}), **changes}
             meta[part] = {key: value for key, value in kept.items() if value is not None}
-        self._items[plural, namespace, name] = {**item, "metadata": meta}
-        self._touch((plural, namespace, name))
+        self._write((plural, namespace, name), item, meta)
         return Patched(self._items[plural, namespace, name])
 
     async def set_finalizers(
@@ -226,12 +254,14 @@ class Objects(KubePort):
         return False
 
     async def list_objects(self, plural: str, selector: str, deadline: Deadline) -> list[Raw] | KubeFailure:
-        return [item for key, item in self._items.items() if key[0] == plural and selects(selector, item)]
+        label, is_set, values = selector.partition(" in (")
+        labels = [f"{label}={value}" for value in values.removesuffix(")").split(",")] if is_set else [selector]
+        return [self._items[key] for one in dict.fromkeys(labels) for key in self._marked.get((plural, one), ())]
 
     async def delete(
         self, plural: str, namespace: str, name: str, uid: str, deadline: Deadline
     ) -> Stale | KubeFailure | None:
-        self.deleted += [] if (plural, namespace, name) in self.deleted else [(plural, namespace, name)]
+        self._ask_to_delete((plural, namespace, name))
         return None
 
     def record_event(self, raw: Raw, kind: str, warning: bool, reason: str, message: str) -> None:
@@ -260,8 +290,19 @@ def _merge(old: Raw | None, new: Raw | None, before: Raw | None) -> Raw:
     return merged
 
 
-def _is_selected(rule: RelatedRule, key: Key, item: Raw) -> bool:
+def _resource_id(item: Raw) -> str:
+    return str((item.get("status") or {}).get("resourceID") or "").lower()
+
+
+def _marks(key: Key, item: Raw) -> set[_Mark]:
+    """Every object has the empty label, as the empty selector selects all."""
     labels = item["metadata"].get("labels") or {}
-    expected = (rule.labelSelector or {}).get("matchLabels") or {}
-    named = rule.names is None or (key[2] in rule.names and rule.namespace in (None, key[1]))
-    return named and all(labels.get(label) == value for label, value in expected.items())
+    return {key, (key[0], ""), *((key[0], f"{label}={value}") for label, value in labels.items())}
+
+
+def _selected(rule: RelatedRule) -> list[_Mark]:
+    """A rule of the engine has names or one label."""
+    if rule.names is not None:
+        return [(rule.resource, rule.namespace or "", name) for name in rule.names]
+    ((label, value),) = (rule.labelSelector or {})["matchLabels"].items()
+    return [(rule.resource, f"{label}={value}")]

@@ -2,10 +2,12 @@
 
 from __future__ import annotations
 
-from collections.abc import Iterable
+import heapq
+from collections.abc import Callable, Iterable
 from datetime import datetime, timedelta
 from enum import StrEnum
 from functools import partial
+from math import ceil
 from typing import NamedTuple
 
 from hooks.aruba.engine.read.policies import EngineSettings
@@ -19,11 +21,14 @@ from hooks.aruba.planning.values import Value, changed_values, created_values
 from hooks.contract.replies import FinalizeReply, RetryLater
 from hooks.contract.requests import Parent, SyncCall
 from hooks.meta.deadline import Deadline
+from hooks.meta.objects import Raw
 from hooks.meta.times import format_time
 
-QUIET = timedelta(minutes=5)
-"""The simulation ends after this time without a change."""
-LONGEST = timedelta(hours=2)
+QUIET = 300
+"""The simulation ends after these seconds without a change."""
+LONGEST = 7200
+RESYNC = QUIET - 60
+MOMENT = 0.01
 BUDGET = 22.0
 
 
@@ -71,6 +76,35 @@ class Outcome(NamedTuple):
     goal: str = "Ready"
 
 
+class _Agenda:
+    """The next pass of each object. Those that are due at the same time run in the order of their arrival."""
+
+    def __init__(self) -> None:
+        self.places: dict[Key, int] = {}
+        self._due: dict[Key, float] = {}
+        self._heap: list[tuple[float, int, Key]] = []
+        self._last = 0.0, -1
+
+    def add(self, key: Key, due: float) -> None:
+        if key not in self._due or due < self._due[key]:
+            self._due[key] = due
+            heapq.heappush(self._heap, (due, self.places.setdefault(key, len(self.places)), key))
+
+    def wake(self, key: Key) -> None:
+        """Gives an object a pass in this round or, if its turn is over, in the next one."""
+        now, place = self._last
+        self.add(key, now if self.places.get(key, place + 1) > place else now + MOMENT)
+
+    def next(self, before: float) -> tuple[float, Key] | None:
+        while self._heap and self._heap[0][0] < before:
+            due, place, key = heapq.heappop(self._heap)
+            if self._due.get(key) == due:
+                del self._due[key]
+                self._last = due, place
+                return due, key
+        return None
+
+
 class Player:
     """One simulation."""
 
@@ -86,19 +120,22 @@ class Player:
         self._ports = Ports(resources, objects, clock)
         self.planned: list[Planned] = []
 
-    async def run(self, keys: list[Key]) -> None:
-        """Runs the passes when they are due. After a change all objects are due, because any may refer to that one."""
-        due = dict.fromkeys(keys, self._clock.at)
-        last = start = self._clock.at
-        while due and self._clock.at - last < QUIET and self._clock.at - start < LONGEST:
-            due |= dict.fromkeys(self._objects.stamp_deletions(format_time(self._clock.at)), self._clock.at)
-            key = min(due, key=lambda one: due[one])
-            self._clock.at = max(self._clock.at, due[key])
+    async def run(self, keys: list[Key], passed: Callable[[], None]) -> None:
+        """Runs the passes when they are due. A change wakes its object and those that have it as a related one."""
+        agenda, start, last = _Agenda(), self._clock.at, 0.0
+        for key in (*keys, *self._objects.stamp_deletions(format_time(start))):
+            agenda.add(key, 0.0)
+        while found := agenda.next(min(last + QUIET, LONGEST)):
+            now, key = found
+            self._clock.at = start + timedelta(seconds=now)
             changed, after = await self._pass(key)
-            due[key] = self._clock.at + timedelta(seconds=max(after, 0.05))
-            if changed:
-                last = self._clock.at
-                due = {one: min(at, self._clock.at + timedelta(seconds=0.01)) for one, at in due.items()}
+            passed()
+            # Whole seconds let the timers of many objects end together, so that their owner has one pass for all.
+            agenda.add(key, ceil(now + max(after, MOMENT)))
+            deleted = self._objects.stamp_deletions(format_time(self._clock.at))
+            for other in (*deleted, *self._objects.woken(), *([key] if changed else ())):
+                agenda.wake(other)
+            last = now if changed else last
 
     async def _pass(self, key: Key) -> tuple[bool, float]:
         """Runs one pass. Returns whether it changed anything, and the seconds until the next one."""
@@ -109,9 +146,9 @@ class Player:
             or (item["metadata"].get("deletionTimestamp") and not finalizing)
             or self._objects.stays_refused(key)
         ):
-            return False, QUIET.total_seconds()
+            return False, LONGEST
         parent = Parent.model_validate(item)
-        call = SyncCall(parent=parent, related=self._objects.related(kind, parent), finalizing=finalizing)
+        call = SyncCall(parent=parent, related=self._objects.related(key, parent), finalizing=finalizing)
         calls, events = len(self._resources.sent), len(self._objects.events)
         deadline = Deadline(self._clock.monotonic() + BUDGET)
         reply = await reconcile(kind, self._catalog, call, self._ports, self._policy, deadline)
@@ -120,9 +157,11 @@ class Player:
             return self._objects.get(key) != item, float(reply.retry_after)
         if isinstance(reply, FinalizeReply) and reply.finalized:
             self._objects.remove(key)
-            return True, LONGEST.total_seconds()
+            return True, LONGEST
         changed = self._objects.write_status(key, {**reply.status, "observedGeneration": parent.metadata.generation})
-        return changed or self._objects.get(key) != item, reply.resyncAfterSeconds or 30.0
+        # Metacontroller's resync shows a waiting object what has changed elsewhere, such as a name that became free.
+        after = reply.resyncAfterSeconds or LONGEST
+        return changed or self._objects.get(key) != item, after if _is_ready(reply.status) else min(after, RESYNC)
 
     def _record(self, key: Key, calls: list[Call], events: list[tuple[str, str]]) -> None:
         kind, item, messages = self._kinds[key[0]], self._objects.get(key) or {}, dict(events)
@@ -131,7 +170,7 @@ class Player:
             if call.method == "DELETE":
                 self.planned.append(step(call, Verb.DESTROY, remark=call.path.rpartition("/")[2]))
             elif self._resources.last_change is not None:
-                fields = tuple(changed_values(kind, *self._resources.last_change, self._objects.names()))
+                fields = tuple(changed_values(kind, *self._resources.last_change, self._objects.names))
                 remark = "drift: somebody changed it in the cloud" if "DriftCorrected" in messages else ""
                 self.planned.append(step(call, Verb.CHANGE, fields, remark))
             else:
@@ -150,19 +189,23 @@ async def play(
     clock: ShadowClock,
     policy: EngineSettings,
     keys: Iterable[Key],
+    passed: Callable[[], None] = lambda: None,
 ) -> tuple[list[Planned], list[Outcome]]:
-    """Returns the actions for these objects in order, and the final status of each."""
+    """Returns the actions for these objects in order, and the final status of each. Calls `passed` after each pass."""
     applied = list(keys)
     player = Player(catalog, objects, resources, clock, policy)
-    await player.run(applied)
+    await player.run(applied, passed)
     kinds = {kind.names.plural: kind.names.kind for kind in catalog}
     return player.planned, [_outcome(kinds[key[0]], key, objects) for key in objects.deleted or applied]
+
+
+def _is_ready(status: Raw) -> bool:
+    return any(c["type"] == "Ready" and c["status"] == "True" for c in status.get("conditions") or ())
 
 
 def _outcome(kind: str, key: Key, objects: Objects) -> Outcome:
     item = objects.get(key) or {}
     status = item.get("status") or {}
-    ready = any(c["type"] == "Ready" and c["status"] == "True" for c in status.get("conditions") or ())
     message = str(status.get("message") or "")
-    done, goal = (not item, "gone") if key in objects.deleted else (ready, "Ready")
+    done, goal = (not item, "gone") if key in objects.deleted else (_is_ready(status), "Ready")
     return Outcome(kind, f"{key[1]}/{key[2]}", str(status.get("phase") or ""), done, message, goal)

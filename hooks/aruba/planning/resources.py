@@ -5,6 +5,7 @@ It reads each collection or resource from the real cloud when the engine first n
 
 from __future__ import annotations
 
+from collections import defaultdict
 from collections.abc import Callable
 from copy import deepcopy
 from datetime import datetime
@@ -49,6 +50,8 @@ class Resources:
         self._reader = reader
         self._clock = clock
         self._rows: dict[_Place, dict[str, Live]] = {}
+        self._places: dict[str, list[_Place]] = defaultdict(list)
+        """The collections that list an ID."""
         self._failed: dict[_Place, Failure] = {}
         self._items: dict[tuple[str, str, str], Live | Failure | None] = {}
         self._made = 0
@@ -105,8 +108,7 @@ class Resources:
         inside = path.split("/")[2].lower() if path.startswith(f"{PROJECTS}/") else ""
         if inside in projects:
             return ProjectVisibility.PROJECT_ANSWERS
-        others = [one for one in projects if one != resource_id.lower()]
-        if not others:
+        if all(one == resource_id.lower() for one in projects):
             return ProjectVisibility.NOTHING_VISIBLE
         return ProjectVisibility.PROJECT_GONE if inside else ProjectVisibility.PROJECT_ANSWERS
 
@@ -141,8 +143,8 @@ class Resources:
         gone = self._rows[tenant, path][resource_id]
         for one in (resource_id, *kind.part_ids(gone)):
             self._deleted.add(one)
-            for listed in self._rows.values():  # an inventory has it too
-                listed.pop(one, None)
+            for place in (*self._places.pop(one, ()), (tenant, path)):  # an inventory has it too
+                self._rows[place].pop(one, None)
         return gone
 
     async def _make(self, tenant: str, call: Call) -> Live | Failure:
@@ -173,6 +175,8 @@ class Resources:
                 self._failed[place] = found
             else:
                 self._rows[place] = {row.id.lower(): row for row in found.rows if row.id.lower() not in self._deleted}
+                for one in self._rows[place]:
+                    self._places[one].append(place)
         return self._failed.get(place) or self._rows[place]
 
     async def _one(self, tenant: str, path: str, resource_id: str) -> Live | Failure | None:

@@ -34,7 +34,8 @@ async def examine(cluster: Cluster, direct: AsyncClient, namespace: str = "") ->
         return
     known, findings = await check_settings(cluster, found.workload)
     settings = known or Settings(namespace=found.namespace)
-    listed = await cluster.items(f"/apis/{API_VERSION}/components")
+    with cluster.progress.shown():
+        listed = await cluster.items(f"/apis/{API_VERSION}/components", slim=True)
     items = listed if isinstance(listed, list) else []
     findings += await _own_rights(cluster, found, settings)
     if found.account:

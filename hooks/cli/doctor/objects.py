@@ -28,7 +28,9 @@ async def objects(cluster: Cluster, catalog: Catalog) -> Objects:
     """Lists all objects and reports those that need attention."""
     findings: list[Finding] = []
     held, stalled, refused, counts = [], [], [], {}
-    for kind, items in (await cluster.objects(catalog)).items():
+    with cluster.progress.shown():
+        listed = await cluster.objects(catalog, slim=True)
+    for kind, items in listed.items():
         if isinstance(items, KubeFailure):
             findings.append(not_checked(f"{kind} objects", items))
         else:

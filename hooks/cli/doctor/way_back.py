@@ -21,7 +21,9 @@ async def way_back(cluster: Cluster, crds: Sequence[Raw], older: Sequence[Raw]) 
     for crd in crds:
         spec, old = crd["spec"], known.get(crd["metadata"]["name"])
         kind = spec["names"]["kind"]
-        items = await cluster.items(f"/apis/{spec['group']}/{spec['versions'][0]['name']}/{spec['names']['plural']}")
+        path = f"/apis/{spec['group']}/{spec['versions'][0]['name']}/{spec['names']['plural']}"
+        with cluster.progress.shown():
+            items = await cluster.items(path)
         if isinstance(items, KubeFailure):
             findings.append(not_checked(f"{kind} objects", items))
             continue

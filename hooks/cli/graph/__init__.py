@@ -38,12 +38,14 @@ def run(args: Namespace) -> int:
 
 async def work(objects: Objects, namespace: str, args: Namespace) -> int:
     reader = Reader(objects)
-    picture, incomplete = await gather(reader, namespace), (await reader.survey(namespace)).incomplete
+    attached = {kind.names.kind for kind in objects.catalog if kind.used_by is not None}
+    with objects.cluster.progress.shown():
+        picture, incomplete = await gather(reader, namespace), (await reader.survey(namespace)).incomplete
+        text = write(untangle(picture, attached), args.format)
     for line in picture.unread:
         print(f"graph: {line}", file=sys.stderr)
     if picture.nodes or not incomplete:
-        attached = {kind.names.kind for kind in objects.catalog if kind.used_by is not None}
-        print(write(untangle(picture, attached), args.format))
+        print(text)
     return 1 if incomplete else 0
 
 

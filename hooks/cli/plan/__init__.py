@@ -10,6 +10,7 @@ import os
 import sys
 from argparse import ArgumentParser, Namespace
 from collections.abc import Iterator, Sequence
+from functools import partial
 from pathlib import Path
 
 import uvloop
@@ -33,6 +34,8 @@ from hooks.cli.shared.cloud import RetryingCloud
 from hooks.cli.shared.cluster import Cluster, add_kubeconfig, at, connection, path_name
 from hooks.cli.shared.inputs import built, named_files
 from hooks.cli.shared.operators import missing
+from hooks.cli.shared.progress import Progress
+from hooks.cli.shared.reader import SCATTERED
 from hooks.clock import SystemClock
 from hooks.component.model.resources import BLUEPRINT, COMPONENT
 from hooks.http import InvalidURL
@@ -104,7 +107,8 @@ def _reports(files: dict[str, Content], notes: list[str], args: Namespace) -> di
     if not args.filename and not args.kustomize:
         raise CannotPlan("name the manifests with -f or -k")
     doubts: list[str] = []
-    given = read_objects(files, doubts.append)
+    with Progress(f"Files to read: {len(files):,}").shown():
+        given = read_objects(files, doubts.append)
     found = [(item["apiVersion"].partition("/")[0], item["kind"]) for _, item in given]
     of_components = args.files or any((one.group, one.kind) in found for one in (COMPONENT, BLUEPRINT))
     if of_components and doubts:
@@ -129,10 +133,11 @@ async def _run_aruba(given: list[tuple[str, Raw]], notes: list[str], args: Names
     if settings.current is None or settings.faults:
         raise CannotPlan(*settings.faults)
     clock = SystemClock()
-    client, namespace = connection(args)
+    client, namespace = connection(args, lean=True)
     async with client, stack.pool() as http, RetryingCloud(settings.current, http, clock, "", _log) as cloud:
         cluster = Cluster(client, clock, args.namespace or namespace)
-        return await plan_aruba(given, cluster, cloud, settings.current, notes, delete=args.delete)
+        with cluster.progress.shown():
+            return await plan_aruba(given, cluster, cloud, settings.current, notes, delete=args.delete)
 
 
 async def plan_aruba(
@@ -151,7 +156,7 @@ async def plan_aruba(
     unserved = sorted({item["kind"] for item in manifests if served.get(item["kind"]) is None})
     catalog = known.only({*served.groups, *(known[kind].group for kind in unserved)})
     others = [item for _, item in given if item.get("apiVersion") != API_VERSION]
-    namespaces = [at(item, "metadata", "name") for item in others if item.get("kind") == "Namespace"]
+    namespaces = {str(at(item, "metadata", "name")) for item in others if item.get("kind") == "Namespace"}
     objects = await shadow(catalog, cluster, manifests)
     admissible = [item for item in manifests if item["kind"] not in unserved]
     notes = [*noted, *await admit(cluster, objects, admissible, namespaces, delete=delete)]
@@ -164,7 +169,8 @@ async def plan_aruba(
     else:
         keys = objects.concerned([objects.apply(item, format_time(time.now())) for item in manifests])
     resources = Resources(catalog, cloud.of, time)
-    planned, outcomes = await play(catalog, objects, resources, time, operator.policy(settings), keys)
+    passed = partial(cluster.progress.count, "Passes simulated")
+    planned, outcomes = await play(catalog, objects, resources, time, operator.policy(settings), keys, passed)
     if failures := resources.unreadable():
         raise CannotPlan(f"cannot read the cloud: {failures[0].text}")
     return report(planned, outcomes, [*notes, *_doubts(manifests, planned, objects)])
@@ -185,11 +191,14 @@ def _doubts(manifests: list[Raw], planned: list[Planned], objects: Objects) -> I
 async def shadow(catalog: Catalog, cluster: Cluster, manifests: list[Raw]) -> Objects:
     """Copies the objects of the cluster. Kinds that are not installed yet have none."""
     found: list[Raw] = []
-    for name, items in (await cluster.objects(await cluster.served(catalog))).items():
+    for name, items in (await cluster.objects(await cluster.served(catalog), slim=True)).items():
         if isinstance(items, KubeFailure):
             raise CannotPlan(f"{name}: {items.text}")
         found += [{"apiVersion": API_VERSION, "kind": name, **item} for item in items or ()]
     spaces = {str(item["metadata"].get("namespace")) for item in (*found, *manifests)}
+    listed = await cluster.items("/api/v1/namespaces") if len(spaces) > SCATTERED else None
+    if isinstance(listed, list):
+        return Objects(catalog, found, {path_name(raw): raw for raw in listed})
     known = {name: await cluster.get(f"/api/v1/namespaces/{name}") for name in sorted(spaces)}
     return Objects(catalog, found, {name: raw for name, raw in known.items() if isinstance(raw, dict)})
 

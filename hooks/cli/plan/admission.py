@@ -2,8 +2,9 @@
 
 from __future__ import annotations
 
+import asyncio
 import re
-from collections.abc import Collection, Sequence
+from collections.abc import AsyncIterator, Collection, Sequence
 
 from hooks.aruba.planning.objects import Objects, applied_before
 from hooks.cli.plan.manifests import CannotPlan
@@ -15,6 +16,8 @@ from hooks.meta.objects import Raw
 from hooks.meta.outcomes import KubeFailure
 from hooks.meta.text import some_of
 
+AT_ONCE = 8
+"""Dry runs at the same time."""
 _QUOTED = r'"((?:[^"\\]|\\.)*)"'
 
 
@@ -24,17 +27,11 @@ async def admit(
     """Returns notes. Raises `CannotPlan` with all refusals. `namespaces` are those that the same files create."""
     notes, refusals = [], []
     unchecked: dict[str, list[str]] = {}
-    for item in manifests:
-        name, key = f"{item['kind']} {path_name(item)}", objects.key(item)
-        live = objects.get(key)
-        if delete and live is None:
+    async for item, answer in _answers(cluster, objects, manifests, namespaces, delete):
+        name = f"{item['kind']} {path_name(item)}"
+        if answer is None:
             notes.append(f"{name} does not exist")
             continue
-        answer = await _dry_run(cluster, key[0], item, live, delete)
-        if at(body(answer), "details", "kind") == "namespaces" and key[1] in namespaces:
-            # The rules of a schema are the same in all Namespaces, and a name clash is found after them.
-            moved = {**item, "metadata": {**item["metadata"], "namespace": "default"}}
-            answer = await _dry_run(cluster, key[0], moved, None, delete)
         for warning in re.findall(_QUOTED, answer.headers.get("Warning", "")):
             notes.append(f"{name}: " + re.sub(r"\\(.)", r"\1", warning))
         if reason := _why_unchecked(answer):
@@ -46,7 +43,34 @@ async def admit(
     return notes + [f"the API server has not checked {some_of(names)}: {why}" for why, names in unchecked.items()]
 
 
-async def _dry_run(cluster: Cluster, plural: str, item: Raw, live: Raw | None, delete: bool) -> Response:
+async def _answers(
+    cluster: Cluster, objects: Objects, manifests: Sequence[Raw], namespaces: Collection[str], delete: bool
+) -> AsyncIterator[tuple[Raw, Response | None]]:
+    """Yields each manifest with the response, or with None if there is nothing to delete."""
+
+    async def ask(item: Raw) -> Response | KubeFailure | None:
+        key = objects.key(item)
+        live = objects.get(key)
+        if delete and live is None:
+            return None
+        answer = await _dry_run(cluster, key[0], item, live, delete)
+        refusal = body(answer) if isinstance(answer, Response) and not answer.is_success else {}
+        if at(refusal, "details", "kind") == "namespaces" and key[1] in namespaces:
+            # The rules of a schema are the same in all Namespaces, and a name clash is found after them.
+            moved = {**item, "metadata": {**item["metadata"], "namespace": "default"}}
+            return await _dry_run(cluster, key[0], moved, None, delete)
+        return answer
+
+    for first in range(0, len(manifests), AT_ONCE):
+        some = manifests[first : first + AT_ONCE]
+        for item, answer in zip(some, await asyncio.gather(*map(ask, some)), strict=True):
+            if isinstance(answer, KubeFailure):
+                raise CannotPlan(answer.text)
+            cluster.progress.count("Manifests checked by the API server", of=len(manifests))
+            yield item, answer
+
+
+async def _dry_run(cluster: Cluster, plural: str, item: Raw, live: Raw | None, delete: bool) -> Response | KubeFailure:
     path = path_of(OURS, plural, item["metadata"]["namespace"], item["metadata"]["name"] if live else None)
     query = {"dryRun": "All", "fieldValidation": "Strict"}
     if delete:
@@ -57,8 +81,6 @@ async def _dry_run(cluster: Cluster, plural: str, item: Raw, live: Raw | None, d
     else:
         new = {**item, "metadata": {**item["metadata"], "resourceVersion": ""}}  # as kubectl does for a backup
         answer = await cluster.ask("POST", path, query=query, content=new, media=JSON)
-    if isinstance(answer, KubeFailure):
-        raise CannotPlan(answer.text)
     return answer
 
 

@@ -16,6 +16,7 @@ from hooks.cli.plan.manifests import CannotPlan
 from hooks.cli.plan.output import Report
 from hooks.cli.render import Folder
 from hooks.cli.shared.cluster import Cluster, connection
+from hooks.cli.shared.progress import Progress
 from hooks.clock import SystemClock
 from hooks.component.model.hiding import Hider
 from hooks.component.model.names import NAME
@@ -54,7 +55,10 @@ async def run(given: Sequence[tuple[str, Raw]], noted: Sequence[str], args: Name
         planner = Planner(settings.current, kube, http, partial(foreign_client, user_agent=NAME), workers, clock)
         async with aclosing(planner):
             try:
-                plans = await planner.plan(read_manifests(given), args.namespace or namespace, files)
+                with (progress := Progress()).shown():
+                    plans = await planner.plan(
+                        read_manifests(given), args.namespace or namespace, files, progress.count
+                    )
             except (BadInput, Impossible) as fault:
                 raise CannotPlan(planner.hider.message(str(fault))) from None
     return report(plans, [*noted, *notes, *planner.notes], planner.hider)

@@ -20,6 +20,7 @@ from hooks.aruba.model.kind import Kind
 from hooks.aruba.model.phases import API_VERSION
 from hooks.aruba.names import NAME
 from hooks.cli.shared.kubeconfigs import find_files, read_context
+from hooks.cli.shared.progress import Progress
 from hooks.clock import Clock, SystemClock
 from hooks.http import AsyncClient, InvalidURL, Response
 from hooks.kube.answers import body, refused_precondition, stale, trouble
@@ -37,12 +38,14 @@ DEFINITIONS = "/apis/apiextensions.k8s.io/v1"
 REQUEST_TIMEOUT = 15.0
 """Seconds."""
 PAGE = "500"
+READ = "Objects read"
 
 
 class Cluster:
-    """Sends requests to any path. `namespace` is that of the kubeconfig's context."""
+    """Sends requests to any path. `namespace` is that of the kubeconfig's context. `progress` counts what it reads."""
 
     def __init__(self, client: AsyncClient, clock: Clock, namespace: str = "default") -> None:
+        self.progress = Progress()
         self.namespace = namespace
         self._wire = Wire(client, clock, None)
         self.clock = clock
@@ -64,24 +67,32 @@ class Cluster:
     async def get(self, path: str, headers: Mapping[str, str] | None = None) -> Raw | KubeFailure | None:
         """Returns the JSON at a path, or None for a 404: the object does not exist, or its kind is not served."""
         answer = await self.ask("GET", path, headers=headers)
+        self.progress.count(READ)
         if isinstance(answer, KubeFailure):
             return answer
         if answer.status_code == 404:
             return None
         return body(answer) if answer.status_code == 200 else trouble(answer)
 
-    async def items(self, path: str, selector: str = "") -> list[Raw] | KubeFailure | None:
-        """Returns all objects of a collection, or None if the API server does not serve it."""
+    async def items(
+        self, path: str, selector: str = "", headers: Mapping[str, str] | None = None, *, slim: bool = False
+    ) -> list[Raw] | KubeFailure | None:
+        """Returns all objects of a collection, or None if the API server does not serve it.
+
+        `slim`: their `managedFields` say only who wrote when, which saves much of the memory.
+        """
         found: list[Raw] = []
         query = {"limit": PAGE} | ({"labelSelector": selector} if selector else {})
         while True:
-            answer = await self.ask("GET", path, query=query)
+            answer = await self.ask("GET", path, query=query, headers=headers)
             if isinstance(answer, KubeFailure):
                 return answer
             if answer.status_code != 200:
                 return None if answer.status_code == 404 else trouble(answer)
             page = body(answer)
-            found += [item for item in page.get("items") or () if isinstance(item, dict)]
+            items = [item for item in page.get("items") or () if isinstance(item, dict)]
+            found += map(_slim, items) if slim else items
+            self.progress.count(READ, len(items))
             token = (page.get("metadata") or {}).get("continue")
             if not token:
                 return found
@@ -114,12 +125,20 @@ class Cluster:
         names = {at(resource, "kind") for resource in at(found, "resources") or ()}
         return catalog.only({kind.group for kind in catalog if str(kind) in names})
 
-    async def objects(self, kinds: Iterable[Kind], namespace: str = "") -> dict[str, list[Raw] | KubeFailure | None]:
+    async def objects(
+        self, kinds: Iterable[Kind], namespace: str = "", *, slim: bool = False
+    ) -> dict[str, list[Raw] | KubeFailure | None]:
         """Lists the objects of each kind in one namespace or in all. The keys are the names of the kinds."""
         listed = list(kinds)
         paths = [path_of(OURS, kind.names.plural, namespace) for kind in listed]
-        found = await asyncio.gather(*(self.items(path) for path in paths))
+        found = await asyncio.gather(*(self.items(path, slim=slim) for path in paths))
         return {kind.names.kind: items for kind, items in zip(listed, found, strict=True)}
+
+
+def _slim(item: Raw) -> Raw:
+    for manager in meta(item).get("managedFields") or ():
+        manager.pop("fieldsV1", None)
+    return item
 
 
 def meta(item: Raw) -> Raw:

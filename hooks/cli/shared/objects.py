@@ -44,9 +44,9 @@ class Objects:
             return path_of(f"/apis/{COMPONENT.api_version}", COMPONENT.plural, key.namespace, key.name or None)
         return path_of(OURS, self.catalog[key.kind].names.plural, key.namespace, key.name or None)
 
-    async def family(self, namespace: str) -> Family:
+    async def family(self, namespace: str, *, slim: bool = False) -> Family:
         """Lists the cloud objects of one namespace, or of all."""
-        listed = await self.cluster.objects(self.catalog, namespace)
+        listed = await self.cluster.objects(self.catalog, namespace, slim=slim)
         if all(items is None for items in listed.values()):
             raise CommandError(f"{self.cluster.server} has no CRDs of this operator: install it, or pass --context")
         found: list[Raw] = []

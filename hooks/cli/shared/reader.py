@@ -13,6 +13,7 @@ from hooks.cli.shared.hierarchy import Key, Member, component_key, member_of
 from hooks.cli.shared.objects import Objects
 from hooks.component.model.resources import COMPONENT
 from hooks.kube.client import METADATA
+from hooks.kube.objects import METADATA_LIST
 from hooks.kube.wire import path_of
 from hooks.meta.objects import Raw
 from hooks.meta.outcomes import KubeFailure
@@ -20,6 +21,8 @@ from hooks.meta.resources import Resources
 
 SINGLY = 3
 """Objects of one collection that are read one by one. After that, the collection is listed."""
+SCATTERED = 30
+"""Requests for one kind in single namespaces. After that, the kind is listed in all, if the user may do so."""
 _PRIVATE = (("", "Secret"), ("", "ConfigMap"))
 """The commands only ask whether these exist, so their content is never fetched."""
 
@@ -89,7 +92,9 @@ class Reader:
         """Returns the objects of a kind in the key's namespace. The key has no name."""
         if collection not in self._lists:
             path = await self._path(collection)
-            items = await self._cluster.items(path) if isinstance(path, str) else path
+            headers = {"Accept": METADATA_LIST} if _is_private(collection) else None
+            self._asked[collection._replace(namespace="")] += 1
+            items = await self._cluster.items(path, headers=headers, slim=True) if isinstance(path, str) else path
             self._lists[collection] = _by_key(collection, items) if isinstance(items, list) else items
         return self._lists[collection]
 
@@ -97,14 +102,16 @@ class Reader:
         """Returns an object, or None if it is certain not to exist."""
         if key in self._singles:
             return self._singles[key]
-        collection, private = key._replace(name=""), (key.group, key.kind) in _PRIVATE
+        collection, everywhere = key._replace(name=""), key._replace(namespace="", name="")
         self._asked[collection] += 1
-        for whole in (collection._replace(namespace=""), collection):
-            due = whole in self._lists or (whole is collection and self._asked[collection] > SINGLY and not private)
+        for whole, most in ((everywhere, SCATTERED), (collection, SINGLY)):
+            # A list of Secrets would show the annotations of all, in which kubectl repeats the content.
+            due = whole in self._lists or (self._asked[whole] > most and key.kind != "Secret")
             if due and not isinstance(items := await self.listed(whole), KubeFailure):
                 return None if items is None else items.get(key)
-        path = await self._path(key) if key.name else None
-        found = await self._cluster.get(path, METADATA if private else None) if isinstance(path, str) else path
+        self._asked[everywhere] += bool(key.namespace)
+        path, headers = await self._path(key) if key.name else None, METADATA if _is_private(key) else None
+        found = await self._cluster.get(path, headers) if isinstance(path, str) else path
         self._singles[key] = found
         return found
 
@@ -143,6 +150,10 @@ class Reader:
             return path_of(root, resource.plural, key.namespace if resource.namespaced else "", key.name or None)
         except ValueError:
             return KubeFailure("this command cannot ask for such a name")
+
+
+def _is_private(key: Key) -> bool:
+    return (key.group, key.kind) in _PRIVATE
 
 
 def _all_refused(found: Iterable[Listed]) -> bool:

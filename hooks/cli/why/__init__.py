@@ -32,9 +32,10 @@ def run(args: Namespace) -> int:
 
 async def work(objects: Objects, namespace: str, args: Namespace) -> int:
     reader = Reader(objects)
-    chosen = await named(reader, namespace, args)
-    chosen = [one for one in chosen if not one.fine] or chosen
-    findings = await search(Inquiry(reader), [Suspect(one.key, one.raw) for one in chosen])
+    with objects.cluster.progress.shown():
+        chosen = await named(reader, namespace, args)
+        chosen = [one for one in chosen if not one.fine] or chosen
+        findings = await search(Inquiry(reader), [Suspect(one.key, one.raw) for one in chosen])
     asked = [one.key for one in chosen]
     if args.output == "json":
         print(json.dumps(output.as_json(asked, findings), indent=2))
@@ -50,6 +51,7 @@ async def search(inquiry: Inquiry, suspects: list[Suspect]) -> dict[Key, Finding
     while stack:
         if (one := stack.pop()).key not in findings:
             findings[one.key] = one if isinstance(one, Finding) else await _examine(inquiry, one)
+            inquiry.reader.objects.cluster.progress.count("Objects examined")
             stack += reversed(findings[one.key].causes)
     return findings
 

@@ -4,7 +4,7 @@ from __future__ import annotations
 
 import json
 from base64 import b64decode
-from collections.abc import Sequence
+from collections.abc import Container, Sequence
 from contextlib import suppress
 from graphlib import CycleError, TopologicalSorter
 from uuid import NAMESPACE_URL, uuid5
@@ -98,15 +98,15 @@ async def _accepted(resource: Resource, obj: Raw, own: OwnObjects, deadline: Dea
     return dict((body(answer) if answer.is_success else obj)["spec"])
 
 
-def refers_to(raw: Raw, given: Sequence[Raw]) -> bool:
-    """Says whether a Component uses one of these Blueprints, Secrets or ConfigMaps."""
+def refers_to(raw: Raw, given: Container[tuple[str, ...]]) -> bool:
+    """Says whether a Component uses one of these Blueprints, Secrets or ConfigMaps: kind, namespace and name."""
     one = read_component(raw)
     if not isinstance(one, Component) or one.spec is None or one.deleting:
         return False
     used = {(kind, one.namespace, name) for kind, name in referred(one.spec)}
     if blueprint := blueprint_of(one.namespace, one.spec.sourceRef):
         used.add((BLUEPRINT.kind, *blueprint))
-    return any(Key.of(obj)[1:] in used for obj in given)
+    return any(key in given for key in used)
 
 
 def in_order(components: Sequence[Raw]) -> list[Raw]:

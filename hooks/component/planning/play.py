@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from collections.abc import AsyncIterator, Iterable, Iterator, Sequence
+from collections.abc import AsyncIterator, Callable, Iterable, Iterator, Sequence
 from dataclasses import dataclass, field, replace
 from datetime import timedelta
 from functools import partial
@@ -55,6 +55,8 @@ from hooks.meta.text import some_of
 PASSES = 100
 PASS_TIME = 300.0
 """Seconds."""
+Count = Callable[[str, int, int], None]
+"""Learns what is counted, how many more are done, and how many there are."""
 
 
 @dataclass
@@ -120,7 +122,9 @@ class Planner:
         await self._sources.aclose()
         await self._remotes.close_unused(keep=0)
 
-    async def plan(self, manifests: Sequence[Manifest], namespace: str, files: Files | None = None) -> list[Planned]:
+    async def plan(
+        self, manifests: Sequence[Manifest], namespace: str, files: Files | None = None, count: Count = lambda *_: None
+    ) -> list[Planned]:
         """Plans the Components among the manifests, and the live ones that use the others. Raises `Impossible`."""
         # Without its UID, which is part of each owner label, all objects would seem to belong to somebody else.
         system = await self._own.get(NAMESPACES, "", "kube-system", self._soon())
@@ -128,7 +132,10 @@ class Planner:
         known = [one for one in manifests if (one.group, one.kind) in given.KINDS]
         if ignored := [str(one) for one in manifests if (one.group, one.kind) not in given.KINDS]:
             self.notes.append(f"the plan does not consider {some_of(ignored)} from the files")
-        objects = [await given.put(one, namespace, self._own, self._soon()) for one in known]
+        objects = []
+        for manifest in known:
+            objects.append(await given.put(manifest, namespace, self._own, self._soon()))
+            count("Manifests checked by the API server", 1, len(known))
         components = [one for one in objects if one["kind"] == COMPONENT.kind]
         if files is not None:
             if not components or any(source_of(one) != source_of(components[0]) for one in components):
@@ -140,8 +147,13 @@ class Planner:
             if isinstance(live, KubeFailure):
                 self.notes.append(f"other Components may use the objects in the files too: {live.text}")
             else:
-                components += [one for one in live if given.refers_to(one, objects)]
-        return [await self._plan(one) for one in given.in_order(components)]
+                keys = {Key.of(one)[1:] for one in objects}
+                components += [one for one in live if given.refers_to(one, keys)]
+        plans, ordered = [], given.in_order(components)
+        for raw in ordered:
+            plans.append(await self._plan(raw))
+            count("Components planned", 1, len(ordered))
+        return plans
 
     async def _plan(self, raw: Raw) -> Planned:
         self._own.seen = seen = Seen()

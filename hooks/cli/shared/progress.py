@@ -1,0 +1,56 @@
+"""Shows on a terminal what a slow command has counted so far."""
+
+from __future__ import annotations
+
+import sys
+from collections import Counter
+from collections.abc import Iterator
+from contextlib import contextmanager
+from threading import Event, Thread
+
+DELAY = 2.0
+"""Seconds. A command that ends sooner shows nothing."""
+EVERY = 0.1
+
+
+class Progress:
+    """One line on stderr, which is erased at the end. `text` is its content."""
+
+    def __init__(self, text: str = "Working") -> None:
+        self.text = text
+        self._counts: Counter[str] = Counter()
+
+    def count(self, what: str, more: int = 1, of: int | None = None) -> None:
+        self._counts[what] += more
+        self.text = f"{what}: {self._counts[what]:,}" + ("" if of is None else f" of {of:,}")
+
+    @contextmanager
+    def shown(self) -> Iterator[None]:
+        """Shows the line during a block, which must not write to stdout."""
+        if not sys.stderr.isatty():
+            yield
+            return
+        ended = Event()
+        thread = Thread(target=self._draw, args=(ended,), daemon=True)  # a plan computes without an `await`
+        thread.start()
+        try:
+            yield
+        finally:
+            ended.set()
+            thread.join()
+
+    def _draw(self, ended: Event) -> None:
+        if ended.wait(DELAY):
+            return
+        from rich.console import Console  # noqa: PLC0415 - quick commands do not pay for the import
+        from rich.live import Live  # noqa: PLC0415 - as above
+        from rich.spinner import Spinner  # noqa: PLC0415 - as above
+
+        console, spinner = Console(file=sys.stderr), Spinner("line", self.text)
+        if not console.is_interactive:
+            return
+        with Live(spinner, console=console, auto_refresh=False, transient=True, redirect_stdout=False) as live:
+            console.show_cursor()  # a command that is killed could not show it again
+            while not ended.wait(EVERY):
+                spinner.update(text=self.text)
+                live.refresh()
