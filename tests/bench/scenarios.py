@@ -51,6 +51,7 @@ SCENARIOS = {
     "rendering": Scenario(rendering),
     "kustomize": Scenario(kustomizing),
     "lookups": Scenario(lookups),
+    "commands": Scenario(commands, (10_000,), default=False),
     "chart": Scenario(races.chart, needs=(*REAL, "CHART")),
     "waves": Scenario(races.waves, (1_000,), needs=REAL),
     "chain": Scenario(races.chain, (10,), needs=REAL),

@@ -1,0 +1,170 @@
+"""The commands as processes, on clusters of several shapes, at one size and at a tenth of it.
+
+A `growth` is the cost of an object in the large cluster, divided by that in the small one, without the start of the
+process. So it is 1 for linear work, and 10 for quadratic work.
+"""
+
+from __future__ import annotations
+
+import asyncio
+import os
+import resource
+import sys
+from collections.abc import AsyncIterator
+from contextlib import AsyncExitStack, asynccontextmanager
+from pathlib import Path
+from subprocess import DEVNULL, PIPE
+from typing import NamedTuple
+
+import yaml
+from starlette.types import Receive, Scope, Send
+
+from hooks.aruba.kinds import discover
+from hooks.aruba.manifests import crds
+from hooks.clock import SystemClock, seeded
+from hooks.component.manifests.kinds import crds as component_crds
+from hooks.http import AsyncClient
+from hooks.local.kubernetes import KubernetesApi, kubeconfig
+from hooks.stack.local import served
+from tests.bench.figures import Figure, Object
+from tests.bench.process import cpu_seconds, peak_memory
+from tests.bench.rig import Rig, running_rig
+from tests.bench.shapes import SHAPES, Shape, first_stack
+from tests.e2e.installed import PATHS
+from tests.e2e.waiting import until
+from tests.support.rights import named
+
+EVERYWHERE = {"tree": "tree -A", "graph": "graph -A", "doctor": "doctor"}
+MEASURED = """
+import atexit, sys
+from hooks.__main__ import main
+atexit.register(lambda: print(open("/proc/self/status").read(), file=sys.stderr))
+sys.exit(main())
+"""
+"""The peak memory that the kernel reports to a parent is at least that of the parent."""
+NOISE = 0.3, 5.0
+"""CPU seconds and MB that cannot be told from the start of a process."""
+CHANGES = 20
+
+
+class Cost(NamedTuple):
+    """`more` are figures that are not compared between the sizes."""
+
+    cpu: float
+    memory: float
+    more: list[Figure]
+
+
+class Cluster:
+    """The local Kubernetes API. It counts requests, and stores objects without checks, which would take minutes."""
+
+    def __init__(self) -> None:
+        self.api = KubernetesApi(SystemClock(), seeded(1))
+        self.requests = 0
+        definitions = [*crds(discover()), *component_crds()]
+        self.definitions = {one["spec"]["names"]["kind"]: one for one in definitions}
+
+    async def __call__(self, scope: Scope, receive: Receive, send: Send) -> None:
+        self.requests += 1
+        await self.api.app(scope, receive, send)
+
+    def store(self, item: Object) -> None:
+        self.api._store.put(self.definitions[item["kind"]]["metadata"]["name"], item)
+
+
+async def commands(size: int) -> list[Figure]:
+    figures = []
+    async with running_rig() as rig:
+        stack = await first_stack(rig)
+        (rig.folder / "config/rate-limit").write_text("1000")
+        for shape in SHAPES:
+            small, large = [await costs(rig, shape(rig, stack, one)) for one in (size // 10, size)]
+            for name, cost in large.items():
+                start = await run(rig.folder, f"{name.partition('_')[0]} --help")
+                growth = [(cost[n] - start[n]) / max(small[name][n] - start[n], NOISE[n]) / 10 for n in (0, 1)]
+                found = [
+                    Figure("cpu", cost.cpu, "seconds"),
+                    Figure("cpu_growth", growth[0], "times", 1.5),
+                    Figure("memory", cost.memory, "MB"),
+                    Figure("memory_growth", growth[1], "times", 1.5),
+                    *cost.more,
+                ]
+                figures += [one._replace(name=f"{shape.__name__}_{name}_{one.name}") for one in found]
+    return figures
+
+
+async def costs(rig: Rig, shape: Shape) -> dict[str, Cost]:
+    found = {}
+    async with filled(rig, shape) as cluster:
+        for name, words in (EVERYWHERE | shape.commands).items():
+            before = cluster.requests + rig.cloud.calls
+            found[name] = await run(rig.folder, words)
+            found[name].more.append(Figure("requests", cluster.requests + rig.cloud.calls - before, "requests"))
+        return found | {"dashboard": await watched(rig.folder, cluster, shape.objects)}
+
+
+@asynccontextmanager
+async def filled(rig: Rig, shape: Shape) -> AsyncIterator[Cluster]:
+    async with AsyncExitStack() as opened:
+        cluster = Cluster()
+        url = await served(opened, cluster)
+        opened.push_async_callback(cluster.api.aclose)
+        (rig.folder / "kubeconfig").write_text(kubeconfig(url))
+        async with AsyncClient(base_url=url, timeout=None, trust_env=False) as kube:
+            for item in cluster.definitions.values():
+                (await kube.post(PATHS[item["kind"]], json=item)).raise_for_status()
+            for name in {item["metadata"]["namespace"] for item in shape.objects} - {"default"}:
+                (await kube.post("/api/v1/namespaces", json=named("Namespace", name))).raise_for_status()
+        for item in shape.objects:
+            cluster.store(item)
+        for name, items in shape.files.items():
+            (rig.folder / name).write_text(yaml.dump_all(items, Dumper=yaml.CSafeDumper))
+        yield cluster
+
+
+async def _start(folder: Path, words: str, stdout: int) -> asyncio.subprocess.Process:
+    mounts = ["--config-dir=config", "--secret-dir=secret"] if words.startswith(("plan", "import")) else []
+    env = os.environ | {"KUBECONFIG": "kubeconfig", "PYTHONPATH": str(Path.cwd())}
+    command = [sys.executable, "-c", MEASURED, *words.split(), *mounts]
+    return await asyncio.create_subprocess_exec(*command, cwd=folder, env=env, stdout=stdout, stderr=PIPE)
+
+
+async def run(folder: Path, words: str) -> Cost:
+    before = sum(resource.getrusage(resource.RUSAGE_CHILDREN)[:2])
+    child = await _start(folder, words, DEVNULL)
+    said, _, status = (await child.communicate())[1].decode().rpartition("Name:")
+    expected = int(words == "doctor")  # it misses Metacontroller
+    assert (child.returncode, said) == (expected, ""), f"{words} ended with {child.returncode}: {said}"
+    cpu = sum(resource.getrusage(resource.RUSAGE_CHILDREN)[:2]) - before
+    return Cost(cpu, int(status.partition("VmHWM:")[2].split()[0]) * 1024 / 1e6, [])
+
+
+async def watched(folder: Path, cluster: Cluster, objects: list[Object]) -> Cost:
+    """Returns the cost of `dashboard` until it shows all objects, and then that of showing one change."""
+    child = await _start(folder, "dashboard", PIPE)
+    try:
+        url = (await child.stdout.readline()).decode().split()[-1]
+        async with AsyncClient(base_url=url, timeout=None, trust_env=False) as page:
+
+            async def shown(text: str) -> bytes:
+                async def read() -> bytes:
+                    content = (await page.get("state")).content
+                    return content if text.encode() in content else b""
+
+                return await until(read, lambda: f"the page does not show {text}")
+
+            await shown('"loading": false')
+            loaded = cpu_seconds(child.pid)
+            for number in range(CHANGES):
+                text = f"change {number}."
+                changed = {"message": text, "conditions": [{"type": "Ready", "message": text}]}
+                cluster.store(objects[0] | {"status": objects[0]["status"] | changed})
+                update = await shown(text)
+        more = [
+            Figure("cpu_per_change", 1000 * (cpu_seconds(child.pid) - loaded) / CHANGES, "ms"),
+            Figure("update", len(update) / 1000, "kB", 200),
+        ]
+        return Cost(loaded, peak_memory(child.pid), more)
+    finally:
+        child.terminate()
+        await child.communicate()
