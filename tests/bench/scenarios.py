@@ -5,6 +5,7 @@ from __future__ import annotations
 from collections.abc import Callable, Coroutine
 from typing import Any, NamedTuple
 
+from tests.bench.commands import commands
 from tests.bench.components import many_components
 from tests.bench.deletion import delete_all, delete_project
 from tests.bench.fairness import FAILING, crowd, fairness
