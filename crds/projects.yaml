@@ -210,3 +210,4 @@ spec:
                     - type
               default:
                 observedGeneration: -1
+              x-kubernetes-map-type: atomic

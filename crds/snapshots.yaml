@@ -261,6 +261,7 @@ spec:
                     - type
               default:
                 observedGeneration: -1
+              x-kubernetes-map-type: atomic
           x-kubernetes-validations:
             - rule: |-
                 !has(oldSelf.status) || !has(oldSelf.status.resourceID) || oldSelf.status.resourceID == ''

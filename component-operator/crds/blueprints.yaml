@@ -60,3 +60,4 @@ spec:
                 message:
                   description: What the deletion waits for.
                   type: string
+              x-kubernetes-map-type: atomic

@@ -894,3 +894,4 @@ spec:
                   type: string
               default:
                 observedGeneration: -1
+              x-kubernetes-map-type: atomic

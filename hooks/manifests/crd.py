@@ -33,6 +33,8 @@ def _root(kind: Served) -> Schema:
         "spec": {**kind.spec, "description": "Desired state of the resource."},
     }
     if kind.status is not None:
-        properties["status"] = kind.status
+        # Each reply replaces the whole status. A record in `managedFields` for each of its fields would only make
+        # every object larger, and every write slower.
+        properties["status"] = {**kind.status, "x-kubernetes-map-type": "atomic"}
     root: Schema = {"description": kind.spec["description"], "type": "object", "properties": properties}
     return {**root, RULES: list(kind.rules)} if kind.rules else root

@@ -16,13 +16,14 @@ Node = dict[str, Any]
 
 RULES = "x-kubernetes-validations"
 ANY = "x-kubernetes-preserve-unknown-fields"
+MAP = "x-kubernetes-map-type"
 WORDS = {
     "string": {"minLength", "maxLength", "pattern", "enum", "format"},
     "integer": {"minimum", "maximum", "exclusiveMinimum", "exclusiveMaximum", "multipleOf", "enum", "format"},
     "number": {"minimum", "maximum", "exclusiveMinimum", "exclusiveMaximum", "multipleOf", "enum", "format"},
     "boolean": {"enum"},
     "array": {"items", "minItems", "maxItems", "x-kubernetes-list-type", "x-kubernetes-list-map-keys"},
-    "object": {"properties", "additionalProperties", "required", "minProperties", "maxProperties"},
+    "object": {"properties", "additionalProperties", "required", "minProperties", "maxProperties", MAP},
 }
 EITHER = "x-kubernetes-int-or-string"
 ANYWHERE = {"type", "description", "default", "nullable", RULES}

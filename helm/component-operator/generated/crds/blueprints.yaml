@@ -62,3 +62,4 @@ spec:
                 message:
                   description: What the deletion waits for.
                   type: string
+              x-kubernetes-map-type: atomic
