@@ -123,6 +123,7 @@ def policy(settings: Settings) -> EngineSettings:
         references=settings.reference_policy,
         adoption=settings.adoption_scope,
         cluster_name=settings.cluster_name,
+        all_events=settings.events == "all",
     )
 
 

@@ -53,6 +53,7 @@ class Settings(CommonSettings):
     phase_timeout: timedelta = field(default=timedelta(minutes=10), metadata=by(span(1)))
     propagation_window: timedelta = field(default=timedelta(minutes=1), metadata=by(span(1)))
     listing_age: timedelta = field(default=timedelta(minutes=5), metadata=by(span(1)))
+    events: str = field(default="changes", metadata=by(one_of("all", "changes")))
     rate_limit: float = field(default=50.0, metadata=by(rate))
     replicas: int = field(default=1, metadata=by(count(1000)))
     cluster_name: str = field(default="", metadata=by(text))

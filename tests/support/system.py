@@ -47,6 +47,7 @@ STACK = tuple("Project VPC Subnet SecurityGroup SecurityRule KeyPair ElasticIP B
 """The kinds of a server and its network. A new kind does not join them, so it costs other tests nothing."""
 NEEDED: ContextVar[Iterable[str]] = ContextVar("NEEDED", default=STACK)
 """The kinds that a system starts by default. tests/conftest.py sets them for each test."""
+ALL_EVENTS = {"ARUBA_EVENTS": "all"}
 Object = dict[str, Any]
 
 

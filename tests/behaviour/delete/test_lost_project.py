@@ -12,7 +12,7 @@ from tests.support.checks import condition
 from tests.support.console import last_call
 from tests.support.kinds import absent, reason_is, shown
 from tests.support.running_system import running_system
-from tests.support.system import System
+from tests.support.system import ALL_EVENTS, System
 
 pytestmark = pytest.mark.every_kind
 
@@ -53,7 +53,7 @@ async def test_case_55_the_project_was_deleted_in_the_console(kind: str, company
 
     The key or the gateway could be wrong for a moment (cases 14), whether other projects are visible or not.
     """
-    async with running_system() as system:
+    async with running_system(environ=ALL_EVENTS) as system:
         await kinds.active(system, kind)
         uid = (await shown(system, kind))["metadata"]["uid"]
         await asyncio.sleep(120)
@@ -74,7 +74,7 @@ async def test_case_55_the_project_was_deleted_in_the_console(kind: str, company
 
 async def test_case_55_the_only_project_of_an_account_was_deleted() -> None:
     """An empty account looks like a wrong API key, so the operator waits before it removes the object."""
-    async with running_system() as system:
+    async with running_system(environ=ALL_EVENTS) as system:
         await kinds.active(system, "Project")
         uid = (await shown(system, "Project"))["metadata"]["uid"]
         await lose_the_project(system, company=False)

@@ -11,7 +11,7 @@ from tests.support import kinds
 from tests.support.edits import spares
 from tests.support.manifests import ref
 from tests.support.running_system import running_system
-from tests.support.system import System
+from tests.support.system import ALL_EVENTS, System
 
 Object = dict[str, Any]
 
@@ -37,6 +37,23 @@ async def test_changes_have_their_values() -> None:
         ]
 
 
+@pytest.mark.quick
+@pytest.mark.kinds("VPC")
+@pytest.mark.parametrize(
+    ("environ", "more"), [({}, set()), (ALL_EVENTS, {"WaitingForReferences", "Active", "Deleted"})]
+)
+async def test_events_that_repeat_the_status_need_the_setting(environ: dict[str, str], more: set[str]) -> None:
+    async with running_system(environ=environ) as system:
+        await system.apply(kinds.subject("VPC"))
+        await asyncio.sleep(5)
+        await system.apply(*kinds.needs("VPC"))
+        await system.until(system.all_active)
+        await system.delete("VPC", "shop")
+        await asyncio.sleep(10)
+        told = {one["reason"] for one in await system.events() if one["involvedObject"]["kind"] == "VPC"}
+        assert told == {"Created", "Deleting", *more}
+
+
 async def test_a_server_reports_what_it_attaches_and_detaches() -> None:
     """It also waits for a volume that grows. None of this is a Warning."""
     async with running_system() as system:
@@ -53,7 +70,7 @@ async def test_a_server_reports_what_it_attaches_and_detaches() -> None:
             "Sent the request to attach BlockStorage default/next",
             "Sent the request to attach BlockStorage default/third and detach BlockStorage default/next",
         ]
-        assert len(await events(system, "CloudServer", "Created", "Deleting", "Deleted")) == 3
+        assert len(await events(system, "CloudServer", "Created", "Deleting")) == 2
         assert [text for text in await events(system, "CloudServer") if text.startswith("Warning")] == []
 
 
@@ -71,7 +88,7 @@ async def test_a_create_that_fails_for_minutes_has_one_event(status: int, reason
 
 
 async def test_an_object_that_never_had_a_resource_reports_no_deleted_one() -> None:
-    async with running_system() as system:
+    async with running_system(environ=ALL_EVENTS) as system:
         await system.apply(kinds.subject("VPC"))
         await asyncio.sleep(5)
         await system.delete("VPC", "shop")
@@ -81,7 +98,7 @@ async def test_an_object_that_never_had_a_resource_reports_no_deleted_one() -> N
 
 async def test_a_failed_object_that_is_deleted_has_not_recovered() -> None:
     """It failed because its name is invalid."""
-    async with running_system() as system:
+    async with running_system(environ=ALL_EVENTS) as system:
         item = await kinds.prepared(system, "VPC")
         item["metadata"]["name"] = "db"
         await system.apply(item)

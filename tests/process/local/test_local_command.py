@@ -65,8 +65,7 @@ def test_objects_are_created_edited_and_deleted_with_kubectl(local: Local) -> No
     local.kubectl("apply", "--server-side", "-f", "-", text=PROJECT)
     local.kubectl("wait", "--for=condition=Ready", "vpc/net-a", "--timeout=90s")
     local.kubectl("wait", "--for=jsonpath={.status.phase}=Active", "prj/shop", "--timeout=90s")
-    for reason in ("WaitingForReferences", "Created", "Active"):
-        local.until(lambda reason=reason: reason in local.kubectl("describe", "vpc", "net-a").split("Events:")[1])
+    local.until(lambda: "Created" in local.kubectl("describe", "vpc", "net-a").split("Events:")[1])
     names = local.kubectl("get", "aruba", "-o", "name").split()
     assert names == ["project.arubacloud.com/shop", "vpc.arubacloud.com/net-a"]
     assert "spec.region" in local.kubectl(

@@ -48,6 +48,8 @@ class EngineSettings(NamedTuple):
     adoption: str = "any"
     """Where objects may adopt: in `any` project, in those that their `namespace` lists, or in `none`."""
     privileged: bool = False
+    all_events: bool = False
+    """Also records the Normal Events that only repeat the status."""
 
     @property
     def restricts_tenants(self) -> bool:

@@ -38,7 +38,9 @@ def events(step: Step, ctx: Assessment, outcome: Outcome, reply: Reply) -> list[
     """Returns the Events of a pass; none if it replied 429."""
     if not isinstance(reply, SyncReply):
         return []
-    return [*_done(step, ctx, outcome), *(() if reply.status == ctx.previous.raw else _found(ctx, reply.status))]
+    found = () if reply.status == ctx.previous.raw else _found(ctx, reply.status)
+    wanted = (event for event in found if ctx.settings.all_events or event.warning or event.reason not in ROUTINE)
+    return [*_done(step, ctx, outcome), *wanted]
 
 
 def _done(step: Step, ctx: Assessment, outcome: Outcome) -> Iterator[Event]:
@@ -131,13 +133,11 @@ WARNINGS = frozenset(
         *INVALID,
     }
 )
-CAUSES = WARNINGS | {
-    "WaitingForReferences",
-    "DependencyNotReady",
-    "DependencyFailed",
-    "DependencyInUse",
-    "ChildrenExist",
-    "InUse",
-}
+WAITS = frozenset(
+    {"WaitingForReferences", "DependencyNotReady", "DependencyFailed", "DependencyInUse", "ChildrenExist", "InUse"}
+)
+CAUSES = WARNINGS | WAITS
+ROUTINE = WAITS | {"Active", "Deleted"}
+"""Most Events of a life have these reasons. Each costs a write, and says no more than the status."""
 WORDED = INVALID | {"ChangeRefused", "DetachBlocked", "Drifted"}
 """Causes with a message that names values: a new message is a new cause."""

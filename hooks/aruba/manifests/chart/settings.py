@@ -29,6 +29,7 @@ _WORDS = MappingProxyType(
         "drift-policy": ["correct", "report"],
         "suspend": ["false", "true", False, True],
         "deletion-protection": ["false", "true", False, True],
+        "events": ["all", "changes"],
         "log-level": ["trace", "debug", "info", "warn", "error"],
     }
 )
