@@ -53,6 +53,11 @@ class Live(NamedTuple):
         return tuple(str(tag) for tag in tags) if isinstance(tags, list) else ()
 
     @property
+    def words(self) -> tuple[str, ...]:
+        """What an object can recognise its resource by: the ID in lower case, the name and the tags."""
+        return self.id.lower(), self.name, *self.tags
+
+    @property
     def state(self) -> str:
         return str(self._part("status").get("state") or "")
 

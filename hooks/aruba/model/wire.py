@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from collections.abc import Mapping
+from collections.abc import Callable, Iterable, Mapping
 from datetime import datetime
 from enum import Enum, auto
 from types import MappingProxyType
@@ -50,6 +50,13 @@ class Listing(NamedTuple):
     started: datetime
     account: str = ""
     """The account whose API key was used, as a digest."""
+    finder: Callable[[set[str]], Iterable[Live]] | None = None
+    """Gives at least the rows with one of the words, in their order. It saves reading all rows."""
+
+    def about(self, *words: str) -> list[Live]:
+        """Returns the rows that have one of these among their `words`."""
+        wanted = set(words)
+        return [row for row in (self.finder(wanted) if self.finder else self.rows) if not wanted.isdisjoint(row.words)]
 
 
 class Reading(NamedTuple):

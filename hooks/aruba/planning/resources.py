@@ -40,6 +40,26 @@ class Clock(Protocol):
     def monotonic(self) -> float: ...
 
 
+class _Rows(dict[str, Live]):
+    """The resources of a collection by ID in lower case. `put` also records the words that find one."""
+
+    def __init__(self) -> None:
+        super().__init__()
+        self._found_by: dict[str, set[str]] = defaultdict(set)
+        self._places: dict[str, int] = {}
+
+    def put(self, live: Live) -> Live:
+        self[key := live.id.lower()] = live
+        self._places.setdefault(key, len(self._places))
+        for word in live.words:
+            self._found_by[word].add(key)
+        return live
+
+    def find(self, words: set[str]) -> list[Live]:
+        keys = {key for word in words for key in self._found_by.get(word, ()) if key in self}
+        return [self[key] for key in sorted(keys, key=self._places.__getitem__)]
+
+
 class Resources:
     """The `CloudPort` of the simulated engine; `reader` returns the reader of a tenant. `sent` collects the writes."""
 
@@ -49,7 +69,7 @@ class Resources:
         self._deleted: set[str] = set()
         self._reader = reader
         self._clock = clock
-        self._rows: dict[_Place, dict[str, Live]] = {}
+        self._rows: dict[_Place, _Rows] = {}
         self._places: dict[str, list[_Place]] = defaultdict(list)
         """The collections that list an ID."""
         self._failed: dict[_Place, Failure] = {}
@@ -81,7 +101,9 @@ class Resources:
         self, tenant: str, path: str, since: datetime, deadline: Deadline, *, proof: bool
     ) -> Listing | Failure:
         rows = await self._known(tenant, path)
-        return rows if isinstance(rows, Failure) else Listing(tuple(rows.values()), True, self._clock.now())
+        if isinstance(rows, Failure):
+            return rows
+        return Listing(tuple(rows.values()), True, self._clock.now(), finder=rows.find)
 
     async def get_resource(
         self, tenant: str, path: str, resource_id: str, since: datetime, deadline: Deadline, *, proof: bool
@@ -91,7 +113,8 @@ class Resources:
             return rows
         live = rows.get(resource_id.lower())
         if live is None and (kind := self._kinds.get(path.rpartition("/")[2])) and kind.collection.by_name:
-            return Reading(next((row for row in rows.values() if row.name == resource_id), None), self._clock.now())
+            named = (row for row in rows.find({resource_id}) if row.name == resource_id)
+            return Reading(next(named, None), self._clock.now())
         if live is None and not _planned(path) and not _planned(resource_id):
             found = await self._one(tenant, path, resource_id)
             if isinstance(found, Failure):
@@ -126,8 +149,7 @@ class Resources:
         if call.method == "DELETE":
             return await self._delete(tenant, self._kinds[path.rpartition("/")[2]], path, name.lower())
         self.last_change = _changed(rows[name.lower()], call)
-        rows[name.lower()] = self.last_change[1]
-        return rows[name.lower()]
+        return rows.put(self.last_change[1])
 
     async def _delete(self, tenant: str, kind: Kind, path: str, resource_id: str) -> Live | Failure:
         """Refuses as the cloud does while the resource contains others."""
@@ -154,7 +176,7 @@ class Resources:
         kind = self._kinds[call.path.rpartition("/")[2]]
         if kind.collection.by_name:
             live = kind.collection.by_name.live(call.path, call.body or {})
-            return rows.setdefault(live.id.lower(), live)
+            return rows.get(live.id.lower()) or rows.put(live)
         self._made += 1
         new = f"new-{kind.names.singular}-{self._made}"
         metadata = {**(call.body or {}).get("metadata", {}), "id": new}
@@ -162,10 +184,9 @@ class Resources:
             metadata["project"] = {"id": call.path.split("/")[2]}
         state = {} if kind.states is States.EXISTS else {"state": "Active"}
         properties = _shown((call.body or {}).get("properties", {}))
-        rows[new] = Live({"metadata": metadata, "status": state, "properties": properties})
-        return rows[new]
+        return rows.put(Live({"metadata": metadata, "status": state, "properties": properties}))
 
-    async def _known(self, tenant: str, path: str) -> dict[str, Live] | Failure:
+    async def _known(self, tenant: str, path: str) -> _Rows | Failure:
         """Returns the resources of a collection. A collection inside a planned resource is empty at first."""
         place = (tenant, path)
         if place not in self._rows and place not in self._failed:
@@ -174,9 +195,10 @@ class Resources:
             if isinstance(found, Failure):
                 self._failed[place] = found
             else:
-                self._rows[place] = {row.id.lower(): row for row in found.rows if row.id.lower() not in self._deleted}
-                for one in self._rows[place]:
-                    self._places[one].append(place)
+                self._rows[place] = _Rows()
+                for row in (row for row in found.rows if row.id.lower() not in self._deleted):
+                    self._rows[place].put(row)
+                    self._places[row.id.lower()].append(place)
         return self._failed.get(place) or self._rows[place]
 
     async def _one(self, tenant: str, path: str, resource_id: str) -> Live | Failure | None:

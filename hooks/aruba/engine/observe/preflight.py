@@ -5,7 +5,7 @@ The API refuses it too, but often without saying which resource is in the way.
 
 from __future__ import annotations
 
-from collections.abc import Iterable
+from collections.abc import Iterable, Sequence
 
 from hooks.aruba.engine.observe.observation import MaxAge, Observation, ResourceState, state_of
 from hooks.aruba.engine.read.context import Context
@@ -29,16 +29,15 @@ LOST_COPY = (
 
 
 async def check_neighbours(
-    ctx: Context, path: str, rows: Iterable[Live], cloud: CloudPort, deadline: Deadline
+    ctx: Context, path: str, rows: Sequence[Live], cloud: CloudPort, deadline: Deadline
 ) -> Observation | None:
     """Before the first create: checks the other resources of the collection, and resources that the spec names."""
     if not ctx.may_create or ctx.references.spec is None:
         return None
     if ctx.kind.needs_own_consent and is_copy(ctx.parent.metadata) and not ctx.recreates_lost:
         return Observation(ResourceState.NOT_OURS, violation=Violation("CopyMustExist", LOST_COPY, "ExternallyDeleted"))
-    staying = [row for row in rows if state_of(ctx, row) not in (StateClass.DELETING, StateClass.GONE)]
     for sibling in ctx.kind.siblings:
-        for row in staying:
+        for row in (row for row in rows if state_of(ctx, row) not in (StateClass.DELETING, StateClass.GONE)):
             if text := sibling.test(ctx.references.spec, row):
                 return Observation(ResourceState.NOT_OURS, row, violation=Violation(rule(sibling.test), text))
     for pointer in ctx.kind.pointers:

@@ -187,14 +187,14 @@ async def _with_tags(
     """Reads the namesakes that have no tags in the list, which may just not show them."""
     if isinstance(listing, Failure) or ctx.mark is CreateMark.INTENT:
         return listing
-    rows, name = list(listing.rows), ctx.name
-    for at, row in enumerate(rows):
+    for row in listing.about(name := ctx.name):
         if row.name == name and not row.tags and is_id(row.id) and state_of(ctx, row) is not StateClass.GONE:
             read = await cloud.get_resource(ctx.tenant, path, unstamped(row.id), listing.started, deadline, proof=True)
             if isinstance(read, Failure):
                 return read
-            rows[at] = read.live or row
-    return listing._replace(rows=tuple(rows))
+            rows = tuple((read.live or row) if one is row else one for one in listing.rows)
+            listing = listing._replace(rows=rows, finder=None)
+    return listing
 
 
 async def _in_inventory(
@@ -210,7 +210,7 @@ async def _in_inventory(
     listing = await cloud.list_resources(ctx.tenant, inventory, since, deadline, proof=False)
     if isinstance(listing, Failure) and listing.cause in CONCERNS_ALL:
         return listing
-    rows = () if isinstance(listing, Failure) else listing.rows
+    rows = () if isinstance(listing, Failure) else listing.about(live.id.lower())
     newer = next((row for row in rows if row.id.lower() == live.id.lower()), None)
     return live if newer is not None and whose(ctx, newer) is Whose.OURS else newer
 
@@ -262,7 +262,8 @@ async def _by_tag(ctx: Context, path: str, cloud: CloudPort, deadline: Deadline)
     if isinstance(listing, Failure):
         never_sent = ctx.goal is Goal.DELETE and ctx.mark is CreateMark.INTENT
         return Observation(ResourceState.GONE) if never_sent else Observation(ResourceState.UNREACHABLE, None, listing)
-    rows = [row for row in listing.rows if state_of(ctx, row) is not StateClass.GONE]
+    near = listing.about(ctx.previous.resource_id.lower(), ctx.name, ctx.owner_tag)  # `whose` counts no others as ours
+    rows = [row for row in near if state_of(ctx, row) is not StateClass.GONE]
     found = _from_tagged(ctx, rows) or _from_namesakes(ctx, rows)
     if found is not None:
         return found._replace(account=listing.account)
@@ -274,7 +275,7 @@ async def _by_tag(ctx: Context, path: str, cloud: CloudPort, deadline: Deadline)
         doubt = await confirm_not_found(ctx, cloud, "", listing.started, deadline)
         if doubt is not None:
             return Observation(ResourceState.UNREACHABLE, failure=doubt)
-    return await check_neighbours(ctx, path, rows, cloud, deadline) or Observation(ResourceState.GONE)
+    return await check_neighbours(ctx, path, listing.rows, cloud, deadline) or Observation(ResourceState.GONE)
 
 
 def _from_namesakes(ctx: Context, rows: list[Live]) -> Observation | None:
