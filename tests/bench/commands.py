@@ -9,7 +9,6 @@ from __future__ import annotations
 import asyncio
 import os
 import resource
-import sys
 from collections.abc import AsyncIterator
 from contextlib import AsyncExitStack, asynccontextmanager
 from pathlib import Path
@@ -30,6 +29,7 @@ from tests.bench.figures import Figure, Object
 from tests.bench.process import cpu_seconds, peak_memory
 from tests.bench.rig import Rig, running_rig
 from tests.bench.shapes import SHAPES, Shape, first_stack
+from tests.bench.shipped import PYTHON
 from tests.e2e.installed import PATHS
 from tests.e2e.waiting import until
 from tests.support.rights import named
@@ -125,7 +125,7 @@ async def filled(rig: Rig, shape: Shape) -> AsyncIterator[Cluster]:
 async def _start(folder: Path, words: str, stdout: int) -> asyncio.subprocess.Process:
     mounts = ["--config-dir=config", "--secret-dir=secret"] if words.startswith(("plan", "import")) else []
     env = os.environ | {"KUBECONFIG": "kubeconfig", "PYTHONPATH": str(Path.cwd())}
-    command = [sys.executable, "-c", MEASURED, *words.split(), *mounts]
+    command = [PYTHON, "-c", MEASURED, *words.split(), *mounts]
     return await asyncio.create_subprocess_exec(*command, cwd=folder, env=env, stdout=stdout, stderr=PIPE)
 
 

@@ -9,7 +9,7 @@ from base64 import b64encode
 import pytest
 import yaml
 
-from hooks.component.planning.ports import Impossible
+from hooks.component.planning.ports import Impossible, PlannedKube
 from hooks.http import Response
 from tests.component.test_changeover import observed
 from tests.component.test_other_clusters import REMOTE, add_cluster, kubeconfig
@@ -93,6 +93,17 @@ async def test_dependencies() -> None:
         shown = await plan(user, blueprint("app", instance(GROUP, "w")), app, *base)
         assert (shown.code, list(shown.verbs)) == (0, [f"widgets.{GROUP}", "w"])
         assert (await plan(user, app, component("base", dependencies=[{"name": "app"}]))).says("form a cycle")
+
+
+async def test_a_long_chain_is_searched_for_cycles_in_one_list(monkeypatch) -> None:
+    monkeypatch.setattr("hooks.component.controllers.dependencies.SINGLY", 1)
+    lists, real = [], PlannedKube.list_objects
+    monkeypatch.setattr(PlannedKube, "list_objects", lambda *given: lists.append(given) or real(*given))
+    source = {"blueprint": {"name": "app"}}
+    chain = [component(f"c{n}", sourceRef=source, dependencies=[{"name": f"c{n - 1}"}][:n]) for n in range(6)]
+    async with running_user() as user:
+        shown = await plan(user, blueprint("app", config_map("NAME").replace("NAME", "{{ name }}")), *chain)
+        assert (shown.code, len(shown.changes), len(lists)) == (0, 6, 1)
 
 
 async def test_an_object_that_is_not_ready_matters_unless_it_changes() -> None:

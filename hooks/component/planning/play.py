@@ -34,6 +34,7 @@ from hooks.component.planning.ports import (
     Impossible,
     OwnObjects,
     PlannedClusters,
+    PlannedDependencies,
     PlannedHistory,
     PlannedHookStore,
     PlannedKube,
@@ -77,7 +78,7 @@ class _AllMet(Dependencies):
         return {}
 
 
-class _AlwaysSynced(Dependencies):
+class _AlwaysSynced(PlannedDependencies):
     """No live Component can have applied the version in a local folder."""
 
     async def read(self, component: Component, deadline: Deadline) -> Found | Outcome | KubeFailure:
@@ -108,7 +109,7 @@ class Planner:
             sources=self._sources,
             namespace=settings.namespace,
             clusters=PlannedClusters(self._own, self._kube, self._remotes, lambda: managing),
-            dependencies=Dependencies(self._kube, lambda: managing),
+            dependencies=PlannedDependencies(self._kube, lambda: managing, self._own.memory),
             options=lambda: managing,
             recorder=Silent(),
             knows_key=lambda: not self._own.made_up_key,
@@ -141,7 +142,8 @@ class Planner:
             if not components or any(source_of(one) != source_of(components[0]) for one in components):
                 raise Impossible("--files stands for one source: give Components in -f that have the same sourceRef")
             self._sources.files = files
-            self._ports = self._ports._replace(dependencies=_AlwaysSynced(self._kube, self._ports.options))
+            synced = _AlwaysSynced(self._kube, self._ports.options, self._own.memory)
+            self._ports = self._ports._replace(dependencies=synced)
         elif len(components) < len(objects):
             live = await self._own.list(COMPONENT, self._soon())
             if isinstance(live, KubeFailure):

@@ -4,16 +4,18 @@ from __future__ import annotations
 
 from base64 import b64encode
 from collections import defaultdict
-from collections.abc import Sequence
+from collections.abc import Callable, Sequence
 from dataclasses import dataclass, field
 from datetime import datetime, timedelta
 from hashlib import sha256
 
 from hooks.clock import Clock
 from hooks.component.clusters.target import Clusters, Target
+from hooks.component.controllers.dependencies import Dependencies
 from hooks.component.controllers.history_store import HistoryStore, Manifests, free_name
 from hooks.component.controllers.hook_store import HookStore, pack
 from hooks.component.controllers.seed import KEY_BYTES
+from hooks.component.engine.decide.dependencies import Graph
 from hooks.component.engine.observe.kstatus import Assessment
 from hooks.component.engine.observe.readiness import Assess
 from hooks.component.engine.read.component import Component
@@ -22,6 +24,7 @@ from hooks.component.engine.read.location import LOCAL
 from hooks.component.model.faults import Cause, Fault
 from hooks.component.model.hiding import Hider, is_secret
 from hooks.component.model.names import GROUP, NAME, VERSION
+from hooks.component.model.options import Options
 from hooks.component.model.resources import BLUEPRINT_VERSION, COMPONENT
 from hooks.component.model.spec import ComponentSpec
 from hooks.component.model.status import Artifact, Key, Readiness, SourceStatus
@@ -121,6 +124,22 @@ class PlannedKube(Kube):
 
     async def list_objects(self, plural: str, selector: str, deadline: Deadline) -> list[Raw] | KubeFailure:
         return await self._own.list(COMPONENT, deadline, selector=selector)
+
+
+class PlannedDependencies(Dependencies):
+    """Searches for cycles in one list of the Components, until the plan writes a Component as an object of another."""
+
+    def __init__(self, kube: Kube, options: Callable[[], Options], memory: Memory) -> None:
+        super().__init__(kube, options)
+        self._writes = memory.writes
+        self._considered = 0
+        self._listed: Graph | KubeFailure | None = None
+
+    async def _graph(self, deadline: Deadline) -> Graph | KubeFailure:
+        new, self._considered = self._writes[self._considered :], len(self._writes)
+        if not isinstance(self._listed, Graph) or any(one.key[:2] == (COMPONENT.group, COMPONENT.kind) for one in new):
+            self._listed = await super()._graph(deadline)
+        return self._listed
 
 
 class PlannedHookStore(HookStore):

@@ -4,6 +4,7 @@ from __future__ import annotations
 
 import json
 import re
+from collections import defaultdict
 from collections.abc import Awaitable, Callable, Iterator, Sequence
 from dataclasses import dataclass, field
 from typing import NamedTuple
@@ -34,11 +35,23 @@ class Write(NamedTuple):
     after: Raw | None
 
 
+class _Stored(dict[Key, Raw | None]):
+    """Objects that can be found by group and kind. None stands for a deleted one."""
+
+    def __init__(self) -> None:
+        super().__init__()
+        self.of_kind: dict[tuple[str, str], dict[Key, Raw | None]] = defaultdict(dict)
+
+    def __setitem__(self, key: Key, obj: Raw | None) -> None:
+        super().__setitem__(key, obj)
+        self.of_kind[key.group, key.kind][key] = obj
+
+
 @dataclass
 class Memory:
     """What the plan has done to one cluster so far."""
 
-    objects: dict[Key, Raw | None] = field(default_factory=dict)
+    objects: _Stored = field(default_factory=_Stored)
     deleted: set[Key] = field(default_factory=set)
     writes: list[Write] = field(default_factory=list)
     managers: dict[Key, Sequence[Raw]] = field(default_factory=dict)
@@ -48,8 +61,8 @@ class Memory:
 
     def kinds(self) -> Iterator[Resource]:
         """Yields the kinds of the definitions that were written."""
-        for key, obj in self.objects.items():
-            if obj and key[:2] == CRD:
+        for obj in self.objects.of_kind[CRD].values():
+            if obj:
                 spec, names = obj["spec"], obj["spec"]["names"]
                 for version in (one["name"] for one in spec["versions"] if one.get("served")):
                     namespaced = spec["scope"] == "Namespaced"
@@ -87,7 +100,7 @@ class Shadow(Objects):
         most: int | None = None,
         summary: Callable[[Raw], Raw] | None = None,
     ) -> list[Raw] | KubeFailure:
-        known = {key: obj for key, obj in self.memory.objects.items() if key[:2] == (resource.group, resource.kind)}
+        known = self.memory.objects.of_kind[resource.group, resource.kind]
         found: list[Raw] | KubeFailure = []
         if served := await self._served(resource, deadline):
             most = most and most + len(known)

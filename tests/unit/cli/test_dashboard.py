@@ -6,7 +6,7 @@ from contextlib import asynccontextmanager
 
 import pytest
 from rich.console import Console
-from starlette.responses import JSONResponse
+from starlette.responses import JSONResponse, PlainTextResponse
 
 from hooks.__main__ import main
 from hooks.aruba.kinds import discover
@@ -14,7 +14,7 @@ from hooks.aruba.manifests import crds
 from hooks.cli.dashboard import RENEW, renew
 from hooks.cli.dashboard.board import NEWEST, NO_KINDS, Board, Row
 from hooks.cli.dashboard.calls import Calls
-from hooks.cli.dashboard.mirror import RETRY_REFUSED, WATCH
+from hooks.cli.dashboard.mirror import RETRY, RETRY_REFUSED, WATCH, Mirror
 from hooks.cli.dashboard.page import app, meanwhile
 from hooks.cli.dashboard.terminal import show
 from hooks.cli.shared.cluster import OURS
@@ -23,17 +23,20 @@ from hooks.http import AsyncClient
 from hooks.local.kubernetes import KubernetesApi, kubeconfig
 from hooks.local.loopback import Loopback
 from tests.fakes.kubernetes.widgets import CRDS
+from tests.support.manifests import project
 from tests.support.time import LoopClock
 
 PROJECTS = f"{OURS}/namespaces/default/projects"
 
 
 @asynccontextmanager
-async def followed(forbidden: str = "nothing"):
+async def followed(forbidden: str = "nothing", asked: list | None = None):
     """Yields a board, its network, and a client with a network of its own."""
     api = KubernetesApi(LoopClock(), seeded(1))
 
     async def guarded(scope, *rest):
+        if asked is not None:
+            asked.append((scope["path"], scope["query_string"]))
         await (JSONResponse({"message": "no"}, 403) if forbidden in scope["path"] else api.app)(scope, *rest)
 
     net = Loopback({"k8s": guarded})
@@ -54,8 +57,7 @@ async def test_the_board_follows_an_installation_changes_and_an_outage():
     async with followed() as (board, net, user):
         assert board.state()["problems"] == [NO_KINDS]
         await install(user)
-        project = {"apiVersion": "arubacloud.com/v1alpha1", "kind": "Project", "metadata": {"name": "shop"}}
-        await user.post(PROJECTS, json=project | {"spec": {"tenant": "t-100", "description": "private\u0085"}})
+        await user.post(PROJECTS, json=project("shop") | {"spec": {"tenant": "t-100", "description": "private\u0085"}})
         await asyncio.sleep(0.1)
         assert board.rows() == [Row(0, "Project", "default", "shop", "Pending", False, "")]
         assert "private" not in str(board.state())
@@ -68,6 +70,47 @@ async def test_the_board_follows_an_installation_changes_and_an_outage():
         net.hosts["k8s"] = server
         await asyncio.sleep(5)
         assert board.rows() == board.state()["problems"] == []
+
+
+async def test_a_large_cluster_is_listed_once_in_pages_and_the_page_gets_only_what_it_shows(monkeypatch):
+    monkeypatch.setattr("hooks.cli.dashboard.mirror.PAGE", "2")
+    monkeypatch.setattr("hooks.cli.dashboard.board.MOST", 3)
+    asked = []
+    async with followed(asked=asked) as (board, _, user):
+        await user.post(CRDS, json=next(crd for crd in crds(discover()) if crd["spec"]["names"]["kind"] == "Project"))
+        for number in range(5):
+            await user.post(PROJECTS, json=project(f"shop-{number}"))
+        asked.clear()
+        await asyncio.sleep(3 * WATCH)
+        browser = AsyncClient(transport=Loopback({"localhost": app(board, None)}), base_url="http://localhost")
+
+        async def shown(wanted):
+            state = (await browser.get("/state", params={"filter": wanted})).json()
+            return [one["name"] for one in state["objects"]], state["found"], state["tones"]
+
+        assert await shown("") == (["shop-0", "shop-1", "shop-2"], 5, {"idle": 5})
+        assert await shown("PENDING -4") == (["shop-4"], 1, {"idle": 5})
+        await user.delete(f"{PROJECTS}/shop-4")
+        await asyncio.sleep(5)
+        assert await shown("PENDING -4") == ([], 0, {"idle": 4})
+        watches = [b"watch" in query for path, query in asked if path.endswith("/projects")]
+        assert (watches.count(False), watches.count(True) > 1) == (3, True)
+
+
+async def test_a_watch_that_has_expired_is_followed_by_a_list():
+    lists = []
+
+    async def api(scope, *rest):
+        if b"watch" in scope["query_string"]:
+            await PlainTextResponse('{"type": "ERROR", "object": {"code": 410}}\n')(scope, *rest)
+        else:
+            lists.append({"metadata": {"uid": f"uid-{len(lists)}"}})
+            await JSONResponse({"metadata": {"resourceVersion": "1"}, "items": lists[-1:]})(scope, *rest)
+
+    mirror = Mirror(AsyncClient(transport=Loopback({"k8s": api}), base_url="http://k8s"), "/all", dict, lambda: None)
+    async with meanwhile(mirror.follow(LoopClock())):
+        await asyncio.sleep(1.5 * RETRY)
+    assert (list(mirror.items), mirror.problem) == (["uid-1"], "")
 
 
 @pytest.mark.parametrize(("forbidden", "reported"), [("components", 0), ("vpcs", 1), ("events", 1), ("/apis", 1)])

@@ -1,0 +1,51 @@
+from __future__ import annotations
+
+import io
+import threading
+
+import pytest
+
+from hooks.cli.shared import progress
+
+
+class Screen(io.StringIO):
+    def __init__(self, terminal=True):
+        super().__init__()
+        self.terminal, self.counted = terminal, threading.Event()
+
+    def isatty(self):
+        return self.terminal
+
+    def write(self, text):
+        if "Components planned: 1,001 of 2,000" in text:
+            self.counted.set()
+        return super().write(text)
+
+
+@pytest.fixture(autouse=True)
+def plain_terminal(monkeypatch):
+    monkeypatch.setenv("TERM", "xterm")
+    for name in ("TTY_COMPATIBLE", "TTY_INTERACTIVE", "FORCE_COLOR", "COLUMNS"):
+        monkeypatch.delenv(name, raising=False)
+
+
+def test_a_terminal_shows_the_count_and_erases_it(monkeypatch, capsys):
+    monkeypatch.setattr(progress, "DELAY", 0)
+    monkeypatch.setattr("sys.stderr", screen := Screen())
+    with (shown := progress.Progress()).shown():
+        shown.count("Components planned", 1000, of=2000)
+        shown.count("Components planned", of=2000)
+        assert screen.counted.wait(300)
+    assert screen.getvalue().endswith("\x1b[2K")
+    assert capsys.readouterr().out == ""
+
+
+@pytest.mark.parametrize(("terminal", "delay"), [(False, 0), (True, 3600)], ids=["pipe", "quick"])
+def test_a_pipe_and_a_quick_command_get_nothing(terminal, delay, monkeypatch):
+    monkeypatch.setattr(progress, "DELAY", delay)
+    monkeypatch.setattr("sys.stderr", screen := Screen(terminal))
+    threads = threading.active_count()
+    with (shown := progress.Progress()).shown():
+        shown.count("Objects read")
+        assert terminal or threading.active_count() <= threads
+    assert screen.getvalue() == ""
