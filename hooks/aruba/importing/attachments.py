@@ -5,7 +5,7 @@ from __future__ import annotations
 from collections.abc import Sequence
 
 from hooks.aruba.engine.observe.attachments import naming
-from hooks.aruba.engine.observe.diff import as_set
+from hooks.aruba.engine.observe.values import as_set
 from hooks.aruba.importing.found import Found
 from hooks.aruba.model.fields import FieldSpec
 from hooks.aruba.model.live import Ids

@@ -9,7 +9,7 @@ from __future__ import annotations
 from collections.abc import Iterator
 from typing import Any
 
-from hooks.aruba.engine.observe import diff
+from hooks.aruba.engine.observe.values import actual_values, as_set, differs
 from hooks.aruba.importing.found import Found, Key
 from hooks.aruba.model import keyed
 from hooks.aruba.model.annotations import is_owner_tag
@@ -23,7 +23,7 @@ def values(kind: Kind, live: Live, allowed: tuple[str, ...]) -> dict[str, Any]:
 
     `allowed` are the allowed values of the kind's schema.
     """
-    actual = diff.actual_values(kind, live)
+    actual = actual_values(kind, live)
     raw = {f.name: f.read(live) for f in kind.fields if f.compared}
     result: dict[str, Any] = {}
     for field in kind.fields:
@@ -67,7 +67,7 @@ def _spec_value(kind: Kind, field: FieldSpec, raw: dict[str, Any], actual: Any, 
         if kind.translation is not None:
             desired = kind.translation.plain(desired)
         one = desired[field.name]
-        if None not in (candidate, one) and not diff.differs(
+        if None not in (candidate, one) and not differs(
             kind, field, frozenset(one) if isinstance(one, list) else one, actual
         ):
             return candidate
@@ -79,10 +79,10 @@ def references(found: Found) -> dict[str, tuple[Key, ...]]:
     kind = found.kind
     parents = kind.collection.ids(found.path)
     on_path = {kind.parent_field(name).name: resource_id.lower() for name, resource_id in parents.items()}
-    actual = diff.actual_values(kind, found.live)
+    actual = actual_values(kind, found.live)
     targets: dict[str, tuple[Key, ...]] = {}
     for field in kind.references:
-        ids = diff.as_set(on_path.get(field.name, actual.get(field.name)))
+        ids = as_set(on_path.get(field.name, actual.get(field.name)))
         if field.to is not None and ids:
             targets[field.name] = tuple((field.to.kind, one) for one in sorted(ids))
     return targets

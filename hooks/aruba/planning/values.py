@@ -5,7 +5,7 @@ from __future__ import annotations
 from collections.abc import Iterator, Mapping
 from typing import Any, NamedTuple
 
-from hooks.aruba.engine.observe.diff import actual_values, as_set, value_pairs
+from hooks.aruba.engine.observe.values import actual_values, as_set, value_pairs
 from hooks.aruba.model.kind import Kind
 from hooks.aruba.model.live import Live
 from hooks.meta.objects import Raw

@@ -8,12 +8,12 @@ from hooks.aruba.engine.act import confidential, requests
 from hooks.aruba.engine.act.outcome import Done, Outcome, patch
 from hooks.aruba.engine.act.retire import free_name
 from hooks.aruba.engine.decide.assessment import Assessment
-from hooks.aruba.engine.observe.diff import as_set
 from hooks.aruba.engine.observe.made import announce
 from hooks.aruba.engine.observe.names import name_taken
 from hooks.aruba.engine.observe.preflight import held_by_other
 from hooks.aruba.engine.observe.replacement import requested
 from hooks.aruba.engine.observe.resource_owner import claimed_by_other
+from hooks.aruba.engine.observe.values import as_set
 from hooks.aruba.engine.read.status import Origin
 from hooks.aruba.model.annotations import (
     CREATED_ID,

@@ -9,8 +9,9 @@ from typing import Any, NamedTuple
 
 from hooks.aruba.engine.decide.assessment import Assessment
 from hooks.aruba.engine.observe.attachments import collection_of
-from hooks.aruba.engine.observe.diff import PendingChange, as_set, desired_values
+from hooks.aruba.engine.observe.diff import PendingChange
 from hooks.aruba.engine.observe.made import own_keys
+from hooks.aruba.engine.observe.values import as_set, desired_values
 from hooks.aruba.engine.read.references import References, reference_uri
 from hooks.aruba.engine.read.status import Origin
 from hooks.aruba.model import keyed

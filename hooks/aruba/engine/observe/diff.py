@@ -1,34 +1,35 @@
 """Compares the spec with the cloud resource: what a request can change, what none can, and what only drifted.
 
-A field that the spec leaves unset is never a difference. A value that the cloud does not return is sent after an edit.
-Lists compare as sets, names from the platform without regard to case, references by ID (protocol §14).
+A value that the cloud does not return is sent after an edit (protocol §14).
 """
 
 from __future__ import annotations
 
-import hashlib
-import json
-from collections.abc import Iterable, Iterator, Mapping
+from collections.abc import Iterator
 from enum import Enum, auto
 from typing import Any, NamedTuple
 
 from hooks.aruba.engine.observe.made import own_keys
+from hooks.aruba.engine.observe.values import (
+    Values,
+    actual_values,
+    as_set,
+    desired_values,
+    differs,
+    digest,
+    spec_digest,
+)
 from hooks.aruba.engine.read.context import Context
 from hooks.aruba.engine.read.others import OtherObject
-from hooks.aruba.engine.read.references import References
 from hooks.aruba.engine.read.status import Origin
 from hooks.aruba.engine.read.validation import Violation
 from hooks.aruba.model import keyed
-from hooks.aruba.model.annotations import is_owner_tag
 from hooks.aruba.model.by_name import unstamped
-from hooks.aruba.model.fields import FieldSpec, value_at
+from hooks.aruba.model.fields import FieldSpec
 from hooks.aruba.model.kind import Action, Change, Kind, Put
 from hooks.aruba.model.live import Live, last_segment
 from hooks.aruba.model.sent import read_sent
 from hooks.meta.outcomes import KubeFailure
-
-Values = Mapping[str, Any]
-_CANONICAL = json.JSONEncoder(sort_keys=True, default=lambda value: sorted(map(str, value)))
 
 
 class DiffKind(Enum):
@@ -281,86 +282,3 @@ def _unmanaged(ctx: Context, differing: list[FieldSpec], desired: Values, actual
             ours = as_set(desired[field.name]) | own_ids(ctx, field)
             if more := as_set(actual[field.name]) - ours:
                 yield UnmanagedLink(field.name, more)
-
-
-def desired_values(kind: Kind, references: References) -> Values:
-    """Returns what the spec asks for, in the form in which `actual_values` returns the cloud's side."""
-    values = {f.name: _desired(f, references) for f in kind.fields if f.compared}
-    return kind.translation.plain(values) if kind.translation is not None else values
-
-
-def actual_values(kind: Kind, live: Live) -> Values:
-    """Returns what the cloud has; None for a value that it does not return."""
-    plain = kind.translated(live)
-    return {f.name: _actual(f, plain) for f in kind.fields if f.compared}
-
-
-def differs(kind: Kind, field: FieldSpec, desired: Any, actual: Any) -> bool:
-    """Whether the cloud has another value than the spec asks for."""
-    if actual is None:
-        return False
-    if field.to is not None:
-        return (desired is not None or field.seen is not None) and as_set(desired) != as_set(actual)
-    if desired is None or (field.word and desired == ""):
-        return False
-    if field.at_least:
-        return field.exceeds(desired, actual)
-    if field.keyed is not None:
-        return any(keyed.differences(field, desired, actual))
-    if field.name == "tags" and field.name not in kind.mutable:
-        return not desired <= actual  # the API cannot remove additional tags of this kind, and they do no harm
-    return bool(_normalized(field, desired) != _normalized(field, actual))
-
-
-def value_pairs(field: FieldSpec, one: Any, other: Any) -> Iterable[tuple[str, Any, Any]]:
-    """Returns the name and two values of a field for people. Of a keyed list, it returns each part that differs."""
-    return [(field.name, one, other)] if field.keyed is None else keyed.differences(field, one or {}, other or {})
-
-
-def spec_digest(kind: Kind, desired: Values) -> str:
-    """Returns the digest for `status.appliedSpec`. A field that a release added counts only once it is set."""
-    return digest({name: value for name, value in desired.items() if value is not None or not kind.by_name[name].added})
-
-
-def digest(values: Any) -> str:
-    """Returns a short digest of values, the same in every process and replica."""
-    text = _CANONICAL.encode(values)
-    return hashlib.sha256(text.encode()).hexdigest()[:12]
-
-
-def as_set(value: Any) -> frozenset[str]:
-    """Returns one ID, several or None as a set."""
-    if value is None:
-        return frozenset()
-    return value if isinstance(value, frozenset) else frozenset({value})
-
-
-def _normalized(field: FieldSpec, value: Any) -> Any:
-    """Ignores surrounding blanks, and the case of names that the platform defines."""
-    if not isinstance(value, str):
-        return value
-    return value.strip().casefold() if field.word else value.strip()
-
-
-def _desired(field: FieldSpec, references: References) -> Any:
-    """Returns None for an unset field: the cloud's value stays. An empty list removes everything."""
-    if field.to is not None:
-        return references.ids(field)
-    assert references.spec is not None
-    if field.keyed is not None:
-        return keyed.desired(field, references.spec)
-    value = value_at(references.spec, field.name)
-    if field.name == "tags" and value is not None:
-        return frozenset(tag for tag in value if not is_owner_tag(tag))
-    return frozenset(value) if isinstance(value, tuple) else value
-
-
-def _actual(field: FieldSpec, live: Live) -> Any:
-    if field.keyed is not None:
-        return keyed.actual(field, live)
-    value = field.read(live)
-    if field.name == "tags":
-        return frozenset(tag for tag in live.tags if not is_owner_tag(tag))
-    if field.to is not None and not field.many and isinstance(value, frozenset):
-        return next(iter(value)) if len(value) == 1 else value
-    return frozenset(value) if isinstance(value, list) else value

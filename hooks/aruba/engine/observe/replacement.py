@@ -2,7 +2,8 @@
 
 from __future__ import annotations
 
-from hooks.aruba.engine.observe.diff import Diff, actual_values, desired_values, digest
+from hooks.aruba.engine.observe.diff import Diff
+from hooks.aruba.engine.observe.values import actual_values, desired_values, digest
 from hooks.aruba.engine.read.context import Context
 from hooks.aruba.engine.read.policies import keeps_resource
 from hooks.aruba.engine.read.status import Origin

@@ -2,7 +2,8 @@
 
 from __future__ import annotations
 
-from hooks.aruba.engine.observe.diff import Diff, PendingChange, digest
+from hooks.aruba.engine.observe.diff import Diff, PendingChange
+from hooks.aruba.engine.observe.values import digest
 from hooks.aruba.engine.read.context import Context, Goal
 from hooks.aruba.engine.read.secrets import UNSENT
 from hooks.aruba.engine.read.status import Origin

@@ -7,7 +7,8 @@ from typing import Any
 
 from hooks.aruba.engine.act.outcome import Done, Outcome
 from hooks.aruba.engine.decide.assessment import Assessment
-from hooks.aruba.engine.observe.diff import ImmutableField, compared_values, value_pairs
+from hooks.aruba.engine.observe.diff import ImmutableField, compared_values
+from hooks.aruba.engine.observe.values import value_pairs
 from hooks.aruba.engine.read.policies import keeps_resource
 from hooks.aruba.engine.read.status import Origin
 from hooks.aruba.engine.report.progress import Progress, next_poll

@@ -9,8 +9,8 @@ from hooks.aruba.engine.decide import failures
 from hooks.aruba.engine.decide.assessment import Assessment
 from hooks.aruba.engine.decide.step import PRESENT
 from hooks.aruba.engine.observe.adoption import of_another_source
-from hooks.aruba.engine.observe.diff import desired_values, spec_digest
 from hooks.aruba.engine.observe.observation import ResourceState
+from hooks.aruba.engine.observe.values import desired_values, spec_digest
 from hooks.aruba.engine.read.status import History
 from hooks.aruba.engine.read.validation import validation_message
 from hooks.aruba.engine.report.creating import CREATE_FAILED, in_progress, repeated_later

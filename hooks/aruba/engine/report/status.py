@@ -12,11 +12,11 @@ from typing import Any
 from hooks.aruba.engine.act.outcome import Done, Outcome
 from hooks.aruba.engine.decide.assessment import Assessment
 from hooks.aruba.engine.decide.step import PRESENT, Step
-from hooks.aruba.engine.observe.diff import as_set
 from hooks.aruba.engine.observe.made import records
 from hooks.aruba.engine.observe.observation import OTHERS, ResourceState
 from hooks.aruba.engine.observe.resource_owner import own_tag
 from hooks.aruba.engine.observe.rotation import sent_secret
+from hooks.aruba.engine.observe.values import as_set
 from hooks.aruba.engine.read.context import Goal
 from hooks.aruba.engine.read.relatives import is_attached
 from hooks.aruba.engine.read.status import ACCEPTED, ADOPTED, CREATED, REJECTED, TAKEN_OVER, History, Origin

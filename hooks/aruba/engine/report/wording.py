@@ -8,7 +8,8 @@ from datetime import datetime, timedelta
 from typing import Any
 
 from hooks.aruba.engine.decide.assessment import Assessment
-from hooks.aruba.engine.observe.diff import PendingChange, compared_values, value_pairs
+from hooks.aruba.engine.observe.diff import PendingChange, compared_values
+from hooks.aruba.engine.observe.values import value_pairs
 from hooks.aruba.model.kind import Action, Rotate
 from hooks.aruba.model.live import Live
 from hooks.meta.text import one_line

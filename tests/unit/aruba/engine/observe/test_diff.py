@@ -11,7 +11,8 @@ from typing import Any
 
 import pytest
 
-from hooks.aruba.engine.observe.diff import Diff, DiffKind, ImmutableField, UnmanagedLink, compare, digest
+from hooks.aruba.engine.observe.diff import Diff, DiffKind, ImmutableField, UnmanagedLink, compare
+from hooks.aruba.engine.observe.values import digest
 from hooks.aruba.engine.read.validation import Violation
 from hooks.aruba.model.live import Live
 from tests.unit.aruba.engine.scene import CATALOG, Scene, absent, live, ref, scene, shown, unready
@@ -37,7 +38,7 @@ VALUES = {
     "ids": frozenset({"b1", "a1"}),
 }
 SCRIPT = f"""
-from hooks.aruba.engine.observe.diff import digest
+from hooks.aruba.engine.observe.values import digest
 print(digest({VALUES!r}), digest(["attach", frozenset({{"b", "a"}}), frozenset()]))
 """
 
