@@ -5,6 +5,7 @@ from __future__ import annotations
 import os
 from collections.abc import AsyncIterator
 from contextlib import asynccontextmanager
+from tempfile import TemporaryDirectory
 
 from tests.bench.process import running
 from tests.bench.rivals.loads import NAMESPACE, Chart, Load, Manifests
@@ -15,6 +16,8 @@ from tests.support.component.user import Object
 
 INTERVAL = "10m"
 """The default of a Component."""
+IN_MEMORY = "/dev/shm"
+"""Flux unpacks the whole source for each reconciliation, which is faster in memory."""
 SHORT_REQUEUE = "--requeue-dependency=250ms"
 """Flux does not watch a dependency. By default, it looks again after 30 seconds."""
 
@@ -58,12 +61,13 @@ def flux_for(load: Load, *flags: str) -> dict[str, Start]:
         assert crds, f"{side.VARIABLE}_CRDS is not set: name the file with the CRDs of {side.VARIABLE}"
         for text in crds:
             await stage.admin.install(text)
-        own = {"KUBECONFIG": str(await stage.account("flux")), "HOME": str(stage.folder), "TMPDIR": str(stage.folder)}
+        own = {"KUBECONFIG": str(await stage.account("flux")), "HOME": str(stage.folder)}
         command = [program, "--metrics-addr=0", "--health-addr=0", f"--concurrent={WORKERS}", *side.FLAGS, *flags]
-        async with (
-            running(command, stage.folder / "flux.log", environ=own) as process,
-            watching(stage.admin.client, f"/apis/{side.API}/namespaces/{NAMESPACE}/{side.PLURAL}") as watched,
-        ):
-            yield side(stage, watched, {"flux": [process.child.pid]})
+        with TemporaryDirectory(prefix="bench-", dir=IN_MEMORY) as scratch:
+            async with (
+                running(command, stage.folder / "flux.log", environ=own | {"TMPDIR": scratch}) as process,
+                watching(stage.admin.client, f"/apis/{side.API}/namespaces/{NAMESPACE}/{side.PLURAL}") as watched,
+            ):
+                yield side(stage, watched, {"flux": [process.child.pid]})
 
     return {"flux": start} if program else {}
