@@ -16,7 +16,7 @@ from tests.support.component.user import Object
 
 INTERVAL = "10m"
 """The default of a Component."""
-IN_MEMORY = "/dev/shm"
+IN_MEMORY = "/dev/shm"  # noqa: S108 - it gets a private folder with a random name
 """Flux unpacks the whole source for each reconciliation, which is faster in memory."""
 SHORT_REQUEUE = "--requeue-dependency=250ms"
 """Flux does not watch a dependency. By default, it looks again after 30 seconds."""
