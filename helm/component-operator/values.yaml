@@ -47,6 +47,8 @@ options:
   # resources whose changes start a pass, besides workloads, such as `[configmaps,
   # ingresses.networking.k8s.io]`; Metacontroller's role gets the right to watch them
   watched: []
+  # `all`: also Events for each step, and for each write to an object
+  events: "changes"
   # URL of the Flux notification controller; if empty, nothing is sent
   eventsAddress: ""
   # a Component may depend on one in another Namespace

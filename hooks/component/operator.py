@@ -89,10 +89,14 @@ def assemble(  # noqa: PLR0913 - tests replace each part
     renderer = Renderer(workers or worker_pool(current()))
     notifications = Notifications(http, lambda: current().events_address, clock, counters, telemetry.log)
     messages = Messages()
+
+    def all_events() -> bool:
+        return current().events == "all"
+
     recorder = Recorder(
         counters,
-        ComponentEvents(objects.wire, notifications, counters),
-        DependentEvents(port, counters, messages),
+        ComponentEvents(objects.wire, notifications, counters, all_events),
+        DependentEvents(port, counters, messages, all_events),
         messages,
     )
     monitor, states = RenderMonitor(renderer), States(objects)

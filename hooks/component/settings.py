@@ -54,6 +54,8 @@ class Settings(CommonSettings):
     """Whether Components and their templates may use kubeconfigs."""
     watched: tuple[str, ...] = field(default=(), metadata=by(_resources))
     """Resources whose changes start a pass of their Component, in addition to workloads."""
+    events: str = field(default="changes", metadata=by(one_of("all", "changes")))
+    """With `all`, each step of a Component and each write to one of its objects gets an Event."""
     events_address: str = field(default="", metadata=by(_exact_url))
     """URL of the Flux notification controller. If empty, the operator sends no notifications."""
     cross_namespace_dependencies: bool = field(default=True, metadata=by(flag))

@@ -27,7 +27,7 @@ FAR = "http://far.test"
 @asynccontextmanager
 async def two_clusters() -> AsyncIterator[tuple[Scene, User]]:
     """Yields the cluster with the operator, and the administrator of another one."""
-    async with running_components() as cluster:
+    async with running_components(events="all") as cluster:
         log, pass_on = list[Audited](), cluster.net.handle_async_request
 
         async def audited(request: Request) -> Response:

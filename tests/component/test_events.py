@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 import asyncio
+from itertools import groupby
 from typing import Any
 
 import pytest
@@ -78,7 +79,7 @@ async def test_a_timeout_is_a_warning() -> None:
 
 
 async def test_an_object_gets_an_event_for_each_write_and_one_for_all_equal_refusals() -> None:
-    async with running_components() as cluster:
+    async with running_components(events="all") as cluster:
         user, role = cluster.user(), manifest("ClusterRole", "reader", "rbac.authorization.k8s.io/v1")
         for revision in (1, 2):
             await user.deploy(config_map("a", text=str(revision)), role)
@@ -101,9 +102,36 @@ async def test_an_object_gets_an_event_for_each_write_and_one_for_all_equal_refu
         assert values(await scrape(cluster), "events_total", to="dependent") == [8]
 
 
+@pytest.mark.parametrize(
+    ("setting", "of_component", "of_object"),
+    [
+        ({}, "Ready Error Ready", "UpdateError"),
+        (
+            {"events": "all"},
+            "Processing Ready Restarting Error Ready DeletionProcessing",
+            "Created UpdateError Updated Deleted",
+        ),
+    ],
+)
+async def test_steps_and_writes_get_events_only_on_request(setting: dict, of_component: str, of_object: str) -> None:
+    async with running_components(**setting) as cluster:
+        user = cluster.user()
+        await user.deploy(config_map("a"))
+        await user.until_ready()
+        refused = refuse(cluster, "PATCH")
+        await user.provide(config_map("a", text="new"))
+        await user.until_shown("Error")
+        refused.clear()
+        await user.until_ready(2)
+        await user.remove()
+        assert [reason for reason, _ in groupby(await reasons(user, "Component"))] == of_component.split()
+        assert await reasons(user, "ConfigMap") == of_object.split()
+
+
 async def test_cs_90_no_events_on_objects() -> None:
     """R#365: the Events on dependents were too many, and could not be switched off."""
-    async with running_user() as user:
+    async with running_components(events="all") as cluster:
+        user = cluster.user()
         await user.provide(config_map("a"))
         await user.apply(component("app") | {"metadata": {"name": "app", "annotations": {DISABLE_EVENTS: "true"}}})
         await user.until_ready()
@@ -113,7 +141,7 @@ async def test_cs_90_no_events_on_objects() -> None:
 
 
 async def test_an_account_that_may_not_write_events_costs_one_request_in_five_minutes() -> None:
-    async with running_components() as cluster:
+    async with running_components(events="all") as cluster:
         user, closed = cluster.user(), Receiver(cluster, BEHIND, 403, only="/closed")
         rbac = {"apiVersion": "rbac.authorization.k8s.io/v1", "metadata": {"name": "all"}}
         role = {"apiGroup": "rbac.authorization.k8s.io", "kind": "ClusterRole", "name": "all"}
@@ -133,7 +161,7 @@ async def test_an_account_that_may_not_write_events_costs_one_request_in_five_mi
 
 
 async def test_a_cluster_that_hangs_gets_one_event_for_each_component_and_delays_no_others() -> None:
-    async with running_components() as cluster:
+    async with running_components(events="all") as cluster:
         user, _ = cluster.user(), add_cluster(cluster)
         far = Receiver(cluster, "far.test", 201, delay=30)
         await user.apply(secret("far", value=kubeconfig()), blueprint("two", config_map("a"), config_map("b")))
@@ -153,7 +181,7 @@ async def test_a_cluster_that_hangs_gets_one_event_for_each_component_and_delays
 
 @pytest.mark.parametrize("count", [110, 1000])
 async def test_many_objects_get_a_hundred_events_and_still_their_warnings(count: int) -> None:
-    async with running_components() as cluster:
+    async with running_components(events="all") as cluster:
         user, many = cluster.user(), "---\n".join(config_map(f"c{number}") for number in range(1, count))
         await user.deploy(many, config_map("a"))
         await user.until_ready()

@@ -23,7 +23,7 @@ def _told(component: Object) -> tuple[str, str]:
     return status.get("state", ""), next((each["reason"] for each in status.get("conditions", ())), "")
 
 
-async def test_cs_04_the_first_status_is_pending() -> None:
+async def test_cs_04_the_first_status_is_not_ready() -> None:
     async with running_components() as cluster, watched(cluster.client) as seen:
         user = cluster.user()
         await user.deploy(config_map("hello"))
@@ -31,7 +31,6 @@ async def test_cs_04_the_first_status_is_pending() -> None:
         assert seen[0]["status"] == {"observedGeneration": -1}
         assert list(dict.fromkeys(map(_told, seen))) == [
             ("", ""),
-            ("Pending", "FirstSeen"),
             ("Processing", "Processing"),
             ("Ready", "Ready"),
         ]

@@ -49,6 +49,15 @@ async def test_cs_89_each_event_is_posted_once_with_revision_and_token() -> None
         assert first["core.cs.sap.com/token"] != second["core.cs.sap.com/token"]
 
 
+async def test_flux_gets_the_steps_that_have_no_event() -> None:
+    async with running_components() as cluster:
+        user, receiver = cluster.user(), flux(cluster, told="changes")
+        await user.deploy(config_map("a"))
+        await user.until_ready()
+        assert await reasons(user, "Component") == ["Ready"]
+        assert [body["reason"] for body in receiver.bodies] == ["Processing", "Ready"]
+
+
 @pytest.mark.parametrize(
     ("status", "delay", "attempts"),
     [(429, 0, 1), (400, 0, 1), (503, 0, 3), (202, 10, 3), (202, 0, 0)],
@@ -94,10 +103,10 @@ async def test_a_status_that_cannot_be_stored_is_told_once() -> None:
         await cluster.user().apply(component("app"))
         await asyncio.sleep(1)
         assert values(await scrape(cluster), "reconcile_total")[0] > 2
-        assert [body["reason"] for body in receiver.bodies] == ["FirstSeen"]
+        assert [body["reason"] for body in receiver.bodies] == ["Retrying"]
 
 
-@pytest.mark.parametrize(("delay", "last"), [(0.5, "Ready"), (4, "FirstSeen")])
+@pytest.mark.parametrize(("delay", "last"), [(0.5, "Ready"), (4, "Processing")])
 async def test_a_replica_that_stops_sends_for_two_more_seconds(delay: float, last: str) -> None:
     async with running_components() as cluster:
         user, receiver = cluster.user(), flux(cluster, delay=delay)

@@ -23,6 +23,7 @@ async def test_it_accepts_the_events_of_a_component_and_of_its_objects(cluster: 
             events = (await user.client.get("/api/v1/namespaces/default/events")).json()["items"]
             return wanted <= {(event["involvedObject"].get("name"), event.get("reason")) for event in events}
 
+        await user.restart_hooks(events="all")
         await user.apply(blueprint("told", config_map("told"), role), component("told"))
         await user.until(recorded)
         for kind in ("Component", "Blueprint"):

@@ -18,6 +18,7 @@ from functools import cache
 from typing import NamedTuple
 
 from hooks.component.engine.decide import waves as engine
+from hooks.component.engine.decide.records import unneeded
 from hooks.component.engine.decide.steps import Action, View
 from hooks.component.engine.observe.ownership import owner_id
 from hooks.component.engine.report.outcome import GONE, after_removal
@@ -192,6 +193,13 @@ def disturbances(world: World, rules: Rules) -> Iterator[World]:
                 yield _change(world, name, False)._replace(meddled=True)
 
 
+def held_by_dependers(world: World, rules: Rules) -> Iterator[World]:
+    """Yields the world after a pass of a deletion that must wait for other Components, and only marks the records."""
+    if (one := world.running) is not None and one.component.generation == DELETED and not one.writes:
+        marked = tuple(_record(unneeded(_item(record), EPOCH)) for record in one.component.inventory)
+        yield _store(world, _aged(Component(DELETED, marked), one.late), rules)._replace(running=None)
+
+
 def _continue(world: World, one: Pass, rules: Rules, role: str) -> Iterator[World]:
     """Makes the next step of a pass: one of its writes is handled, or it plans."""
     for index, (write, record) in enumerate(one.writes):
@@ -330,7 +338,7 @@ def search(rules: Rules) -> Found:
         if world.find_fault():
             return found._replace(fault=world)
         found.following[world] = list(own_steps(world, rules))
-        for following in (*found.following[world], *disturbances(world, rules)):
+        for following in (*found.following[world], *disturbances(world, rules), *held_by_dependers(world, rules)):
             if following not in found.earlier:
                 found.earlier[following] = world
                 queue.append(following)

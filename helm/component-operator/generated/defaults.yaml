@@ -81,6 +81,11 @@ items:
     always: true
   - section:
       - options
+    name: events
+    default: changes
+    always: true
+  - section:
+      - options
     name: eventsAddress
     default: ''
     always: true

@@ -29,7 +29,8 @@ class Cascade:
         """Creates the Lease. Returns a warning if the API server refuses; the next pass tries again."""
         if component.deleting or component.uid in self._known:
             return None
-        found = await self._objects.get(LEASES, component.namespace, _name(component), deadline)
+        seen = component.status.observedGeneration > 0
+        found = await self._objects.get(LEASES, component.namespace, _name(component), deadline) if seen else None
         lease = found or await self._objects.create(LEASES, _manifest(component), deadline)
         if isinstance(lease, dict):
             self._known[component.uid] = None

@@ -11,7 +11,7 @@ from functools import partial
 
 from hooks.component.clusters.remotes import no_turn
 from hooks.component.clusters.target import Target
-from hooks.component.controllers.customize import polls
+from hooks.component.controllers.customize import announced, polls
 from hooks.component.controllers.delete_hooks import has_hooks_to_run
 from hooks.component.controllers.deletion import delete_component
 from hooks.component.controllers.dependencies import Found, waiting_for
@@ -28,7 +28,6 @@ from hooks.component.engine.decide.history import open_request
 from hooks.component.engine.read.component import Component, Unreadable, read_component
 from hooks.component.engine.read.digest import component_digest
 from hooks.component.engine.report.outcome import (
-    FIRST_SEEN,
     GONE,
     RESTARTING,
     SUSPENDED,
@@ -67,7 +66,7 @@ async def reconcile(call: SyncCall, ports: Ports, setbacks: Setbacks, deadline: 
     outcome = setbacks.outcome(call.parent, result)
     if isinstance(outcome, RetryLater):
         return outcome
-    reply = report(component, outcome, ports.clock.now())
+    reply = report(component, outcome, ports.clock.now(), announced(outcome, call.related))
     ports.recorder.components.record(component.raw, reply.status)
     earlier = polls(component, outcome, call.related, ports.clock.now()) if isinstance(component, Component) else ()
     after = min([reply.resyncAfterSeconds, *earlier])
@@ -107,8 +106,6 @@ async def _read(
 
 async def apply_component(component: Component, ports: Ports, deadline: Deadline) -> Result:
     """Fetches the source and rolls it out, as soon as the dependencies are ready."""
-    if component.status.observedGeneration <= 0:
-        return FIRST_SEEN
     if component.spec is None or component.fault:
         return failed(component.fault)
     if component.spec.suspend:

@@ -34,7 +34,7 @@ async def customize(ports: Ports, call: CustomizeCall) -> CustomizeReply:
     spec, deadline = component.spec, Deadline(ports.clock.monotonic() + DISCOVERY_TIME)
     rules = [] if spec.kubeConfig else await _dependents(component, ports, deadline)
     if call.parent.metadata.deleting:
-        rules += _by_name(COMPONENT, await ports.dependencies.dependers(Name.of(component.raw), deadline))
+        rules += _by_name(COMPONENT, await ports.dependencies.dependers(component.raw, deadline))
     else:
         rules += await ports.sources.watched(component.namespace, spec.sourceRef)
         rules += _by_name(COMPONENT, ports.dependencies.of(component.raw))
@@ -64,6 +64,11 @@ def _by_name(kind: Resource, names: Iterable[Name]) -> Iterator[RelatedRule]:
         by_namespace.setdefault(namespace, []).append(name)
     for namespace, some in by_namespace.items():
         yield RelatedRule(apiVersion=kind.api_version, resource=kind.plural, namespace=namespace, names=some)
+
+
+def announced(outcome: Outcome, related: Related) -> bool:
+    """Says whether Metacontroller watches all that the Component waits for. Each poll would read all its objects."""
+    return bool(outcome.unready) and all(f"{item.kind}.{item.api_version}" in related for item in outcome.unready)
 
 
 def polls(component: Component, outcome: Outcome, related: Related, now: datetime) -> Iterator[float]:

@@ -12,6 +12,7 @@ from hooks.component.controllers.ports import Ports
 from hooks.component.engine.act.rollout import Rollout, find_foreign
 from hooks.component.engine.decide.hook_steps import is_settled
 from hooks.component.engine.decide.operation import UNINSTALLED
+from hooks.component.engine.decide.records import unneeded
 from hooks.component.engine.decide.steps import Plan
 from hooks.component.engine.read.component import Component
 from hooks.component.engine.read.digest import component_digest
@@ -76,7 +77,11 @@ async def _delete_inventory(component: Component, ports: Ports, deadline: Deadli
     begun = any(one.reason == Reason.DELETION_PROCESSING for one in component.status.conditions)
     begun |= operation is not None and operation.type is OperationType.DELETE
     if not begun and (waiting := await ports.dependencies.before_deletion(component, deadline)):
-        return waiting
+        if isinstance(waiting, KubeFailure):
+            return waiting
+        # So the records settle during this wait, and a chain of Components waits for that only once.
+        now = ports.kube.now()
+        return waiting._replace(inventory=tuple(unneeded(item, now) for item in component.status.inventory))
     if component.finalizers:
         return blocked(f"the Component has the finalizers {some_of(component.finalizers)} of somebody else")
     if not (component.status.inventory or has_hooks_to_run(component) or not all(map(is_settled, component.hooks))):

@@ -5,13 +5,15 @@ from __future__ import annotations
 from collections.abc import Callable
 from math import inf
 
-from hooks.component.engine.decide.dependencies import Graph, Name, cycle, is_ready, needs, unmet
+from cachetools import TTLCache
+
+from hooks.component.engine.decide.dependencies import Graph, Name, cycle, has_failed, is_ready, needs, unmet
 from hooks.component.engine.observe.requests import all_of
 from hooks.component.engine.read.component import Component
 from hooks.component.engine.report.outcome import Outcome, deletion_pending, failed, listed, retrying
 from hooks.component.model.options import Options
 from hooks.component.model.resources import COMPONENT
-from hooks.component.model.status import Artifact
+from hooks.component.model.status import Artifact, State
 from hooks.kube import Kube
 from hooks.meta.deadline import Deadline
 from hooks.meta.objects import Raw
@@ -24,6 +26,11 @@ SINGLY = 30
 """Indirect dependencies that a pass reads one by one. Beyond that, it lists all Components."""
 RECENT = 2.0
 """Seconds for which `customize` uses a list again: Metacontroller calls it for one Component after the other."""
+WAVE = 30.0
+"""Seconds for which one list serves the first passes of all Components that it shows as being deleted."""
+SEARCHED = 300.0
+"""Seconds for which a replica remembers that a spec is in no cycle."""
+REMEMBERED = 20_000
 
 Found = dict[Name, Raw | None]
 
@@ -33,6 +40,7 @@ class Dependencies:
         self._kube = kube
         self._options = options
         self._last_graph, self._listed_at = Graph([], False), -inf
+        self._searched: TTLCache[tuple[str, int], None] = TTLCache(REMEMBERED, SEARCHED, kube.monotonic)
 
     def of(self, component: Raw) -> list[Name]:
         """Returns the dependencies that are valid and allowed."""
@@ -46,17 +54,29 @@ class Dependencies:
         if isinstance(found, KubeFailure):
             return found
         # The edit that closes a cycle makes its Component fail, and then the other members search too.
-        applied = component.status.appliedGeneration == component.raw["metadata"].get("generation")
-        if applied and all(map(is_ready, found.values())):
+        generation = component.raw["metadata"].get("generation")
+        if component.status.appliedGeneration == generation and all(map(is_ready, found.values())):
             return found
+        spec = component.uid, generation
+        if not found or (spec in self._searched and not any(map(has_failed, found.values()))):
+            return found
+        self._searched.pop(spec, None)
         members = await self._cycle(component, found, deadline)
         if isinstance(members, KubeFailure):
             return members
-        return failed(f"{_named(members)}: remove one of these from spec.dependencies") if members else found
+        if members:
+            return failed(f"{_named(members)}: remove one of these from spec.dependencies")
+        self._searched[spec] = None
+        return found
 
     async def before_deletion(self, component: Component, deadline: Deadline) -> Outcome | KubeFailure | None:
         """Returns the outcome of a deletion that must wait for Components that depend on this one."""
-        graph, name = await self._graph(deadline), Name.of(component.raw)
+        name = Name.of(component.raw)
+        first = component.status.state not in (State.DELETING, State.DELETION_PENDING)
+        # A Component that has named this one since that list was never applied with it: it waits, and says why.
+        if first and self._in_wave(component.raw) and not self._last_graph.blockers(name):
+            return None
+        graph = await self._graph(deadline)
         if isinstance(graph, KubeFailure):
             return graph
         blockers = graph.blockers(name)
@@ -68,11 +88,16 @@ class Dependencies:
             text += f". {_named(members)}: its members go when all are deleted"
         return deletion_pending(text, component.retry_after)._replace(awaited=tuple(map(str, blockers)))
 
-    async def dependers(self, name: Name, deadline: Deadline) -> list[Name]:
+    async def dependers(self, component: Raw, deadline: Deadline) -> list[Name]:
         """Returns the Components that depended on this one a moment ago. No decision may rely on them."""
-        if self._kube.monotonic() > self._listed_at + RECENT:
+        if self._kube.monotonic() > self._listed_at + RECENT and not self._in_wave(component):
             await self._graph(deadline)
-        return self._last_graph.dependers.get(name, [])[:MOST]
+        return self._last_graph.dependers.get(Name.of(component), [])[:MOST]
+
+    def _in_wave(self, component: Raw) -> bool:
+        """Says whether the last list is from the deletion of this Component. A list for each would be quadratic."""
+        recent = self._kube.monotonic() < self._listed_at + WAVE
+        return recent and self._last_graph.deleting.get(Name.of(component)) == component["metadata"]["uid"]
 
     def _fault(self, component: Component) -> str | None:
         names = needs(component.raw)
@@ -108,6 +133,7 @@ class Dependencies:
         components = await self._kube.list_objects(COMPONENT.plural, "", deadline)
         self._listed_at = self._kube.monotonic()
         if isinstance(components, KubeFailure):
+            self._last_graph.deleting.clear()  # it must not seem as recent as this attempt
             return components
         self._last_graph = Graph(components, self._options().cross_namespace_dependencies)
         return self._last_graph

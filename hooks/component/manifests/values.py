@@ -54,6 +54,7 @@ OPTIONS = (
         "resources whose changes start a pass, besides workloads, such as `[configmaps, ingresses.networking.k8s.io]`; "
         "Metacontroller's role gets the right to watch them",
     ),
+    _option("events", one_of("changes", "all"), "`all`: also Events for each step, and for each write to an object"),
     _option("events_address", _ADDRESS, "URL of the Flux notification controller; if empty, nothing is sent"),
     _option("cross_namespace_dependencies", FLAG, "a Component may depend on one in another Namespace"),
     _option("cross_namespace_sources", FLAG, "a Component may use a source in another Namespace"),

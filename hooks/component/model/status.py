@@ -27,7 +27,6 @@ class State(StrEnum):
 class Reason(StrEnum):
     """The reason of the condition Ready."""
 
-    FIRST_SEEN = "FirstSeen"
     RETRYING = "Retrying"
     RESTARTING = "Restarting"
     PROCESSING = "Processing"

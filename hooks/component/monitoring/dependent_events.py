@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 from collections import Counter
+from collections.abc import Callable
 from dataclasses import dataclass, field
 from typing import NamedTuple
 
@@ -50,7 +51,8 @@ class _Queued(NamedTuple):
 class DependentEvents:
     """Each cluster has its own outbox, so that a slow one delays no other."""
 
-    def __init__(self, clock: Clock, counters: Counters, messages: Messages) -> None:
+    def __init__(self, clock: Clock, counters: Counters, messages: Messages, all_events: Callable[[], bool]) -> None:
+        self._all_events = all_events
         self._messages = messages
         self._clock = clock
         self._periods: TTLCache[str, _Period] = TTLCache(REMEMBERED, REPEAT_AFTER, clock.monotonic)
@@ -59,6 +61,8 @@ class DependentEvents:
 
     def record(self, component: Component, target: Target, about: Raw, news: News) -> None:
         """Queues an Event about a dependent of the Component."""
+        if not news.warning and not self._all_events():
+            return
         uid, refusal = component.uid, (component, news.message) if news.warning else None
         period, now = self._periods.setdefault(uid, _Period()), self._clock.now()
         # Each write is news, but a refusal is the same in each attempt.

@@ -5,10 +5,12 @@ Another replica may have sent the previous Event. So the stored status says what
 
 from __future__ import annotations
 
+from collections.abc import Callable
+
 from cachetools import TTLCache
 
 from hooks.component.model.names import GROUP, NAME
-from hooks.component.model.status import State
+from hooks.component.model.status import Reason, State
 from hooks.component.monitoring.counters import Counters
 from hooks.component.monitoring.notifications import QUEUE_LENGTH, Notifications
 from hooks.kube.events import CREATED, EXISTS, News, compose, create
@@ -21,10 +23,15 @@ from hooks.meta.times import parse_time
 REPEAT_AFTER = 300.0
 """Seconds until an error that lasts is recorded again. Kubernetes forgets Events, and notifications can get lost."""
 REMEMBERED = 10_000
+STEPS = (Reason.RESTARTING, Reason.PROCESSING, Reason.DELETION_PROCESSING)
+"""Reasons that each rollout or deletion passes through. Their Events say no more than the status."""
 
 
 class ComponentEvents:
-    def __init__(self, wire: Wire, notifications: Notifications, counters: Counters) -> None:
+    def __init__(
+        self, wire: Wire, notifications: Notifications, counters: Counters, all_events: Callable[[], bool]
+    ) -> None:
+        self._all_events = all_events
         self._wire = wire
         self._counters = counters
         self._last: TTLCache[str, str] = TTLCache(REMEMBERED, REPEAT_AFTER, wire.time.monotonic)
@@ -46,7 +53,7 @@ class ComponentEvents:
             return
         self._last[uid] = event["metadata"]["name"]
         event["metadata"]["annotations"] = annotations
-        if not self.outbox.put(event, uid):
+        if (news.warning or news.reason not in STEPS or self._all_events()) and not self.outbox.put(event, uid):
             self._counters.event("component", "dropped")
         self.notifications.record(component, event, news.message)
 

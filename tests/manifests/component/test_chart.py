@@ -34,6 +34,7 @@ CHANGED = {
     "default_service_account": "deployer",
     "remote_clusters": False,
     "watched": ("configmaps", "ingresses.networking.k8s.io"),
+    "events": "all",
     "events_address": "http://notification-controller.flux-system.svc/",
     "cross_namespace_dependencies": False,
     "cross_namespace_sources": False,

@@ -38,9 +38,9 @@ class Receiver:
         await Response(status_code=self.status)(scope, receive, send)
 
 
-def flux(cluster: RunningCluster, status: int = 202, delay: float = 0) -> Receiver:
+def flux(cluster: RunningCluster, status: int = 202, delay: float = 0, told: str = "all") -> Receiver:
     """Starts the hooks again with an address for notifications, and returns what listens there."""
-    cluster.operator = cluster.start_hooks(events_address=ADDRESS)
+    cluster.operator = cluster.start_hooks(events_address=ADDRESS, events=told)
     return Receiver(cluster, "flux.test", status, delay)
 
 

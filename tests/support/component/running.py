@@ -35,14 +35,14 @@ BEHIND = "behind.kube.test"
 class RunningCluster(Cluster):
     """A test acts as the user, and the operator does the rest."""
 
-    def __init__(self, delivery: Delivery | None = None) -> None:
+    def __init__(self, delivery: Delivery | None = None, **settings: Any) -> None:
         super().__init__()
         self.log = io.StringIO()
         self.requests: list[tuple[str, str]] = []
         """Method and path of each request of the webhooks to the Kubernetes API."""
         self.net.hosts[BEHIND] = self.api.app
         self._delivery = delivery
-        self.operator = self.start_hooks()
+        self.operator = self.start_hooks(**settings)
         self.metacontroller = self.new_metacontroller()
 
     def new_metacontroller(self) -> Metacontroller:
@@ -122,9 +122,9 @@ class RunningCluster(Cluster):
 
 
 @asynccontextmanager
-async def running_components() -> AsyncIterator[RunningCluster]:
+async def running_components(**settings: Any) -> AsyncIterator[RunningCluster]:
     """Starts the operator and all that it needs, and stops it in order at the end."""
-    cluster = RunningCluster()
+    cluster = RunningCluster(**settings)
     await cluster.prepare()
     running = asyncio.ensure_future(cluster.metacontroller.run())
     try:

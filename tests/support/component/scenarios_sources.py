@@ -115,12 +115,6 @@ async def new_version(flux: Flux, within: float = 20.0) -> None:
     status = await until_applied(flux, "cs17", "two", 2, within)
     assert status["lastAppliedRevision"] == flux.revision(Repository("cs17"), "v2")
 
-    async def restarted() -> bool:
-        events = (await flux.user.client.get("/api/v1/namespaces/default/events")).json()["items"]
-        return ("cs17", "Restarting") in [(event["involvedObject"]["name"], event["reason"]) for event in events]
-
-    await flux.user.until(restarted)
-
 
 async def annotated_source(flux: Flux) -> None:
     await deployed(flux, "cs18")

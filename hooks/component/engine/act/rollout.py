@@ -91,7 +91,7 @@ class Rollout(NamedTuple):
         owner, resources = cluster
         now = kube.now()  # before the objects are read: one that is missing may exist when they have been read
         judged = [rule.judges for rule in (component.spec and component.spec.healthCheckExprs) or ()]
-        live = await observe(inventory, dependents, owner, resources, objects, deadline, judged=judged)
+        live = await observe(inventory, dependents, owner, resources, objects, deadline, judged=judged, creates=True)
         if isinstance(live, KubeFailure):
             return live
         if self.listener:

@@ -44,6 +44,10 @@ def is_ready(component: Raw | None) -> bool:
     return current and status.get("state") == State.READY
 
 
+def has_failed(component: Raw | None) -> bool:
+    return ((component or {}).get("status") or {}).get("state") == State.ERROR
+
+
 def unmet(component: Raw, dependency: Raw | None, artifact: Artifact | None) -> str | None:
     """Says why the Component must wait for this dependency before it applies this version of its source."""
     if dependency is None:
@@ -93,7 +97,7 @@ def summary(_plural: str, component: Raw) -> Raw:
     """Returns what `Graph` reads of a listed Component. Its values and its inventory can take megabytes."""
     meta, spec = component["metadata"], component.get("spec") or {}
     return {
-        "metadata": {name: meta.get(name) for name in ("namespace", "name", "deletionTimestamp")},
+        "metadata": {name: meta.get(name) for name in ("namespace", "name", "uid", "deletionTimestamp")},
         "spec": {"dependencies": spec.get("dependencies")},
     }
 
@@ -107,11 +111,13 @@ class Graph:
         for name, others in self.needs.items():
             for other in others:
                 self.dependers.setdefault(other, []).append(name)
-        self._deleting = {Name.of(one) for one in components if one["metadata"].get("deletionTimestamp")}
+        going = (one for one in components if one["metadata"].get("deletionTimestamp"))
+        self.deleting = {Name.of(one): one["metadata"].get("uid") for one in going}
+        """The UIDs of the Components that are being deleted."""
 
     def blockers(self, name: Name) -> list[Name]:
         """Returns the Components that must go before this one. A cycle goes if nothing is left that needs it."""
         waiting = _reached(name, self.dependers).keys()
-        if waiting <= self._deleting & _reached(name, self.needs).keys():
+        if waiting <= _reached(name, self.needs).keys() & self.deleting.keys():
             return []
         return sorted(set(self.dependers[name]) - {name})

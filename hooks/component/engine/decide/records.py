@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 from collections.abc import Sequence
+from datetime import datetime
 
 from hooks.component.engine.decide.steps import View
 from hooks.component.engine.observe.ownership import is_ours
@@ -18,8 +19,7 @@ def records_of(inventory: Sequence[Item], view: View) -> dict[Key, Item]:
     records = {}
     for key, item in before.items():
         if key not in view.dependents:
-            dropped = {"digest": "", "phase": Phase.SCHEDULED_FOR_DELETION, "since": view.now}
-            records[key] = item if item.since else item.model_copy(update=dropped)
+            records[key] = unneeded(item, view.now)
             if key in view.moved:  # recorded, so that it still holds when the manifest with that word is gone
                 records[key] = records[key].model_copy(update={"deletePolicy": DeletePolicy.ORPHAN})
     for key, dependent in view.dependents.items():
@@ -28,6 +28,12 @@ def records_of(inventory: Sequence[Item], view: View) -> dict[Key, Item]:
         found = live is not None and (key not in before or not is_ours(live, view.owner))
         records[key] = record_of(dependent, before.get(key), found)
     return records
+
+
+def unneeded(item: Item, now: datetime) -> Item:
+    """Returns the record with the time from which no new pass creates its object (inventory §4.1)."""
+    marks = {"digest": "", "phase": Phase.SCHEDULED_FOR_DELETION, "since": now}
+    return item if item.since else item.model_copy(update=marks)
 
 
 def record_of(dependent: Dependent, before: Item | None = None, adopts: bool = False) -> Item:

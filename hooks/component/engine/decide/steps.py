@@ -83,6 +83,8 @@ class Plan(NamedTuple):
     """All waves up to `View.until` are ready. The pruning may not be over."""
     held_back: str = ""
     """Says which objects come only after the waits, and why."""
+    unready: tuple[Item, ...] = ()
+    """The objects that must become ready, if the waits are about nothing else."""
 
     @property
     def done(self) -> bool:

@@ -65,6 +65,7 @@ class _Applying(Work):
     def __init__(self, records: dict[Key, Item], view: View) -> None:
         super().__init__(records, view)
         self._refused: list[Raw] = []
+        self._unready: list[Item] = []
         self._due = [one for one in view.dependents.values() if is_due(one, view.until)]
         self.interrupted = view.until is not None and (view.until < 0 or len(self._due) < len(view.dependents))
         """Hooks must run before the other waves, and before anything is pruned."""
@@ -85,7 +86,8 @@ class _Applying(Work):
             reached += part
             self._faults += refusals(self._refused, self._view.owner)
             if self._busy:
-                return self.plan()._replace(held_back=self._held_back(waves[len(reached) :], order))
+                unready = tuple(self._unready) if len(self._unready) == len(self._waits) else ()
+                return self.plan()._replace(held_back=self._held_back(waves[len(reached) :], order), unready=unready)
         return self.plan(store=True) if self._complete(reached, last, final=not self.interrupted) else None
 
     def _held_back(self, later: Sequence[Dependent], order: int) -> str:
@@ -225,6 +227,7 @@ class _Applying(Work):
         self._note(key, status=found.readiness, due=False, **({"phase": Phase.READY} if found.ready else {}))
         if not found.ready:
             self._waits.append(f"{key} is not ready: {found.text}")
+            self._unready.append(self._records[key])
 
     def _purge(self, dependent: Dependent, item: Item, live: Raw | None) -> None:
         """Deletes an object that has done its work, also if an abandoned pass has created it again."""

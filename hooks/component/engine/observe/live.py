@@ -42,10 +42,12 @@ async def observe(
     deadline: Deadline,
     *,
     judged: Iterable[tuple[str, str]] = (),
+    creates: bool = False,
 ) -> dict[Key, Raw] | KubeFailure:
     """Returns the live objects of the inventory, and those that new dependents would replace.
 
-    `judged` are the kinds that have an expression for their readiness.
+    `judged` are the kinds that have an expression for their readiness. A caller that `creates` what is missing may
+    not get the objects that it has never written.
     """
     versions = {(item.group, item.kind): item.version for item in inventory}
     versions |= {(key.group, key.kind): one.version for key, one in dependents.items()}
@@ -59,7 +61,9 @@ async def observe(
         recorded.setdefault((item.group, item.kind), []).append(item.key)
     compared = {key[:2] for key, one in dependents.items() if one.corrects_drift or one.ignored} | {*judged}
     reader = _Reader(objects, owner, _METADATA_ONLY - compared, deadline)
-    lists = await all_of(reader.owned(served[kind], keys) for kind, keys in recorded.items() if kind in served)
+    unwritten = _unwritten(inventory, dependents) if creates else set()
+    listed = [kind for kind, keys in recorded.items() if kind in served and not unwritten.issuperset(keys)]
+    lists = await all_of(reader.owned(served[kind], recorded[kind]) for kind in listed)
     if isinstance(lists, KubeFailure):
         return lists
     live = {Key.of(found): found for each in lists for found in each}
@@ -78,6 +82,16 @@ async def observe(
 def _ended(item: Item, live: Raw | None) -> bool:
     """Says whether the object was deleted. The server of an APIService can be gone by then, with all its objects."""
     return item.since is not None and (live is None or bool(live["metadata"].get("deletionTimestamp")))
+
+
+def _unwritten(inventory: Sequence[Item], dependents: Mapping[Key, Dependent]) -> set[Key]:
+    """Returns the objects that need no list. If one exists, after a lost reply, its creation fails and it is read.
+
+    That is too slow for many. And a POST for an existing object can fail for another reason first, such as a quota.
+    """
+    waiting = (item for item in inventory if item.phase is Phase.SCHEDULED_FOR_APPLICATION and not item.lastAppliedAt)
+    keys = {item.key for item in waiting if (one := dependents.get(item.key)) and not one.is_posted and not item.hook}
+    return keys if len(keys) <= MANY else set()
 
 
 def _read_singly(inventory: Sequence[Item], dependents: Mapping[Key, Dependent]) -> Iterable[Key]:

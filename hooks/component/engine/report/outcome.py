@@ -46,6 +46,8 @@ class Outcome(NamedTuple):
     """The new records of hooks, and the new operation; None if they stay."""
     waits_for_objects: bool = False
     """Objects are applied, but not ready. This is the time that `spec.timeout` limits."""
+    unready: tuple[Item, ...] = ()
+    """The objects that it waits for, unless it waits for something else too."""
     attempt: Attempt | None = None
     """None if the pass ended before it knew them."""
     location: Location | None = None
@@ -69,7 +71,6 @@ class Outcome(NamedTuple):
 
 Result = Outcome | KubeFailure
 
-FIRST_SEEN = Outcome(State.PENDING, Reason.FIRST_SEEN, "First seen", AT_ONCE)
 SUSPENDED = Outcome(State.PENDING, Reason.SUSPENDED, "Nothing is applied while spec.suspend is true")
 RESTARTING = Outcome(
     State.PROCESSING, Reason.RESTARTING, "The Component or something that it refers to has changed", AT_ONCE
@@ -177,7 +178,7 @@ def _unfinished(state: State, reason: Reason, plan: Plan) -> Outcome:
         return STORING._replace(state=state, reason=reason)
     if plan.waits:
         text = ". ".join(filter(None, (sentence(listed(plan.waits)).rstrip("."), plan.held_back)))
-        return Outcome(state, reason, text, waits_for_objects=True)
+        return Outcome(state, reason, text, waits_for_objects=True, unready=plan.unready)
     return Outcome(state, reason, "Waiting until the deleted objects are certain to stay away", at=plan.settled_at)
 
 

@@ -24,11 +24,12 @@ LONGEST = 4096
 """Characters of a message."""
 LONGEST_REQUEST = 256
 """Characters of the annotation reconcile-at that count."""
+SLOWEST_POLL = 10.0
 _READY = {State.READY: "True", State.ERROR: "False"}
 
 
-def report(component: Component | Unreadable, outcome: Outcome, now: datetime) -> SyncReply:
-    """Returns the status and the seconds until the next pass."""
+def report(component: Component | Unreadable, outcome: Outcome, now: datetime, announced: bool = False) -> SyncReply:
+    """Returns the status and the seconds until the next pass. `announced`: the end of the wait will start one."""
     before: Raw = component.raw.get("status") or {}
     asked = _reconcile_at(component.raw)
     if asked not in (None, before.get("lastHandledReconcileAt")) and isinstance(component, Component):
@@ -56,7 +57,7 @@ def report(component: Component | Unreadable, outcome: Outcome, now: datetime) -
         status["lastObservedAt"] = format_precise(now)
         if outcome.state is State.READY:
             status["lastAppliedAt"] = format_time(now)
-    after = _next_pass(component, status, outcome, now)
+    after = _next_pass(component, status, outcome, now, announced)
     if since and isinstance(component, Component) and outcome.reason is not Reason.TIMEOUT:
         after = min(after, component.timeout.total_seconds() - _since(since, now) + AT_ONCE)
     return SyncReply(status=status, resyncAfterSeconds=after)
@@ -151,7 +152,9 @@ def _ready(raw: Raw, status: Raw) -> Raw:
     }
 
 
-def _next_pass(component: Component | Unreadable, status: Raw, outcome: Outcome, now: datetime) -> float:
+def _next_pass(
+    component: Component | Unreadable, status: Raw, outcome: Outcome, now: datetime, announced: bool
+) -> float:
     """Returns the seconds until the next pass: short ones after a change, then longer ones."""
     if outcome.after is not None:
         return outcome.after
@@ -165,6 +168,8 @@ def _next_pass(component: Component | Unreadable, status: Raw, outcome: Outcome,
         lasting = _since(status["conditions"][0].get("lastTransitionTime"), now)
         if outcome.state is State.ERROR and not outcome.waits_for_objects:
             after = retry_after(lasting)
+        elif announced:
+            after = SLOWEST_POLL
         else:
             after = poll_after(_since(status.get("lastObservedAt"), now), lasting)
             after += 1.0 if outcome.reason is Reason.DELETION_BLOCKED else 0.0
@@ -185,7 +190,7 @@ def poll_after(quiet: float, lasting: float) -> float:
     """
     if quiet < 16:
         return min(max(quiet, lasting / 20, 0.05), 1.0)
-    return 2.0 if quiet < 76 else 10.0
+    return 2.0 if quiet < 76 else SLOWEST_POLL
 
 
 def retry_after(quiet: float) -> float:

@@ -1,0 +1,155 @@
+"""What Components cost the API server, in requests of the webhooks, and the waits that they do not have."""
+
+from __future__ import annotations
+
+import asyncio
+from collections import Counter
+
+import pytest
+
+from hooks.component.controllers.dependencies import WAVE
+from hooks.component.engine.decide.removal import SETTLED
+from hooks.component.engine.observe.live import MANY
+from tests.support.component.app import GATES, deployment, gate
+from tests.support.component.running import RunningCluster, running_components
+from tests.support.component.scenarios_watching import depending
+from tests.support.component.user import config_map, definition
+
+ALL_COMPONENTS = ("GET", "/apis/core.cs.sap.com/v1alpha1/components")
+CONFIG_MAPS = ("GET", "/api/v1/namespaces/default/configmaps")
+
+
+def counted(cluster: RunningCluster) -> Counter[str]:
+    """Returns the requests since the last call, such as `GET configmaps`, and `LIST` for a whole collection."""
+    paths = ((method, path.partition("/namespaces/default/")[2].split("/")) for method, path in cluster.requests)
+    found = Counter(f"{'LIST' if (method, len(parts)) == ('GET', 1) else method} {parts[0]}" for method, parts in paths)
+    cluster.requests.clear()
+    return found
+
+
+async def test_a_new_component_needs_two_passes_and_no_list() -> None:
+    async with running_components() as cluster:
+        await cluster.user().deploy(config_map("a"), config_map("b"))
+        await cluster.user().until_ready()
+        await asyncio.sleep(5)
+        found = counted(cluster)
+        assert (found["GET components"], found["GET configmaps"], found["PATCH configmaps"]) == (2, 2, 2)
+        assert (found["LIST configmaps"], found["GET leases"], found["POST events"]) == (0, 0, 1)
+
+
+@pytest.mark.parametrize(("count", "policy"), [(MANY + 1, "ssa-override"), (1, "replace")])
+async def test_many_objects_and_those_without_an_apply_are_listed_before_their_creation(
+    count: int, policy: str
+) -> None:
+    async with running_components() as cluster:
+        await cluster.user().deploy("---\n".join(config_map(f"c{n}", update_policy=policy) for n in range(count)))
+        await cluster.user().until_ready()
+        first_write = next(n for n, (method, path) in enumerate(cluster.requests) if method != "GET" and "maps" in path)
+        last_pass = max(n for n, (_, path) in enumerate(cluster.requests[:first_write]) if path.endswith("nts/app"))
+        assert CONFIG_MAPS in cluster.requests[last_pass:first_write]
+
+
+async def test_a_wait_for_a_workload_is_not_polled() -> None:
+    async with running_components() as cluster:
+        user = cluster.user()
+        await user.deploy(config_map("a"), deployment("web"))
+        await user.until_shown("Processing", "is not ready")
+        counted(cluster)
+        await asyncio.sleep(25)
+        assert counted(cluster)["GET components"] <= 3
+        await user.run_deployment("web")
+        await user.until_ready(within=0.5)
+
+
+async def test_a_wait_for_a_workload_and_for_an_unwatched_object_is_polled() -> None:
+    async with running_components() as cluster:
+        user = cluster.user()
+        await user.install(definition(GATES, "Gate"))
+        await user.deploy(gate("slow"), deployment("web"))
+        await user.until_shown("Processing", "is not ready")
+        counted(cluster)
+        await asyncio.sleep(5)
+        assert counted(cluster)["GET components"] >= 5
+
+
+async def test_a_wait_for_a_workload_and_for_the_end_of_a_deletion_is_polled() -> None:
+    async with running_components() as cluster:
+        user = cluster.user()
+        await user.deploy(config_map("a"), deployment("web"))
+        await user.until_shown("Processing", "is not ready")
+        await user.patch("ConfigMap", "a", {"metadata": {"finalizers": ["example.org/hold"]}})
+        await user.delete("ConfigMap", "a")
+        await user.until_shown("Processing", "is being deleted")
+        await user.patch("ConfigMap", "a", {"metadata": {"finalizers": None}})
+        await user.until(lambda: user.get("ConfigMap", "a"), within=1.5)
+
+
+async def test_a_chain_waits_once_for_its_records_to_settle() -> None:
+    async with running_components() as cluster:
+        user, names = cluster.user(), [f"link-{number}" for number in range(6)]
+        for number, name in enumerate(names):
+            await user.apply(*depending(name, *names[:number][-1:]))
+        await user.until_state("Ready", names[-1])
+        for name in names:
+            await user.delete("Component", name)
+        assert await cluster.until_gone(names[0]) < 2 * SETTLED.total_seconds()
+        assert [await user.get("ConfigMap", name) for name in names] == [None] * len(names)
+
+
+async def test_a_waiting_component_searches_for_a_cycle_once() -> None:
+    async with running_components() as cluster:
+        user = cluster.user()
+        await user.apply(*depending("b", "missing"))
+        blueprint, last = depending("c", "b")
+        last["spec"]["retryInterval"] = "1s"
+        await user.apply(blueprint, last)
+        await user.until_state("Pending", "c", "is not ready")
+        cluster.requests.clear()
+        await asyncio.sleep(20)
+        read = Counter(path.rpartition("/components/")[2] for _, path in cluster.requests)
+        assert (read["b"] > 10, read["missing"]) == (True, 0)
+
+
+async def test_a_wave_of_deletions_lists_all_components_once() -> None:
+    async with running_components() as cluster:
+        user, names = cluster.user(), [f"app-{number}" for number in range(30)]
+        for name in names:
+            await user.apply(*depending(name))
+        for name in names:
+            await user.until_state("Ready", name)
+        cluster.requests.clear()
+        for name in names:
+            await user.delete("Component", name)
+        for name in names:
+            await user.until_gone("Component", name)
+        assert cluster.requests.count(ALL_COMPONENTS) == 1
+
+
+async def test_a_list_from_before_the_deletion_does_not_count() -> None:
+    async with running_components() as cluster:
+        user = cluster.user()
+        await user.apply(*depending("other"), *depending("db"))
+        await user.until_state("Ready", "db")
+        await user.delete("Component", "other")
+        await user.until_state("Deleting", "other")
+        await user.apply(*depending("web", "db"))
+        await user.until_state("Ready", "web", within=1)
+        await user.delete("Component", "db")
+        await user.until_state("DeletionPending", "db", "default/web", within=1)
+        assert await user.get("ConfigMap", "db")
+
+
+async def test_a_blocked_deletion_sees_a_new_depender_at_once() -> None:
+    async with running_components() as cluster:
+        user = cluster.user()
+        await user.apply(*depending("db"))
+        await user.until_state("Ready", "db")
+        await user.patch("Component", "db", {"metadata": {"finalizers": [*await finalizers(cluster), "example.org/x"]}})
+        await user.delete("Component", "db")
+        await user.until_state("Deleting/DeletionBlocked", "db")
+        await user.apply(*depending("web", "db"))
+        await user.until_state("DeletionPending", "db", "default/web", within=WAVE / 3)
+
+
+async def finalizers(cluster: RunningCluster) -> list[str]:
+    return (await cluster.user().live("Component", "db"))["metadata"]["finalizers"]
