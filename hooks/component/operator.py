@@ -5,12 +5,14 @@ from __future__ import annotations
 from argparse import Namespace
 from functools import partial
 
+from cachetools import LRUCache
+
 from hooks import stack
 from hooks.clock import Clock, Random
 from hooks.component.clusters.remotes import Connect, Remotes
 from hooks.component.clusters.target import Clusters
 from hooks.component.controllers import controllers
-from hooks.component.controllers.cascade import Cascade
+from hooks.component.controllers.cascade import REMEMBERED, Cascade
 from hooks.component.controllers.dependencies import Dependencies
 from hooks.component.controllers.health import Health
 from hooks.component.controllers.history_store import HistoryStore
@@ -128,6 +130,7 @@ def assemble(  # noqa: PLR0913 - tests replace each part
             HookStore(objects),
             HistoryStore(objects),
             Health(renderer.pool, clock),
+            LRUCache(REMEMBERED),
         )
     )
     return stack.assemble(

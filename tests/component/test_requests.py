@@ -5,18 +5,17 @@ from __future__ import annotations
 import asyncio
 from collections import Counter
 
-import pytest
+from starlette.responses import Response
 
 from hooks.component.controllers.dependencies import WAVE
 from hooks.component.engine.decide.removal import SETTLED
-from hooks.component.engine.observe.live import MANY
 from tests.support.component.app import GATES, deployment, gate
+from tests.support.component.cluster import KUBE
 from tests.support.component.running import RunningCluster, running_components
 from tests.support.component.scenarios_watching import depending
 from tests.support.component.user import config_map, definition
 
 ALL_COMPONENTS = ("GET", "/apis/core.cs.sap.com/v1alpha1/components")
-CONFIG_MAPS = ("GET", "/api/v1/namespaces/default/configmaps")
 
 
 def counted(cluster: RunningCluster) -> Counter[str]:
@@ -37,16 +36,20 @@ async def test_a_new_component_needs_two_passes_and_no_list() -> None:
         assert (found["LIST configmaps"], found["GET leases"], found["POST events"]) == (0, 0, 1)
 
 
-@pytest.mark.parametrize(("count", "policy"), [(MANY + 1, "ssa-override"), (1, "replace")])
-async def test_many_objects_and_those_without_an_apply_are_listed_before_their_creation(
-    count: int, policy: str
-) -> None:
+async def test_after_a_lost_reply_the_objects_are_listed_and_not_written_again() -> None:
     async with running_components() as cluster:
-        await cluster.user().deploy("---\n".join(config_map(f"c{n}", update_policy=policy) for n in range(count)))
-        await cluster.user().until_ready()
-        first_write = next(n for n, (method, path) in enumerate(cluster.requests) if method != "GET" and "maps" in path)
-        last_pass = max(n for n, (_, path) in enumerate(cluster.requests[:first_write]) if path.endswith("nts/app"))
-        assert CONFIG_MAPS in cluster.requests[last_pass:first_write]
+        app, lost = cluster.net.hosts[KUBE], []
+
+        async def losing(scope, receive, send) -> None:
+            fails = scope["path"].endswith("/components/app/status") and not lost and await user.get("ConfigMap", "a")
+            lost.extend([1] if fails else [])
+            await (Response(status_code=500) if fails else app)(scope, receive, send)
+
+        user, cluster.net.hosts[KUBE] = cluster.user(), losing
+        await user.deploy(config_map("a"))
+        await user.until_ready()
+        found = counted(cluster)
+        assert (lost, found["PATCH configmaps"], found["LIST configmaps"]) == ([1], 1, 1)
 
 
 async def test_a_wait_for_a_workload_is_not_polled() -> None:

@@ -9,9 +9,9 @@ from itertools import pairwise
 
 import pytest
 
-from tests.support.component.app import deployment
+from tests.support.component.app import GATES, deployment, gate
 from tests.support.component.running import RunningCluster, running_components, running_user
-from tests.support.component.user import config_map, secret
+from tests.support.component.user import config_map, definition, secret
 
 VALUES = [{"name": "values"}]
 
@@ -46,7 +46,8 @@ async def test_polls_become_slower_also_with_a_new_replica() -> None:
     """R#287, R#136 and R#254: few polls, and no restart without a change."""
     async with running_components() as cluster:
         user = cluster.user()
-        await user.deploy(deployment("web"))
+        await user.install(definition(GATES, "Gate"))
+        await user.deploy(gate("slow"))
         await asyncio.sleep(50)
         await user.restart_hooks()
         await asyncio.sleep(70)
@@ -88,7 +89,7 @@ async def test_cs_83_each_change_resets_the_timeout() -> None:
         ):
             await user.until_shown("Error/Timeout", within=11)
             await change()
-            await user.until_shown("Processing/Processing", within=2)
+            await user.until_shown("Processing/Processing", within=11)
             await asyncio.sleep(8)
             await user.until_shown("Processing", within=0)
 

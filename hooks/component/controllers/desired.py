@@ -10,7 +10,7 @@ from hooks.component.controllers.doubts import incomplete, of_unknown_seed, over
 from hooks.component.controllers.inputs import Inputs
 from hooks.component.controllers.lookups import ReadSeed
 from hooks.component.controllers.ports import Ports
-from hooks.component.controllers.rendering import Desired, read_desired
+from hooks.component.controllers.rendering import Desired, other_seed, read_desired
 from hooks.component.controllers.seed import Seed
 from hooks.component.controllers.takeover import continued, find_release, generated_by_helm, is_installed
 from hooks.component.engine.decide.operation import last_operation
@@ -107,7 +107,7 @@ async def _with_passwords(
 ) -> Desired | Fault | KubeFailure:
     """Keeps the passwords that Helm has generated, and refuses to replace any other generated value."""
     operation = desired.operation
-    probe = await read(operation, _other_seed)  # the fields that differ with another seed are the generated ones
+    probe = await read(operation, other_seed)  # the fields that differ with another seed are the generated ones
     if isinstance(probe, KubeFailure):
         return probe
     others = _kept(probe) if isinstance(probe, Desired) else {}
@@ -136,7 +136,3 @@ def _kept(desired: Desired) -> dict[Key, Dependent]:
 
 def uses_seed(rendered: Rendered) -> bool:
     return ("seed",) in rendered.questions
-
-
-async def _other_seed() -> bytes:
-    return b"another seed"

@@ -38,6 +38,7 @@ async def roll_out(component: Component, desired: Desired, target: Target, ports
         return stopped(wrong)
     listener, version = ports.recorder.listener(component, target), desired.operation.version
     rollout = Rollout(target.objects, ports.kube, deadline, version, listener, ports.readiness(assess), judges)
+    rollout = rollout._replace(absent=ports.absent.setdefault(component.uid, set()))
     outcome = await _perform(component, desired, rollout, ports)
     if isinstance(outcome, KubeFailure) or outcome.inventory is None:
         return outcome

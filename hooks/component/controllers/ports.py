@@ -5,6 +5,8 @@ from __future__ import annotations
 from collections.abc import Callable
 from typing import NamedTuple
 
+from cachetools import LRUCache
+
 from hooks.component.clusters.target import Clusters
 from hooks.component.controllers.cascade import Cascade
 from hooks.component.controllers.dependencies import Dependencies
@@ -13,6 +15,7 @@ from hooks.component.controllers.history_store import HistoryStore
 from hooks.component.controllers.hook_store import HookStore
 from hooks.component.engine.observe.readiness import Assess
 from hooks.component.model.options import Options
+from hooks.component.model.status import Key
 from hooks.component.monitoring.recorder import Recorder
 from hooks.component.render.renderer import Renderer
 from hooks.component.sources.resolve import Sources
@@ -37,6 +40,8 @@ class Ports(NamedTuple):
     hook_store: HookStore
     history: HistoryStore
     health: Health
+    absent: LRUCache[str, set[Key]]
+    """For `Rollout.absent`, by the UID of the Component."""
     readiness: Callable[[Assess], Assess] = lambda assess: assess
     """The command `plan` takes all objects for ready."""
     knows_key: Callable[[], bool] = lambda: True

@@ -124,6 +124,11 @@ async def _stored_hooks(
     return stored
 
 
+async def other_seed() -> bytes:
+    """For a render that only shows which values are generated."""
+    return b"another seed"
+
+
 async def render(
     component: Component, inputs: Inputs, target: Target, ports: Ports, deadline: Deadline, seed: ReadSeed
 ) -> Rendered | Fault | KubeFailure:
@@ -131,10 +136,11 @@ async def render(
     source, secrets = inputs.source, inputs.secrets
     raw, now = component.raw, ports.clock.now()
     lookups = Lookups(raw, source.files, target, ports, deadline, seed, component.hider)
+    key = f"{component.uid}/other" if seed is other_seed else component.uid  # it must not displace the real one
     try:
         job = build_job(raw, source.files, secrets, now)
         async with asyncio.timeout(deadline.remaining(ports.clock.monotonic())):
-            result = await ports.renderer.render(component.uid, job, lookups.ask)
+            result = await ports.renderer.render(key, job, lookups.ask)
     except BadInput as fault:
         return invalid(str(fault))
     except Busy:

@@ -7,6 +7,8 @@ from dataclasses import dataclass, field, replace
 from datetime import timedelta
 from functools import partial
 
+from cachetools import LRUCache
+
 from hooks.clock import Clock
 from hooks.component.clusters.remotes import Connect, Remotes
 from hooks.component.controllers.cascade import Cascade
@@ -117,6 +119,7 @@ class Planner:
             hook_store=PlannedHookStore(self._own),
             history=PlannedHistory(self._own.real),
             health=Health(workers, clock),
+            absent=LRUCache(1),
         )
 
     async def aclose(self) -> None:

@@ -166,7 +166,7 @@ class Writer:
 
     async def _create_once(self, dependent: Dependent, resource: Resource) -> Written:
         body = self._marked(dependent)
-        if dependent.is_posted:
+        if dependent.update in (UpdatePolicy.REPLACE, UpdatePolicy.RECREATE):
             return await self._objects.create(resource, body, self._deadline)
         return await self._objects.apply(resource, _versioned(body, ABSENT), self._deadline)
 

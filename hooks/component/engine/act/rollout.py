@@ -51,6 +51,8 @@ class Rollout(NamedTuple):
     readiness: Assess = assess
     """For hooks, and for the other objects unless there is `judges`."""
     judges: Judges | None = None
+    absent: set[Key] | None = None
+    """The objects that the pass before has recorded, and did not find. It saves lists, and is used up at once."""
 
     async def advance(
         self, component: Component, dependents: Mapping[Key, Dependent], until: int | None = None
@@ -91,7 +93,10 @@ class Rollout(NamedTuple):
         owner, resources = cluster
         now = kube.now()  # before the objects are read: one that is missing may exist when they have been read
         judged = [rule.judges for rule in (component.spec and component.spec.healthCheckExprs) or ()]
-        live = await observe(inventory, dependents, owner, resources, objects, deadline, judged=judged, creates=True)
+        memory = set() if self.absent is None else self.absent
+        absent = frozenset(memory)
+        memory.clear()  # if the reply is lost, the next pass must see what this one has created
+        live = await observe(inventory, dependents, owner, resources, objects, deadline, judged=judged, absent=absent)
         if isinstance(live, KubeFailure):
             return live
         if self.listener:
@@ -113,6 +118,7 @@ class Rollout(NamedTuple):
                 foreign = (one for one in found if is_foreign(one, owner) and not is_user(one, owner))
                 return planned._replace(faults=(*await _gone_owner(foreign, owner, kube, deadline), *planned.faults))
             if not planned.steps:
+                memory.update(dependents.keys() - view.live.keys() - {item.key for item in inventory})
                 return planned
             applied = await writer.apply(planned.steps, self.listener)
             inventory = [applied.items.get(item.key, item) for item in planned.inventory]

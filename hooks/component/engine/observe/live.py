@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from collections.abc import Iterable, Mapping, Sequence
+from collections.abc import Container, Iterable, Mapping, Sequence
 from typing import NamedTuple
 
 from hooks.component.engine.observe.ownership import OwnerId
@@ -42,12 +42,12 @@ async def observe(
     deadline: Deadline,
     *,
     judged: Iterable[tuple[str, str]] = (),
-    creates: bool = False,
+    absent: Container[Key] = (),
 ) -> dict[Key, Raw] | KubeFailure:
     """Returns the live objects of the inventory, and those that new dependents would replace.
 
-    `judged` are the kinds that have an expression for their readiness. A caller that `creates` what is missing may
-    not get the objects that it has never written.
+    `judged` are the kinds that have an expression for their readiness. `absent` objects did not exist a moment ago.
+    Those that are still to be created need no list: if one exists now, its creation fails, and it is read then.
     """
     versions = {(item.group, item.kind): item.version for item in inventory}
     versions |= {(key.group, key.kind): one.version for key, one in dependents.items()}
@@ -61,7 +61,8 @@ async def observe(
         recorded.setdefault((item.group, item.kind), []).append(item.key)
     compared = {key[:2] for key, one in dependents.items() if one.corrects_drift or one.ignored} | {*judged}
     reader = _Reader(objects, owner, _METADATA_ONLY - compared, deadline)
-    unwritten = _unwritten(inventory, dependents) if creates else set()
+    scheduled = (item for item in inventory if item.phase is Phase.SCHEDULED_FOR_APPLICATION and not item.lastAppliedAt)
+    unwritten = {item.key for item in scheduled if item.key in absent and item.key in dependents}
     listed = [kind for kind, keys in recorded.items() if kind in served and not unwritten.issuperset(keys)]
     lists = await all_of(reader.owned(served[kind], recorded[kind]) for kind in listed)
     if isinstance(lists, KubeFailure):
@@ -82,16 +83,6 @@ async def observe(
 def _ended(item: Item, live: Raw | None) -> bool:
     """Says whether the object was deleted. The server of an APIService can be gone by then, with all its objects."""
     return item.since is not None and (live is None or bool(live["metadata"].get("deletionTimestamp")))
-
-
-def _unwritten(inventory: Sequence[Item], dependents: Mapping[Key, Dependent]) -> set[Key]:
-    """Returns the objects that need no list. If one exists, after a lost reply, its creation fails and it is read.
-
-    That is too slow for many. And a POST for an existing object can fail for another reason first, such as a quota.
-    """
-    waiting = (item for item in inventory if item.phase is Phase.SCHEDULED_FOR_APPLICATION and not item.lastAppliedAt)
-    keys = {item.key for item in waiting if (one := dependents.get(item.key)) and not one.is_posted and not item.hook}
-    return keys if len(keys) <= MANY else set()
 
 
 def _read_singly(inventory: Sequence[Item], dependents: Mapping[Key, Dependent]) -> Iterable[Key]:

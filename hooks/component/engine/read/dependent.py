@@ -42,11 +42,6 @@ class Dependent(NamedTuple):
     ignored: tuple[Pointer, ...] = ()
     """The fields that keep their live values."""
 
-    @property
-    def is_posted(self) -> bool:
-        """Whether it is created with a POST, and not with a server-side apply."""
-        return self.update in (UpdatePolicy.REPLACE, UpdatePolicy.RECREATE)
-
     def annotated(self, annotations: dict[str, str]) -> Dependent:
         """Returns it with further annotations, which are no part of its digest."""
         meta = self.body["metadata"]
