@@ -66,7 +66,8 @@ def select(
     `objects` are those of the cluster. Their resources get no manifest, and references lead to them.
     """
     managed, found = by_resource(objects), with_attachments(found)
-    only = [one for one in found if one.key in {other.key for other in only}]
+    chosen = {one.key for one in only}
+    only = [one for one in found if one.key in chosen]
     needed = with_targets(only or _without_parts(found), found, managed)
     usable = [one for one in found if one.key in managed or not _unsuitable(one, place)]
     drafts = draft_all(usable, objects, place.namespace)
@@ -160,7 +161,8 @@ def _schema_error(code: str, name: str, text: str) -> str:
 
 def _engine_errors(catalog: Catalog, one: Found, item: Mapping[str, Any], related: Related) -> str:
     """Returns what the engine would reject or change if this object were applied."""
-    call = SyncCall(parent=Parent.model_validate(_stored(one, item)), related=related)
+    # A validation of the call would copy all related objects for each resource.
+    call = SyncCall.model_construct(parent=Parent.model_validate(_stored(one, item)), related=related)
     ctx = replace(build_context(one.kind, catalog, call, EngineSettings(), _ANY_TIME), path=one.path)
     if ctx.violations:
         return "; ".join(violation.text for violation in ctx.violations)

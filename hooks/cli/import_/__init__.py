@@ -25,6 +25,7 @@ from hooks.cli.import_.existing import read_existing
 from hooks.cli.import_.text import CannotWrite, stream, write
 from hooks.cli.shared.cloud import RetryingCloud
 from hooks.cli.shared.cluster import add_kubeconfig, at, path_name
+from hooks.cli.shared.progress import Progress
 from hooks.clock import SystemClock
 from hooks.http import InvalidURL
 from hooks.kube import Unusable
@@ -100,7 +101,8 @@ async def _with_objects(
     async with stack.pool() as http, RetryingCloud(settings, http, SystemClock(), place.tenant, _log) as cloud:
         if args.list:
             return _list(await cloud.listing(catalog["Project"].collection.path), objects)
-        found = await _read_project(catalog, cloud, args.project)
+        with (progress := Progress()).shown():
+            found = await _read_project(catalog, cloud, args.project, progress)
     return _fail(found) if isinstance(found, str) else _import(catalog, found, objects, place, args)
 
 
@@ -125,7 +127,8 @@ def _import(catalog: Catalog, found: Survey, objects: list[Raw], place: Place, a
             which = some_of([str(one) for one in matches]) if matches else "nothing in this project"
             return _fail(f"--resource {word} matches {which}: pass the ID of one resource")
         only += matches
-    made = select(catalog, found.found, place, objects, only)
+    with Progress(f"Resources to check: {len(only or found.found):,}").shown():
+        made = select(catalog, found.found, place, objects, only)
     _write_output(made, found, args)
     if count := len(by_resource(objects).keys() & {one.key for one in only or found.found}):
         _log(f"resources that have an object in the cluster already, and get no manifest: {count}")
@@ -141,10 +144,14 @@ def _fail(text: str) -> int:
 
 
 def _write_output(made: Import, found: Survey, args: Namespace) -> None:
+    progress = Progress(f"Manifests to write: {len(made.adopted):,}")
     if args.output == STDOUT:
-        _print(stream(made, found, args.project))
+        with progress.shown():
+            text = stream(made, found, args.project)
+        _print(text)
         return
-    count = write(made, found, args.project, Path(args.output), force=args.force)
+    with progress.shown():
+        count = write(made, found, args.project, Path(args.output), force=args.force)
     print(f"{count} manifests are in {args.output}: kubectl apply -f {args.output}", file=sys.stderr)
 
 
@@ -158,7 +165,7 @@ def _print(text: str) -> None:
         raise CannotWrite("the reader closed the output before its end") from fault
 
 
-async def _read_project(catalog: Catalog, cloud: RetryingCloud, project: str) -> Survey | str:
+async def _read_project(catalog: Catalog, cloud: RetryingCloud, project: str, progress: Progress) -> Survey | str:
     """Returns everything in the project, or the reason why it is not readable."""
     kind = catalog["Project"]
     reading = await cloud.item(kind.collection.path, project)
@@ -169,7 +176,13 @@ async def _read_project(catalog: Catalog, cloud: RetryingCloud, project: str) ->
             f"project {project} was not found: it does not exist, or this API key has no access to it. "
             "--project is the ID and not the name: --list shows both"
         )
-    found = await survey(catalog, Found(kind, kind.collection.path, reading.live), cloud.listing, cloud.item)
+
+    async def listing(path: str) -> Listing | Failure:
+        listed = await cloud.listing(path)
+        progress.count("Resources read", 0 if isinstance(listed, Failure) else len(listed.rows))
+        return listed
+
+    found = await survey(catalog, Found(kind, kind.collection.path, reading.live), listing, cloud.item)
     return found.text if isinstance(found, Failure) else found
 
 
