@@ -18,8 +18,8 @@ INTERVAL = "10m"
 """The default of a Component."""
 IN_MEMORY = "/dev/shm"  # noqa: S108 - it gets a private folder with a random name
 """Flux unpacks the whole source for each reconciliation, which is faster in memory."""
-SHORT_REQUEUE = "--requeue-dependency=250ms"
-"""Flux does not watch a dependency. By default, it looks again after 30 seconds."""
+REQUEUE_OF_CHAIN, REQUEUE_OF_WAVES = "--requeue-dependency=100ms", "--requeue-dependency=250ms"
+"""Flux polls a dependency, by default every 30 seconds. Each poll costs CPU time, so longer steps get fewer polls."""
 
 
 class Kustomizations(Operator):

@@ -11,7 +11,7 @@ from statistics import median
 
 from tests.bench.figures import Figure
 from tests.bench.rivals import loads
-from tests.bench.rivals.flux import SHORT_REQUEUE, flux_for
+from tests.bench.rivals.flux import REQUEUE_OF_CHAIN, REQUEUE_OF_WAVES, flux_for
 from tests.bench.rivals.life import Life, prepared
 from tests.bench.rivals.ours import ours
 from tests.bench.rivals.sides import Start, helm, plain
@@ -55,11 +55,11 @@ async def chart() -> list[Figure]:
 async def waves(count: int) -> list[Figure]:
     load = loads.waves(count)
     async with staged() as stage:
-        sides = {"ours": ours, "plain": plain, **flux_for(load, SHORT_REQUEUE)}
+        sides = {"ours": ours, "plain": plain, **flux_for(load, REQUEUE_OF_WAVES)}
         return await _medians(partial(_race, await prepared(stage, load), sides))
 
 
-async def chain(count: int, flux_flags: tuple[str, ...] = (SHORT_REQUEUE,)) -> list[Figure]:
+async def chain(count: int, flux_flags: tuple[str, ...] = (REQUEUE_OF_CHAIN,)) -> list[Figure]:
     load = loads.chain(count)
     async with staged() as stage:
         life = await prepared(stage, load)
