@@ -36,7 +36,7 @@ def test_every_key_can_be_a_file_or_a_variable_and_the_file_has_priority():
         "phase_timeout": "7m", "propagation_window": "19s", "listing_age": "8s", "rate_limit": "7/s", "replicas": "3",
         "body_limit": "99", "in_flight": "5", "log_level": "debug", "api_gateway": "https://x.example/y",
         "keycloak_url": "https://x.example/auth", "vault_address": "https://x.example",
-        "adoption_scope": "none", "kind_groups": "databases",
+        "adoption_scope": "none", "kind_groups": "databases", "events": "all",
         "adoption_policy": "if-unowned", "delete_policy": "orphan", "on_external_delete": "report",
         "drift_policy": "report", "suspend": "true", "deletion_protection": "true", "vault_auth": "approle",
         "vault_jwt_file": "/jwt", "vault_token_file": "/token", "vault_ca_file": "/ca.crt", "hook_auth": "none",
