@@ -6,6 +6,7 @@ import sys
 from collections import Counter
 from collections.abc import Iterator
 from contextlib import contextmanager
+from importlib.util import find_spec
 from threading import Event, Thread
 
 DELAY = 2.0
@@ -27,7 +28,7 @@ class Progress:
     @contextmanager
     def shown(self) -> Iterator[None]:
         """Shows the line during a block, which must not write to stdout."""
-        if not sys.stderr.isatty():
+        if not (sys.stderr.isatty() and find_spec("rich")):  # the image of the Aruba operator lacks it
             yield
             return
         ended = Event()

@@ -1,6 +1,7 @@
 from __future__ import annotations
 
 import io
+import sys
 import threading
 
 import pytest
@@ -40,12 +41,14 @@ def test_a_terminal_shows_the_count_and_erases_it(monkeypatch, capsys):
     assert capsys.readouterr().out == ""
 
 
-@pytest.mark.parametrize(("terminal", "delay"), [(False, 0), (True, 3600)], ids=["pipe", "quick"])
-def test_a_pipe_and_a_quick_command_get_nothing(terminal, delay, monkeypatch):
-    monkeypatch.setattr(progress, "DELAY", delay)
-    monkeypatch.setattr("sys.stderr", screen := Screen(terminal))
+@pytest.mark.parametrize("case", ["pipe", "quick", "image"])
+def test_a_pipe_a_quick_command_and_an_image_without_the_library_get_nothing(case, monkeypatch):
+    if case == "image":
+        monkeypatch.setitem(sys.modules, "rich", None)
+    monkeypatch.setattr(progress, "DELAY", 3600)
+    monkeypatch.setattr("sys.stderr", screen := Screen(case != "pipe"))
     threads = threading.active_count()
     with (shown := progress.Progress()).shown():
         shown.count("Objects read")
-        assert terminal or threading.active_count() <= threads
+        assert case == "quick" or threading.active_count() <= threads
     assert screen.getvalue() == ""
