@@ -7,9 +7,12 @@ A `KubeFailure` is permanent if the API server will refuse the same request agai
 from __future__ import annotations
 
 from collections.abc import Callable, Sequence
+from contextlib import suppress
 from copy import copy
 from typing import Any
 from urllib.parse import quote
+
+from cachetools import LRUCache
 
 from hooks.clock import Clock
 from hooks.http import AsyncClient, Response
@@ -28,6 +31,9 @@ APPLY_PATCH = "application/apply-patch+yaml"
 METADATA_LIST = "application/json;g=meta.k8s.io;v=v1;as=PartialObjectMetadataList,application/json"
 ABSENT = "1"
 """The resourceVersion that no existing object has: an apply with it creates the object, or is refused with 409."""
+
+STATUS_BYTES = 2**21
+"""Memory for the statuses that `outlines` keeps."""
 
 TAKEN = ("already allocated", "exceeded quota")
 """In the refusal of a dry run that the object's predecessor can cause, as long as it exists."""
@@ -49,6 +55,7 @@ class Objects:
         self.wire = Wire(client, clock, observe, allowance)
         self._discovery = Discovery()
         self._manager = manager
+        self._statuses: LRUCache[tuple[str, str], Raw] = LRUCache(STATUS_BYTES, lambda status: len(repr(status)))
 
     def acting_as(self, user: str) -> Objects:
         """Returns a client with the rights of this user. It shares the list of kinds, which is the same for all."""
@@ -110,6 +117,23 @@ class Objects:
             if not token or (most is not None and len(found) >= most):
                 return found
             query["continue"] = str(token)
+
+    async def outlines(self, resource: Resource, deadline: Deadline, selector: str) -> Sequence[Raw] | KubeFailure:
+        """Lists large objects that rarely change, with at least their metadata and status.
+
+        They are only read whole if one has a new resourceVersion.
+        """
+        if self._statuses:
+            found = await self.list(resource, deadline, selector=selector, metadata_only=True)
+            if isinstance(found, KubeFailure):
+                return found
+            if all(_version(one) in self._statuses for one in found):
+                return [{"status": self._statuses[_version(one)], **one} for one in found]
+        found = await self.list(resource, deadline, selector=selector)
+        for one in () if isinstance(found, KubeFailure) else found:
+            with suppress(ValueError):  # it is too large to keep
+                self._statuses[_version(one)] = one.get("status") or {}
+        return found
 
     async def apply(self, resource: Resource, obj: Raw, deadline: Deadline) -> Written:
         """Applies the object server-side and takes over fields of other managers.
@@ -203,3 +227,7 @@ def _written(resource: Resource, answer: Response | KubeFailure) -> Written:
 
 def _object(answer: Response) -> Raw | KubeFailure:
     return body(answer) or KubeFailure(f"the Kubernetes API answered {answer.status_code} without an object")
+
+
+def _version(obj: Raw) -> tuple[str, str]:
+    return obj["metadata"].get("uid", ""), obj["metadata"].get("resourceVersion", "")

@@ -8,10 +8,15 @@ from collections import Counter
 from starlette.responses import Response
 
 from hooks.component.controllers.dependencies import WAVE
+from hooks.component.engine.decide.records import unneeded
 from hooks.component.engine.decide.removal import SETTLED
+from hooks.component.engine.observe.live import observe
+from hooks.component.engine.observe.ownership import OwnerId
+from hooks.component.model.names import OWNER_ID
+from hooks.component.model.status import Item
 from tests.support.component.app import GATES, deployment, gate
 from tests.support.component.cluster import KUBE
-from tests.support.component.running import RunningCluster, running_components
+from tests.support.component.running import BEHIND, RunningCluster, running_components
 from tests.support.component.scenarios_watching import depending
 from tests.support.component.user import config_map, definition
 
@@ -87,6 +92,26 @@ async def test_a_wait_for_a_workload_and_for_the_end_of_a_deletion_is_polled() -
         await user.until(lambda: user.get("ConfigMap", "a"), within=1.5)
 
 
+async def test_a_definition_is_read_whole_only_when_it_has_changed() -> None:
+    async with running_components() as cluster:
+        user, app, whole = cluster.user(), cluster.net.hosts[BEHIND], []
+
+        async def noting(scope, receive, send) -> None:
+            if scope["path"].endswith("definitions") and b"PartialObject" not in dict(scope["headers"])[b"accept"]:
+                whole.append(scope["path"])
+            await app(scope, receive, send)
+
+        await user.deploy(definition("a.example"), requeueInterval="10s")
+        await user.until_ready()
+        await asyncio.sleep(15)
+        cluster.net.hosts[BEHIND] = noting
+        await asyncio.sleep(35)
+        assert (whole, (await user.status())["state"]) == ([], "Ready")
+        await user.patch("CustomResourceDefinition", "widgets.a.example", {"metadata": {"labels": {"a": "b"}}})
+        await asyncio.sleep(35)
+        assert (len(whole), (await user.status())["state"]) == (1, "Ready")
+
+
 async def test_a_chain_waits_once_for_its_records_to_settle() -> None:
     async with running_components() as cluster:
         user, names = cluster.user(), [f"link-{number}" for number in range(6)]
@@ -156,3 +181,15 @@ async def test_a_blocked_deletion_sees_a_new_depender_at_once() -> None:
 
 async def finalizers(cluster: RunningCluster) -> list[str]:
     return (await cluster.user().live("Component", "db"))["metadata"]["finalizers"]
+
+
+async def test_a_replica_that_has_missed_the_creation_still_finds_the_object() -> None:
+    async with running_components() as cluster:
+        user = cluster.user()
+        await user.deploy(config_map("a"))
+        await user.until_ready()
+        item = unneeded(Item.model_validate(await user.item("a")), cluster.clock.now())
+        label = (await user.live("ConfigMap", "a"))["metadata"]["labels"][OWNER_ID]
+        served = await cluster.objects.resources(cluster.soon())
+        live = await observe([item], {}, OwnerId("", label), served, cluster.objects, cluster.soon(), absent={item.key})
+        assert item.key in live

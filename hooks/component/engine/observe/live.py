@@ -8,7 +8,7 @@ from typing import NamedTuple
 from hooks.component.engine.observe.ownership import OwnerId
 from hooks.component.engine.observe.requests import all_of
 from hooks.component.engine.read.dependent import Dependent
-from hooks.component.model.kinds import manages
+from hooks.component.model.kinds import CRD, manages
 from hooks.component.model.names import OWNER_ID
 from hooks.component.model.status import Item, Key, ManagedType, Phase
 from hooks.kube.objects import Objects
@@ -60,7 +60,7 @@ async def observe(
     for item in inventory:
         recorded.setdefault((item.group, item.kind), []).append(item.key)
     compared = {key[:2] for key, one in dependents.items() if one.corrects_drift or one.ignored} | {*judged}
-    reader = _Reader(objects, owner, _METADATA_ONLY - compared, deadline)
+    reader = _Reader(objects, owner, compared, deadline)
     scheduled = (item for item in inventory if item.phase is Phase.SCHEDULED_FOR_APPLICATION and not item.lastAppliedAt)
     unwritten = {item.key for item in scheduled if item.key in absent and item.key in dependents}
     listed = [kind for kind, keys in recorded.items() if kind in served and not unwritten.issuperset(keys)]
@@ -103,7 +103,8 @@ class _Reader(NamedTuple):
 
     objects: Objects
     owner: OwnerId
-    metadata_only: frozenset[tuple[str, str]]
+    compared: Container[tuple[str, str]]
+    """The kinds whose content is needed."""
     deadline: Deadline
 
     async def owned(self, resource: Resource, keys: Sequence[Key]) -> list[Raw] | KubeFailure:
@@ -136,11 +137,15 @@ class _Reader(NamedTuple):
 
     async def _list(
         self, resource: Resource, namespace: str, keys: Sequence[Key], selector: str = ""
-    ) -> list[Raw] | KubeFailure:
-        small = (resource.group, resource.kind) in self.metadata_only
-        found = await self.objects.list(
-            resource, self.deadline, selector=selector, namespace=namespace, metadata_only=small
-        )
+    ) -> Sequence[Raw] | KubeFailure:
+        kind = resource.group, resource.kind
+        if kind == CRD and selector and kind not in self.compared:  # the schemas of a chart can have many megabytes
+            found = await self.objects.outlines(resource, self.deadline, selector)
+        else:
+            small = kind in _METADATA_ONLY and kind not in self.compared
+            found = await self.objects.list(
+                resource, self.deadline, selector=selector, namespace=namespace, metadata_only=small
+            )
         return await self._get(resource, keys) if isinstance(found, KubeFailure) and found.permanent else found
 
     async def _get(self, resource: Resource, keys: Sequence[Key]) -> list[Raw] | KubeFailure:
