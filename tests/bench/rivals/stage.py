@@ -25,6 +25,7 @@ from tests.e2e.components import install_components
 from tests.e2e.controlplane.cluster import Cluster
 from tests.e2e.flux import controller
 from tests.e2e.installing.absent import WITHOUT_WEBHOOKS
+from tests.e2e.waiting import PATIENCE
 from tests.support.artifacts import GROUP, KINDS, Flux, listening
 from tests.support.component.app import AppUser
 from tests.support.component.user import Object
@@ -139,6 +140,7 @@ async def staged() -> AsyncIterator[Stage]:
         opened.callback(cluster.stop)
         await asyncio.to_thread(cluster.start)
         kube = await opened.enter_async_context(cluster.client())
+        kube.timeout = PATIENCE  # the sides keep the API server busy
         await install_components(kube)
         admin = Admin(kube, SystemClock(), str, None)
         await admin.apply({"apiVersion": "v1", "kind": "Namespace", "metadata": {"name": NAMESPACE}})
