@@ -302,6 +302,8 @@ spec:
               value: "true"
             - name: COMPONENT_DEFAULT_SERVICE_ACCOUNT
               value: "deployer"
+            - name: COMPONENT_EVENTS
+              value: "changes"
             - name: COMPONENT_HTTP_SOURCES
               value: "any"
             - name: COMPONENT_IN_FLIGHT

@@ -125,8 +125,10 @@ metacontroller:
     repository: "metacontroller/metacontroller"
     # tag of its image; `@sha256:…` may follow
     tag: "v4.17.2"
-  # its arguments
-  args: ["--discovery-interval=20s", "--client-go-qps=500", "--client-go-burst=1000", "--workers=20"]
+  # its arguments; unless you change them, `requestLimit` replaces the two limits
+  args: ["--discovery-interval=20s", "--client-go-qps=100", "--client-go-burst=200", "--workers=20"]
+  # its requests per second, and twice as many in a burst; ignored if you change `args`
+  requestLimit: 500
   # its resource requests and limits; its memory grows with the objects and Secrets of the cluster
   resources:
     requests:

@@ -28,9 +28,15 @@ METACONTROLLER = (
     Value("metacontroller.image.tag", f"v{VERSION}", TEXT, "tag of its image; `@sha256:…` may follow"),
     Value(
         "metacontroller.args",
-        ["--discovery-interval=20s", "--client-go-qps=500", "--client-go-burst=1000", "--workers=20"],
+        ["--discovery-interval=20s", "--client-go-qps=100", "--client-go-burst=200", "--workers=20"],
         {"type": "array", "items": TEXT},
-        "its arguments",
+        "its arguments; unless you change them, `requestLimit` replaces the two limits",
+    ),
+    Value(
+        "metacontroller.requestLimit",
+        500,
+        {"type": "integer", "minimum": 1, "maximum": 100_000},
+        "its requests per second, and twice as many in a burst; ignored if you change `args`",
     ),
     Value(
         "metacontroller.resources",

@@ -8,13 +8,19 @@ from pathlib import Path
 
 import yaml
 
+from tools.charts import CHART, rendered
+
 ROOT = Path(__file__).parents[2]
 PYTHON = os.environ.get("HOOKS_PYTHON") or sys.executable
 """The interpreter of the webhooks. It needs their requirements."""
 
 
 def metacontroller_flags(chart: str) -> list[str]:
-    return list(yaml.safe_load((ROOT / "helm" / chart / "values.yaml").read_text())["metacontroller"]["args"])
+    values = {"image": {"repository": "any"}, "hookAuth": {"token": {"existingSecret": "any"}}}
+    keys = {"config": {"existingSecret": "any"}} if chart == CHART.name else {}
+    files = rendered(values | keys | {"metacontroller": {"enabled": True}}, chart=ROOT / "helm" / chart)
+    *_, workload = yaml.safe_load_all(files[f"{chart}/templates/shared/metacontroller.yaml"])
+    return list(workload["spec"]["template"]["spec"]["containers"][0]["args"])
 
 
 def workers(chart: str) -> int:

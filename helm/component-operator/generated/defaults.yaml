@@ -260,10 +260,15 @@ items:
     name: args
     default:
       - --discovery-interval=20s
-      - --client-go-qps=500
-      - --client-go-burst=1000
+      - --client-go-qps=100
+      - --client-go-burst=200
       - --workers=20
     always: false
+  - section:
+      - metacontroller
+    name: requestLimit
+    default: 500
+    always: true
   - section:
       - metacontroller
     name: resources

@@ -180,3 +180,16 @@ def test_the_notes_are_complete(mode):
     assert "{{" not in said
     assert "aruba-hooks doctor" in said
     assert ("WARNING: hookAuth.mode is none" in said) == (mode == "open")
+
+
+@pytest.mark.parametrize(
+    ("given", "flags"),
+    [
+        ({}, "--discovery-interval=20s --client-go-qps=500 --client-go-burst=1000 --workers=20"),
+        ({"requestLimit": 30}, "--discovery-interval=20s --client-go-qps=30 --client-go-burst=60 --workers=20"),
+        ({"args": ["--client-go-qps=100", "--client-go-burst=200"]}, "--client-go-qps=100 --client-go-burst=200"),
+    ],
+)
+def test_the_request_limit_counts_unless_the_user_has_arguments_of_their_own(given, flags):
+    workload = only("StatefulSet", objects(mixed(BASE, {"metacontroller": {"enabled": True, **given}})))
+    assert workload["spec"]["template"]["spec"]["containers"][0]["args"] == flags.split()

@@ -144,6 +144,7 @@ CHANGED = {
     "metacontroller.image.repository": (ALL, "other"),
     "metacontroller.image.tag": (ALL, "other"),
     "metacontroller.args": (ALL, ["--workers=1"]),
+    "metacontroller.requestLimit": (ALL, 50),
     "metacontroller.resources": (ALL, {"limits": {"memory": "1Gi"}}),
     "tls.certManager.issuerRef.name": (ALL, "other"),
     "tls.certManager.issuerRef.kind": (ALL, "other"),

@@ -42,7 +42,13 @@ spec:
           {{- end }}
           command: [/usr/bin/metacontroller]
           args:
-            {{- toYaml .Values.metacontroller.args | nindent 12 }}
+            {{- /* The default of args is released, so a value of its own raises the limits. */}}
+            {{- $args := .Values.metacontroller.args }}
+            {{- if eq (join " " $args) "--discovery-interval=20s --client-go-qps=100 --client-go-burst=200 --workers=20" }}
+            {{- $limit := int .Values.metacontroller.requestLimit }}
+            {{- $args = list (first $args) (print "--client-go-qps=" $limit) (print "--client-go-burst=" (mul 2 $limit)) (last $args) }}
+            {{- end }}
+            {{- toYaml $args | nindent 12 }}
           ports:
             - {name: health, containerPort: 8081, protocol: TCP}
             - {name: metrics, containerPort: 9999, protocol: TCP}
