@@ -23,27 +23,25 @@ REQUEUE_OF_CHAIN, REQUEUE_OF_WAVES = "--requeue-dependency=100ms", "--requeue-de
 
 
 class Kustomizations(Operator):
-    VARIABLE, API, PLURAL = "KUSTOMIZE_CONTROLLER", "kustomize.toolkit.fluxcd.io/v1", "kustomizations"
+    VARIABLE, API, KIND = "KUSTOMIZE_CONTROLLER", "kustomize.toolkit.fluxcd.io/v1", "Kustomization"
     FLAGS = (f"--concurrent-ssa={WORKERS}",)
 
     def orders(self, load: Manifests, _version: str) -> list[Object]:
         spec = {"sourceRef": {"kind": "GitRepository", "name": load.name}, "interval": INTERVAL}
         spec |= {"prune": True, "wait": True}
         return [
-            order(
-                self.API, "Kustomization", name, path=f"apps/{name}", dependsOn=[{"name": after}] * bool(after), **spec
-            )
+            order(self.API, self.KIND, name, path=f"apps/{name}", dependsOn=[{"name": after}] * bool(after), **spec)
             for name, _, after in load.folders
         ]
 
 
 class HelmReleases(Operator):
-    VARIABLE, API, PLURAL = "HELM_CONTROLLER", "helm.toolkit.fluxcd.io/v2", "helmreleases"
-    FLAGS = ("--feature-gates=CacheSecretsAndConfigMaps=true",)
+    VARIABLE, API, KIND = "HELM_CONTROLLER", "helm.toolkit.fluxcd.io/v2", "HelmRelease"
+    FLAGS = ()
 
     def orders(self, load: Chart, version: str) -> list[Object]:
         spec = {"chartRef": {"kind": "HelmChart", "name": load.name}, "interval": INTERVAL}
-        return [order(self.API, "HelmRelease", load.name, values=load.values(version), **spec)]
+        return [order(self.API, self.KIND, load.name, values=load.values(version), **spec)]
 
     def shows(self, _status: Object, _revision: str) -> bool:
         """Only the values change, and the generation follows them."""
@@ -59,14 +57,16 @@ def flux_for(load: Load, *flags: str) -> dict[str, Start]:
     async def start(stage: Stage) -> AsyncIterator[Side]:
         crds = definitions(f"{side.VARIABLE}_CRDS")
         assert crds, f"{side.VARIABLE}_CRDS is not set: name the file with the CRDs of {side.VARIABLE}"
-        for text in crds:
-            await stage.admin.install(text)
+        await stage.admin.apply(*crds)
+        await stage.admin.until_served(side.KIND)
         own = {"KUBECONFIG": str(await stage.account("flux")), "HOME": str(stage.folder)}
         command = [program, "--metrics-addr=0", "--health-addr=0", f"--concurrent={WORKERS}", *side.FLAGS, *flags]
         with TemporaryDirectory(prefix="bench-", dir=IN_MEMORY) as scratch:
             async with (
                 running(command, stage.folder / "flux.log", environ=own | {"TMPDIR": scratch}) as process,
-                watching(stage.admin.client, f"/apis/{side.API}/namespaces/{NAMESPACE}/{side.PLURAL}") as watched,
+                watching(
+                    stage.admin.client, f"/apis/{side.API}/namespaces/{NAMESPACE}/{side.KIND.lower()}s"
+                ) as watched,
             ):
                 yield side(stage, watched, {"flux": [process.child.pid]})
 

@@ -12,7 +12,6 @@ from contextlib import AbstractAsyncContextManager, asynccontextmanager
 from pathlib import Path
 from typing import Protocol
 
-from hooks.clock import SystemClock
 from tests.bench.objects import for_each
 from tests.bench.process import family, family_cpu_seconds, peak_memory
 from tests.bench.rivals.loads import FIRST, NAMESPACE, Chart, Load, Manifests
@@ -111,7 +110,7 @@ class Plain:
 @asynccontextmanager
 async def plain(stage: Stage) -> AsyncIterator[Side]:
     async with stage.cluster.client(await stage.account("client"), lean=True) as kube:
-        yield Plain(Admin(kube, SystemClock(), str, None))
+        yield Plain(Admin(kube))
 
 
 class Helm:

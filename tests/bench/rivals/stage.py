@@ -16,6 +16,8 @@ import yaml
 from hooks.clock import SystemClock
 from hooks.component.names import ACCOUNT
 from hooks.component.names import NAMESPACE as OPERATOR_NAMESPACE
+from hooks.http import AsyncClient
+from hooks.meta.resources import Resource, Resources
 from tests.bench.process import cpu_seconds
 from tests.bench.rivals.loads import NAMESPACE, Load
 from tests.bench.rivals.watched import meanwhile, watching
@@ -46,6 +48,18 @@ QUIET = 0.4
 
 
 class Admin(AppUser):
+    def __init__(self, client: AsyncClient) -> None:
+        super().__init__(client, SystemClock(), str, None)
+        self._known: dict[str, Resource] = {}
+
+    async def _find(self, kind: str) -> Resource | None:
+        """Remembers all kinds for good. A new discovery would add to the cost of a phase."""
+        if kind not in self._known:
+            found = await self._objects.resources(self._soon(), True)
+            assert isinstance(found, Resources), found
+            self._known = {one.kind: one for one in reversed(list(found))}
+        return self._known.get(kind)
+
     async def every(self, kind: str) -> list[Object]:
         """Returns the objects of a kind in all Namespaces."""
         resource = await self._find(kind)
@@ -142,7 +156,7 @@ async def staged() -> AsyncIterator[Stage]:
         kube = await opened.enter_async_context(cluster.client())
         kube.timeout = PATIENCE  # the sides keep the API server busy
         await install_components(kube)
-        admin = Admin(kube, SystemClock(), str, None)
+        admin = Admin(kube)
         await admin.apply({"apiVersion": "v1", "kind": "Namespace", "metadata": {"name": NAMESPACE}})
         await opened.enter_async_context(meanwhile(*(report_ready(kube, plural) for plural in GROUPS)))
         played = admin, await opened.enter_async_context(listening()), definitions("SOURCE_CONTROLLER_CRDS")
