@@ -90,18 +90,21 @@ class Objects:
         *,
         selector: str = "",
         namespace: str = "",
+        name: str = "",
         metadata_only: bool = False,
         most: int | None = None,
         summary: Callable[[Raw], Raw] | None = None,
     ) -> list[Raw] | KubeFailure:
         """Returns the objects that match the label selector, in all Namespaces by default.
 
-        `most` ends the list early, for callers that only ask whether there are any. `summary` replaces each object,
-        so that only a few whole ones are in memory at a time.
+        With a `name`, the API server may leave out all others. `most` ends the list early, for callers that only ask
+        whether there are any. `summary` replaces each object, so that only a few whole ones are in memory at a time.
         """
         found: list[Raw] = []
         size = SMALL_PAGE if summary else PAGE
         query = {"limit": str(min(size, most or size)), **({"labelSelector": selector} if selector else {})}
+        if name and set(name).isdisjoint("\\,="):  # a selector would need escapes for such names, which Roles can have
+            query["fieldSelector"] = f"metadata.name={name}"
         headers = {"Accept": METADATA_LIST} if metadata_only else {}
         while True:
             answer = await self._ask("GET", resource, namespace, None, deadline, query=query, headers=headers)

@@ -5,16 +5,17 @@ from __future__ import annotations
 import asyncio
 from collections import Counter
 
+import pytest
 from starlette.responses import Response
 
 from hooks.component.controllers.dependencies import WAVE
 from hooks.component.engine.decide.records import unneeded
 from hooks.component.engine.decide.removal import SETTLED
-from hooks.component.engine.observe.live import observe
+from hooks.component.engine.observe.live import BY_NAME, observe
 from hooks.component.engine.observe.ownership import OwnerId
 from hooks.component.model.names import OWNER_ID
 from hooks.component.model.status import Item
-from tests.support.component.app import GATES, deployment, gate
+from tests.support.component.app import GATES, deployment, gate, manifest
 from tests.support.component.cluster import KUBE
 from tests.support.component.running import BEHIND, RunningCluster, running_components
 from tests.support.component.scenarios_watching import depending
@@ -110,6 +111,32 @@ async def test_a_definition_is_read_whole_only_when_it_has_changed() -> None:
         await user.patch("CustomResourceDefinition", "widgets.a.example", {"metadata": {"labels": {"a": "b"}}})
         await asyncio.sleep(35)
         assert (len(whole), (await user.status())["state"]) == (1, "Ready")
+
+
+@pytest.mark.parametrize(("count", "named"), [(BY_NAME, [True] * BY_NAME), (BY_NAME + 1, [False])])
+async def test_a_few_objects_are_read_without_a_search_of_their_namespace(count: int, named: list[bool]) -> None:
+    async with running_components() as cluster:
+        user, app, seen = cluster.user(), cluster.net.hosts[BEHIND], []
+
+        async def noting(scope, receive, send) -> None:
+            if scope["path"].endswith("/configmaps"):
+                seen.append(b"fieldSelector" in scope["query_string"])
+            await app(scope, receive, send)
+
+        await user.deploy(*(config_map(f"c{number}") for number in range(count)), requeueInterval="10s")
+        await user.until_ready()
+        cluster.net.hosts[BEHIND] = noting
+        await asyncio.sleep(15)
+        assert seen == named
+
+
+async def test_a_name_with_the_signs_of_a_selector_is_found() -> None:
+    async with running_components() as cluster:
+        user, name = cluster.user(), "a,b=c\\d"
+        await user.deploy(manifest("ClusterRole", name, "rbac.authorization.k8s.io/v1"))
+        await user.until_ready()
+        await user.remove()
+        assert await user.get("ClusterRole", name) is None
 
 
 async def test_a_chain_waits_once_for_its_records_to_settle() -> None:

@@ -96,6 +96,7 @@ class Shadow(Objects):
         *,
         selector: str = "",
         namespace: str = "",
+        name: str = "",
         metadata_only: bool = False,
         most: int | None = None,
         summary: Callable[[Raw], Raw] | None = None,
@@ -105,12 +106,20 @@ class Shadow(Objects):
         if served := await self._served(resource, deadline):
             most = most and most + len(known)
             found = await self.real.list(
-                served, deadline, selector=selector, namespace=namespace, metadata_only=metadata_only, most=most
+                served,
+                deadline,
+                selector=selector,
+                namespace=namespace,
+                name=name,
+                metadata_only=metadata_only,
+                most=most,
             )
         if isinstance(found, KubeFailure):
             return found
         self.hider.learn(found)
-        near = (obj for key, obj in known.items() if obj and namespace in ("", key.namespace))
+        near = (
+            obj for key, obj in known.items() if obj and namespace in ("", key.namespace) and name in ("", key.name)
+        )
         written = [obj for obj in near if selects(selector, obj["metadata"].get("labels") or {})]
         found = sorted([*(one for one in found if Key.of(one) not in known), *written], key=Key.of)
         return [summary(one) for one in found] if summary else found

@@ -1,4 +1,4 @@
-"""Reads which dependents exist, with few requests: one list per kind and Namespace, by the owner label."""
+"""Reads which dependents exist, with few requests: lists by the owner label, for each kind and Namespace."""
 
 from __future__ import annotations
 
@@ -19,6 +19,8 @@ from hooks.meta.resources import Resource, Resources
 
 MANY = 100
 """So many objects in one Namespace are read with one list."""
+BY_NAME = 4
+"""So many objects of a kind are asked for by name. For a label, the API server must go through the whole Namespace."""
 FEW = 3
 """So many Namespaces are listed one by one."""
 _RBAC = "rbac.authorization.k8s.io"
@@ -109,11 +111,15 @@ class _Reader(NamedTuple):
 
     async def owned(self, resource: Resource, keys: Sequence[Key]) -> list[Raw] | KubeFailure:
         """Returns at least those of these objects that have the owner label."""
+        selector = f"{OWNER_ID}={self.owner.label}"
+        if len(keys) <= BY_NAME and keys[0][:2] != CRD:
+            lists = await all_of(self._list(resource, key.namespace, [key], selector, key.name) for key in keys)
+            return lists if isinstance(lists, KubeFailure) else [one for some in lists for one in some]
         namespaces = sorted({key.namespace for key in keys})
         found: list[Raw] = []
         for namespace in namespaces if resource.namespaced and len(namespaces) <= FEW else [""]:
             inside = [key for key in keys if namespace in ("", key.namespace)]
-            some = await self._list(resource, namespace, inside, f"{OWNER_ID}={self.owner.label}")
+            some = await self._list(resource, namespace, inside, selector)
             if isinstance(some, KubeFailure):
                 return some
             found += some
@@ -136,7 +142,7 @@ class _Reader(NamedTuple):
         return {key: nearby[key] for key in keys if key in nearby}
 
     async def _list(
-        self, resource: Resource, namespace: str, keys: Sequence[Key], selector: str = ""
+        self, resource: Resource, namespace: str, keys: Sequence[Key], selector: str = "", name: str = ""
     ) -> Sequence[Raw] | KubeFailure:
         kind = resource.group, resource.kind
         if kind == CRD and selector and kind not in self.compared:  # the schemas of a chart can have many megabytes
@@ -144,7 +150,7 @@ class _Reader(NamedTuple):
         else:
             small = kind in _METADATA_ONLY and kind not in self.compared
             found = await self.objects.list(
-                resource, self.deadline, selector=selector, namespace=namespace, metadata_only=small
+                resource, self.deadline, selector=selector, namespace=namespace, name=name, metadata_only=small
             )
         return await self._get(resource, keys) if isinstance(found, KubeFailure) and found.permanent else found
 
