@@ -63,6 +63,7 @@ async def test_a_wait_for_a_workload_is_not_polled() -> None:
         user = cluster.user()
         await user.deploy(config_map("a"), deployment("web"))
         await user.until_shown("Processing", "is not ready")
+        await asyncio.sleep(1)
         counted(cluster)
         await asyncio.sleep(25)
         assert counted(cluster)["GET components"] <= 3

@@ -84,7 +84,7 @@ class Plan(NamedTuple):
     held_back: str = ""
     """Says which objects come only after the waits, and why."""
     unready: tuple[Item, ...] = ()
-    """The objects that must become ready, if the waits are about nothing else."""
+    """The objects of earlier passes that must become ready, if the waits are about nothing else."""
 
     @property
     def done(self) -> bool:

@@ -227,7 +227,9 @@ class _Applying(Work):
         self._note(key, status=found.readiness, due=False, **({"phase": Phase.READY} if found.ready else {}))
         if not found.ready:
             self._waits.append(f"{key} is not ready: {found.text}")
-            self._unready.append(self._records[key])
+            # Metacontroller cannot cancel a late poll, but merges an early one with the event of a write.
+            if self._records[key].lastAppliedAt != self._view.now:
+                self._unready.append(self._records[key])
 
     def _purge(self, dependent: Dependent, item: Item, live: Raw | None) -> None:
         """Deletes an object that has done its work, also if an abandoned pass has created it again."""
