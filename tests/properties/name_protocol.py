@@ -105,7 +105,7 @@ class Life:
         oldest = [self.keys[self.scene.services.index(one)] for one in dict.fromkeys(self.scene.services)]
         if not self.script and active != oldest:
             self.faults.append("the oldest object has not got the name")
-        self.kube.deleted = list(self.keys)
+        self.kube.delete_all(filter(None, map(self.kube.get, self.keys)), ())
         self.kube.stamp_deletions(format_time(self.at))
         await self._settle()
         by_person = any(one.startswith(PERSON) for one in self.script.values())
@@ -129,9 +129,7 @@ class Life:
         if (item := self.kube.get(key)) is None:
             return
         parent, self.actor = Parent.model_validate(item), key[2]
-        call = SyncCall(
-            parent=parent, related=self.kube.related(self.kind, parent), finalizing=key in self.kube.deleted
-        )
+        call = SyncCall(parent=parent, related=self.kube.related(key, parent), finalizing=key in self.kube.deleted)
         reply = await reconcile(self.kind, CATALOG, call, Ports(self, self.kube, self), SETTINGS, Deadline(1e12))
         if isinstance(reply, FinalizeReply) and reply.finalized:
             self.kube.remove(key)

@@ -211,6 +211,8 @@ async def test_case_92_an_edit_resets_the_pause(refusal: str, moment: str) -> No
             await crowd.meet(by_id=True)
             await crowd.edit("it", "first")
         await asyncio.sleep(1200)
+        # An edit does not shorten the 15 s that a create waits for the lists after an attempt.
+        await asyncio.sleep(max(0, (await crowd.tries("it"))[-1] + 20 - system.clock.monotonic()))
         [key] = crowd.front.answers
         crowd.front.answers[key] = ANSWERS["not ready"]
         before = len(await crowd.tries("it"))
