@@ -7,6 +7,7 @@ import json
 import os
 import resource
 import time
+from abc import ABC, abstractmethod
 from collections.abc import AsyncIterator, Callable
 from contextlib import AbstractAsyncContextManager, asynccontextmanager
 from pathlib import Path
@@ -38,15 +39,15 @@ class Side(Protocol):
 Start = Callable[[Stage], AbstractAsyncContextManager[Side]]
 
 
-class Operator:
+class Operator(ABC):
     """A side that is given objects, and says in their status when they are ready. `pids` has its programs."""
 
     def __init__(self, stage: Stage, watched: Watched, pids: dict[str, list[int]]) -> None:
         self._admin, self._watched, self._pids = stage.admin, watched, pids
 
+    @abstractmethod
     def orders(self, load: Load, version: str) -> list[Object]:
         """Returns the objects that ask for this version."""
-        raise NotImplementedError
 
     def shows(self, status: Object, revision: str) -> bool:
         return bool(status.get("lastAppliedRevision") == revision)
