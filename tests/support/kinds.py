@@ -52,7 +52,11 @@ def _referenced(item: Object) -> Iterator[Object]:
         value = item["spec"].get(field.name)
         for one in value if isinstance(value, list) else [value]:
             if one is not None and field.to is not None:
-                yield subject(field.to.kind)
+                target = subject(field.to.kind)
+                if (changes := data(item["kind"]).own.get(field.name)) is not None:
+                    spec = {key: value for key, value in (target["spec"] | changes).items() if value is not None}
+                    target = make(field.to.kind, one["name"], spec)
+                yield target
 
 
 def name(kind: str) -> str:

@@ -23,14 +23,14 @@ def samples(kind: Kind) -> dict[str, dict[str, Any]]:
 def stack(catalog: Catalog, kind: Kind) -> dict[str, dict[str, Any]]:
     """Returns this kind's part of a stack that fits together: an object for each name that the samples refer to.
 
-    Of several objects, only those get the full sample of which a user demands something, such as a boot volume.
+    Of several objects, only those get the full sample whose user refuses the minimal one, such as a boot volume.
     """
     demanding: dict[str, bool] = {}
     for user in catalog:
-        checked = {check.reference for check in user.reference_checks}
+        refused = {check.reference for check in user.reference_checks if check.test(kind.sample)}
         for field, ref in named_references(user, user.full_sample or user.sample, "default"):
             if field.to is not None and field.to.kind == str(kind):
-                demanding[ref.name] = demanding.get(ref.name, False) or field.name in checked
+                demanding[ref.name] = demanding.get(ref.name, False) or field.name in refused
     made = {}
     for name in demanding or [f"shop-{kind.names.singular}"]:
         size = "full" if len(demanding) < 2 or demanding[name] else "minimal"

@@ -63,6 +63,8 @@ class Planned(NamedTuple):
     verb: Verb
     fields: tuple[Value, ...] = ()
     remark: str = ""
+    irreversible: bool = False
+    """It destroys what no manifest brings back: data, a key or an address."""
 
 
 class Outcome(NamedTuple):
@@ -168,7 +170,8 @@ class Player:
         step = partial(Planned, kind.names.kind, f"{key[1]}/{key[2]}")
         for call in calls:
             if call.method == "DELETE":
-                self.planned.append(step(call, Verb.DESTROY, remark=call.path.rpartition("/")[2]))
+                lost = not kind.recreate and not kind.inventory  # the cloud deletes only an empty project
+                self.planned.append(step(call, Verb.DESTROY, remark=call.path.rpartition("/")[2], irreversible=lost))
             elif self._resources.last_change is not None:
                 fields = tuple(changed_values(kind, *self._resources.last_change, self._objects.names))
                 remark = "drift: somebody changed it in the cloud" if "DriftCorrected" in messages else ""

@@ -54,6 +54,8 @@ def _entries(planned: Sequence[Planned]) -> list[Raw]:
             entry = entries.setdefault((one.kind, one.path, one.verb), empty)
             for field in one.fields:
                 entry["fields"].setdefault(field.name, {"old": field.old})["new"] = field.new
+        if one.irreversible:
+            entry["irreversible"] = True
         if one.call is not None:
             entry["calls"].append(one.call.target)  # without the body, which may contain secrets
     return list(entries.values())
@@ -62,6 +64,8 @@ def _entries(planned: Sequence[Planned]) -> list[Raw]:
 def _lines(entry: Raw) -> Iterator[str]:
     remark = f"  ({entry['remark']})" if entry["remark"] else ""
     yield f"{SIGNS.get(entry['action'], '=')} {entry['kind']} {entry['namespace']}/{entry['name']}{remark}"
+    if entry.get("irreversible"):
+        yield "    this cannot be undone"
     for name, values in entry["fields"].items():
         new = _shown(values["new"])
         if entry["action"] is Verb.ADD:

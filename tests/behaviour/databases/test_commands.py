@@ -2,6 +2,8 @@
 
 from __future__ import annotations
 
+from itertools import pairwise
+
 import pytest
 
 from hooks.aruba.engine.read.tenancy import ADOPTION_GRANTS
@@ -43,6 +45,9 @@ async def test_a_plan_foresees_a_life_and_a_database_that_is_in_the_way() -> Non
         assert codes(await plan(system, *items)) == (0, 0)
         made = await plan(system, *items, delete=True)
         assert (codes(made), f"{len(items)} to destroy" in made.summary) == ((0, 2), True), made.lines
+        marked = [before.split()[1] for before, line in pairwise(made.lines) if "cannot be undone" in line]
+        assert marked == [one["kind"] for one in made.data["changes"] if one.get("irreversible")]
+        assert marked == ["DBaaSDatabase", "DBaaS"]
         await by_hand(system, "DBaaSDatabase", "theirs")
         made = await plan(system, *items, delete=True)
         shown = " ".join(" ".join(made.lines).split())

@@ -92,6 +92,8 @@ class KindData:
     columns: tuple[tuple[str, str, int], ...] = ()
     """The kind's own columns of `kubectl get`: name, path and priority."""
     name: str = "shop"
+    own: Mapping[str, Object] = field(default_factory=dict)
+    """By reference: it names a copy of the subject, with these changes of the spec. None removes a field."""
 
 
 @cache
