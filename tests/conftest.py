@@ -34,15 +34,18 @@ def pytest_configure(config: pytest.Config) -> None:
         "every_kind(*preferred): tests the engine, so only `make all-kinds` runs it for more than three kinds",
         "kinds(*names): the kinds that its systems start, besides its parameter `kind`",
         "without_grants: adopts or refers across Namespaces with the default settings, so not for privileged kinds",
+        "without_consent: creates twice, or under another name or Namespace, so not for a kind that overwrites",
         "quick: runs in `make test` although it starts the whole system; only for one kind if it takes several",
         "sweep: runs in `make sweep`, not in `make test`",
     ):
         config.addinivalue_line("markers", line)
 
 
-def _lacks_grants(item: pytest.Item) -> bool:
-    kind = _kind(item)
-    return bool(kind and item.get_closest_marker("without_grants") and System.catalog[kind].privileged)
+def _does_not_apply(item: pytest.Item) -> bool:
+    if (name := _kind(item)) is None:
+        return False
+    kind, marked = System.catalog[name], item.get_closest_marker
+    return bool((kind.privileged and marked("without_grants")) or (kind.overwrites and marked("without_consent")))
 
 
 def _kind(item: pytest.Item) -> str | None:
@@ -56,7 +59,7 @@ def pytest_pycollect_makeitem(collector: pytest.Collector) -> Generator[None, An
     made = yield
     if not isinstance(made, list) or not all(isinstance(item, pytest.Function) for item in made):
         return made
-    made = [item for item in made if not _lacks_grants(item)]
+    made = [item for item in made if not _does_not_apply(item)]
     if asked := collector.config.getoption("kind"):
         return [item for item in made if _kind(item) and asked in ("all", _kind(item))]
     return list(_staged(made))

@@ -15,6 +15,7 @@ from tests.support.system import CLOUD, System
 
 Object = dict[str, Any]
 SOON = {"environ": {"ARUBA_LISTING_AGE": "10s"}}
+RESTORES = {"kinds": ["VolumeRestore"]}
 HTML = {"status": 404, "text": "<html><body><h1>404 page not found</h1></body></html>"}
 
 
@@ -39,6 +40,12 @@ def answered(then: Object, kind: str = "VPC", method: str = "POST") -> Play:
         return kind
 
     return play
+
+
+async def no_consent(system: System) -> Subject:
+    item = await kinds.prepared(system, "VolumeRestore")
+    await system.apply(item | {"metadata": {"name": "undo"}})
+    return Subject("VolumeRestore", "undo")
 
 
 async def secret_is_wrong(system: System) -> str:
@@ -194,5 +201,16 @@ CREATING = [
     Situation("Two resources have the object's tag", "Ambiguous", two_with_its_tag, "<id>"),
     Situation("The resource has another object's tag", "AlreadyExists", tag_is_anothers, "<id>", "tag", options=SOON),
     Situation("Another resource uses a dependency", "DependencyInUse", address_is_held, "ElasticIP default/next"),
+    Situation(
+        "The volume has not agreed to a restore", "ConsentMissing", no_consent, "allow-restore", options=RESTORES
+    ),
+    Situation(
+        "The result of a restore is unknown",
+        "MayHaveRun",
+        answered({"status": 503}, "VolumeRestore"),
+        "BlockStorage default/scratch",
+        within=300,
+        options=RESTORES,
+    ),
     Situation("Kubernetes refuses a request", "KubernetesRefused", kubernetes_refuses, "403: may not"),
 ]

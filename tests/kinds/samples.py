@@ -29,6 +29,8 @@ def with_needs(kind: str, full: bool = False, name: str = "sample") -> list[Obje
             target = TARGETS[field]
             if (target, ref["name"]) not in found:
                 add(sample(target, full=ref["name"] == BOOT, name=ref["name"]))
+            if KINDS[item["kind"]].by_name[field].overwrites:
+                found[target, ref["name"]]["metadata"]["annotations"] = {"arubacloud.com/allow-restore": name}
         found[item["kind"], item["metadata"]["name"]] = item
 
     add(sample(kind, full, name))

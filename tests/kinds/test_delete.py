@@ -49,6 +49,7 @@ async def loss_is_reported(system: System, kind: str) -> bool:
 
 
 @pytest.mark.parametrize("kind", kinds.ALL)
+@pytest.mark.without_consent
 async def test_a_lost_resource_is_recreated(kind: str) -> None:
     """This is the default if no data is lost with the resource. For other kinds the annotation asks for it."""
     async with running_system(environ=SOON) as system:
@@ -61,6 +62,7 @@ async def test_a_lost_resource_is_recreated(kind: str) -> None:
 
 @pytest.mark.quick
 @pytest.mark.parametrize("kind", kinds.ALL)
+@pytest.mark.without_consent
 async def test_a_lost_resource_is_reported(kind: str) -> None:
     """The message has the lost ID and nothing is created. With the annotation, the operator creates a new resource."""
     async with running_system(environ=SOON) as system:

@@ -55,7 +55,8 @@ def _referenced(item: Object) -> Iterator[Object]:
                 target = subject(field.to.kind)
                 if (changes := data(item["kind"]).own.get(field.name)) is not None:
                     spec = {key: value for key, value in (target["spec"] | changes).items() if value is not None}
-                    target = make(field.to.kind, one["name"], spec)
+                    consent = {"allow_restore": item["metadata"]["name"]} if field.overwrites else {}
+                    target = make(field.to.kind, one["name"], spec, **consent)
                 yield target
 
 

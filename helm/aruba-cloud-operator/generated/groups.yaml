@@ -783,6 +783,222 @@ groups:
                   - '[type=Suspended]'
                   - status
                 nilIsZero: true
+  operations:
+    apiVersion: arubacloud.com/v1alpha1
+    kinds:
+      - VolumeRestore
+    enabled:
+      rbac:
+        hooks:
+          - apiGroups:
+              - arubacloud.com
+            resources:
+              - volumerestores
+            verbs:
+              - get
+              - list
+              - patch
+              - delete
+          - apiGroups:
+              - apiextensions.k8s.io
+            resources:
+              - customresourcedefinitions
+            verbs:
+              - get
+            resourceNames:
+              - volumerestores.arubacloud.com
+        metacontroller:
+          - apiGroups:
+              - arubacloud.com
+            resources:
+              - volumerestores
+            verbs:
+              - get
+              - list
+              - watch
+              - update
+          - apiGroups:
+              - arubacloud.com
+            resources:
+              - volumerestores/status
+            verbs:
+              - update
+        view:
+          - apiGroups:
+              - arubacloud.com
+            resources:
+              - volumerestores
+              - volumerestores/status
+            verbs:
+              - get
+              - list
+              - watch
+        edit:
+          - apiGroups:
+              - arubacloud.com
+            resources:
+              - volumerestores
+              - volumerestores/status
+            verbs:
+              - get
+              - list
+              - watch
+          - apiGroups:
+              - arubacloud.com
+            resources:
+              - volumerestores
+            verbs:
+              - create
+              - update
+              - patch
+              - delete
+              - deletecollection
+      compositecontrollers:
+        items:
+          - apiVersion: metacontroller.k8s.io/v1alpha1
+            kind: CompositeController
+            metadata:
+              name: volumerestores.arubacloud.com
+            spec:
+              generateSelector: true
+              resyncPeriodSeconds: 0
+              parentResource:
+                apiVersion: arubacloud.com/v1alpha1
+                resource: volumerestores
+              hooks:
+                sync:
+                  version: v2
+                  webhook:
+                    url: /v2/volumerestores/sync
+                    timeout: 30s
+                finalize:
+                  version: v2
+                  webhook:
+                    url: /v2/volumerestores/finalize
+                    timeout: 30s
+                customize:
+                  version: v2
+                  webhook:
+                    url: /v2/volumerestores/customize
+                    timeout: 5s
+      kinds:
+        plurals:
+          - volumerestores
+        namedInSpec:
+          - DBaaSDatabase
+          - DBaaSGrant
+          - DBaaSUser
+        impossible:
+          - kinds:
+              - VolumeRestore
+            when: has(self.projectReference) && [self.projectReference].exists(one, !one.name.matches('^([a-z0-9]([-a-z0-9.]*[a-z0-9])?|)$'))
+            text: 'spec.projectReference needs the name of an object: lowercase letters, digits, hyphens and dots'
+          - kinds:
+              - VolumeRestore
+            when: has(self.backupReference) && [self.backupReference].exists(one, !one.name.matches('^([a-z0-9]([-a-z0-9.]*[a-z0-9])?)$'))
+            text: 'spec.backupReference needs the name of an object: lowercase letters, digits, hyphens and dots'
+          - kinds:
+              - VolumeRestore
+            when: has(self.volumeReference) && [self.volumeReference].exists(one, !one.name.matches('^([a-z0-9]([-a-z0-9.]*[a-z0-9])?)$'))
+            text: 'spec.volumeReference needs the name of an object: lowercase letters, digits, hyphens and dots'
+    left:
+      rbac:
+        hooks:
+          - apiGroups:
+              - arubacloud.com
+            resources:
+              - volumerestores
+              - volumerestores/status
+            verbs:
+              - get
+              - list
+              - watch
+        metacontroller:
+          - apiGroups:
+              - arubacloud.com
+            resources:
+              - volumerestores
+              - volumerestores/status
+            verbs:
+              - get
+              - list
+              - watch
+        view:
+          - apiGroups:
+              - arubacloud.com
+            resources:
+              - volumerestores
+              - volumerestores/status
+            verbs:
+              - get
+              - list
+              - watch
+        edit:
+          - apiGroups:
+              - arubacloud.com
+            resources:
+              - volumerestores
+              - volumerestores/status
+            verbs:
+              - get
+              - list
+              - watch
+    metrics:
+      - groupVersionKind:
+          group: arubacloud.com
+          version: v1alpha1
+          kind: VolumeRestore
+        resourcePlural: volumerestores
+        metricNamePrefix: aruba
+        labelsFromPath:
+          namespace:
+            - metadata
+            - namespace
+          name:
+            - metadata
+            - name
+        metrics:
+          - name: object_phase
+            help: Phase of the object
+            each:
+              type: StateSet
+              stateSet:
+                labelName: phase
+                path:
+                  - status
+                  - phase
+                list:
+                  - Pending
+                  - Creating
+                  - Provisioning
+                  - WaitingCondition
+                  - Active
+                  - Updating
+                  - Deleting
+                  - Deleted
+                  - Failed
+          - name: object_ready
+            help: 1 if the condition Ready is True
+            each:
+              type: Gauge
+              gauge:
+                path:
+                  - status
+                  - conditions
+                  - '[type=Ready]'
+                  - status
+                nilIsZero: true
+          - name: object_suspended
+            help: 1 if the condition Suspended is True
+            each:
+              type: Gauge
+              gauge:
+                path:
+                  - status
+                  - conditions
+                  - '[type=Suspended]'
+                  - status
+                nilIsZero: true
 secrets:
   role:
     - apiVersion: rbac.authorization.k8s.io/v1

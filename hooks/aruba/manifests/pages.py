@@ -109,7 +109,9 @@ def _family(catalog: Catalog, kind: Kind) -> str:
     if kind.patience:
         minutes = kind.patience.total_seconds() / 60
         sentences.append(f"The cloud may work on it for {minutes:.0f} minutes before the timeout starts.")
-    if not kind.recreate:
+    if kind.overwrites:
+        sentences.append("It [runs at most once](../../how-to/manifests.md#overwrite-a-volume-with-a-backup).")
+    elif not kind.recreate:
         where = "of this object" if kind.needs_own_consent else "or setting"
         sentences.append(
             "If the resource disappears from the cloud, the operator reports that. It creates a new one only with"

@@ -5,6 +5,7 @@ from __future__ import annotations
 from collections.abc import Mapping
 from typing import Any
 
+from hooks.aruba.model.annotations import ALLOW_RESTORE
 from hooks.aruba.model.catalog import Catalog
 from hooks.aruba.model.fields import raw_at, set_at
 from hooks.aruba.model.kind import Kind
@@ -26,16 +27,23 @@ def stack(catalog: Catalog, kind: Kind) -> dict[str, dict[str, Any]]:
     Of several objects, only those get the full sample whose user refuses the minimal one, such as a boot volume.
     """
     demanding: dict[str, bool] = {}
+    consents: dict[str, dict[str, Any]] = {}
     for user in catalog:
         refused = {check.reference for check in user.reference_checks if check.test(kind.sample)}
         for field, ref in named_references(user, user.full_sample or user.sample, "default"):
             if field.to is not None and field.to.kind == str(kind):
                 demanding[ref.name] = demanding.get(ref.name, False) or field.name in refused
+                if field.overwrites:
+                    consents[ref.name] = {"annotations": {ALLOW_RESTORE: f"shop-{user.names.singular}"}}
     made = {}
     for name in demanding or [f"shop-{kind.names.singular}"]:
         size = "full" if len(demanding) < 2 or demanding[name] else "minimal"
         item = samples(kind)[size]
-        made[name] = {**item, "metadata": {"name": name}, "spec": shortened(kind, item["spec"])}
+        made[name] = {
+            **item,
+            "metadata": {"name": name, **consents.get(name, {})},
+            "spec": shortened(kind, item["spec"]),
+        }
     return made
 
 

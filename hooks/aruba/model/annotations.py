@@ -64,6 +64,8 @@ UNDELETE = "arubacloud.com/undelete"
 USED_BY = "arubacloud.com/used-by"
 ATTACHMENTS = "arubacloud.com/attachments"
 ITEMS_REQUESTED = "arubacloud.com/items-requested"
+ALLOW_RESTORE = "arubacloud.com/allow-restore"
+OVERWRITTEN_BY = "arubacloud.com/overwritten-by"
 WRITTEN = (
     OWNER_REFERENCES,
     CREATE_PENDING,
@@ -79,11 +81,12 @@ WRITTEN = (
     USED_BY,
     ATTACHMENTS,
     ITEMS_REQUESTED,
+    OVERWRITTEN_BY,
 )
 """The annotations that only the operator writes. `release` removes them."""
 KNOWN = (
     *WRITTEN,
-    *(RESOURCE_NAME, RESOURCE_ID, RECONCILE_AT, UNDELETE),
+    *(RESOURCE_NAME, RESOURCE_ID, RECONCILE_AT, UNDELETE, ALLOW_RESTORE),
     *(ADOPTION_POLICY, DELETE_POLICY, ON_EXTERNAL_DELETE, DRIFT_POLICY, MODE, SUSPEND, PROTECTION, TIMEOUT),
 )
 USER_LABEL = "arubacloud.com/uses-"

@@ -25,6 +25,7 @@ from hooks.aruba.model.marks import (
     Inherited,
     Keyed,
     OnDelete,
+    Overwrites,
     Seed,
     Seen,
     Source,
@@ -67,6 +68,7 @@ class FieldSpec(NamedTuple):
     """The fields of an item, if this is a keyed list."""
     unless: Unless | None = None
     on_delete: OnDelete | None = None
+    overwrites: bool = False
 
     @property
     def late(self) -> bool:
@@ -164,6 +166,7 @@ def spec_fields(model: type[BaseModel], prefix: str = "") -> Iterator[FieldSpec]
             parts=tuple(spec_fields(get_args(inner)[0])) if _mark(info, Keyed) else (),
             unless=_mark(info, Unless),
             on_delete=_mark(info, OnDelete),
+            overwrites=_mark(info, Overwrites) is not None,
             added=_mark(info, Added) is not None,
         )
 

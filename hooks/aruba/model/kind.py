@@ -355,6 +355,10 @@ class Kind:
         return next((f for f in self.references if f.source), None)
 
     @cached_property
+    def overwrites(self) -> FieldSpec | None:
+        return next((f for f in self.references if f.overwrites), None)
+
+    @cached_property
     def owner(self) -> FieldSpec | None:
         """The reference to the owner, from the last placeholder of the path. None for Project."""
         if not self.collection.placeholders:

@@ -145,6 +145,14 @@ class Seed(NamedTuple):
     """
 
 
+class Overwrites(NamedTuple):
+    """The create overwrites the data of the referenced resource. So that object must name this one in an annotation.
+
+    The request is never repeated unless the cloud has clearly refused it, and the object stays Ready if the cloud
+    forgets its record afterwards (protocol §18).
+    """
+
+
 class UsedBy(NamedTuple):
     """The status field names the objects that use this one, or else what this function finds in the cloud.
 

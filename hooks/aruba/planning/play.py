@@ -13,6 +13,8 @@ from typing import NamedTuple
 from hooks.aruba.engine.read.policies import EngineSettings
 from hooks.aruba.engine.reconcile import reconcile
 from hooks.aruba.model.catalog import Catalog
+from hooks.aruba.model.kind import Kind
+from hooks.aruba.model.long_form import named_references
 from hooks.aruba.model.ports import Ports
 from hooks.aruba.model.wire import Call
 from hooks.aruba.planning.objects import Key, Objects
@@ -170,14 +172,16 @@ class Player:
         step = partial(Planned, kind.names.kind, f"{key[1]}/{key[2]}")
         for call in calls:
             if call.method == "DELETE":
-                lost = not kind.recreate and not kind.inventory  # the cloud deletes only an empty project
+                # The cloud deletes only an empty project, and only the record of a restore.
+                lost = not (kind.recreate or kind.inventory or kind.overwrites)
                 self.planned.append(step(call, Verb.DESTROY, remark=call.path.rpartition("/")[2], irreversible=lost))
             elif self._resources.last_change is not None:
                 fields = tuple(changed_values(kind, *self._resources.last_change, self._objects.names))
                 remark = "drift: somebody changed it in the cloud" if "DriftCorrected" in messages else ""
                 self.planned.append(step(call, Verb.CHANGE, fields, remark))
             else:
-                self.planned.append(step(call, Verb.ADD, tuple(created_values(item.get("spec") or {}))))
+                values, remark = tuple(created_values(item.get("spec") or {})), _overwritten(kind, item)
+                self.planned.append(step(call, Verb.ADD, values, remark, irreversible=bool(remark)))
         if "Adopted" in messages:
             remark = messages["Adopted"].partition(";")[0].replace("Adopted", "adopts")
             self.planned.append(step(None, Verb.ADOPT, remark=remark))
@@ -200,6 +204,12 @@ async def play(
     await player.run(applied, passed)
     kinds = {kind.names.plural: kind.names.kind for kind in catalog}
     return player.planned, [_outcome(kinds[key[0]], key, objects) for key in objects.deleted or applied]
+
+
+def _overwritten(kind: Kind, item: Raw) -> str:
+    named = named_references(kind, item.get("spec") or {}, item["metadata"].get("namespace"))
+    targets = (f"{field.to.kind} {ref.namespace}/{ref.name}" for field, ref in named if field.overwrites and field.to)
+    return next((f"overwrites all data of {target}" for target in targets), "")
 
 
 def _is_ready(status: Raw) -> bool:

@@ -1,4 +1,4 @@
-"""Backups (api §8.12). They stay when their volume is deleted; chains, restores and expiry are not simulated."""
+"""Backups (api §8.12). They stay when their volume is deleted; chains and expiry are not simulated."""
 
 from __future__ import annotations
 
@@ -18,6 +18,7 @@ LONGEST = 3650
 class BackupRules(CopyRules):
     kind = BACKUP
     source = "sourceVolume"
+    parts = ("VolumeRestore",)
     periods = PERIODS | {"Hourly", "Monthly", "Yearly"}  # the words of Aruba's SDK, which live tests use
 
     def draft(self, world: World, draft: Draft) -> Json:

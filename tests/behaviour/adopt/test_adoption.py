@@ -242,6 +242,7 @@ async def test_two_resources_of_the_same_name_are_ambiguous(kind: str) -> None:
 
 @pytest.mark.parametrize("kind", kinds.ALL)
 @pytest.mark.without_grants
+@pytest.mark.without_consent
 async def test_two_objects_of_one_name_are_created_at_the_same_time(kind: str) -> None:
     """Two objects in different Namespaces may both create a resource. Each keeps its own and names the other.
 
@@ -292,6 +293,7 @@ async def test_a_later_object_of_the_same_name_is_rejected(kind: str) -> None:
 
 @pytest.mark.quick
 @pytest.mark.parametrize("kind", kinds.ALL)
+@pytest.mark.without_consent
 async def test_a_lost_adopted_resource_is_recreated_only_if_the_policy_allows_it(kind: str) -> None:
     """The operator reports the loss. With `on-external-delete: recreate` it creates a new resource for the object."""
     async with running_system(environ={"ARUBA_LISTING_AGE": "10s"}) as system:

@@ -51,6 +51,7 @@ async def test_a_copy_outlives_the_object_of_the_original(kind: str) -> None:
 
 
 @pytest.mark.parametrize("kind", kinds.ALL)
+@pytest.mark.without_consent
 async def test_a_copy_with_another_name_replaces_nothing(kind: str) -> None:
     """The original is deleted in the console. The object does not take the copy, and does not delete it."""
     async with running_system() as system:
@@ -140,6 +141,7 @@ async def test_the_tag_is_replaced_just_before_the_deletion(kind: str) -> None:
 
 
 @pytest.mark.parametrize("kind", kinds.ALL)
+@pytest.mark.without_consent
 async def test_an_older_id_comes_back_with_a_restored_status(kind: str) -> None:
     """The resource was created again since the backup. The object keeps the present one, and deletes it with itself."""
     async with running_system() as system:

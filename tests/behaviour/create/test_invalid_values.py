@@ -67,6 +67,7 @@ async def told(system: System, kind: str, name: str, phase: str = "Failed") -> s
 
 
 @pytest.mark.parametrize("kind", kinds.ALL)
+@pytest.mark.without_consent
 async def test_case_25_invalid_names_and_tags_are_reported_before_any_call(kind: str) -> None:
     """The message has the rule. The object becomes Active when the user sets the annotation or corrects the tags.
 
@@ -100,6 +101,7 @@ async def test_case_25_invalid_names_and_tags_are_reported_before_any_call(kind:
 
 
 @pytest.mark.parametrize("kind", kinds.ALL)
+@pytest.mark.without_consent
 async def test_case_25_the_name_rule_applies_only_to_creates(kind: str) -> None:
     """The user removes the annotation after the create. The object stays Active and its resource keeps its name."""
     async with running_system(environ={"ARUBA_LISTING_AGE": "10s"}) as system:

@@ -80,6 +80,7 @@ async def test_case_41_the_response_to_the_post_is_incomplete(kind: str) -> None
 
 @pytest.mark.quick
 @pytest.mark.parametrize("kind", kinds.ALL)
+@pytest.mark.without_consent
 async def test_case_41_the_post_never_arrives(kind: str) -> None:
     """Nothing was created. The operator searches for the whole propagation window before it sends one more POST."""
     async with running_system() as system:

@@ -61,6 +61,7 @@ async def ids(system: System, kind: str, namespace: str) -> set[str]:
 
 @pytest.mark.parametrize("kind", kinds.CHILDREN)
 @pytest.mark.without_grants
+@pytest.mark.without_consent
 async def test_case_101_an_object_of_the_same_name_in_the_own_namespace_is_not_used(kind: str) -> None:
     """The object waits for its references in the other Namespace and names them.
 

@@ -80,6 +80,7 @@ PAIRS = [("202", "problem"), ("204", "empty"), ("404", "Deleted"), ("400", "empt
 
 
 @pytest.mark.parametrize("kind", kinds.ALL)
+@pytest.mark.without_consent
 async def test_case_06_every_way_to_report_a_deleted_resource(kind: str) -> None:
     """The operator understands each response to the DELETE and the next GET. It reads before it judges a 400."""
     async with running_system() as system:
@@ -292,6 +293,7 @@ async def _gone(system: System, kind: str, name: str) -> bool:
 
 @pytest.mark.quick
 @pytest.mark.parametrize("kind", kinds.STATEFUL)
+@pytest.mark.without_consent
 async def test_case_57_a_resource_is_deleted_outside_of_kubernetes(kind: str) -> None:
     """While the resource is `Deleting`, the operator creates nothing. If it comes back, the object is Ready again.
 

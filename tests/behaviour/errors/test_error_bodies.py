@@ -161,6 +161,7 @@ ORDER = ("Ecommerce.SubscriptionServices.OrderId", "invalid")
 
 
 @pytest.mark.parametrize("kind", kinds.ALL)
+@pytest.mark.without_consent
 async def test_case_36_the_account_blocks_a_create(kind: str) -> None:
     """The object shows `AccountOrBilling`, not a wrong spec. The operator retries at growing intervals.
 

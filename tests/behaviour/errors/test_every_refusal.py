@@ -150,6 +150,7 @@ class Trial(ObjectPerResponse):
 
 
 @pytest.mark.parametrize("kind", kinds.ALL)
+@pytest.mark.without_consent
 async def test_case_07_error_responses_to_a_create(kind: str) -> None:
     """An invalid request is sent once, and again after an edit. All others are retried, and no error blocks the
     deletion.
@@ -169,6 +170,7 @@ async def test_case_07_error_responses_to_a_create(kind: str) -> None:
 
 
 @pytest.mark.parametrize("kind", [kind for kind in kinds.ALL if kind != "KeyPair"])
+@pytest.mark.without_consent
 async def test_case_07_error_responses_to_an_update(kind: str) -> None:
     """The same rules apply to PUTs and to a server's actions, but no object fails. Key pairs have no updates."""
     async with running_system() as system:
@@ -186,6 +188,7 @@ async def test_case_07_error_responses_to_an_update(kind: str) -> None:
 
 
 @pytest.mark.parametrize("kind", kinds.ALL)
+@pytest.mark.without_consent
 async def test_case_07_error_responses_to_a_delete(kind: str) -> None:
     """The operator always retries. A resource that the API still shows contradicts a 404, and the object says so."""
     async with running_system() as system:

@@ -115,6 +115,7 @@ async def lost(system: System, kind: str) -> bool:
 
 @pytest.mark.kinds("VPC")
 @pytest.mark.parametrize("kind", kinds.ALL)
+@pytest.mark.without_consent
 async def test_case_14_a_resource_is_really_lost_after_the_fault(kind: str) -> None:
     """The rest of the project still answers. The policy of the kind decides, and at most one resource is created."""
     async with running_system(environ=SOON) as system:

@@ -84,6 +84,7 @@ async def test_case_08_an_object_that_timed_out_is_deleted(kind: str) -> None:
 
 
 @pytest.mark.parametrize("kind", kinds.ALL)
+@pytest.mark.without_consent
 async def test_case_08_a_failed_object_without_a_resource_is_deleted(kind: str) -> None:
     """The operator searches the cloud for the owner tag, finds nothing, and sends no DELETE."""
     async with running_system() as system:

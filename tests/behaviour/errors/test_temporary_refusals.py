@@ -154,6 +154,7 @@ async def test_case_07_a_429_to_an_update_or_delete(kind: str) -> None:
 
 @pytest.mark.parametrize("kind", kinds.ALL)
 @pytest.mark.without_grants
+@pytest.mark.without_consent
 async def test_case_07_a_409_to_a_create(kind: str) -> None:
     """The operator finds the resource that has the same name, names it in the message, and stops. It does not adopt it.
 

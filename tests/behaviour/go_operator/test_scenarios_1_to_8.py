@@ -98,6 +98,7 @@ async def test_s04_the_spec_is_corrected_after_a_rejected_create(kind: str) -> N
 
 
 @pytest.mark.parametrize("kind", kinds.ALL)
+@pytest.mark.without_consent
 async def test_s05_the_create_is_rejected_without_field_errors(kind: str) -> None:
     """The object stays in Creating with the cloud's message. The operator retries when lists have caught up (W5)."""
     async with running_system() as system:
@@ -116,6 +117,7 @@ async def test_s05_the_create_is_rejected_without_field_errors(kind: str) -> Non
 
 
 @pytest.mark.parametrize("kind", kinds.ALL)
+@pytest.mark.without_consent
 async def test_s06_the_create_is_answered_with_503(kind: str) -> None:
     """The resource may exist, so the operator searches for it before it sends another POST (protocol §6)."""
     async with running_system() as system:
@@ -136,6 +138,7 @@ async def test_s06_the_create_is_answered_with_503(kind: str) -> None:
 
 
 @pytest.mark.parametrize("kind", kinds.ALL)
+@pytest.mark.without_consent
 async def test_s07_the_create_takes_longer_than_ten_minutes(kind: str) -> None:
     """The object fails with the Go operator's message, even if errors came in between (W5).
 

@@ -163,6 +163,7 @@ async def test_an_object_without_an_id_and_two_resources_of_its_name(kind: str) 
 
 
 @pytest.mark.parametrize("kind", kinds.ALL)
+@pytest.mark.without_consent
 async def test_an_object_without_a_resource_creates_one(kind: str) -> None:
     """The Go operator may have sent a POST just before it stopped, so the webhooks wait for one propagation window."""
     async with left_by_go(kind, Left((("Pending", "Synchronized"), ("Creating", "Synchronizing")), False, False)) as (

@@ -23,6 +23,7 @@ def answers(title: str) -> Object:
 
 
 @pytest.mark.parametrize("kind", kinds.ALL)
+@pytest.mark.without_consent
 async def test_another_refusal_of_a_create_replaces_the_message(kind: str) -> None:
     """The reason is `Conflict` both times. The message ends with the time of the next attempt."""
     async with running_system() as system:

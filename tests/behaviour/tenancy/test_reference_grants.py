@@ -104,6 +104,7 @@ async def test_case_84_without_permission_there_is_no_owner(kind: str) -> None:
 
 @pytest.mark.parametrize("kind", kinds.CHILDREN)
 @pytest.mark.parametrize("names", [GREEN, "*", f"team-red, {GREEN}"])
+@pytest.mark.without_consent
 async def test_case_84_the_object_continues_after_the_permission(kind: str, names: str) -> None:
     """A change of the Namespace's annotation triggers a reconcile."""
     async with running_system(environ=GRANTED) as system:
@@ -133,6 +134,7 @@ async def test_case_84_a_permission_applies_only_to_the_named_namespaces(names: 
 
 
 @pytest.mark.parametrize("kind", kinds.CHILDREN)
+@pytest.mark.without_consent
 async def test_case_84_the_permission_is_withdrawn(kind: str) -> None:
     """The resource stays and gets no more updates. It can still be deleted."""
     async with running_system(environ={**GRANTED, "ARUBA_LISTING_AGE": "1m"}) as system:
@@ -157,6 +159,7 @@ async def gone(system: System, kind: str) -> bool:
 
 
 @pytest.mark.parametrize("kind", RETAGGED)
+@pytest.mark.without_consent
 async def test_case_84_the_permission_is_restored(kind: str) -> None:
     """An edit from the time in between is sent now."""
     async with running_system(environ=GRANTED) as system:
@@ -204,6 +207,7 @@ async def test_case_84_references_in_the_own_namespace_need_no_permission(kind: 
 
 @pytest.mark.parametrize("kind", kinds.CHILDREN)
 @pytest.mark.without_grants
+@pytest.mark.without_consent
 async def test_case_84_by_default_all_references_are_allowed(kind: str) -> None:
     """The setting `reference-policy` must ask for permissions."""
     async with running_system() as system:

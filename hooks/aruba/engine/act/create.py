@@ -8,17 +8,20 @@ from hooks.aruba.engine.act import confidential, requests
 from hooks.aruba.engine.act.outcome import Done, Outcome, patch
 from hooks.aruba.engine.act.retire import free_name
 from hooks.aruba.engine.decide.assessment import Assessment
+from hooks.aruba.engine.observe import consent
 from hooks.aruba.engine.observe.made import announce
 from hooks.aruba.engine.observe.names import name_taken
 from hooks.aruba.engine.observe.preflight import held_by_other
 from hooks.aruba.engine.observe.replacement import requested
 from hooks.aruba.engine.observe.resource_owner import claimed_by_other
 from hooks.aruba.engine.observe.values import as_set
+from hooks.aruba.engine.read.others import OtherObject
 from hooks.aruba.engine.read.status import Origin
 from hooks.aruba.model.annotations import (
     CREATED_ID,
     MAX_SKEW,
     NOTHING_PENDING,
+    OVERWRITTEN_BY,
     OWNER_TAG,
     REQUESTED,
     RESOURCE_ID,
@@ -31,15 +34,17 @@ from hooks.aruba.model.annotations import (
     mark_refused,
     restore_mark,
 )
-from hooks.aruba.model.failure import Failure
+from hooks.aruba.model.failure import Cause, Failure
 from hooks.aruba.model.live import Live
 from hooks.aruba.model.ports import Ports
 from hooks.aruba.model.replaced import Replaced, mark_replaced
 from hooks.aruba.model.sent import Sent, mark_sent
 from hooks.meta.deadline import Deadline
 from hooks.meta.objects import Raw
-from hooks.meta.outcomes import Patched, Stale
+from hooks.meta.outcomes import KubeFailure, Patched, Stale
 from hooks.runtime.live import SchemaChanged, patch_if_fresh
+
+_NOT_ADMITTED = (Cause.CREDENTIALS, Cause.FORBIDDEN, Cause.ACCOUNT)
 
 
 async def record_intent(ctx: Assessment, ports: Ports, deadline: Deadline) -> Outcome | SchemaChanged:
@@ -93,9 +98,10 @@ async def create(ctx: Assessment, ports: Ports, deadline: Deadline) -> Outcome:
     if _clock_was_wrong(stamped, fenced_at, ports):
         return await _correct_mark(ctx, ports, deadline, fence)
     leave_by = fenced_at + ctx.settings.act_within.total_seconds()
-    if not _unchanged(ctx, fence.raw) or ports.clock.monotonic() > leave_by:
+    doubt = await _use_consent(ctx, ports, deadline) if _unchanged(ctx, fence.raw) else Stale("the object changed")
+    if doubt or ports.clock.monotonic() > leave_by:
         await _withdraw_attempt(ctx, ports, deadline, fence)
-        return Stale("the object changed, or the fence took too long: nothing was sent")
+        return doubt or Stale("the fence took too long: nothing was sent")
     response = await ports.cloud.write(ctx.tenant, call, deadline, leave_by)
     if isinstance(response, Failure):
         failure = await _failed(
@@ -111,6 +117,25 @@ async def create(ctx: Assessment, ports: Ports, deadline: Deadline) -> Outcome:
     return Done(response, account=account, secret=values.version)
 
 
+async def _use_consent(ctx: Assessment, ports: Ports, deadline: Deadline) -> Stale | KubeFailure | None:
+    """Records this object on the one whose data it overwrites, fenced by the version that has the consent."""
+    if (shown := consent.target_of(ctx)) is None:
+        return None
+    where = shown.kind.names.plural, shown.namespace, shown.name
+    raw = await ports.kube.get_object(*where, deadline)
+    if isinstance(raw, KubeFailure):
+        return raw
+    live = OtherObject(shown.kind, shown.namespace, shown.name, raw)
+    if (live.uid, live.id) != (shown.uid, shown.id) or consent.why_not(ctx, live):
+        return Stale(f"{shown} has changed since")
+    record = {OVERWRITTEN_BY: ",".join(dict.fromkeys((*consent.entries(live), consent.entry(ctx))))}
+    version = live.metadata["resourceVersion"]
+    patched = await ports.kube.patch_metadata(
+        *where, uid=live.uid, resource_version=version, annotations=record, labels={}, deadline=deadline
+    )
+    return None if isinstance(patched, Patched) else patched
+
+
 def _attached_at_once(ctx: Assessment) -> dict[str, Sent]:
     """Returns what the create attaches: the spec may be another one by the time the resource is found."""
     ids = {f.name: frozenset() if f.late else as_set(ctx.references.ids(f)) for f in ctx.kind.attachments}
@@ -119,6 +144,8 @@ def _attached_at_once(ctx: Assessment) -> dict[str, Sent]:
 
 async def _failed(ctx: Assessment, ports: Ports, deadline: Deadline, fence: Patched, failure: Failure) -> Failure:
     """Withdraws the attempt if the cloud refused it."""
+    if failure.unexplained and ctx.kind.overwrites and failure.cause not in _NOT_ADMITTED:
+        return failure._replace(sent=True)  # a gateway may have repeated a request that succeeded
     if failure.unexplained:
         delay = listing_delay(ctx.settings.create_window)
         await _withdraw_attempt(ctx, ports, deadline, fence, delay)

@@ -6,18 +6,20 @@ The API refuses it too, but often without saying which resource is in the way.
 from __future__ import annotations
 
 from collections.abc import Iterable, Sequence
+from datetime import timedelta
 
+from hooks.aruba.engine.observe.consent import target_of, why_not
 from hooks.aruba.engine.observe.observation import MaxAge, Observation, ResourceState, state_of
-from hooks.aruba.engine.read.context import Context
+from hooks.aruba.engine.read.context import Context, Goal
 from hooks.aruba.engine.read.others import OtherObject
 from hooks.aruba.engine.read.references import reference_uri
 from hooks.aruba.engine.read.validation import Violation
-from hooks.aruba.model.annotations import ON_EXTERNAL_DELETE, is_copy
+from hooks.aruba.model.annotations import ON_EXTERNAL_DELETE, CreateMark, is_copy
 from hooks.aruba.model.failure import Cause, Failure
 from hooks.aruba.model.kind import Holder, Pointer, rule
 from hooks.aruba.model.live import Live, in_use, last_segment, linked
 from hooks.aruba.model.ports import CloudPort, Ports
-from hooks.aruba.model.states import StateClass
+from hooks.aruba.model.states import StateClass, classify_state
 from hooks.meta.deadline import Deadline
 from hooks.meta.text import some_of
 
@@ -32,6 +34,9 @@ async def check_neighbours(
     ctx: Context, path: str, rows: Sequence[Live], cloud: CloudPort, deadline: Deadline
 ) -> Observation | None:
     """Before the first create: checks the other resources of the collection, and resources that the spec names."""
+    target = target_of(ctx) if ctx.goal is Goal.KEEP else None
+    if target and (target.ready or ctx.mark is CreateMark.EXPIRED) and (refusal := why_not(ctx, target)):
+        return Observation(ResourceState.NOT_OURS, violation=refusal)
     if not ctx.may_create or ctx.references.spec is None:
         return None
     if ctx.kind.needs_own_consent and is_copy(ctx.parent.metadata) and not ctx.recreates_lost:
@@ -85,9 +90,15 @@ async def held_by_other(ctx: Context, ids: Iterable[str], ports: Ports, deadline
 async def _check_holder(ctx: Context, reference: OtherObject, ports: Ports, deadline: Deadline) -> Failure | None:
     path, _, resource_id = reference_uri(reference).rpartition("/")
     age = MaxAge.OF_HOLDERS if ctx.previous.next_attempt is None else MaxAge.OF_HOLDERS_AFTER_REFUSAL
-    seen = await ports.cloud.get_resource(ctx.tenant, path, resource_id, ports.clock.now() - age, deadline, proof=False)
-    if isinstance(seen, Failure) or seen.live is None:
+    once = ctx.kind.by_name[reference.field].overwrites  # an unclear refusal would end all attempts
+    since = ports.clock.now() - (timedelta() if once else age)
+    seen = await ports.cloud.get_resource(ctx.tenant, path, resource_id, since, deadline, proof=once)
+    if once and isinstance(seen, Failure):
+        return seen._replace(sent=False)
+    if isinstance(seen, Failure) or (seen.live is None and not once):
         return None  # the request itself will show what is wrong
+    if seen.live is None or (once and classify_state(reference.kind.states, seen.live.state) is not StateClass.READY):
+        return Failure(Cause.NOT_READY, f"{reference} is not ready in the cloud", sent=False)
     for holder in linked(seen.live):
         if last_segment(holder) != ctx.previous.resource_id.lower():
             text = f"{reference} is in use by {await _describe_holder(ctx, holder, ports, deadline)}"

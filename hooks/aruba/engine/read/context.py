@@ -163,6 +163,8 @@ class Context:
 
         One whose ID the cloud returned, but which it never showed, may still appear: a person must allow a new one.
         """
+        if self.kind.overwrites:
+            return False
         if self.kind.needs_own_consent:
             return self.parent.metadata.annotations.get(ON_EXTERNAL_DELETE) == "recreate"
         by_default = self.kind.recreate and self.origin is not Origin.ADOPTED and self.previous.confirmed

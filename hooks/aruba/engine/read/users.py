@@ -15,9 +15,10 @@ def watched_users(kind: Kind, catalog: Catalog) -> tuple[Kind, ...]:
     """Returns the kinds whose objects start a pass of what they use: only of volumes and addresses.
 
     These have one user. A VPC can have thousands: each change of one would start a pass of the VPC, with all of them in
-    the hook call. Copies, such as snapshots, do not occupy their source.
+    the hook call. Copies and restores do not occupy their volume.
     """
-    return tuple(user for user in catalog.users(kind) if user.source is None) if kind.used_by is not None else ()
+    users = catalog.users(kind) if kind.used_by is not None else ()
+    return tuple(user for user in users if not (user.source or user.overwrites))
 
 
 def has_attached(kind: Kind, user_kind: Kind, used: Raw, user: Raw) -> bool:

@@ -81,7 +81,7 @@ def _contradictions(kind: Kind, spec: Raw, references: References, shared: Colle
     others = [reference for reference in references.objects if reference.raw is not None and not reference.invalid]
     for field in kind.references:
         own = spec.get(field.name)
-        if field.many or not isinstance(own, dict):
+        if field.many or field.overwrites or not isinstance(own, dict):  # a backup fits another volume too
             continue
         differing = [o for o in others if o.field != field.name and _leads_elsewhere(own, o.spec.get(field.name))]
         if differing:

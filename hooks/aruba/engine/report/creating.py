@@ -2,11 +2,13 @@
 
 from __future__ import annotations
 
+import re
 from datetime import datetime
 from math import ceil
 
 from hooks.aruba.engine.act.outcome import Done, Outcome
 from hooks.aruba.engine.decide.assessment import Assessment
+from hooks.aruba.engine.observe.consent import NO_RECORD
 from hooks.aruba.engine.observe.observation import ResourceState
 from hooks.aruba.engine.read.references import UNTIL
 from hooks.aruba.engine.report.progress import QUIET, Progress, earlier_message, next_poll
@@ -20,7 +22,7 @@ from hooks.meta.times import format_time, parse_time
 from hooks.runtime import requeue
 
 CREATE_FAILED = "Create failed: "
-LATER = "The operator looks for the resource. If there is none, it sends another request at"
+LATER = "The operator looks for the resource. If there is none, it"
 
 
 def waiting_for_references(ctx: Assessment) -> Progress:
@@ -75,20 +77,21 @@ def outcome_unknown(ctx: Assessment) -> Progress | RetryLater:
     wait = (requeue.poll_times(at, ctx.now)[1] - ctx.now).total_seconds()
     if ctx.now - at < ctx.settings.hook_timeout:
         return RetryLater(max(1, ceil(wait)), "a create request is under way")
-    text = f"{_cause(ctx) or 'An earlier create request may have succeeded'}. {repeated_later(ctx, at)}"
+    text = f"{cause_of_doubt(ctx) or 'An earlier create request may have succeeded'}. {repeated_later(ctx, at)}"
     return Progress(Phase.CREATING, Reason.SYNCHRONIZING, text, "CreateOutcomeUnknown", requeue_after=max(1.0, wait))
 
 
-def _cause(ctx: Assessment) -> str:
+def cause_of_doubt(ctx: Assessment) -> str:
     """Returns why the result of the last create request is unknown, as the status has it; empty if it does not."""
-    before, known, _ = str(ctx.previous.raw.get("message") or "").partition(f". {LATER}")
+    before, *known = re.split(rf"\. (?:{LATER}|{NO_RECORD})", str(ctx.previous.raw.get("message") or ""))
     _, failed, cause = before.partition(CREATE_FAILED)
     return f"{failed}{cause}" if known and failed else ""
 
 
 def repeated_later(ctx: Assessment, sent: datetime) -> str:
     """Says when a create request whose result is unknown is repeated."""
-    return f"{LATER} {format_time(sent + ctx.settings.create_window)}"
+    then = "gives up" if ctx.kind.overwrites else "sends another request"
+    return f"{LATER} {then} at {format_time(sent + ctx.settings.create_window)}"
 
 
 def listing_incomplete(ctx: Assessment) -> Progress:

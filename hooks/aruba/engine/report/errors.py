@@ -9,11 +9,12 @@ from hooks.aruba.engine.decide import failures
 from hooks.aruba.engine.decide.assessment import Assessment
 from hooks.aruba.engine.decide.step import PRESENT
 from hooks.aruba.engine.observe.adoption import of_another_source
+from hooks.aruba.engine.observe.consent import MAY_HAVE_RUN, NO_CONSENT, may_have_run
 from hooks.aruba.engine.observe.observation import ResourceState
 from hooks.aruba.engine.observe.values import desired_values, spec_digest
 from hooks.aruba.engine.read.status import History
 from hooks.aruba.engine.read.validation import validation_message
-from hooks.aruba.engine.report.creating import CREATE_FAILED, in_progress, repeated_later
+from hooks.aruba.engine.report.creating import CREATE_FAILED, cause_of_doubt, in_progress, repeated_later
 from hooks.aruba.engine.report.progress import Progress, next_poll, retry_cloud, unchanged
 from hooks.aruba.engine.report.wording import seen_at, show_value
 from hooks.aruba.model import published
@@ -200,9 +201,13 @@ def blocked(ctx: Assessment) -> Progress:
         error = validation_message(ctx.diff.wrong_parents)
         text = f"{error}. Nothing was sent to the cloud. Check the resource there, and the references in the spec"
         return Progress(Phase.FAILED, Reason.POST_FAILED, text, "PostValidationFailed", stalled=True, error=error)
-    if (lost := ctx.observation.violation) is not None and lost.reason == "ExternallyDeleted":
-        wait = requeue.MAX_WAIT
-        return Progress(Phase.FAILED, Reason.SYNCHRONIZED, lost.text, lost.reason, stalled=True, requeue_after=wait)
+    if (lost := ctx.observation.violation) is not None and lost.reason in (
+        "ExternallyDeleted",
+        NO_CONSENT,
+        MAY_HAVE_RUN,
+    ):
+        wait, text = requeue.MAX_WAIT, ". ".join(filter(None, (cause_of_doubt(ctx), lost.text)))
+        return Progress(Phase.FAILED, Reason.SYNCHRONIZED, text, lost.reason, stalled=True, requeue_after=wait)
     if ctx.observation.violation is not None:
         return _invalid(ctx, validation_message((ctx.observation.violation,)), ctx.observation.violation.reason)
     if ctx.situation.resource in (ResourceState.AMBIGUOUS, ResourceState.NOT_OURS) and ctx.observation.live is not None:
@@ -212,6 +217,18 @@ def blocked(ctx: Assessment) -> Progress:
             return unchanged(ctx, requeue.POLL_INTERVAL)
         due = ctx.previous.next_attempt
         return unchanged(ctx, None if due is None else max(1.0, (due - ctx.now).total_seconds()))
+    return _record_lost(ctx) if ctx.kind.overwrites else _lost(ctx)
+
+
+def _record_lost(ctx: Assessment) -> Progress:
+    if ctx.previous.was_active:
+        text = "It is complete. The cloud no longer has its record, and the operator does not repeat it"
+        after = ctx.settings.listing_age.total_seconds()
+        return Progress(Phase.ACTIVE, Reason.SYNCHRONIZED, text, "Available", ready="True", requeue_after=after)
+    return Progress(Phase.FAILED, Reason.SYNCHRONIZED, may_have_run(ctx).text, MAY_HAVE_RUN, stalled=True)
+
+
+def _lost(ctx: Assessment) -> Progress:
     never_seen = ctx.situation.history is History.CREATED
     what = "was created, but the cloud never showed it" if never_seen else "was deleted in the cloud"
     loss = "its data or address would be lost" if ctx.kind.source is None else "it would have today's data"

@@ -1,0 +1,65 @@
+"""Decides whether a create may overwrite the data of another resource: with consent, and once (protocol §18)."""
+
+from __future__ import annotations
+
+from hooks.aruba.engine.read.context import Context
+from hooks.aruba.engine.read.others import OtherObject
+from hooks.aruba.engine.read.validation import Violation
+from hooks.aruba.model.annotations import ALLOW_RESTORE, CREATE_PENDING, OVERWRITTEN_BY, OWNER_TAG, CreateMark, is_copy
+from hooks.meta.times import parse_time
+
+NO_CONSENT, MAY_HAVE_RUN = "ConsentMissing", "MayHaveRun"
+NO_RECORD = "A request may have reached the cloud, which shows no record of it"
+
+
+def target_of(ctx: Context) -> OtherObject | None:
+    field = ctx.kind.overwrites
+    return next(iter(ctx.references.of(field.name)), None) if field else None
+
+
+def entry(ctx: Context) -> str:
+    """Returns what the annotation overwritten-by of the target says of this object."""
+    meta = ctx.parent.metadata
+    return f"{meta.namespace}/{meta.name} {meta.uid}"
+
+
+def entries(target: OtherObject) -> list[str]:
+    return [one for one in target.annotation(OVERWRITTEN_BY).split(",") if one]
+
+
+def why_not(ctx: Context, target: OtherObject) -> Violation | None:
+    """Returns why no request may be sent, although the cloud shows no record of one."""
+    if ctx.mark is CreateMark.EXPIRED or (entry(ctx) in entries(target) and ctx.mark is not CreateMark.REFUSED):
+        return may_have_run(ctx)
+    meta, named = ctx.parent.metadata, target.annotation(ALLOW_RESTORE).strip()
+    name = meta.name if target.namespace == meta.namespace else f"{meta.namespace}/{meta.name}"
+    doubt = _why_uid(ctx, target)
+    if named == meta.uid or (named in (name, f"{meta.namespace}/{meta.name}") and not doubt):
+        return None
+    place = f"{target.kind.names.long_short} {target.name} -n {target.namespace}"
+    text = (
+        f"This would overwrite all data of {target}, which has not agreed{doubt}. Nothing was sent. To agree, run: "
+        f"kubectl annotate --overwrite {place} {ALLOW_RESTORE}={meta.uid if doubt else name}"
+    )
+    return Violation(NO_CONSENT, text, NO_CONSENT)
+
+
+def _why_uid(ctx: Context, target: OtherObject) -> str:
+    """A name can come back, from Git or a backup. So it counts once, and only if the target knows its whole past."""
+    name = entry(ctx).partition(" ")[0]
+    if is_copy(ctx.parent.metadata) or any(
+        one.partition(" ")[0] == name for one in set(entries(target)) - {entry(ctx)}
+    ):
+        return ": an earlier object with this name or manifest has had its turn"
+    made = target.status.get("origin") == "Created" and parse_time(target.recorded(CREATE_PENDING))
+    if not made or target.recorded(OWNER_TAG):
+        return ": it was adopted, restored or replaced, so a name may be left from earlier"
+    return ""
+
+
+def may_have_run(ctx: Context) -> Violation:
+    text = (
+        f"{NO_RECORD}. The operator never sends it again: check "
+        f"the data of {target_of(ctx)}, delete this object, and create one with another name if you need it"
+    )
+    return Violation(MAY_HAVE_RUN, text, MAY_HAVE_RUN)

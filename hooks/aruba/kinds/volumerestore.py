@@ -1,0 +1,50 @@
+"""VolumeRestore: overwrites a volume with a backup. Its resource is only the record of that (api §8.12)."""
+
+from __future__ import annotations
+
+from datetime import timedelta
+from typing import Annotated
+
+from hooks.aruba.model.kind import Collection, Kind, Names, Put
+from hooks.aruba.model.marks import At, Column, Exclusive, Overwrites, To
+from hooks.aruba.model.schema import CommonStatus, OfVolumeSpec, Ref
+
+
+class VolumeRestoreSpec(OfVolumeSpec):
+    """Overwrites a volume with a backup, once."""
+
+    backupReference: Annotated[Ref, To("Backup"), Column("Backup")]
+    """The Backup to restore."""
+    volumeReference: Annotated[
+        Ref, To("BlockStorage"), At("destinationVolume"), Exclusive(), Overwrites(), Column("Volume")
+    ]
+    """The BlockStorage that loses its data. Its annotation arubacloud.com/allow-restore must name this object."""
+
+
+class VolumeRestoreStatus(CommonStatus):
+    """Observed state of a VolumeRestore."""
+
+
+_SAMPLE = {
+    "backupReference": {"name": "shop-backup", "namespace": "default"},
+    "volumeReference": {"name": "shop-scratch", "namespace": "default"},
+}
+
+VOLUME_RESTORE = Kind(
+    names=Names("VolumeRestore", "volumerestores", "volrst", "arurst"),
+    group="operations",
+    spec=VolumeRestoreSpec,
+    status=VolumeRestoreStatus,
+    collection=Collection("/projects/{project}/providers/Aruba.Storage/backups/{backup}/restores"),
+    changes=(Put(("tags",)),),
+    recreate=False,
+    patience=timedelta(minutes=60),
+    sample=_SAMPLE,
+    full_sample={
+        "tenant": "ARU-000001",
+        "region": "ITBG-Bergamo",
+        "tags": ["shop"],
+        "projectReference": {"name": "shop-prod", "namespace": "default"},
+        **_SAMPLE,
+    },
+)

@@ -1,0 +1,22 @@
+from tests.kinds.data import ELSEWHERE, IN_PROJECT, OTHER_TENANT, SECOND, SHOP, TAGS, Fixed, KindData, by_rule
+from tests.support.manifests import ref
+
+DATA = KindData(
+    plural="volumerestores",
+    spec={**IN_PROJECT, "tags": ["undo", "of-the-shop"], "backupReference": SHOP, "volumeReference": ref("scratch")},
+    own={"volumeReference": {"bootable": None, "image": None}},
+    fixed={
+        "region": Fixed(by_rule("ITBG-Other", "RegionMustMatchBackup")),
+        "projectReference": Fixed(OTHER_TENANT),
+        "backupReference": Fixed(by_rule(ELSEWHERE, "ProjectMustMatchBackup"), SECOND),
+        "volumeReference": Fixed(by_rule(ELSEWHERE, "ProjectMustMatchVolume")),
+    },
+    edits={"tags": TAGS},
+    spelled={"metadata": {"location": {"value": "itbg-bergamo"}}},
+    drift=({"metadata": {"tags": ["console"]}}, "PUT"),
+    recreated=False,
+    put=lambda _: {},
+    put_has_region=True,
+    in_path=("projectReference", "backupReference"),
+    columns=(("Backup", ".spec.backupReference.name", 0), ("Volume", ".spec.volumeReference.name", 0)),
+)
