@@ -30,12 +30,12 @@ TAKEN = {
     "KubeVirt": "virtualmachine vm vms vmi vmis virtualmachinerestore vmrestore datavolume dv dvs",
     "Longhorn": "volume snapshot backupvolume recurringjob engine replica systemrestore",
     "CloudNativePG": "cluster backup scheduledbackup pooler database publication",
-    "KEDA": "scaledjob sj scaledobject so triggerauthentication ta",
+    "KEDA": "scaledjob sj scaledobject so triggerauthentication",
     "Calico and Cilium": "bgppeer ippool networkset cep cnp ccnp ciliumnode cn",
     "Submariner and Kube-OVN": "clusterglobalegressip gatewayroute vpc subnet vip eip sg",
     "AWS controllers": "key alias grant repository vpcpeeringconnection dbinstance dbsnapshot routetable",
     "Config Connector": "kmscryptokey kmskeyring gcpkmscryptokey computevpntunnel computeroute cloudschedulerjob",
-    "External Secrets and Kyverno": "externalsecret es secretstore ss pushsecret password policy pol clusterpolicy cpol",
+    "External Secrets, Kyverno": "externalsecret es secretstore ss pushsecret password policy pol clusterpolicy cpol",
 }
 RELEASED = {"backup", "cs", "eip", "project", "sg", "snapshot", "subnet", "vpc"}
 """Older kinds keep their names. The docs use their short names with `aru`, and `doctor` reports a clash."""
