@@ -194,7 +194,7 @@ spec:
                   description: The public address.
                   type: string
                 usedBy:
-                  description: The CloudServer that uses the address, or else the cloud resource, as collection and ID.
+                  description: The object that uses the address, or else the cloud resource, as collection and ID.
                   type: string
                 projectID:
                   description: ID of the cloud resource that spec.projectReference refers to (Project).

@@ -38,7 +38,7 @@ crds:
   enabled: true
 
 # setting `kind-groups`: [further kinds](../../docs/how-to/install.md#groups-of-kinds), any of `containers`,
-# `databases`, `operations`
+# `databases`, `keys`, `operations`
 kindGroups: []
 
 config:

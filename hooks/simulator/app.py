@@ -20,6 +20,7 @@ from hooks.simulator.clock import SteeredClock
 from hooks.simulator.collection import Collection
 from hooks.simulator.compute import routes as compute
 from hooks.simulator.container.kaas import KaaSRules
+from hooks.simulator.container.registry import Registries, RegistryRules
 from hooks.simulator.container.routes import Clusters
 from hooks.simulator.database.contents import Contents, Databases, Grants, Users
 from hooks.simulator.database.dbaas import DBaaSRules
@@ -28,6 +29,8 @@ from hooks.simulator.errors import ApiError
 from hooks.simulator.network import routes as network
 from hooks.simulator.project.routes import Projects
 from hooks.simulator.project.rules import ProjectRules
+from hooks.simulator.security.contents import Endpoints, Flat, KeyRules, KMIPRules
+from hooks.simulator.security.kms import KMSRules, Services
 from hooks.simulator.storage import routes as storage
 from hooks.simulator.timings import FAST, Timings
 from hooks.simulator.tokens import DEFAULT_CLIENTS, Denied
@@ -83,6 +86,8 @@ def _collections(world: World) -> Mapping[str, Collection | Contents]:
     projects = Projects(world, ProjectRules(), vpcs)
     basic = {one.kind.name: one for one in (projects, *families)}
     managed: list[Collection | Contents] = [Clusters(world, KaaSRules(basic)), Collection(world, DBaaSRules())]
+    managed += [Registries(world, RegistryRules()), Services(world, KMSRules())]
+    managed += [Flat(world, KeyRules()), Endpoints(world, KMIPRules())]
     managed += [Databases(world), Users(world), Grants(world)]
     return MappingProxyType({**basic, **{one.kind.name: one for one in managed}})
 

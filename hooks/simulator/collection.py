@@ -164,6 +164,9 @@ class Collection:
         return {**body, "properties": dict.fromkeys(self.rules.flags, True) | given}
 
     def _begin(self, resource: Resource) -> None:
+        if (reason := self.rules.failure(self.world, resource)) is not None:
+            lifecycle.begin_failing(self.world, resource, reason)
+            return
         completed = partial(self.rules.completed, self.world, resource)
         lifecycle.begin(self.world, resource, "InCreation", self.rules.pace(resource), completed)
 

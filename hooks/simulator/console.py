@@ -26,6 +26,7 @@ _MINIMAL: Mapping[str, Json] = {
     "BlockStorage": {"sizeGb": 10, "billingPeriod": "Hour"},
     "Snapshot": {"billingPeriod": "Hour"},
     "CloudServer": {"dataCenter": "ITBG-1", "flavorName": "CSO1A2"},
+    "KMSKey": {"algorithm": "Aes"},
     "DBaaS": {
         "engine": {"id": "mysql-8.0"},
         "flavor": {"name": "DBO2A4"},

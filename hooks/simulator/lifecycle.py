@@ -36,6 +36,17 @@ def begin_with_pace(world: World, resource: Resource, state: str, pace: Progress
     world.timeline.start(resource, pace, done, world.now())
 
 
+def begin_failing(world: World, resource: Resource, reason: str) -> None:
+    """Starts a creation that takes the usual time, and ends in the state `Failed`."""
+
+    def done(when: datetime) -> None:
+        resource.failure_reason = reason or None
+        resource.enter("Failed", when)
+
+    resource.enter("InCreation", world.now())
+    world.timeline.start(resource, world.timings.pace(resource.kind.name, "create"), done, world.now())
+
+
 def _settle(world: World, resource: Resource, when: datetime) -> None:
     end = settled_state(resource)
     replacement = world.spontaneous(resource.kind.name, resource.id, end) if world.spontaneous else None

@@ -138,6 +138,16 @@ class Quirks(BaseModel):
     flat_dates: Literal["seconds", "noZone", "null"] | None = None
     """`creationDate` of databases, users and grants has whole seconds, lacks the `Z`, or is null."""
 
+    # Keys and registries (api §8.20, §8.21).
+    kms_order_fails: bool = False
+    """A new KMS ends in the state `Failed`, with the reason `Ecommerce`."""
+    kms_ignores_deletes: int = Field(0, ge=0)
+    """So many DELETEs of a KMS are accepted, but end in the state `Active`."""
+    kmip_delete_errs: bool = False
+    """The DELETE of a KMIP works, but returns 500."""
+    registry_fails: bool = False
+    """A new registry ends in the state `Failed`. A failed one stays, although its DELETE is accepted."""
+
     # Clusters (api §8.15).
     thin_cluster: bool = False
     """A KaaS shows no `managementIp`, no pod range, and no names for its own subnet and security group."""

@@ -39,6 +39,7 @@ class Kind:
     settled: str = "Active"
     binds: bool = False  # what it is linked to is in use, and cannot be deleted
     flat: bool = False  # its name replaces the ID in paths, and its project does not list it
+    inner: bool = False  # it has an ID, but its project does not list it either
 
     @cached_property
     def lineage(self) -> tuple[Kind, ...]:
@@ -178,6 +179,6 @@ class Store:
             return [self._projects]
         family = self._children.setdefault((resource.parent.id, resource.kind.name), {})
         parts = self._parts.setdefault(resource.parent.id, {})
-        if resource.kind.flat:
+        if resource.kind.flat or resource.kind.inner:
             return [family, parts]
         return [family, parts, self._inside.setdefault(resource.project.id, {})]

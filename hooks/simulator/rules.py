@@ -59,6 +59,10 @@ class Rules:
     def completed(self, world: World, resource: Resource, when: datetime) -> None:
         """Runs when the creation is complete: sets the values that the platform chooses."""
 
+    def failure(self, world: World, resource: Resource) -> str | None:
+        """Returns the reason, which may be empty, if the creation ends in the state `Failed`."""
+        return None
+
     def pace(self, resource: Resource) -> str:
         """Returns the operation that sets the duration of the creation."""
         return "create"

@@ -62,6 +62,10 @@ FAST = _table(
     Backup={"create": 0.4, "update": 0.2, "delete": 0.4},
     VolumeRestore={"create": 0.6, "update": 0.2, "delete": 0.2},
     CloudServer={"create": 0.8, "update": 0.3, "delete": 0.6, "action": 0.3, "attach": 0.4},
+    KMS={"create": 0.4, "update": 0.2, "delete": 0.4},
+    KMSKey={"create": 0.2, "delete": 0.2},
+    KMIP={"create": 0.8, "delete": 0.4},
+    ContainerRegistry={"create": 0.8, "update": 0.3, "delete": 0.6},
     DBaaS={"create": 0.8, "update": 0.3, "delete": 0.6},
     KaaS={"create": 0.8, "update": 0.3, "delete": 0.6},
 )
@@ -79,6 +83,10 @@ REALISTIC = _table(
     Backup={"create": 5.0, "update": 1.0, "delete": 5.0},
     VolumeRestore={"create": 120.0, "update": 1.0, "delete": 2.0},
     CloudServer={"create": 67.0, "update": 3.0, "delete": 20.0, "action": 3.0, "attach": 4.0},
+    KMS={"create": 60.0, "update": 3.0, "delete": 60.0},
+    KMSKey={"create": 2.0, "delete": 2.0},
+    KMIP={"create": 2100.0, "delete": 60.0},
+    ContainerRegistry={"create": 1800.0, "update": 60.0, "delete": 300.0},
     DBaaS={"create": 840.0, "update": 60.0, "delete": 120.0, "warmUp": 30.0},
     KaaS={"create": 1200.0, "update": 300.0, "delete": 720.0},
 )

@@ -20,7 +20,7 @@ _CASINGS = {
 
 def uri(world: World, resource: Resource) -> str:
     """Returns the path of the resource, in another spelling with the quirk `uriCasing`."""
-    path = resource.uri
+    path = resource.uri.replace("/registries/", "/containerRegistries/")  # no request may use it (api §8.21)
     if world.quirks.uri_casing:
         for usual, other in _CASINGS.items():
             path = path.replace(usual, other)

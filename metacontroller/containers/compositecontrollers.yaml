@@ -2,6 +2,33 @@
 apiVersion: metacontroller.k8s.io/v1alpha1
 kind: CompositeController
 metadata:
+  name: containerregistries.arubacloud.com
+spec:
+  generateSelector: true
+  resyncPeriodSeconds: 300
+  parentResource:
+    apiVersion: arubacloud.com/v1alpha1
+    resource: containerregistries
+  hooks:
+    sync:
+      version: v2
+      webhook:
+        url: http://aruba-cloud-operator-hooks.aruba-system.svc:8080/v2/containerregistries/sync
+        timeout: 30s
+    finalize:
+      version: v2
+      webhook:
+        url: http://aruba-cloud-operator-hooks.aruba-system.svc:8080/v2/containerregistries/finalize
+        timeout: 30s
+    customize:
+      version: v2
+      webhook:
+        url: http://aruba-cloud-operator-hooks.aruba-system.svc:8080/v2/containerregistries/customize
+        timeout: 5s
+---
+apiVersion: metacontroller.k8s.io/v1alpha1
+kind: CompositeController
+metadata:
   name: kaases.arubacloud.com
 spec:
   generateSelector: true

@@ -7,6 +7,7 @@ rules:
   - apiGroups:
       - arubacloud.com
     resources:
+      - containerregistries
       - kaases
     verbs:
       - get
@@ -26,6 +27,7 @@ rules:
     verbs:
       - get
     resourceNames:
+      - containerregistries.arubacloud.com
       - kaases.arubacloud.com
   - apiGroups:
       - ''

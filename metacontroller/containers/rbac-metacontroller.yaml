@@ -9,6 +9,7 @@ rules:
   - apiGroups:
       - arubacloud.com
     resources:
+      - containerregistries
       - kaases
     verbs:
       - get
@@ -18,6 +19,7 @@ rules:
   - apiGroups:
       - arubacloud.com
     resources:
+      - containerregistries/status
       - kaases/status
     verbs:
       - update

@@ -8,6 +8,7 @@ from tests.support import kinds
 from tests.support.checks import phases
 from tests.support.kinds import shown
 from tests.support.system import System
+from tests.support.tag_in_name import metadata
 
 Object = dict[str, Any]
 SOON = {"ARUBA_LISTING_AGE": "10s"}
@@ -44,7 +45,7 @@ def item_of(kind: str, method: str) -> Object:
 def creates(call: Object, kind: str) -> bool:
     """Checks whether a call tries to create the subject's resource."""
     collection = call["method"] == "POST" and call["path"].endswith(f"/{kinds.KINDS[kind].collection.name}")
-    return collection and call["requestBody"]["metadata"]["name"] == kinds.name(kind)
+    return collection and metadata(call["requestBody"])["name"] == kinds.name(kind)
 
 
 async def refused_create(system: System, kind: str) -> None:

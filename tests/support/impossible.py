@@ -89,6 +89,7 @@ CASES = [
         [{"nodes": 1}, {"autoscaling": {"min": 0, "max": 1}}],
         lambda size: {"nodePools": [{"name": "main", "flavorName": "K2A4", "zone": "ITBG-1", **size}]},
     ),
+    *_each("ContainerRegistry", "adminUsername", ["admin", "Admin"], ["admin2"]),
     *_each("DBaaSDatabase", "name", ["shop-db", "Shop", "1st"], ["app", "app_db"]),
     *_each("DBaaSUser", "username", ["shop-db", "Shop"], ["app_1"]),
     *_each("VPC", "projectReference", [_ref("")], []),

@@ -8,6 +8,7 @@ from typing import Any
 
 from hooks.aruba.kinds import discover
 from tests.kinds.data import data
+from tests.support import tag_in_name
 from tests.support.checks import condition
 from tests.support.manifests import make
 from tests.support.system import STACK, System
@@ -88,7 +89,7 @@ async def posts(system: System, kind: str) -> list[Object]:
     segment = f"/{KINDS[kind].collection.name}"
     wanted = name(kind)
     rows = [row for row in await system.calls(method="POST") if row["path"].endswith(segment)]
-    return [row for row in rows if row["requestBody"]["metadata"]["name"] == wanted]
+    return [row for row in rows if tag_in_name.metadata(row["requestBody"])["name"] == wanted]
 
 
 async def ever(system: System, kind: str) -> list[Object]:

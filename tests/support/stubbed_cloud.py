@@ -12,7 +12,7 @@ from typing import Any
 
 from starlette.responses import JSONResponse, Response
 
-from tests.support import kinds
+from tests.support import kinds, tag_in_name
 from tests.support.checks import condition
 from tests.support.system import CLOUD, System
 
@@ -62,8 +62,8 @@ def named(body: bytes) -> str:
         request = json.loads(body)
     except ValueError:
         return ""
-    metadata = request.get("metadata") if isinstance(request, dict) else None
-    return str(metadata.get("name")) if isinstance(metadata, dict) else ""
+    named = isinstance(request, dict) and {"metadata", "name"} & request.keys()
+    return str(tag_in_name.metadata(request).get("name")) if named else ""
 
 
 def answer_of(then: Object) -> Response:

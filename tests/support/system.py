@@ -33,6 +33,7 @@ from hooks.simulator.quirks import Quirks
 from hooks.telemetry import Telemetry
 from hooks.telemetry.log import logger
 from hooks.telemetry.metrics import Metrics
+from tests.support import tag_in_name
 from tests.support.loopback import Loopback
 from tests.support.time import LoopClock
 
@@ -225,9 +226,17 @@ class System:
 
     async def resources(self, kind: str = "", everything: bool = False) -> list[Object]:
         rows = (await self.cloud.get(f"{ADMIN}/state{'?all=1' if everything else ''}")).json()["resources"]
+        rows = [tag_in_name.split(row) if row["kind"] in tag_in_name.KINDS else row for row in rows]
         return [row for row in rows if not kind or row["kind"] == kind]
 
     async def admin(self, method: str, path: str, body: Any = None) -> Any:
+        if path == "resources" and body["kind"] in tag_in_name.KINDS:
+            body = tag_in_name.joined(body)
+        if path.startswith("resources/") and {"name", "tags"} & set((body or {}).get("metadata", ())):
+            for row in await self.resources():
+                if path == f"resources/{row['id']}" and row["kind"] in tag_in_name.KINDS:
+                    named = {"name": row["name"], "tags": row["tags"]} | body["metadata"]
+                    body = body | {"metadata": tag_in_name.joined(named)}
         answer = await self.cloud.request(method, f"{ADMIN}/{path}", json=body)
         assert answer.status_code < 300, answer.text
         return answer.json() if answer.content else None

@@ -3,6 +3,7 @@ groups:
   containers:
     apiVersion: arubacloud.com/v1alpha1
     kinds:
+      - ContainerRegistry
       - KaaS
     enabled:
       rbac:
@@ -10,6 +11,7 @@ groups:
           - apiGroups:
               - arubacloud.com
             resources:
+              - containerregistries
               - kaases
             verbs:
               - get
@@ -23,11 +25,13 @@ groups:
             verbs:
               - get
             resourceNames:
+              - containerregistries.arubacloud.com
               - kaases.arubacloud.com
         metacontroller:
           - apiGroups:
               - arubacloud.com
             resources:
+              - containerregistries
               - kaases
             verbs:
               - get
@@ -37,6 +41,7 @@ groups:
           - apiGroups:
               - arubacloud.com
             resources:
+              - containerregistries/status
               - kaases/status
             verbs:
               - update
@@ -44,7 +49,9 @@ groups:
           - apiGroups:
               - arubacloud.com
             resources:
+              - containerregistries
               - kaases
+              - containerregistries/status
               - kaases/status
             verbs:
               - get
@@ -54,7 +61,9 @@ groups:
           - apiGroups:
               - arubacloud.com
             resources:
+              - containerregistries
               - kaases
+              - containerregistries/status
               - kaases/status
             verbs:
               - get
@@ -63,6 +72,7 @@ groups:
           - apiGroups:
               - arubacloud.com
             resources:
+              - containerregistries
               - kaases
             verbs:
               - create
@@ -72,6 +82,32 @@ groups:
               - deletecollection
       compositecontrollers:
         items:
+          - apiVersion: metacontroller.k8s.io/v1alpha1
+            kind: CompositeController
+            metadata:
+              name: containerregistries.arubacloud.com
+            spec:
+              generateSelector: true
+              resyncPeriodSeconds: 0
+              parentResource:
+                apiVersion: arubacloud.com/v1alpha1
+                resource: containerregistries
+              hooks:
+                sync:
+                  version: v2
+                  webhook:
+                    url: /v2/containerregistries/sync
+                    timeout: 30s
+                finalize:
+                  version: v2
+                  webhook:
+                    url: /v2/containerregistries/finalize
+                    timeout: 30s
+                customize:
+                  version: v2
+                  webhook:
+                    url: /v2/containerregistries/customize
+                    timeout: 5s
           - apiVersion: metacontroller.k8s.io/v1alpha1
             kind: CompositeController
             metadata:
@@ -100,12 +136,44 @@ groups:
                     timeout: 5s
       kinds:
         plurals:
+          - containerregistries
           - kaases
         namedInSpec:
           - DBaaSDatabase
           - DBaaSGrant
           - DBaaSUser
         impossible:
+          - kinds:
+              - ContainerRegistry
+            when: self.adminUsername.matches('^([Aa][Dd][Mm][Ii][Nn])$')
+            text: 'spec.adminUsername must not be admin, which the cloud reserves: choose another name'
+          - kinds:
+              - ContainerRegistry
+              - KaaS
+            when: has(self.projectReference) && [self.projectReference].exists(one, !one.name.matches('^([a-z0-9]([-a-z0-9.]*[a-z0-9])?|)$'))
+            text: 'spec.projectReference needs the name of an object: lowercase letters, digits, hyphens and dots'
+          - kinds:
+              - ContainerRegistry
+              - KaaS
+            when: has(self.vpcReference) && [self.vpcReference].exists(one, !one.name.matches('^([a-z0-9]([-a-z0-9.]*[a-z0-9])?)$'))
+            text: 'spec.vpcReference needs the name of an object: lowercase letters, digits, hyphens and dots'
+          - kinds:
+              - ContainerRegistry
+              - KaaS
+            when: has(self.subnetReference) && [self.subnetReference].exists(one, !one.name.matches('^([a-z0-9]([-a-z0-9.]*[a-z0-9])?)$'))
+            text: 'spec.subnetReference needs the name of an object: lowercase letters, digits, hyphens and dots'
+          - kinds:
+              - ContainerRegistry
+            when: has(self.securityGroupReference) && [self.securityGroupReference].exists(one, !one.name.matches('^([a-z0-9]([-a-z0-9.]*[a-z0-9])?)$'))
+            text: 'spec.securityGroupReference needs the name of an object: lowercase letters, digits, hyphens and dots'
+          - kinds:
+              - ContainerRegistry
+            when: has(self.elasticIPReference) && [self.elasticIPReference].exists(one, !one.name.matches('^([a-z0-9]([-a-z0-9.]*[a-z0-9])?)$'))
+            text: 'spec.elasticIPReference needs the name of an object: lowercase letters, digits, hyphens and dots'
+          - kinds:
+              - ContainerRegistry
+            when: has(self.volumeReference) && [self.volumeReference].exists(one, !one.name.matches('^([a-z0-9]([-a-z0-9.]*[a-z0-9])?)$'))
+            text: 'spec.volumeReference needs the name of an object: lowercase letters, digits, hyphens and dots'
           - kinds:
               - KaaS
             when: self.nodePools.exists(one, !has(one.autoscaling) && (!has(one.nodes) || one.nodes < 1))
@@ -114,25 +182,15 @@ groups:
               - KaaS
             when: self.nodePools.exists(one, has(one.autoscaling) && one.autoscaling.min > one.autoscaling.max)
             text: 'autoscaling.min of a pool in spec.nodePools is above its max: lower it, or raise max'
-          - kinds:
-              - KaaS
-            when: has(self.projectReference) && [self.projectReference].exists(one, !one.name.matches('^([a-z0-9]([-a-z0-9.]*[a-z0-9])?|)$'))
-            text: 'spec.projectReference needs the name of an object: lowercase letters, digits, hyphens and dots'
-          - kinds:
-              - KaaS
-            when: has(self.vpcReference) && [self.vpcReference].exists(one, !one.name.matches('^([a-z0-9]([-a-z0-9.]*[a-z0-9])?)$'))
-            text: 'spec.vpcReference needs the name of an object: lowercase letters, digits, hyphens and dots'
-          - kinds:
-              - KaaS
-            when: has(self.subnetReference) && [self.subnetReference].exists(one, !one.name.matches('^([a-z0-9]([-a-z0-9.]*[a-z0-9])?)$'))
-            text: 'spec.subnetReference needs the name of an object: lowercase letters, digits, hyphens and dots'
     left:
       rbac:
         hooks:
           - apiGroups:
               - arubacloud.com
             resources:
+              - containerregistries
               - kaases
+              - containerregistries/status
               - kaases/status
             verbs:
               - get
@@ -142,7 +200,9 @@ groups:
           - apiGroups:
               - arubacloud.com
             resources:
+              - containerregistries
               - kaases
+              - containerregistries/status
               - kaases/status
             verbs:
               - get
@@ -152,7 +212,9 @@ groups:
           - apiGroups:
               - arubacloud.com
             resources:
+              - containerregistries
               - kaases
+              - containerregistries/status
               - kaases/status
             verbs:
               - get
@@ -162,13 +224,70 @@ groups:
           - apiGroups:
               - arubacloud.com
             resources:
+              - containerregistries
               - kaases
+              - containerregistries/status
               - kaases/status
             verbs:
               - get
               - list
               - watch
     metrics:
+      - groupVersionKind:
+          group: arubacloud.com
+          version: v1alpha1
+          kind: ContainerRegistry
+        resourcePlural: containerregistries
+        metricNamePrefix: aruba
+        labelsFromPath:
+          namespace:
+            - metadata
+            - namespace
+          name:
+            - metadata
+            - name
+        metrics:
+          - name: object_phase
+            help: Phase of the object
+            each:
+              type: StateSet
+              stateSet:
+                labelName: phase
+                path:
+                  - status
+                  - phase
+                list:
+                  - Pending
+                  - Creating
+                  - Provisioning
+                  - WaitingCondition
+                  - Active
+                  - Updating
+                  - Deleting
+                  - Deleted
+                  - Failed
+          - name: object_ready
+            help: 1 if the condition Ready is True
+            each:
+              type: Gauge
+              gauge:
+                path:
+                  - status
+                  - conditions
+                  - '[type=Ready]'
+                  - status
+                nilIsZero: true
+          - name: object_suspended
+            help: 1 if the condition Suspended is True
+            each:
+              type: Gauge
+              gauge:
+                path:
+                  - status
+                  - conditions
+                  - '[type=Suspended]'
+                  - status
+                nilIsZero: true
       - groupVersionKind:
           group: arubacloud.com
           version: v1alpha1
@@ -733,6 +852,424 @@ groups:
           version: v1alpha1
           kind: DBaaSUser
         resourcePlural: dbaasusers
+        metricNamePrefix: aruba
+        labelsFromPath:
+          namespace:
+            - metadata
+            - namespace
+          name:
+            - metadata
+            - name
+        metrics:
+          - name: object_phase
+            help: Phase of the object
+            each:
+              type: StateSet
+              stateSet:
+                labelName: phase
+                path:
+                  - status
+                  - phase
+                list:
+                  - Pending
+                  - Creating
+                  - Provisioning
+                  - WaitingCondition
+                  - Active
+                  - Updating
+                  - Deleting
+                  - Deleted
+                  - Failed
+          - name: object_ready
+            help: 1 if the condition Ready is True
+            each:
+              type: Gauge
+              gauge:
+                path:
+                  - status
+                  - conditions
+                  - '[type=Ready]'
+                  - status
+                nilIsZero: true
+          - name: object_suspended
+            help: 1 if the condition Suspended is True
+            each:
+              type: Gauge
+              gauge:
+                path:
+                  - status
+                  - conditions
+                  - '[type=Suspended]'
+                  - status
+                nilIsZero: true
+  keys:
+    apiVersion: arubacloud.com/v1alpha1
+    kinds:
+      - KMIP
+      - KMS
+      - KMSKey
+    enabled:
+      rbac:
+        hooks:
+          - apiGroups:
+              - arubacloud.com
+            resources:
+              - kmips
+              - kmses
+              - kmskeys
+            verbs:
+              - get
+              - list
+              - patch
+              - delete
+          - apiGroups:
+              - apiextensions.k8s.io
+            resources:
+              - customresourcedefinitions
+            verbs:
+              - get
+            resourceNames:
+              - kmips.arubacloud.com
+              - kmses.arubacloud.com
+              - kmskeys.arubacloud.com
+        metacontroller:
+          - apiGroups:
+              - arubacloud.com
+            resources:
+              - kmips
+              - kmses
+              - kmskeys
+            verbs:
+              - get
+              - list
+              - watch
+              - update
+          - apiGroups:
+              - arubacloud.com
+            resources:
+              - kmips/status
+              - kmses/status
+              - kmskeys/status
+            verbs:
+              - update
+        view:
+          - apiGroups:
+              - arubacloud.com
+            resources:
+              - kmips
+              - kmses
+              - kmskeys
+              - kmips/status
+              - kmses/status
+              - kmskeys/status
+            verbs:
+              - get
+              - list
+              - watch
+        edit:
+          - apiGroups:
+              - arubacloud.com
+            resources:
+              - kmips
+              - kmses
+              - kmskeys
+              - kmips/status
+              - kmses/status
+              - kmskeys/status
+            verbs:
+              - get
+              - list
+              - watch
+          - apiGroups:
+              - arubacloud.com
+            resources:
+              - kmips
+              - kmses
+              - kmskeys
+            verbs:
+              - create
+              - update
+              - patch
+              - delete
+              - deletecollection
+      compositecontrollers:
+        items:
+          - apiVersion: metacontroller.k8s.io/v1alpha1
+            kind: CompositeController
+            metadata:
+              name: kmips.arubacloud.com
+            spec:
+              generateSelector: true
+              resyncPeriodSeconds: 0
+              parentResource:
+                apiVersion: arubacloud.com/v1alpha1
+                resource: kmips
+              hooks:
+                sync:
+                  version: v2
+                  webhook:
+                    url: /v2/kmips/sync
+                    timeout: 30s
+                finalize:
+                  version: v2
+                  webhook:
+                    url: /v2/kmips/finalize
+                    timeout: 30s
+                customize:
+                  version: v2
+                  webhook:
+                    url: /v2/kmips/customize
+                    timeout: 5s
+          - apiVersion: metacontroller.k8s.io/v1alpha1
+            kind: CompositeController
+            metadata:
+              name: kmses.arubacloud.com
+            spec:
+              generateSelector: true
+              resyncPeriodSeconds: 0
+              parentResource:
+                apiVersion: arubacloud.com/v1alpha1
+                resource: kmses
+              hooks:
+                sync:
+                  version: v2
+                  webhook:
+                    url: /v2/kmses/sync
+                    timeout: 30s
+                finalize:
+                  version: v2
+                  webhook:
+                    url: /v2/kmses/finalize
+                    timeout: 30s
+                customize:
+                  version: v2
+                  webhook:
+                    url: /v2/kmses/customize
+                    timeout: 5s
+          - apiVersion: metacontroller.k8s.io/v1alpha1
+            kind: CompositeController
+            metadata:
+              name: kmskeys.arubacloud.com
+            spec:
+              generateSelector: true
+              resyncPeriodSeconds: 0
+              parentResource:
+                apiVersion: arubacloud.com/v1alpha1
+                resource: kmskeys
+              hooks:
+                sync:
+                  version: v2
+                  webhook:
+                    url: /v2/kmskeys/sync
+                    timeout: 30s
+                finalize:
+                  version: v2
+                  webhook:
+                    url: /v2/kmskeys/finalize
+                    timeout: 30s
+                customize:
+                  version: v2
+                  webhook:
+                    url: /v2/kmskeys/customize
+                    timeout: 5s
+      kinds:
+        plurals:
+          - kmips
+          - kmses
+          - kmskeys
+        namedInSpec:
+          - DBaaSDatabase
+          - DBaaSGrant
+          - DBaaSUser
+        impossible:
+          - kinds:
+              - KMIP
+              - KMSKey
+            when: has(self.projectReference) && [self.projectReference].exists(one, !one.name.matches('^([a-z0-9]([-a-z0-9.]*[a-z0-9])?|)$'))
+            text: 'spec.projectReference needs the name of an object: lowercase letters, digits, hyphens and dots'
+          - kinds:
+              - KMIP
+              - KMSKey
+            when: has(self.kmsReference) && [self.kmsReference].exists(one, !one.name.matches('^([a-z0-9]([-a-z0-9.]*[a-z0-9])?)$'))
+            text: 'spec.kmsReference needs the name of an object: lowercase letters, digits, hyphens and dots'
+          - kinds:
+              - KMS
+            when: has(self.projectReference) && [self.projectReference].exists(one, !one.name.matches('^([a-z0-9]([-a-z0-9.]*[a-z0-9])?)$'))
+            text: 'spec.projectReference needs the name of an object: lowercase letters, digits, hyphens and dots'
+    left:
+      rbac:
+        hooks:
+          - apiGroups:
+              - arubacloud.com
+            resources:
+              - kmips
+              - kmses
+              - kmskeys
+              - kmips/status
+              - kmses/status
+              - kmskeys/status
+            verbs:
+              - get
+              - list
+              - watch
+        metacontroller:
+          - apiGroups:
+              - arubacloud.com
+            resources:
+              - kmips
+              - kmses
+              - kmskeys
+              - kmips/status
+              - kmses/status
+              - kmskeys/status
+            verbs:
+              - get
+              - list
+              - watch
+        view:
+          - apiGroups:
+              - arubacloud.com
+            resources:
+              - kmips
+              - kmses
+              - kmskeys
+              - kmips/status
+              - kmses/status
+              - kmskeys/status
+            verbs:
+              - get
+              - list
+              - watch
+        edit:
+          - apiGroups:
+              - arubacloud.com
+            resources:
+              - kmips
+              - kmses
+              - kmskeys
+              - kmips/status
+              - kmses/status
+              - kmskeys/status
+            verbs:
+              - get
+              - list
+              - watch
+    metrics:
+      - groupVersionKind:
+          group: arubacloud.com
+          version: v1alpha1
+          kind: KMIP
+        resourcePlural: kmips
+        metricNamePrefix: aruba
+        labelsFromPath:
+          namespace:
+            - metadata
+            - namespace
+          name:
+            - metadata
+            - name
+        metrics:
+          - name: object_phase
+            help: Phase of the object
+            each:
+              type: StateSet
+              stateSet:
+                labelName: phase
+                path:
+                  - status
+                  - phase
+                list:
+                  - Pending
+                  - Creating
+                  - Provisioning
+                  - WaitingCondition
+                  - Active
+                  - Updating
+                  - Deleting
+                  - Deleted
+                  - Failed
+          - name: object_ready
+            help: 1 if the condition Ready is True
+            each:
+              type: Gauge
+              gauge:
+                path:
+                  - status
+                  - conditions
+                  - '[type=Ready]'
+                  - status
+                nilIsZero: true
+          - name: object_suspended
+            help: 1 if the condition Suspended is True
+            each:
+              type: Gauge
+              gauge:
+                path:
+                  - status
+                  - conditions
+                  - '[type=Suspended]'
+                  - status
+                nilIsZero: true
+      - groupVersionKind:
+          group: arubacloud.com
+          version: v1alpha1
+          kind: KMS
+        resourcePlural: kmses
+        metricNamePrefix: aruba
+        labelsFromPath:
+          namespace:
+            - metadata
+            - namespace
+          name:
+            - metadata
+            - name
+        metrics:
+          - name: object_phase
+            help: Phase of the object
+            each:
+              type: StateSet
+              stateSet:
+                labelName: phase
+                path:
+                  - status
+                  - phase
+                list:
+                  - Pending
+                  - Creating
+                  - Provisioning
+                  - WaitingCondition
+                  - Active
+                  - Updating
+                  - Deleting
+                  - Deleted
+                  - Failed
+          - name: object_ready
+            help: 1 if the condition Ready is True
+            each:
+              type: Gauge
+              gauge:
+                path:
+                  - status
+                  - conditions
+                  - '[type=Ready]'
+                  - status
+                nilIsZero: true
+          - name: object_suspended
+            help: 1 if the condition Suspended is True
+            each:
+              type: Gauge
+              gauge:
+                path:
+                  - status
+                  - conditions
+                  - '[type=Suspended]'
+                  - status
+                nilIsZero: true
+      - groupVersionKind:
+          group: arubacloud.com
+          version: v1alpha1
+          kind: KMSKey
+        resourcePlural: kmskeys
         metricNamePrefix: aruba
         labelsFromPath:
           namespace:

@@ -169,7 +169,7 @@ class Cloud:
         if isinstance(answer, Failure):
             return answer
         body = read_json(answer.body)
-        return Live(body if isinstance(body, dict) else {})
+        return self._shapes.live(call.path, body if isinstance(body, dict) else {})
 
     async def download(self, tenant: str, path: str, deadline: Deadline) -> Raw | Failure:
         """Reads something confidential, which no cache keeps and no other pass shares."""

@@ -13,7 +13,7 @@ class Shapes:
     """Knows the collections whose bodies are flat."""
 
     def __init__(self, collections: Iterable[Collection] = ()) -> None:
-        self._flat = [(one, one.by_name) for one in collections if one.by_name]
+        self._flat = [(one, one.flat) for one in collections if one.flat]
 
     def live(self, path: str, body: Mapping[str, Any]) -> Live:
         """`path` is that of the collection."""

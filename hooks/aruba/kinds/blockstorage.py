@@ -48,7 +48,7 @@ class BlockStorageStatus(CommonStatus):
     sizeGB: Annotated[int | None, At("sizeGb"), Column("Size", type="integer")] = None
     """Size of the volume in the cloud. If an increase was refused, spec.sizeGB can be set back to this value."""
     usedBy: Annotated[str | None, UsedBy(holder), Column("Used By", priority=1)] = None
-    """The CloudServer that uses the volume, or else the cloud resource, as collection and ID."""
+    """The object that uses the volume, or else the cloud resource, as collection and ID."""
 
 
 def image_when_bootable(spec: BlockStorageSpec) -> str | None:

@@ -37,7 +37,7 @@ class ElasticIPStatus(CommonStatus):
     address: Annotated[str | None, At("address"), Column("Address")] = None
     """The public address."""
     usedBy: Annotated[str | None, UsedBy(holder), Column("Used By", priority=1)] = None
-    """The CloudServer that uses the address, or else the cloud resource, as collection and ID."""
+    """The object that uses the address, or else the cloud resource, as collection and ID."""
 
 
 ELASTIC_IP = Kind(

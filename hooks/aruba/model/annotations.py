@@ -15,6 +15,7 @@ from functools import lru_cache
 from typing import NamedTuple
 
 from hooks.aruba.model.kind import Collection
+from hooks.aruba.model.live import ANY_OWNER_TAG
 from hooks.aruba.model.paths import is_id
 from hooks.meta.objects import ObjectMeta
 from hooks.meta.times import format_precise, parse_duration, parse_time
@@ -92,7 +93,6 @@ KNOWN = (
 USER_LABEL = "arubacloud.com/uses-"
 OWNER_LABEL = "arubacloud.com/owner-"
 TAG = "k8s-"
-BASE32 = frozenset("abcdefghijklmnopqrstuvwxyz234567")
 
 
 @lru_cache(10_000)
@@ -110,8 +110,7 @@ def tag_of(meta: ObjectMeta) -> str:
 
 def is_owner_tag(tag: str) -> bool:
     """Whether this is the owner tag of any object."""
-    rest = tag.removeprefix(TAG)
-    return rest != tag and len(rest) == 16 and set(rest) <= BASE32
+    return bool(ANY_OWNER_TAG.fullmatch(tag))
 
 
 @lru_cache(1024)

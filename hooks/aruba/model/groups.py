@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-GROUPS = ("containers", "databases", "operations")
+GROUPS = ("containers", "databases", "keys", "operations")
 NONE = "none"
 """Stands for no group where an empty value would mean the default."""
 

@@ -18,6 +18,7 @@ from hooks.aruba.model.output import Output
 from hooks.aruba.model.paths import is_id, segment
 from hooks.aruba.model.schema import BaseSpec, CommonStatus
 from hooks.aruba.model.states import States
+from hooks.aruba.model.tag_in_name import TagInName
 from hooks.meta.objects import Raw
 
 
@@ -45,6 +46,12 @@ class Collection(NamedTuple):
     path: str
     create_version: str = "1.0"
     by_name: ByName | None = None
+    tag_in_name: TagInName | None = None
+
+    @property
+    def flat(self) -> ByName | TagInName | None:
+        """The shape of the bodies, if they lack `metadata` and `properties`."""
+        return self.by_name or self.tag_in_name
 
     @property
     def placeholders(self) -> tuple[str, ...]:
@@ -281,6 +288,8 @@ class Kind:
     """Give one for each way to fail a check."""
     privileged: bool = False
     """An object gives access to data. So adoptions and references to other Namespaces always need a grant."""
+    goes_last: bool = False
+    """Its owner deletes it after all other children, because what stays of them may need it without a reference."""
 
     def __post_init__(self) -> None:
         if bool(self.output) != ("connectionSecret.name" in self.by_name and "connection" in self.status.model_fields):

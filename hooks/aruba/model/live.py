@@ -2,11 +2,13 @@
 
 from __future__ import annotations
 
+import re
 from collections.abc import Mapping
 from types import MappingProxyType
 from typing import Any, NamedTuple
 
 Ids = frozenset[str]
+ANY_OWNER_TAG = re.compile("k8s-[a-z2-7]{16}")
 COPIES = ("snapshots", "backups", "restores")
 
 
@@ -96,6 +98,7 @@ def linked(live: Live) -> list[str]:
     links = live.get("linkedResources")
     uris = [link.get("uri") for link in links if isinstance(link, Mapping)] if isinstance(links, list) else []
     paths = [uri for uri in uris if isinstance(uri, str) and uri.rstrip("/").count("/") > 1]
+    paths = [uri.replace("/containerRegistries/", "/registries/") for uri in paths]  # as requests spell it (api §3.2)
     return sorted(uri for uri in paths if uri.rstrip("/").rsplit("/", 2)[-2].lower() not in COPIES)
 
 

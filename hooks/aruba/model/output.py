@@ -43,6 +43,8 @@ class Download(NamedTuple):
     name: str
     read: Callable[[Mapping[str, Any]], bytes]
     version: str
+    more: tuple[tuple[str, Callable[[Mapping[str, Any]], bytes]], ...] = ()
+    """Further keys, each with its `read`. They belong together, so all come from one response."""
 
 
 class Output(NamedTuple):

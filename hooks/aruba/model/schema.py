@@ -91,6 +91,13 @@ class InDbaasSpec(BaseSpec):
     """The Project that this resource belongs to. The default is the Project of the DBaaS."""
 
 
+class InKmsSpec(BaseSpec):
+    """The spec fields of kinds that have a `kmsReference`."""
+
+    projectReference: Annotated[Ref | None, To("Project"), Inherited("kmsReference")] = None
+    """The Project that this resource belongs to. The default is the Project of the KMS."""
+
+
 class ConditionSchema(Schema):
     """A standard Kubernetes condition."""
 

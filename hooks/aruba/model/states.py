@@ -18,7 +18,8 @@ class StateClass(Enum):
 
 _CLASSES = {
     StateClass.IN_PROGRESS: "InCreation Creating Pending Provisioning Updating Enabling Disabling",
-    StateClass.READY: "Active Running Stopped NotUsed Used InUse Reserved Available PoweredOff Shutdown",
+    StateClass.READY: "Active Running Stopped NotUsed Used InUse Reserved Available PoweredOff Shutdown "
+    "CertificateAvailable",
     StateClass.FAILED: "Failed Error Errored Faulted Disabled",
     StateClass.DELETING: "Deleting",
     StateClass.GONE: "Deleted",

@@ -179,6 +179,8 @@ class Resources:
             return rows.get(live.id.lower()) or rows.put(live)
         self._made += 1
         new = f"new-{kind.names.singular}-{self._made}"
+        if shape := kind.collection.tag_in_name:
+            return rows.put(shape.live(call.path, {**(call.body or {}), shape.id: new, "status": "Active"}))
         metadata = {**(call.body or {}).get("metadata", {}), "id": new}
         if call.path.startswith(f"{PROJECTS}/"):
             metadata["project"] = {"id": call.path.split("/")[2]}

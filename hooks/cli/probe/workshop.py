@@ -86,8 +86,8 @@ class Workshop:
             return answer
         if kind.collection.by_name:  # its ID follows from a date, in which the response and the list may differ
             found = await self._appeared(Found(kind, path, Live({})), name, before)
-            if told := kind.collection.by_name.live(path, answer.body).id:
-                self.findings.note("date-stable", "" if told == found.live.id else f"another one for a {kind}")
+            if answer.id:
+                self.findings.note("date-stable", "" if answer.id == found.live.id else f"another one for a {kind}")
             return Made(found, subject)
         self.findings.note("create-response", "" if answer.id else "no ID")
         found = await self._appeared(Found(kind, path, answer), name, before)

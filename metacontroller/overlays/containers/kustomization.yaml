@@ -14,6 +14,7 @@ patches:
           apiGroups:
             - arubacloud.com
           resources:
+            - containerregistries
             - kaases
           verbs:
             - get
@@ -26,6 +27,7 @@ patches:
           apiGroups:
             - apiextensions.k8s.io
           resourceNames:
+            - containerregistries.arubacloud.com
             - kaases.arubacloud.com
           resources:
             - customresourcedefinitions
@@ -41,6 +43,7 @@ patches:
           apiGroups:
             - arubacloud.com
           resources:
+            - containerregistries
             - kaases
           verbs:
             - get
@@ -53,6 +56,7 @@ patches:
           apiGroups:
             - arubacloud.com
           resources:
+            - containerregistries/status
             - kaases/status
           verbs:
             - update
@@ -66,7 +70,9 @@ patches:
           apiGroups:
             - arubacloud.com
           resources:
+            - containerregistries
             - kaases
+            - containerregistries/status
             - kaases/status
           verbs:
             - get
@@ -78,6 +84,7 @@ patches:
           apiGroups:
             - arubacloud.com
           resources:
+            - containerregistries
             - kaases
           verbs:
             - create
@@ -95,7 +102,9 @@ patches:
           apiGroups:
             - arubacloud.com
           resources:
+            - containerregistries
             - kaases
+            - containerregistries/status
             - kaases/status
           verbs:
             - get
@@ -107,11 +116,17 @@ patches:
     patch: |
       - op: add
         path: /spec/matchConstraints/resourceRules/0/resources/-
+        value: containerregistries
+      - op: add
+        path: /spec/matchConstraints/resourceRules/0/resources/-
         value: kaases
   - target:
       kind: ValidatingAdmissionPolicy
       name: in-use.arubacloud.com
     patch: |
+      - op: add
+        path: /spec/matchConstraints/resourceRules/0/resources/-
+        value: containerregistries
       - op: add
         path: /spec/matchConstraints/resourceRules/0/resources/-
         value: kaases
@@ -121,6 +136,9 @@ patches:
     patch: |
       - op: add
         path: /spec/matchConstraints/resourceRules/0/resources/-
+        value: containerregistries
+      - op: add
+        path: /spec/matchConstraints/resourceRules/0/resources/-
         value: kaases
   - target:
       kind: ValidatingAdmissionPolicy
@@ -128,11 +146,67 @@ patches:
     patch: |
       - op: add
         path: /spec/matchConstraints/resourceRules/0/resources/-
+        value: containerregistries
+      - op: add
+        path: /spec/matchConstraints/resourceRules/0/resources/-
         value: kaases
       - op: replace
         path: /spec/validations/0/expression
         value: variables.adopts || variables.objectName == variables.oldObjectName || object.kind in ["DBaaSDatabase","DBaaSGrant","DBaaSUser"]
           || variables.objectName.matches('^[A-Za-z0-9][A-Za-z0-9-]{2,48}[A-Za-z0-9]$')
+      - op: add
+        path: /spec/validations/-
+        value:
+          expression: '!(object.kind in ["ContainerRegistry"]) || !(variables.specs.map(self, self.adminUsername.matches(''^([Aa][Dd][Mm][Ii][Nn])$''))
+            in [[true], [true, false]])'
+          messageExpression: 'object.kind + " " + object.metadata.name + ": spec.adminUsername must not be admin, which the cloud
+            reserves: choose another name"'
+      - op: add
+        path: /spec/validations/-
+        value:
+          expression: '!(object.kind in ["ContainerRegistry","KaaS"]) || !(variables.specs.map(self, has(self.projectReference)
+            && [self.projectReference].exists(one, !one.name.matches(''^([a-z0-9]([-a-z0-9.]*[a-z0-9])?|)$''))) in [[true], [true,
+            false]])'
+          messageExpression: 'object.kind + " " + object.metadata.name + ": spec.projectReference needs the name of an object:
+            lowercase letters, digits, hyphens and dots"'
+      - op: add
+        path: /spec/validations/-
+        value:
+          expression: '!(object.kind in ["ContainerRegistry","KaaS"]) || !(variables.specs.map(self, has(self.vpcReference) &&
+            [self.vpcReference].exists(one, !one.name.matches(''^([a-z0-9]([-a-z0-9.]*[a-z0-9])?)$''))) in [[true], [true, false]])'
+          messageExpression: 'object.kind + " " + object.metadata.name + ": spec.vpcReference needs the name of an object: lowercase
+            letters, digits, hyphens and dots"'
+      - op: add
+        path: /spec/validations/-
+        value:
+          expression: '!(object.kind in ["ContainerRegistry","KaaS"]) || !(variables.specs.map(self, has(self.subnetReference)
+            && [self.subnetReference].exists(one, !one.name.matches(''^([a-z0-9]([-a-z0-9.]*[a-z0-9])?)$''))) in [[true], [true,
+            false]])'
+          messageExpression: 'object.kind + " " + object.metadata.name + ": spec.subnetReference needs the name of an object:
+            lowercase letters, digits, hyphens and dots"'
+      - op: add
+        path: /spec/validations/-
+        value:
+          expression: '!(object.kind in ["ContainerRegistry"]) || !(variables.specs.map(self, has(self.securityGroupReference)
+            && [self.securityGroupReference].exists(one, !one.name.matches(''^([a-z0-9]([-a-z0-9.]*[a-z0-9])?)$''))) in [[true],
+            [true, false]])'
+          messageExpression: 'object.kind + " " + object.metadata.name + ": spec.securityGroupReference needs the name of an object:
+            lowercase letters, digits, hyphens and dots"'
+      - op: add
+        path: /spec/validations/-
+        value:
+          expression: '!(object.kind in ["ContainerRegistry"]) || !(variables.specs.map(self, has(self.elasticIPReference) &&
+            [self.elasticIPReference].exists(one, !one.name.matches(''^([a-z0-9]([-a-z0-9.]*[a-z0-9])?)$''))) in [[true], [true,
+            false]])'
+          messageExpression: 'object.kind + " " + object.metadata.name + ": spec.elasticIPReference needs the name of an object:
+            lowercase letters, digits, hyphens and dots"'
+      - op: add
+        path: /spec/validations/-
+        value:
+          expression: '!(object.kind in ["ContainerRegistry"]) || !(variables.specs.map(self, has(self.volumeReference) && [self.volumeReference].exists(one,
+            !one.name.matches(''^([a-z0-9]([-a-z0-9.]*[a-z0-9])?)$''))) in [[true], [true, false]])'
+          messageExpression: 'object.kind + " " + object.metadata.name + ": spec.volumeReference needs the name of an object:
+            lowercase letters, digits, hyphens and dots"'
       - op: add
         path: /spec/validations/-
         value:
@@ -147,31 +221,10 @@ patches:
             && one.autoscaling.min > one.autoscaling.max)) in [[true], [true, false]])'
           messageExpression: 'object.kind + " " + object.metadata.name + ": autoscaling.min of a pool in spec.nodePools is above
             its max: lower it, or raise max"'
-      - op: add
-        path: /spec/validations/-
-        value:
-          expression: '!(object.kind in ["KaaS"]) || !(variables.specs.map(self, has(self.projectReference) && [self.projectReference].exists(one,
-            !one.name.matches(''^([a-z0-9]([-a-z0-9.]*[a-z0-9])?|)$''))) in [[true], [true, false]])'
-          messageExpression: 'object.kind + " " + object.metadata.name + ": spec.projectReference needs the name of an object:
-            lowercase letters, digits, hyphens and dots"'
-      - op: add
-        path: /spec/validations/-
-        value:
-          expression: '!(object.kind in ["KaaS"]) || !(variables.specs.map(self, has(self.vpcReference) && [self.vpcReference].exists(one,
-            !one.name.matches(''^([a-z0-9]([-a-z0-9.]*[a-z0-9])?)$''))) in [[true], [true, false]])'
-          messageExpression: 'object.kind + " " + object.metadata.name + ": spec.vpcReference needs the name of an object: lowercase
-            letters, digits, hyphens and dots"'
-      - op: add
-        path: /spec/validations/-
-        value:
-          expression: '!(object.kind in ["KaaS"]) || !(variables.specs.map(self, has(self.subnetReference) && [self.subnetReference].exists(one,
-            !one.name.matches(''^([a-z0-9]([-a-z0-9.]*[a-z0-9])?)$''))) in [[true], [true, false]])'
-          messageExpression: 'object.kind + " " + object.metadata.name + ": spec.subnetReference needs the name of an object:
-            lowercase letters, digits, hyphens and dots"'
 replacements:
   - source:
       kind: CompositeController
-      name: kaases.arubacloud.com
+      name: containerregistries.arubacloud.com
       fieldPath: metadata.annotations.kind-group
     targets:
       - select:

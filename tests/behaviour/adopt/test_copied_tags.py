@@ -118,6 +118,7 @@ async def test_a_resource_with_a_computed_tag_is_not_taken(kind: str) -> None:
 
 
 @pytest.mark.parametrize("kind", kinds.ALL)
+@pytest.mark.usual_bodies
 async def test_tags_of_the_operators_form_are_refused(kind: str) -> None:
     async with running_system() as system:
         await kinds.prepared(system, kind)

@@ -68,6 +68,7 @@ async def told(system: System, kind: str, name: str, phase: str = "Failed") -> s
 
 @pytest.mark.parametrize("kind", kinds.ALL)
 @pytest.mark.without_consent
+@pytest.mark.usual_bodies
 async def test_case_25_invalid_names_and_tags_are_reported_before_any_call(kind: str) -> None:
     """The message has the rule. The object becomes Active when the user sets the annotation or corrects the tags.
 
@@ -149,6 +150,7 @@ async def test_case_25_invalid_tags_are_never_sent_to_an_existing_resource(kind:
 
 
 @pytest.mark.parametrize("kind", OTHERS)
+@pytest.mark.usual_bodies
 async def test_case_25_kinds_with_immutable_tags(kind: str) -> None:
     """Kubernetes rejects the edit and names the field."""
     async with running_system() as system:

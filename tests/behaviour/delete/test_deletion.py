@@ -81,6 +81,7 @@ PAIRS = [("202", "problem"), ("204", "empty"), ("404", "Deleted"), ("400", "empt
 
 @pytest.mark.parametrize("kind", kinds.ALL)
 @pytest.mark.without_consent
+@pytest.mark.usual_bodies
 async def test_case_06_every_way_to_report_a_deleted_resource(kind: str) -> None:
     """The operator understands each response to the DELETE and the next GET. It reads before it judges a 400."""
     async with running_system() as system:

@@ -17,6 +17,7 @@ from tests.support.checks import condition, no_duplicates
 from tests.support.manifests import name_of, project
 from tests.support.stacks import stack_of
 from tests.support.system import CLOUD, HOOKS, System, running_system
+from tests.support.tag_in_name import metadata
 
 pytestmark = pytest.mark.every_kind
 
@@ -91,6 +92,7 @@ async def keep_revoking(system: System) -> None:
 
 @pytest.mark.quick
 @pytest.mark.parametrize("kind", kinds.ALL)
+@pytest.mark.usual_bodies
 async def test_a_rejected_request_is_corrected(kind: str) -> None:
     """The object shows the cloud's message. The same request is not repeated, a new spec is sent at once (S3, S4)."""
     body = {
@@ -159,7 +161,7 @@ async def test_the_cloud_is_unreachable_during_a_create(kind: str) -> None:
         system.net.hosts[CLOUD] = system.simulator.app
         await system.until(lambda: all_settled(system), within=75)
         posts = [c for c in await system.calls(method="POST") if c["path"].endswith(f"/{COLLECTIONS[kind]}")]
-        assert len([c for c in posts if c["requestBody"]["metadata"]["name"] == name_of(item)]) == 1
+        assert len([c for c in posts if metadata(c["requestBody"])["name"] == name_of(item)]) == 1
 
 
 async def test_the_cloud_is_unreachable_while_all_objects_are_active() -> None:

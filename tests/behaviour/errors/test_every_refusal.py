@@ -171,6 +171,7 @@ async def test_case_07_error_responses_to_a_create(kind: str) -> None:
 
 @pytest.mark.parametrize("kind", [kind for kind in kinds.ALL if kind != "KeyPair"])
 @pytest.mark.without_consent
+@pytest.mark.usual_bodies
 async def test_case_07_error_responses_to_an_update(kind: str) -> None:
     """The same rules apply to PUTs and to a server's actions, but no object fails. Key pairs have no updates."""
     async with running_system() as system:

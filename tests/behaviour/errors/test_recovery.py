@@ -39,6 +39,7 @@ async def timed_out(system: System, kind: str, then: Object) -> None:
 
 @pytest.mark.parametrize("edited", [False, True], ids=["untouched", "edited"])
 @pytest.mark.parametrize("kind", kinds.ALL)
+@pytest.mark.usual_bodies
 async def test_case_08_a_failed_create_recovers(kind: str, edited: bool) -> None:
     """The cloud allows the create again. The operator retries after its pause, or at once if the spec is edited."""
     async with running_system() as system:
@@ -54,6 +55,7 @@ async def test_case_08_a_failed_create_recovers(kind: str, edited: bool) -> None
 
 
 @pytest.mark.parametrize("kind", kinds.STATEFUL)
+@pytest.mark.usual_bodies
 async def test_case_08_an_object_with_a_failed_resource_is_deleted(kind: str) -> None:
     """The platform reports the resource as Failed. The deletion sends one DELETE."""
     async with running_system(environ={"ARUBA_LISTING_AGE": "10s"}) as system:

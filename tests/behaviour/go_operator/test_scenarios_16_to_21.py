@@ -63,6 +63,7 @@ async def test_s17_an_immutable_field_is_edited(kind: str) -> None:
 
 
 @pytest.mark.parametrize("kind", kinds.CHILDREN)
+@pytest.mark.usual_bodies
 async def test_s18_the_region_is_edited(kind: str) -> None:
     """The API server rejects the edit and names the field. With the Go operator it is silently ignored (W2)."""
     async with running_system() as system:

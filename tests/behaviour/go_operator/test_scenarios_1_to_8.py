@@ -16,6 +16,7 @@ from tests.support.history import first, recording, steps, when
 from tests.support.kinds import shown
 from tests.support.running_system import running_system
 from tests.support.system import PLURALS
+from tests.support.tag_in_name import metadata
 
 pytestmark = pytest.mark.every_kind
 
@@ -79,6 +80,7 @@ async def test_s03_the_create_is_rejected_with_field_errors(kind: str) -> None:
 
 
 @pytest.mark.parametrize("kind", kinds.ALL)
+@pytest.mark.usual_bodies
 async def test_s04_the_spec_is_corrected_after_a_rejected_create(kind: str) -> None:
     """The operator sends the next POST at once and the object becomes Active."""
     async with running_system() as system:
@@ -90,7 +92,7 @@ async def test_s04_the_spec_is_corrected_after_a_rejected_create(kind: str) -> N
         assert took < 8
         refused, accepted = await kinds.posts(system, kind)
         assert (refused["status"], accepted["status"]) == (400, 201)
-        assert "longer-tag" in accepted["requestBody"]["metadata"]["tags"]
+        assert "longer-tag" in metadata(accepted["requestBody"])["tags"]
         walked = steps(history.of(kind, kinds.name(kind)))
         assert walked[0] == "Failed/ValidationFailed"
         assert walked[-2:] == ["Creating/Synchronizing", "Active/Synchronized"]
@@ -165,6 +167,7 @@ async def test_s07_the_create_takes_longer_than_ten_minutes(kind: str) -> None:
 
 
 @pytest.mark.parametrize("kind", [kind for kind in kinds.ALL if kind != "Project"])
+@pytest.mark.usual_bodies
 async def test_s08_the_cloud_reports_a_failed_resource(kind: str) -> None:
     """The object shows the platform's reason, also if it was Active (W4), and recovers with the resource (W6)."""
     async with running_system(environ=SOON) as system:

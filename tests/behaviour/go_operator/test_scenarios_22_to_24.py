@@ -17,6 +17,7 @@ from tests.support.history import first, recording, when
 from tests.support.kinds import absent, shown
 from tests.support.running_system import running_system
 from tests.support.system import System
+from tests.support.tag_in_name import metadata
 
 pytestmark = pytest.mark.every_kind
 
@@ -51,7 +52,7 @@ async def test_s22_two_resources_have_the_objects_owner_tag(kind: str) -> None:
         await system.apply(item)
         await system.until(lambda: kinds.posts(system, kind))
         [attempted] = await kinds.posts(system, kind)
-        tags = attempted["requestBody"]["metadata"]["tags"]
+        tags = metadata(attempted["requestBody"])["tags"]
         ids = [await foreign_resource(system, kind, tags) for _ in range(2)]
         since = await last_call(system)
         await until_standing(system, kind, "Failed/IntentionValidationFailed")

@@ -92,6 +92,7 @@ FAILED = [(kind, reason) for kind in kinds.ALL for reason in FAILURES if (kind, 
 
 
 @pytest.mark.parametrize(("kind", "reason"), FAILED)
+@pytest.mark.usual_bodies
 async def test_s11_an_object_is_deleted_after_a_failed_validation(kind: str, reason: str) -> None:
     """The operator sends a DELETE only if there is a resource."""
     fail, deletes = FAILURES[reason]
@@ -154,6 +155,7 @@ async def test_s13_the_tenant_differs_from_the_parents(kind: str) -> None:
 
 
 @pytest.mark.parametrize("kind", kinds.CHILDREN)
+@pytest.mark.usual_bodies
 async def test_s14_all_mistakes_are_listed_once(kind: str) -> None:
     """They are separated by `; `. The wrong tenant is one mistake, although it differs from every reference's."""
     async with running_system() as system:

@@ -45,7 +45,7 @@ async def test_case_59_a_suspended_object_sends_nothing_and_stays_ready(kind: st
         await say(system, kind, way, suspend="true")
         await system.until(lambda: _suspended(system, kind, "True"), within=5)
         since = await last_call(system)
-        if kind not in ("KeyPair", "CloudServer"):
+        if kind in kinds.TAGGED:
             await system.patch(kind, kinds.name(kind), {"spec": {"tags": ["later"]}})
         await asyncio.sleep(700)
         item = await shown(system, kind)
@@ -57,7 +57,7 @@ async def test_case_59_a_suspended_object_sends_nothing_and_stays_ready(kind: st
         await system.until(lambda: _suspended(system, kind, "False"), within=5)
         await system.until(lambda: _available(system, kind), within=60)
         methods = [row["method"] for row in await system.writes(since)]
-        assert methods == ([] if kind in ("KeyPair", "CloudServer") else ["PUT"])
+        assert methods == (["PUT"] if kind in kinds.TAGGED else [])
 
 
 async def _suspended(system: System, kind: str, status: str) -> bool:

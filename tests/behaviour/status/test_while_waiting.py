@@ -14,6 +14,7 @@ from tests.support.checks import condition
 from tests.support.manual_calls import restart_operator
 from tests.support.running_system import running_system
 from tests.support.system import PLURALS, System
+from tests.support.tag_in_name import split
 
 pytestmark = pytest.mark.every_kind
 
@@ -60,7 +61,7 @@ class History:
         assert self.system is not None
         self.system.simulator.world.settle()
         made = [one for one in self.system.simulator.world.store if one.kind.name == self.kind and one.alive]
-        return any(one.name == item["metadata"]["name"] and one.settled for one in made)
+        return any(split({"name": one.name})["name"] == item["metadata"]["name"] and one.settled for one in made)
 
 
 async def with_history(kind: str) -> list[Sample]:

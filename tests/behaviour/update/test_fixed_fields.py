@@ -117,7 +117,7 @@ async def events_of(system: System, kind: str, reason: str) -> int:
 
 def beside(kind: str, turn: int) -> Object:
     """Returns a mutable field with a new value, for the same edit."""
-    if kind == "KeyPair":
+    if not kinds.KINDS[kind].mutable:
         return {}
     if kind == "CloudServer":
         return {"securityGroupReferences": [ref("shop"), ref("next")] if turn % 2 == 0 else [ref("shop")]}

@@ -60,12 +60,12 @@ async def test_without_groups_a_life_asks_for_none_of_their_kinds_and_for_no_sec
 async def test_a_group_stays_on_while_it_has_objects() -> None:
     async with running_system() as system:
         await kinds.active(system, "KaaS")
-        assert await restart(system) == {"kaases"}
+        assert await restart(system) == {"containerregistries", "kaases"}
         assert "containers stays on" in system.operator.health.notes()[0]
         await system.delete("KaaS", "shop")
         await system.until(lambda: kinds.absent(system, "KaaS"))
         assert await restart(system) == set()
-        assert await restart(system, "containers") == {"kaases"}
+        assert await restart(system, "containers") == {"containerregistries", "kaases"}
 
 
 @pytest.mark.kinds("Subnet")

@@ -38,7 +38,7 @@ DEPARTURES = (
         "(POST|GET) .*", 404, UNDECLARED, "the parent in the path does not exist; not declared for most calls (api §12)"
     ),
     Departure(
-        "GET .*/(elasticIps|securityGroups|securityRules|cloudServers|databases|users|grants)",
+        "GET .*/(elasticIps|securityGroups|securityRules|cloudServers|databases|users|grants|kms|keys|kmip)",
         400,
         UNDECLARED,
         "an unreadable offset, limit or filter; declared for the other lists",
@@ -60,6 +60,8 @@ DEPARTURES = (
     Departure("DELETE .*/(databases|users)/[^/]*", 409, UNDECLARED, "it still has grants (api §8.14)"),
     Departure("PUT .*/kaas/{id}", 200, "undeclared body", "declared without a body, but the SDK reads one"),
     Departure("PUT .*/kaas/{id}", 500, "undeclared body", "likewise for a request without pools (api §14)"),
+    Departure("PUT .*/registries/{id}", 200, "undeclared body", "declared without a body, but the SDK reads one"),
+    Departure("DELETE .*/kms/.*", 400, UNDECLARED, "it still has keys, or is changing (api §8.20)"),
     Departure("GET .*/download", 200, "undeclared body", "the kubeconfig has no schema (api §8.15)"),
 )
 

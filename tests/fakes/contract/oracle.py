@@ -24,6 +24,7 @@ FILES = (
     "database-provider.json",
     "network-provider.json",
     "project.json",
+    "security-provider.json",
     "storage-provider.json",
 )
 """The files that the simulator implements."""

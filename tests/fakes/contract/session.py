@@ -5,7 +5,7 @@ from __future__ import annotations
 import asyncio
 from typing import Any
 
-from tests.fakes.simulator.caller import NOBODY, PLACE, POOL, STRONG, Session, cluster, encoded, service
+from tests.fakes.simulator.caller import DISK, NOBODY, PLACE, POOL, STRONG, Session, cluster, encoded, service
 
 
 async def play() -> Session:
@@ -15,6 +15,7 @@ async def play() -> Session:
     await _look(session, made)
     await _change(session, made)
     await _use_services(session, await add_services(session, made))
+    await _use_keys_and_registry(session, await add_keys_and_registry(session, made))
     await _be_refused(session, made)
     await _tear_down(session, made)
     await _stand_outside(session)
@@ -95,6 +96,42 @@ async def _use_services(session: Session, made: dict[str, str]) -> None:
         await asyncio.sleep(1)
     for uri in (database, user, grant, database, user, dbaas, kaas):
         await session.call("DELETE", uri)
+
+
+async def add_keys_and_registry(session: Session, made: dict[str, str]) -> dict[str, str]:
+    providers = f"{made['project']}/providers"
+    added = {"kms": await session.make(f"{providers}/Aruba.Security/kms", "vault", {"billingPeriod": "Hour"})}
+    for name, body, member in (("keys", {"algorithm": "Rsa"}, "keyId"), ("kmip", {}, "id")):
+        answer = await session.call("POST", f"{added['kms']}/{name}", {"name": "shop", **body})
+        added[name] = f"{added['kms']}/{name}/{answer.json()[member]}"
+    uses = {
+        "subnet": made["subnet"],
+        "securityGroup": made["group"],
+        "publicIp": await session.make(f"{providers}/Aruba.Network/elasticIps", "images", {}),
+        "blockStorage": await session.make(f"{providers}/Aruba.Storage/blockStorages", "images", DISK),
+    }
+    properties = {name: {"uri": uri} for name, uri in uses.items()} | {"adminUser": {"username": "keeper"}}
+    shown = await session.make(f"{providers}/Aruba.Container/registries", "images", properties)
+    assert (await session.call("GET", shown)).status_code == 404
+    session.seen.pop()
+    return added | {"registry": shown.replace("/containerRegistries/", "/registries/")}
+
+
+async def _use_keys_and_registry(session: Session, added: dict[str, str]) -> None:
+    await session.call("GET", f"{added['kmip']}/download")
+    for name, uri in added.items():
+        await session.call("GET", uri)
+        await session.call("GET", _collection(uri))
+        await session.call("POST", _collection(uri), {})
+        renamed = {"name": "other-name"}
+        await session.call("PUT", uri, renamed if name in ("keys", "kmip") else {"metadata": renamed})
+        await asyncio.sleep(1)
+    statuses = []
+    for name in ("kms", "keys", "kmip", "kms", "registry"):
+        deleted = await session.call("DELETE", added[name])
+        await asyncio.sleep(1)
+        statuses.append((deleted.status_code, (await session.call("GET", added[name])).status_code))
+    assert statuses == [(400, 200), (202, 404), (202, 200), (202, 404), (202, 404)]
 
 
 def _to(group: str) -> dict[str, str]:

@@ -20,7 +20,7 @@ from schemathesis.core.result import Ok
 from hooks.http import Response
 from tests.fakes.contract.exceptions import excuse
 from tests.fakes.contract.oracle import FILES, judge, load
-from tests.fakes.contract.session import add_services, build
+from tests.fakes.contract.session import add_keys_and_registry, add_services, build
 from tests.fakes.simulator.caller import Session
 from tests.support.time import virtual_loop
 
@@ -28,7 +28,9 @@ EXAMPLES = 15
 SHARES = 8
 """The operations are divided among this many tests, since the files cannot be read while tests are collected."""
 IN_PROJECTS = re.compile(r"/projects.*")
-OTHERS = re.compile(r"loadBalancers|vpcPeerings|vpnTunnels|restores|registries|tach$|(Database|Id}|Name})/backups")
+OTHERS = re.compile(
+    r"loadBalancers|vpcPeerings|vpnTunnels|restores|resetAdminPassword|tach$|(Database|Id}|Name})/backups"
+)
 
 
 @pytest.fixture(scope="module")
@@ -48,7 +50,7 @@ def test_only_declared_answers(share: int, operations: list[Any]) -> None:
 
 
 def test_nothing_is_left_out(operations: list[Any]) -> None:
-    assert len(operations) == 90
+    assert len(operations) == 111
 
 
 def _fuzz(operation: Any) -> None:
@@ -75,7 +77,8 @@ def _fuzz(operation: Any) -> None:
 async def _furnished() -> tuple[Session, dict[str, str]]:
     session = Session()
     await session.login("one", "secret-1")
-    return session, await add_services(session, await build(session))
+    made = await add_services(session, await build(session))
+    return session, made | await add_keys_and_registry(session, made)
 
 
 def _ids(path: str, made: Mapping[str, str]) -> dict[str, str]:
@@ -89,13 +92,15 @@ def _ids(path: str, made: Mapping[str, str]) -> dict[str, str]:
         "backups": "backup",
     }
     leaf |= {"elasticIps": "ip", "keyPairs": "key", "blockStorages": "data", "snapshots": "snapshot"}
-    leaf |= {"dbaas": "dbaas", "kaas": "kaas"}
+    leaf |= {"dbaas": "dbaas", "kaas": "kaas", "registries": "registry"}
     names = {"projectId": "project", "vpcId": "vpc", "securityGroupId": "group", "keyPairId": "key"}
     names |= {
         "cloudServerId": "server",
         "dbaasId": "dbaas",
         "id": "kaas" if "/kaas/" in path else leaf.get(owner, "project"),
     }
+    if "/kms/" in path:
+        names |= {"id": "kms", "keyId": "keys", "kmipId": "kmip"}
     flat = {"databaseName": "shop", "name": "shop", "username": "shop", "nodePoolName": "main"}
     return flat | {name: made[kind][-24:] for name, kind in names.items()}
 

@@ -249,7 +249,7 @@ spec:
                   type: integer
                   format: int64
                 usedBy:
-                  description: The CloudServer that uses the volume, or else the cloud resource, as collection and ID.
+                  description: The object that uses the volume, or else the cloud resource, as collection and ID.
                   type: string
                 projectID:
                   description: ID of the cloud resource that spec.projectReference refers to (Project).

@@ -104,35 +104,38 @@ class _Writer:
     ) -> Connection | Doubt:
         """Adds the confidential value: that of an untouched Secret, unless a new one is due."""
         intact = live if live is not None and decide.version_of(live) == self._before.version else {}
-        old = b64decode((intact.get("data") or {}).get(key.key, ""))
+        names = [key.key, *(dict(key.more) if isinstance(key, Download) else ())]
+        old = {name: b64decode(text) for name in names if (text := (intact.get("data") or {}).get(name))}
         if old and not decide.is_due(self._ctx, key):
-            return await self._store(live, values | {key.key: old}, self._before)
+            return await self._store(live, values | old, self._before)
         new = await self._check() or await (self._accepted(key) if isinstance(key, Accepted) else self._downloaded(key))
-        if isinstance(new, bytes):
+        if isinstance(new, dict):
             written = Written(source=decide.source_of(self._ctx, key), time=self._ctx.now.replace(microsecond=0))
-            return await self._store(live, values | {key.key: new}, written)
+            return await self._store(live, values | new, written)
         if not isinstance(new, _Missing):
             return new
         if old and new.keeps:
             return Connection(self._before, "", f"{self._secret} keeps its last {key.key}, because {new.text}")
         return Connection(self._before, WAITING, f"{self._secret} is not up to date, because {new.text}")
 
-    async def _accepted(self, key: Accepted) -> bytes | _Missing | KubeFailure:
+    async def _accepted(self, key: Accepted) -> dict[str, bytes] | _Missing | KubeFailure:
         other = self._ctx.references.of(key.reference)[0]
         named = rotated_key(other.kind, other.spec)
         if named is not None:
             given = await read_secret(*named, self._namespace, self._kube, self._deadline)
             if given.failure or (given.value and given.version == decide.source_of(self._ctx, key)):
-                return given.failure or given.value
+                return given.failure or {key.key: given.value}
         return _Missing(f"the cloud has not accepted the present {key.key} of {other}: check that object")
 
-    async def _downloaded(self, key: Download) -> bytes | _Missing:
+    async def _downloaded(self, key: Download) -> dict[str, bytes] | _Missing:
         """The text has no details of a response: each new one would change the status, and so start another pass."""
         answer = await self._download(self._ctx.tenant, f"{self._ctx.resource_path}/{key.name}", self._deadline)
-        value = b"" if isinstance(answer, Failure) else key.read(answer)
+        readers = ((key.key, key.read), *key.more)
+        values = {name: b"" if isinstance(answer, Failure) else read(answer) for name, read in readers}
         if isinstance(answer, Failure) and answer.cause is Cause.FORBIDDEN:
             return _Missing("the API key may not download it: give the key that right", keeps=True)
-        return value or _Missing("the download from the cloud fails. The operator retries", keeps=True)
+        failed = _Missing("the download from the cloud fails. The operator retries", keeps=True)
+        return values if all(values.values()) else failed
 
     async def _store(
         self, live: Raw | None, values: dict[str, bytes], written: Written, note: str = ""

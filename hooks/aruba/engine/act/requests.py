@@ -56,10 +56,12 @@ def create_request(
         set_at(properties, at, b64encode(content).decode())
     if kind.translation is not None:
         properties = kind.translation.write(properties)
-    body = {"metadata": metadata, "properties": {**kind.fixed, **properties}}
+    body: Raw = {"metadata": metadata, "properties": {**kind.fixed, **properties}}
     if kind.collection.by_name:
         body = body["properties"]
         set_at(body, kind.collection.by_name.at, references.name(kind))
+    if kind.collection.tag_in_name:
+        body = {**body["properties"], "name": f"{resource_name(meta)}-{tag_of(meta)}"}
     return Call("POST", path, body, kind.collection.create_version)
 
 

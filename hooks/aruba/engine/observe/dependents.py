@@ -65,6 +65,8 @@ class Dependents(NamedTuple):
         others = [kind for kind in kinds.values() if kind.source is None]
         sources = {name: kind.source.to.kind for name, kind in kinds.items() if kind.source and kind.source.to}
         used |= {name for name, source in sources.items() if any(refers(kind, source) for kind in others)}
+        if not all(kind.goes_last for kind in kinds.values()):
+            used |= {name for name, kind in kinds.items() if kind.goes_last}
         return tuple(c for c in self.children if not c.deleting and c.kind.names.kind not in used and _has_finalizer(c))
 
 

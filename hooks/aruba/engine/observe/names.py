@@ -60,18 +60,26 @@ async def still_the_same(ctx: Context, live: Live, ports: Ports, deadline: Deadl
 
 
 async def holds_data(ctx: Context, item: str, ports: Ports, deadline: Deadline) -> Failure | None:
-    """Before a DELETE, when the children are gone: checks for data that the cloud would delete along, unasked."""
-    way_out = f"set the annotation {DELETE_POLICY}: delete on this object to delete all data in it"
-    for child in ctx.catalog.children(ctx.kind) if ctx.policies.own_deletion != "delete" else ():
-        if child.collection.by_name and not child.recreate:
+    """Before a DELETE, when the children are gone: checks for data that the cloud would delete along, unasked.
+
+    It is said to refuse while keys exist. But that rests on one report, so no policy skips the check for them.
+    """
+    for child in ctx.catalog.children(ctx.kind):
+        way_out = f"set the annotation {DELETE_POLICY}: delete on this object to delete all data in it"
+        if child.collection.tag_in_name:
+            way_out = f"set the annotation {DELETE_POLICY}: orphan on this object to keep them"
+        elif ctx.policies.own_deletion == "delete":
+            continue
+        if child.collection.flat and not child.recreate:
             word = child.collection.name
             found = await ports.cloud.list_resources(
                 ctx.tenant, f"{item}/{word}", ports.clock.now(), deadline, proof=True
             )
             if isinstance(found, Failure):
                 return found._replace(text=f"cannot list its {word}: {found.text}. Or {way_out}", sent=False)
-            if found.rows or not found.complete:
-                names = some_of([repr(row.name) for row in found.rows]) or "the list is incomplete"
+            rows = [row for row in found.rows if row.state.lower() != "deleted"]
+            if rows or not found.complete:
+                names = some_of([repr(row.get("name")) for row in rows]) or "the list is incomplete"
                 return _held(f"it has {word} without an object ({names}): {way_out}", f"{word.capitalize()}Exist")
     return None
 

@@ -1,0 +1,102 @@
+"""ContainerRegistry: a managed registry for images, with an address and a volume of its own (api §8.21)."""
+
+from __future__ import annotations
+
+from collections.abc import Mapping
+from datetime import timedelta
+from typing import Annotated, Any, Literal
+
+from pydantic import Field
+
+from hooks.aruba.kinds.elasticip import Period, billing_period
+from hooks.aruba.model.impossible import matches
+from hooks.aruba.model.kind import Check, Collection, Impossible, Kind, Names, Put, ReferenceCheck
+from hooks.aruba.model.live import Live, dig
+from hooks.aruba.model.marks import At, Column, Exclusive, Seen, To
+from hooks.aruba.model.schema import CommonStatus, InVpcSpec, Ref
+
+
+class ContainerRegistrySpec(InVpcSpec):
+    """A managed registry for container images. Set the password of its administrator in Aruba's console."""
+
+    size: Annotated[Literal["Small", "Medium", "HighPerf"], At("size"), Column("Size")] = "Small"
+    """Class of the registry, by the number of clients at a time."""
+    adminUsername: Annotated[str, At("adminUser.username"), Field(min_length=1, max_length=255)]
+    """Name of the administrator. It must not be admin."""
+    billingPeriod: Annotated[Period, At("billingPlan.billingPeriod"), Seen(billing_period)] = "Hour"
+    """Billing period of the registry."""
+    vpcReference: Annotated[Ref, To("VPC"), At("vpc")]
+    """The VPC of the registry's subnet."""
+    subnetReference: Annotated[Ref, To("Subnet"), At("subnet")]
+    """The subnet that the registry is connected to."""
+    securityGroupReference: Annotated[Ref, To("SecurityGroup"), At("securityGroup")]
+    """Its security group, which must allow TCP port 443 in, and traffic out."""
+    elasticIPReference: Annotated[Ref, To("ElasticIP"), At("publicIp"), Exclusive()]
+    """The public address of the registry."""
+    volumeReference: Annotated[Ref, To("BlockStorage"), At("blockStorage"), Exclusive()]
+    """The volume for the images. It must not be bootable."""
+
+
+def public_url(live: Live) -> Any:
+    return dig(live.body, "data.info.publicBaseUrl") or None
+
+
+def password_set(live: Live) -> Any:
+    return dig(live.body, "data.private.passwordSet")
+
+
+class ContainerRegistryStatus(CommonStatus):
+    """Observed state of a ContainerRegistry."""
+
+    url: Annotated[str | None, Seen(public_url), Column("URL")] = None
+    """Public URL of the registry."""
+    passwordSet: Annotated[bool | None, Seen(password_set)] = None
+    """Whether the administrator has a password."""
+
+
+RESERVED = "spec.adminUsername must not be admin, which the cloud reserves: choose another name"
+
+
+def username_is_free(spec: ContainerRegistrySpec) -> str | None:
+    return RESERVED if spec.adminUsername.lower() == "admin" else None
+
+
+def volume_must_not_be_bootable(volume: Mapping[str, Any]) -> str | None:
+    return "is bootable: set spec.volumeReference to an empty volume" if volume.get("bootable") else None
+
+
+_SAMPLE = {
+    "adminUsername": "keeper",
+    "vpcReference": {"name": "shop-net", "namespace": "default"},
+    "subnetReference": {"name": "shop-front", "namespace": "default"},
+    "securityGroupReference": {"name": "shop-web", "namespace": "default"},
+    "elasticIPReference": {"name": "shop-registry-ip", "namespace": "default"},
+    "volumeReference": {"name": "shop-registry-data", "namespace": "default"},
+    "projectReference": {"name": "shop-prod", "namespace": "default"},
+}
+
+CONTAINER_REGISTRY = Kind(
+    names=Names("ContainerRegistry", "containerregistries", "creg", "arucreg"),
+    group="containers",
+    spec=ContainerRegistrySpec,
+    status=ContainerRegistryStatus,
+    collection=Collection("/projects/{project}/providers/Aruba.Container/registries"),
+    fixed={"preset": False},
+    changes=(Put(("tags", "billingPeriod"), body=("billingPlan", "publicIp")),),
+    checks=(Check(("adminUsername",), username_is_free),),
+    impossible=(Impossible(matches("self.adminUsername", "[Aa][Dd][Mm][Ii][Nn]"), RESERVED),),
+    reference_checks=(ReferenceCheck("volumeReference", volume_must_not_be_bootable),),
+    recreate=False,
+    precious=True,
+    privileged=True,
+    patience=timedelta(minutes=60),
+    sample=_SAMPLE,
+    full_sample={
+        "tenant": "ARU-000001",
+        "region": "ITBG-Bergamo",
+        "tags": ["shop"],
+        "size": "Small",
+        "billingPeriod": "Hour",
+        **_SAMPLE,
+    },
+)

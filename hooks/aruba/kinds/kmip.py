@@ -1,0 +1,63 @@
+"""KMIP: access to the keys of a KMS with a client certificate (api §8.20)."""
+
+from __future__ import annotations
+
+from base64 import b64decode
+from collections.abc import Mapping
+from contextlib import suppress
+from datetime import timedelta
+from functools import partial
+from typing import Annotated, Any
+
+from hooks.aruba.model.kind import Collection, Kind, Names
+from hooks.aruba.model.marks import Column, To
+from hooks.aruba.model.output import ConnectedStatus, ConnectionSecret, Download, Output
+from hooks.aruba.model.schema import InKmsSpec, Ref
+from hooks.aruba.model.tag_in_name import TagInName
+
+
+class KMIPSpec(InKmsSpec):
+    """Access to a KMS with the protocol KMIP. In the cloud, its name ends with the owner tag."""
+
+    kmsReference: Annotated[Ref, To("KMS"), Column("KMS")]
+    """The KMS that it gives access to."""
+    connectionSecret: ConnectionSecret | None = None
+    """Gets the client's certificate as tls.crt, and its key as tls.key. Both are downloaded again daily."""
+
+
+class KMIPStatus(ConnectedStatus):
+    """Observed state of a KMIP."""
+
+
+def pem(member: str, response: Mapping[str, Any]) -> bytes:
+    """Returns the member if it is PEM, as text or in base64. The API only says that it is a text."""
+    content = str(response.get(member) or "").encode(errors="replace")
+    with suppress(ValueError):
+        content = b64decode(b"".join(content.split()), validate=True)
+    return content if b"-----BEGIN " in content and b"-----END " in content else b""
+
+
+_SAMPLE = {"kmsReference": {"name": "shop-kms", "namespace": "default"}}
+
+KMIP = Kind(
+    names=Names("KMIP", "kmips", "akmip", "arukmip"),
+    group="keys",
+    spec=KMIPSpec,
+    status=KMIPStatus,
+    collection=Collection("/projects/{project}/providers/Aruba.Security/kms/{kms}/kmip", tag_in_name=TagInName("id")),
+    output=Output(
+        Download("tls.crt", "download", partial(pem, "cert"), "creationDate", more=(("tls.key", partial(pem, "key")),))
+    ),
+    located=False,
+    recreate=False,
+    precious=True,
+    privileged=True,
+    patience=timedelta(minutes=60),
+    sample=_SAMPLE,
+    full_sample={
+        "tenant": "ARU-000001",
+        "projectReference": {"name": "shop-prod", "namespace": "default"},
+        **_SAMPLE,
+        "connectionSecret": {"name": "shop-kmip"},
+    },
+)

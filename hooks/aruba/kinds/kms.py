@@ -1,0 +1,48 @@
+"""KMS: a key management service, which contains keys and KMIP endpoints (api §8.20)."""
+
+from __future__ import annotations
+
+from datetime import timedelta
+from typing import Annotated
+
+from hooks.aruba.kinds.blockstorage import billing_period
+from hooks.aruba.kinds.elasticip import Period
+from hooks.aruba.model.kind import Collection, Kind, Names, Put
+from hooks.aruba.model.marks import At, Seen
+from hooks.aruba.model.schema import CommonStatus, RegionalSpec
+
+
+class KMSSpec(RegionalSpec):
+    """A key management service. A Project deletes it last, because anything that stays may need its keys."""
+
+    billingPeriod: Annotated[Period, At("billingPeriod"), Seen(billing_period)] = "Hour"
+    """Billing period of the service."""
+
+
+class KMSStatus(CommonStatus):
+    """Observed state of a KMS."""
+
+
+_SAMPLE = {"projectReference": {"name": "shop-prod", "namespace": "default"}}
+
+KMS = Kind(
+    names=Names("KMS", "kmses", "akms", "arukms"),
+    group="keys",
+    spec=KMSSpec,
+    status=KMSStatus,
+    collection=Collection("/projects/{project}/providers/Aruba.Security/kms"),
+    changes=(Put(("tags", "billingPeriod"), body=("billingPeriod",)),),
+    recreate=False,
+    precious=True,
+    privileged=True,
+    goes_last=True,
+    patience=timedelta(minutes=20),
+    sample=_SAMPLE,
+    full_sample={
+        "tenant": "ARU-000001",
+        "region": "ITBG-Bergamo",
+        "tags": ["shop"],
+        "billingPeriod": "Hour",
+        **_SAMPLE,
+    },
+)

@@ -1,0 +1,192 @@
+"""What is special about a KMS, its keys and its KMIP endpoints. The tests of all kinds cover the rest."""
+
+from __future__ import annotations
+
+import re
+from typing import Any
+
+import pytest
+
+from hooks.aruba.engine.read.tenancy import ADOPTION_GRANTS
+from hooks.simulator import REALISTIC
+from tests.behaviour.databases.test_connection import OUT, until_value, url, values
+from tests.support import kinds
+from tests.support.adoption import allow_adoption, with_resource_id
+from tests.support.apply_and_delete import ended
+from tests.support.checks import no_refusals
+from tests.support.daily import annotate
+from tests.support.databases import by_hand, until_reason
+from tests.support.importing import imported
+from tests.support.system import System, running_system
+from tests.unit.cli.test_plan_report import codes, plan
+
+Object = dict[str, Any]
+pytestmark = pytest.mark.kinds("KMSKey", "KMIP")
+
+
+def family() -> list[Object]:
+    return [*kinds.needs("KMSKey"), kinds.subject("KMSKey"), kinds.subject("KMIP")]
+
+
+async def up(system: System, *items: Object) -> None:
+    await system.apply(*items)
+    await system.until(system.all_active)
+
+
+async def test_the_name_has_the_tag_and_a_renamed_key_stays_the_objects() -> None:
+    async with running_system() as system:
+        key = await kinds.active(system, "KMSKey")
+        [post] = await kinds.posts(system, "KMSKey")
+        assert post["requestBody"].keys() == {"name", "algorithm"}
+        assert re.fullmatch("shop-k8s-[a-z2-7]{16}", post["requestBody"]["name"])
+        await system.admin("POST", f"resources/{key}", {"metadata": {"name": "renamed", "tags": []}})
+        theirs = await by_hand(system, "KMSKey")
+        await system.clock.sleep(400)
+        assert await kinds.reason_is(system, "KMSKey", "Available")
+        await system.delete("KMSKey", "shop")
+        await system.until(lambda: kinds.absent(system, "KMSKey"))
+        assert [row["id"] for row in await system.resources("KMSKey")] == [theirs["id"]]
+
+
+@pytest.mark.quick
+@pytest.mark.parametrize("arrives", ["before", "after"])
+async def test_a_namesake_from_the_minute_of_a_lost_request_is_never_taken(arrives: str) -> None:
+    async with running_system() as system:
+        item = await kinds.prepared(system, "KMSKey")
+        await system.faults({"match": {"method": "POST", "path": "/keys$"}, "times": 1, "then": {"drop": arrives}})
+        await system.apply(item)
+        await system.until(lambda: kinds.posted(system, "KMSKey"), every=0.01)
+        theirs = await by_hand(system, "KMSKey")
+        await until_reason(system, "KMSKey", "Available" if arrives == "after" else "AdoptionNotAllowed")
+        assert len(await kinds.posts(system, "KMSKey")) == 1
+        assert (await system.status("KMSKey", "shop")).get("resourceID") != theirs["id"]
+        await annotate(system, "KMSKey", "shop", "delete-policy", "delete")
+        await system.delete("KMSKey", "shop")
+        await system.clock.sleep(100)
+        assert [row["id"] for row in await system.resources("KMSKey")] == [theirs["id"]]
+
+
+async def test_a_key_is_adopted_without_a_write() -> None:
+    async with running_system() as system:
+        item = await kinds.prepared(system, "KMSKey")
+        theirs, writes = await by_hand(system, "KMSKey", "Old key"), await system.writes()
+        await allow_adoption(system, "KMSKey")
+        await up(system, with_resource_id(item, theirs["id"]))
+        await system.delete("KMSKey", "shop")
+        await system.until(lambda: kinds.absent(system, "KMSKey"))
+        assert await system.writes() == writes
+
+
+@pytest.mark.quick
+async def test_a_key_without_an_object_holds_its_kms_whatever_the_policy() -> None:
+    async with running_system() as system:
+        await system.quirks(deletedListed=True)
+        await up(system, *family())
+        theirs = await by_hand(system, "KMSKey", "theirs")
+        await annotate(system, "KMS", "shop", "delete-policy", "delete")
+        await system.delete("Project", "shop")
+        assert "'theirs'" in await until_reason(system, "KMS", "KeysExist")
+        await system.admin("DELETE", f"resources/{theirs['id']}")
+        await ended(system)
+        await no_refusals(system)
+
+
+@pytest.mark.quick
+@pytest.mark.kinds("BlockStorage")
+async def test_a_project_deletes_no_key_while_anything_else_stays() -> None:
+    async with running_system() as system:
+        await up(system, *family(), kinds.subject("BlockStorage"))
+        await annotate(system, "KMSKey", "shop", "deletion-protection", "true")
+        await system.delete("Project", "shop")
+        assert "KMSKey default/shop is protected" in await until_reason(system, "Project", "DeletionBlocked")
+        assert await kinds.deletes(system) == []
+
+        await system.quirks(neverSettle="BlockStorage")
+        await annotate(system, "KMSKey", "shop", "deletion-protection", "false")
+        await system.until(lambda: kinds.deletes(system))
+        await system.clock.sleep(60)
+        assert await kinds.deletes(system) == await kinds.deletes(system, "BlockStorage")
+        await system.quirks(neverSettle=None)
+        await ended(system)
+
+
+async def test_deletions_that_seem_to_fail_or_must_be_repeated() -> None:
+    async with running_system() as system:
+        await up(system, *family())
+        await system.quirks(kmipDeleteErrs=True, kmsIgnoresDeletes=2)
+        await system.delete("Project", "shop")
+        await system.until(system.all_gone, within=600, every=1)
+        assert await system.resources() == []
+        assert [len(await kinds.deletes(system, kind)) for kind in ("KMSKey", "KMIP", "KMS")] == [1, 1, 3]
+
+
+async def test_a_failed_order_is_told_and_not_repeated() -> None:
+    async with running_system() as system:
+        await system.quirks(kmsOrderFails=True)
+        await system.apply(*family())
+        assert "Failed: Ecommerce" in await until_reason(system, "KMS", "CloudFailed")
+        await system.clock.sleep(400)
+        assert (len(await kinds.posts(system, "KMS")), await kinds.posts(system, "KMSKey")) == (1, [])
+        await system.delete("Project", "shop")
+        await ended(system)
+
+
+async def test_a_kmip_may_take_35_minutes() -> None:
+    async with running_system(timings=REALISTIC) as system:
+        await system.apply(*kinds.needs("KMIP"), kinds.subject("KMIP"))
+        await system.clock.sleep(30 * 60)
+        assert (await system.status("KMIP", "shop"))["phase"] == "Provisioning"
+        await system.until(system.all_active, within=600, every=10)
+
+
+async def test_certificate_and_key_come_from_one_download() -> None:
+    async with running_system() as system:
+        half = {"status": 200, "body": {"cert": "-----BEGIN A-----\n-----END A-----", "key": "pending"}}
+        await system.faults({"match": {"path": "/download$"}, "then": half})
+        await system.apply(*kinds.needs("KMIP"), kinds.subject("KMIP", **OUT))
+        await system.until(lambda: system.calls(path="/download"))
+        assert "download" in await until_reason(system, "KMIP", "WaitingForSecret")
+        assert await values(system) == {}
+
+        await system.admin("DELETE", "faults")
+        before = len(await system.calls(path="/download"))
+        await until_reason(system, "KMIP", "Available")
+        await system.clock.sleep(400)
+        right = await values(system)
+        assert (right.keys(), len(await system.calls(path="/download"))) == ({"tls.crt", "tls.key"}, before + 1)
+        assert ("BEGIN CERTIFICATE" in right["tls.crt"], "KEY" in right["tls.key"]) == (True, True)
+        assert right["tls.key"].split("\n")[1] not in f"{await system.objects()}{system.log.getvalue()}"
+
+        await system.kube.delete(url())
+        await until_value(system, "tls.key", right["tls.key"], within=400)
+        await system.admin("DELETE", f"resources/{(await system.status('KMIP', 'shop'))['resourceID']}")
+        await until_value(system, "tls.key", None, within=400)
+        await until_reason(system, "KMIP", "ExternallyDeleted")
+
+
+@pytest.mark.kinds("ContainerRegistry")
+async def test_plan_and_import() -> None:
+    async with running_system() as system:
+        items = [*kinds.needs("ContainerRegistry"), kinds.subject("ContainerRegistry")]
+        items = list({(one["kind"], one["metadata"]["name"]): one for one in [*family(), *items]}.values())
+        made = await plan(system, *items)
+        assert (codes(made), made.summary.startswith(f"Plan: {len(items)} to add")) == ((0, 2), True), made.lines
+        await up(system, *items)
+        assert codes(await plan(system, *items)) == (0, 0)
+        made = await plan(system, *items, delete=True)
+        marked = {one["kind"] for one in made.data["changes"] if one.get("irreversible")}
+        assert (codes(made), {"KMS", "KMSKey", "KMIP", "ContainerRegistry"} - marked) == ((0, 2), set()), made.lines
+
+        await by_hand(system, "KMSKey", "Old key", algorithm="Rsa")
+        await annotate(system, "Project", "shop", "delete-policy", "orphan")
+        await system.delete("Project", "shop")
+        await system.until(system.all_gone)
+        [project], writes = await system.resources("Project"), await system.writes()
+        made, found = await imported(system, project["id"], take_over=True)
+        assert (made.left, len(found)) == ((), len(items) + 1)
+        meta = {"name": "adopted", "annotations": {ADOPTION_GRANTS: project["id"]}}
+        await system.kube.post("/api/v1/namespaces", json={"apiVersion": "v1", "kind": "Namespace", "metadata": meta})
+        await up(system, *reversed(found))
+        await system.clock.sleep(100)
+        assert {one["status"].get("message") for one in await system.objects()} == {None}
+        assert await system.writes() == writes

@@ -1,0 +1,17 @@
+from tests.kinds.data import ELSEWHERE, OTHER_TENANT, SECOND, SHOP, Fixed, KindData, by_rule
+
+DATA = KindData(
+    plural="kmips",
+    spec={"tenant": "ARU-000001", "projectReference": SHOP, "kmsReference": SHOP},
+    fixed={
+        "projectReference": Fixed(OTHER_TENANT),
+        "kmsReference": Fixed(by_rule(ELSEWHERE, "ProjectMustMatchKms"), SECOND),
+    },
+    edits={},
+    spelled={},
+    drift=({}, ""),
+    recreated=False,
+    rest="CertificateAvailable",
+    in_path=("projectReference", "kmsReference"),
+    columns=(("KMS", ".spec.kmsReference.name", 0),),
+)

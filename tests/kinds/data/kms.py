@@ -1,0 +1,27 @@
+from tests.kinds.data import (
+    CONSOLE_TAGS,
+    IN_PROJECT,
+    LOWER_CASE_REGION,
+    OTHER_TENANT,
+    SECOND,
+    TAGS,
+    UNKNOWN_REGION,
+    Fixed,
+    KindData,
+)
+
+DATA = KindData(
+    plural="kmses",
+    spec={**IN_PROJECT, "tags": ["keys"], "billingPeriod": "Hour"},
+    fixed={
+        "region": UNKNOWN_REGION,
+        "projectReference": Fixed(OTHER_TENANT, SECOND),
+    },
+    edits={"tags": TAGS, "billingPeriod": ("Month", "Year")},
+    spelled=LOWER_CASE_REGION,
+    drift=(CONSOLE_TAGS, "PUT"),
+    recreated=False,
+    put=lambda spec: {"billingPeriod": spec.get("billingPeriod", "Hour")},
+    put_has_region=True,
+    unset={"billingPeriod": {"properties": {"billingPeriod": "Month"}}},
+)

@@ -1,0 +1,26 @@
+"""Lets the tests of all kinds treat the end of a key's name as its tag. Other tags have no place, and are dropped."""
+
+from __future__ import annotations
+
+import re
+from typing import Any
+
+Object = dict[str, Any]
+KINDS = ("KMIP", "KMSKey")
+_TAG = re.compile(r"k8s-[a-z2-7]{16}")
+
+
+def split(named: Object) -> Object:
+    """Returns a row or a request body with the tag taken out of its name."""
+    name, tag = named["name"][:-21], named["name"][-20:]
+    return named | ({"name": name, "tags": [tag]} if _TAG.fullmatch(tag) else {"tags": []})
+
+
+def metadata(body: Object) -> Object:
+    """Returns name and tags of a create, whatever its shape."""
+    return body.get("metadata") or split(body)
+
+
+def joined(named: Object) -> Object:
+    tags = [tag for tag in named.get("tags") or () if _TAG.fullmatch(tag)]
+    return named | {"name": "-".join([named["name"], *tags[:1]]), "tags": None}
