@@ -10,6 +10,7 @@ from tests.bench.components import many_components
 from tests.bench.deletion import delete_all, delete_project
 from tests.bench.fairness import FAILING, crowd, fairness
 from tests.bench.figures import Figure
+from tests.bench.groups import groups
 from tests.bench.hostile import hostile
 from tests.bench.life import whole_life
 from tests.bench.lookups import lookups
@@ -40,6 +41,7 @@ SCENARIOS = {
     "realistic": Scenario(whole_life, virtual_time=True),
     "platform": Scenario(platform, virtual_time=True),
     "idle": Scenario(at_rest, virtual_time=True),
+    "groups": Scenario(groups, virtual_time=True),
     "life": Scenario(stacks, (1, 5, 20), either_plane=True),
     "rest": Scenario(restart, (100, 1_000, 10_000)),
     "delete_all": Scenario(delete_all, (2_000,), either_plane=True, default=False),

@@ -1,8 +1,9 @@
-"""`make demo-platform` with two real API servers, and with the real Metacontroller if there is one."""
+"""`make demo-platform` and the samples on real API servers, with the real Metacontroller if there is one."""
 
 from __future__ import annotations
 
 import asyncio
+import json
 from collections.abc import AsyncIterator, Iterator
 from contextlib import asynccontextmanager
 from pathlib import Path
@@ -11,26 +12,34 @@ import pytest
 
 from hooks.cli.demo import platform
 from hooks.cli.demo.view import PATIENCE
-from hooks.cli.demo.world import Kubectl, local_stack, stop
+from hooks.cli.demo.world import Kubectl, figures, local_stack, stop
 from hooks.clock import SystemClock
 from tests.e2e.controlplane.cluster import Cluster
 from tests.e2e.controlplane.kubelet import kubelet
 from tests.e2e.installed import BINARY, DEFINITIONS, FLAGS
+from tests.support import samples
 
 pytestmark = pytest.mark.real_time
 
 
-@pytest.fixture
-def clusters(tmp_path_factory: pytest.TempPathFactory) -> Iterator[list[Cluster]]:
+def _empty(folder: Path) -> Iterator[Cluster]:
     """Local mode needs an empty cluster."""
-    made = [Cluster(tmp_path_factory.mktemp(name)) for name in ("home", "kaas")]
+    made = Cluster(folder)
     try:
-        for one in made:
-            one.start()
+        made.start()
         yield made
     finally:
-        for one in made:
-            one.stop()
+        made.stop()
+
+
+@pytest.fixture
+def home(tmp_path_factory: pytest.TempPathFactory) -> Iterator[Cluster]:
+    yield from _empty(tmp_path_factory.mktemp("home"))
+
+
+@pytest.fixture
+def kaas(tmp_path_factory: pytest.TempPathFactory) -> Iterator[Cluster]:
+    yield from _empty(tmp_path_factory.mktemp("kaas"))
 
 
 @asynccontextmanager
@@ -47,8 +56,8 @@ async def real_metacontroller(cluster: Cluster, folder: Path) -> AsyncIterator[N
             await stop(process)
 
 
-async def test_the_demo(clusters: list[Cluster], tmp_path: Path, capsys: pytest.CaptureFixture[str]) -> None:
-    (home, kaas), clock = clusters, SystemClock()
+async def test_the_demo(home: Cluster, kaas: Cluster, tmp_path: Path, capsys: pytest.CaptureFixture[str]) -> None:
+    clock = SystemClock()
     options = ["--operator=both", f"--kubernetes={home.admin}", f"--kaas={kaas.admin}"]
     if BINARY:
         await Kubectl(str(home.admin))("apply", "--server-side", "-f", DEFINITIONS)
@@ -59,3 +68,20 @@ async def test_the_demo(clusters: list[Cluster], tmp_path: Path, capsys: pytest.
     said = " ".join(capsys.readouterr().out.split())
     assert "duplicates 0 leftovers 0" in said
     assert "aA1!" not in said + (tmp_path / "local.log").read_text()
+
+
+async def test_the_samples_of_all_kinds(home: Cluster, tmp_path: Path) -> None:
+    kubectl = Kubectl(str(home.admin))
+    options = [f"--kubernetes={home.admin}"]
+    if BINARY:
+        await kubectl("apply", "--server-side", "-f", DEFINITIONS)
+        options.append("--metacontroller=external")
+    (secrets := tmp_path / "secrets.json").write_text("\n".join(map(json.dumps, samples.their_secrets())))
+    async with local_stack(tmp_path, SystemClock(), *options) as endpoints, real_metacontroller(home, tmp_path):
+        await kubectl("apply", "-f", str(samples.FOLDER), "-f", str(secrets))
+        await kubectl("wait", "--for=condition=Ready", "-f", str(samples.FOLDER), f"--timeout={PATIENCE}s")
+        await kubectl("delete", "projects.arubacloud.com", "--all", f"--timeout={PATIENCE}s")
+        assert await kubectl.objects() == []
+        seen = await figures(endpoints)
+    assert (seen.refused, seen.duplicates, seen.leftovers) == (0, 0, 0)
+    assert seen.made >= len(samples.all_samples())

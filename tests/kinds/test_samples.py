@@ -1,0 +1,33 @@
+"""The published samples of all kinds form one stack."""
+
+from __future__ import annotations
+
+import pytest
+
+from hooks.simulator import FAST, REALISTIC
+from tests.support import kinds
+from tests.support.apply_and_delete import all_settled, ended, order
+from tests.support.checks import no_refusals
+from tests.support.running_system import running_system
+from tests.support.samples import all_samples, their_secrets
+
+
+@pytest.mark.kinds(*kinds.KINDS)
+@pytest.mark.parametrize(("seed", "timings"), [(1, FAST), (2, FAST), (3, REALISTIC)], ids=["1", "2", "realistic"])
+async def test_in_any_order_they_become_ready_and_go_with_their_project(seed, timings):
+    items = all_samples()
+    assert {item["kind"] for item in items} == kinds.KINDS.keys()
+    async with running_system(seed=seed, timings=timings) as system:
+        await system.namespace("default")
+        for secret in their_secrets():
+            (await system.kube.post("/api/v1/namespaces/default/secrets", json=secret)).raise_for_status()
+        order(seed).shuffle(items)
+        await system.apply(*items)
+        await system.until(lambda: all_settled(system), within=7200, every=1 if timings is FAST else 60)
+        assert [event for event in await system.events() if event["reason"] == "Timeout"] == []
+        for project in await system.list("Project"):
+            await system.delete("Project", project["metadata"]["name"])
+        await system.until(system.all_gone, within=7200, every=1 if timings is FAST else 60)
+        await ended(system)
+        if timings is FAST:  # a new DBaaS refuses users for some time, and only a request tells that
+            await no_refusals(system)

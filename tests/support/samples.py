@@ -1,0 +1,34 @@
+"""The files of docs/reference/samples, and the Secrets that they name."""
+
+from __future__ import annotations
+
+from base64 import b64encode
+from collections.abc import Iterator
+from pathlib import Path
+from typing import Any
+
+import yaml
+
+from tests.support.databases import PASSWORD, word
+
+Object = dict[str, Any]
+FOLDER = Path(__file__).parents[2] / "docs" / "reference" / "samples"
+
+
+def all_samples() -> list[Object]:
+    return [yaml.safe_load(file.read_text()) for file in sorted(FOLDER.glob("*.yaml"))]
+
+
+def their_secrets() -> list[Object]:
+    keys = {key["name"]: key["key"] for item in all_samples() for key in _secret_keys(item["spec"])}
+    base = {"apiVersion": "v1", "kind": "Secret", "type": PASSWORD}
+    value = b64encode(word().encode()).decode()
+    return [base | {"metadata": {"name": name}, "data": {key: value}} for name, key in keys.items()]
+
+
+def _secret_keys(spec: Object) -> Iterator[Object]:
+    for name, value in spec.items():
+        if name == "secretKeyRef":
+            yield value
+        elif isinstance(value, dict):
+            yield from _secret_keys(value)
