@@ -8,13 +8,13 @@ from collections import Counter
 from hooks.clock import seeded
 from hooks.http import Request, Response
 from hooks.local.kubernetes import KubernetesApi
-from tests.support.time import LoopClock
 from hooks.simulator import REALISTIC
 from tests.bench.figures import Figure
 from tests.support import kinds
 from tests.support.apply_and_delete import all_settled
 from tests.support.stacks import stack_of
 from tests.support.system import CLOUD, KUBE, running_system
+from tests.support.time import LoopClock
 
 SEEDS = range(3)
 REST = 3000.0

@@ -116,6 +116,18 @@ async def test_a_request_with_an_unclear_result_is_never_repeated(fault):
         await gone(system)
 
 
+async def test_nor_is_it_repeated_if_the_volume_forgets_it_and_agrees_again():
+    async with running_system() as system:
+        await prepare(system, allow_restore="undo")
+        await system.faults({"match": RESTORES, "times": 1, "then": {"drop": "before"}})
+        await system.apply(restore())
+        await shows(system, "CreateOutcomeUnknown")
+        uid = (await system.get(KIND, "undo"))["metadata"]["uid"]
+        assert await system.replace(stack(allow_restore=uid)[-1]) == 200
+        await shows(system, "MayHaveRun")
+        assert len(await sent(system)) == 1
+
+
 @pytest.mark.parametrize("status", [403, 429])
 async def test_a_request_that_was_clearly_refused_is_repeated(status):
     async with running_system() as system:
