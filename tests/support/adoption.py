@@ -122,4 +122,8 @@ async def foreign_resource(system: System, kind: str, tags: list[str]) -> str:
         disk = {"kind": "BlockStorage", "projectId": project, "name": "other-disk", "properties": image}
         boot = await system.admin("POST", "resources", disk)
         made["properties"] = _server(await system.resources(), boot)
+    if kind == "ContainerRegistry":
+        for member, of in (("publicIp", "ElasticIP"), ("blockStorage", "BlockStorage")):
+            own = await system.admin("POST", "resources", {"kind": of, "projectId": project, "name": "other"})
+            made["properties"][member] = {"uri": own["uri"]}
     return str((await system.admin("POST", "resources", made))["id"])

@@ -96,6 +96,7 @@ class ObjectPerResponse:
         return condition(await self.shown(answer), "Ready")
 
     async def apply(self) -> None:
+        await self.system.apply(*of_registries(self.kind, len(self.names)))
         await kinds.prepared(self.system, self.kind)
         if self.kind == "CloudServer":
             await self.system.apply(another_subnet(), *map(boot_volume, range(len(self.names))))
@@ -126,6 +127,9 @@ def one_of_many(kind: str, number: int) -> Object:
     """Returns the subject with another name, and with its own copy of what it cannot share."""
     item = kinds.subject(kind)
     item["metadata"]["name"] = f"case-{number:02}"
+    if kind == "ContainerRegistry":
+        for field in ("elasticIPReference", "volumeReference"):
+            item["spec"][field]["name"] = f"registry-{number:02}"
     if kind == "Subnet":
         item["spec"]["cidr"] = f"192.168.{100 + number}.0/24"
     if kind == "KaaS":
@@ -142,6 +146,12 @@ def boot_volume(number: int) -> Object:
     volume = kinds.subject("BlockStorage")
     volume["metadata"]["name"] = f"boot-{number:02}"
     return volume
+
+
+def of_registries(kind: str, count: int) -> list[Object]:
+    """Returns the addresses and volumes of so many registries from `one_of_many`."""
+    own = [one for one in kinds.needs(kind) if one["metadata"]["name"] == "registry"]
+    return [one | {"metadata": one["metadata"] | {"name": f"registry-{n:02}"}} for one in own for n in range(count)]
 
 
 def another_subnet() -> Object:

@@ -259,7 +259,8 @@ async def test_two_objects_of_one_name_are_created_at_the_same_time(kind: str) -
         await asyncio.sleep(90)
         status = [(await shown(system, kind, space))["status"] for space in ("default", "team-b")]
         ids = [one["resourceID"] for one in status if one["phase"] == "Active"]
-        if kind in ("CloudServer", "KaaS", "Subnet"):  # only one of them can have the volume, the address or the range
+        exclusive = any(field.exclusive and field.name in item["spec"] for field in kinds.KINDS[kind].references)
+        if exclusive or kind in ("KaaS", "Subnet"):  # only one of them can have the volume, the address or the range
             assert len(ids) == 1
             return
         assert len(set(ids)) == 2

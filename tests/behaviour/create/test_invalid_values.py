@@ -12,7 +12,7 @@ from tests.support.checks import OWNER_TAG, condition
 from tests.support.console import last_call
 from tests.support.edits import attempt, up_to_date
 from tests.support.running_system import running_system
-from tests.support.stubbed_cloud import another_subnet, boot_volume, one_of_many
+from tests.support.stubbed_cloud import another_subnet, boot_volume, of_registries, one_of_many
 from tests.support.system import System
 
 pytestmark = pytest.mark.every_kind
@@ -49,8 +49,9 @@ def one_object_per_value(kind: str) -> dict[str, Object]:
 async def prepared_objects(system: System, kind: str) -> dict[str, Object]:
     """Creates what the objects need, and lets the cloud check names strictly."""
     await system.quirks(strictNames=True)
-    await kinds.prepared(system, kind)
     items = one_object_per_value(kind)
+    await system.apply(*of_registries(kind, len(items)))
+    await kinds.prepared(system, kind)
     if kind == "CloudServer":
         await system.apply(another_subnet(), *map(boot_volume, range(len(items))))
         await system.until(system.all_active)

@@ -29,13 +29,13 @@ TOLD = [(kind, field, "report") for kind, field in PLAIN] + [(kind, field, "repo
 ELSEWHERE = {
     ("Project", "description"): "words of somebody else",
     ("Subnet", "dhcp.enabled"): False,
-    ("ElasticIP", "billingPeriod"): "Month",
+    **{(kind, "billingPeriod"): "Month" for kind in ("ElasticIP", "KMS", "ContainerRegistry")},
     ("BlockStorage", "sizeGB"): 30,
 }
 EDITED = {
     ("Project", "description"): "words of the owner",
     ("Subnet", "dhcp.enabled"): False,
-    ("ElasticIP", "billingPeriod"): "Month",
+    **{(kind, "billingPeriod"): "Month" for kind in ("ElasticIP", "KMS", "ContainerRegistry")},
     ("BlockStorage", "sizeGB"): 50,
 }
 """Values set in the console, and values set in the spec later."""
