@@ -2,13 +2,15 @@
 
 from __future__ import annotations
 
+import json
 import re
 from typing import Any
 
 import pytest
 
 from hooks.aruba.engine.read.tenancy import ADOPTION_GRANTS
-from hooks.simulator import REALISTIC
+from hooks.simulator import ADMIN, REALISTIC
+from tests.behaviour.commands.test_probe import Cloud
 from tests.behaviour.databases.test_connection import OUT, until_value, url, values
 from tests.support import kinds
 from tests.support.adoption import allow_adoption, with_resource_id
@@ -190,3 +192,14 @@ async def test_plan_and_import() -> None:
         await system.clock.sleep(100)
         assert {one["status"].get("message") for one in await system.objects()} == {None}
         assert await system.writes() == writes
+
+
+async def test_the_probe_reports_the_shape_of_keys_without_their_names(tmp_path) -> None:
+    cloud, place = Cloud(tmp_path), {}
+    for kind in ("Project", "KMS", "KMSKey", "KMIP"):
+        made = await cloud.http.post(f"{ADMIN}/resources", json={"kind": kind, "name": "hush-hush", **place})
+        place = {"projectId": made.json()["projectId"]}
+    assert (await cloud.probe(), cloud.writes) == (0, [])
+    report = cloud.report.read_text()
+    assert json.loads(report)["responses"].keys() >= {"get KMS", "get KMSKey", "list KMIP"}
+    assert not re.search("hush|[0-9a-f]{14}", report)

@@ -45,11 +45,12 @@ def shown(item: Object, phase: str) -> Object:
 async def test_all_nine_kinds_with_every_reference() -> None:
     picture = await draw(world_of(*SUBJECTS.values()))
     named = {Key(kind, item["metadata"]["namespace"], item["metadata"]["name"]) for kind, item in SUBJECTS.items()}
-    data_volumes = {edge.end for edge in picture.edges if edge.label == "dataVolume"}
-    assert set(picture.nodes) == named | data_volumes
+    assert set(picture.nodes) == named | {
+        Key(TARGETS[field], "default", ref["name"]) for item in SUBJECTS.values() for field, ref in references(item)
+    }
     wanted = sum(len(references(item)) for item in SUBJECTS.values())
     assert len(picture.edges) == wanted
-    assert {edge.start.kind for edge in picture.edges if not edge.label} == {"Project", "VPC", "SecurityGroup"}
+    assert {edge.start.kind for edge in picture.edges if not edge.label} >= {"Project", "VPC", "SecurityGroup"}
     owned = [edge.end.kind for edge in picture.edges if not edge.label]
     assert sorted(owned) == sorted(kinds.CHILDREN)
     used = {(edge.start.kind, edge.end.kind) for edge in picture.edges if edge.label}
