@@ -11,6 +11,7 @@ from hooks.aruba.kinds import discover
 from hooks.aruba.manifests.admission import impossible_values, warnings
 from hooks.aruba.manifests.samples import stack
 from hooks.aruba.model.annotations import RESOURCE_ID, RESOURCE_NAME
+from hooks.aruba.model.groups import GROUPS
 from hooks.aruba.model.marks import USER_DATA
 from hooks.clock import seeded
 from hooks.http import AsyncClient, Response
@@ -50,7 +51,7 @@ async def test_other_names_tags_and_impossible_values_cause_a_warning_and_stay_v
     async with cluster.client() as kube:
         await install(kube)
         for kind, path in ADMISSION.items():
-            await apply(kube, path, only(kind, objects(BASE | {"kindGroups": ["containers", "databases"]}), POLICY))
+            await apply(kube, path, only(kind, objects(BASE | {"kindGroups": list(GROUPS)}), POLICY))
 
         async def in_force() -> bool:
             return "warning" in (await kube.post(PROJECTS, json=wrong, params=DRY)).headers

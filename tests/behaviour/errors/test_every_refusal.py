@@ -151,6 +151,7 @@ class Trial(ObjectPerResponse):
 
 @pytest.mark.parametrize("kind", kinds.ALL)
 @pytest.mark.without_consent
+@pytest.mark.usual_bodies
 async def test_case_07_error_responses_to_a_create(kind: str) -> None:
     """An invalid request is sent once, and again after an edit. All others are retried, and no error blocks the
     deletion.
