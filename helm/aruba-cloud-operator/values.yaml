@@ -37,8 +37,8 @@ crds:
   # install and upgrade the CRDs; they stay after `helm uninstall`
   enabled: true
 
-# setting `kind-groups`: [further kinds](../../docs/how-to/install.md#groups-of-kinds), any of `containers`,
-# `databases`, `keys`, `operations`
+# setting `kind-groups`: [further kinds](../../docs/how-to/install.md#groups-of-kinds), any of `connectivity`,
+# `containers`, `databases`, `keys`, `operations`
 kindGroups: []
 
 config:

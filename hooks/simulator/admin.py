@@ -192,7 +192,7 @@ Handler = Callable[[Request, bytes], Any]
 def row(resource: Resource) -> dict[str, Any]:
     """Returns the resource as `GET state` lists it."""
     return {
-        "kind": resource.kind.name,
+        "kind": resource.kind.name + ("Mirror" if resource.hidden.get("mirror") else ""),
         "id": resource.id,
         "projectId": resource.project.id,
         "name": resource.name,

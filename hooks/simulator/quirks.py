@@ -110,6 +110,14 @@ class Quirks(BaseModel):
     retention_limit: int | None = Field(None, ge=1)
     """The most `retentionDays` of a backup. Off: 3650."""
 
+    # Peerings and tunnels (api §8.16, §8.17).
+    mirrors_have_tags: bool = False
+    """The mirror of a peering or of its route gets the tags of the original. Off: only the name."""
+    cloud_subnet: Literal["text", "resource", "flat"] | None = None
+    """`cloudSubnet` of a VPN route is the range, the whole subnet, or its properties. Off: range and URI."""
+    refusal_quotes_key: bool = False
+    """Every key of a tunnel is refused, with a text that quotes it."""
+
     # Database services and their contents (api §8.13, §8.14).
     hidden_networking: bool = False
     """A DBaaS shows neither `networking` nor linked resources."""
@@ -118,7 +126,7 @@ class Quirks(BaseModel):
     flavor_change: Literal["works", "ignored"] | None = None
     """What a PUT of a DBaaS does with another flavor. Off: 400."""
     put_resets_omitted: bool = False
-    """A PUT of a DBaaS or KaaS resets the optional settings that it omits. Off: they stay."""
+    """A PUT of a DBaaS, KaaS or tunnel resets the optional settings that it omits. Off: they stay."""
     users_lag: Seconds = Field(0.0, ge=0)
     """Seconds in which a new DBaaS is `Active`, but calls every password too weak. Off: the timing `warmUp`."""
     plain_passwords: bool = False

@@ -83,7 +83,7 @@ def test_what_the_kinds_share_is_on_one_page():
 
 
 def test_a_page_tells_of_the_family():
-    deleted = "Deleting a VPC also deletes its [SecurityGroup](securitygroup.md) and [Subnet](subnet.md) objects."
+    deleted = "also deletes its [SecurityGroup](securitygroup.md), [Subnet](subnet.md) and [VPCPeering](vpcpeering.md)"
     assert deleted in page("VPC")
     assert "It is used by [CloudServer](cloudserver.md) objects." in page("KeyPair")
     assert "Its owner is the [SecurityGroup](securitygroup.md) in `spec.securityGroupReference`" in page("SecurityRule")

@@ -28,7 +28,9 @@ def with_needs(kind: str, full: bool = False, name: str = "sample") -> list[Obje
         for field, ref in references(item):
             target = TARGETS[field]
             if (target, ref["name"]) not in found:
-                add(sample(target, full=ref["name"] == BOOT, name=ref["name"]))
+                needed = sample(target, full=ref["name"] == BOOT, name=ref["name"])
+                needed["spec"] |= deepcopy(KINDS[item["kind"]].sample_needs.get(field, {}))
+                add(needed)
             if KINDS[item["kind"]].by_name[field].overwrites:
                 found[target, ref["name"]]["metadata"]["annotations"] = {"arubacloud.com/allow-restore": name}
         found[item["kind"], item["metadata"]["name"]] = item

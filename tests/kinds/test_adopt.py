@@ -11,10 +11,11 @@ import pytest
 from tests.kinds.data import data
 from tests.kinds.test_drift import holes
 from tests.support import kinds
-from tests.support.adoption import key, orphaned_resources, with_resource_id
+from tests.support.adoption import confirm_key, key, orphaned_resources, with_resource_id
 from tests.support.checks import settled
 from tests.support.console import last_call
 from tests.support.edits import cloud_has, edit, present, spares, up, up_to_date, values
+from tests.support.fixed_fields import supplied
 from tests.support.importing import check_adoption, imported
 from tests.support.kinds import shown
 from tests.support.manifests import TARGETS, ref
@@ -28,6 +29,7 @@ OPTIONAL = [
     for kind in kinds.ALL
     for field in kinds.KINDS[kind].fields
     if field.optional and field.compared and "." not in field.name  # the tests remove whole members of a spec
+    if field.name not in supplied(kind)
 ]
 """Every field of every kind that a manifest can omit, and that the operator compares with the cloud."""
 ELSEWHERE = {"metadata": {"location": {"value": "ITMI-Milan"}}}
@@ -90,6 +92,7 @@ async def omitted(kind: str, field: str) -> None:
     """A later change of another field does not change it either, although a PUT has the whole resource."""
     async with running_system(environ=SOON) as system:
         made = await adopted(system, kind, field)
+        await confirm_key(system, kind)
         before = resource(system, made)
         for other in sorted(kinds.KINDS[kind].mutable - {field} - set(TARGETS)):
             await edit(

@@ -45,7 +45,7 @@ async def test_an_object_is_created_and_deleted(kind: str, full: bool) -> None:
         assert row["name"] == name_of(live)
         assert len(owner_tags(row)) == 1
         assert set(row["tags"]) - owner_tags(row) == set(live["spec"].get("tags", ()))
-        assert len(await system.resources()) == len(items) + data(kind).parts
+        assert len(await system.resources()) == sum(1 + data(item["kind"]).parts for item in items)
         await no_refusals(system)
         await delete_all(system, order(1))
 
@@ -87,7 +87,7 @@ async def test_a_crash_after_the_post_creates_no_second_resource(kind: str) -> N
         replica = system.start_hooks()
         await system.until(lambda: all_settled(system), within=120)
         assert len(await kinds.posts(system, kind)) == 1
-        assert len(await system.resources()) == len(items) + data(kind).parts
+        assert len(await system.resources()) == sum(1 + data(item["kind"]).parts for item in items)
         await no_duplicates(system)
         replica.gate.cut_off()
 

@@ -23,5 +23,6 @@ def test_the_samples_are_valid_and_the_full_one_has_every_field(crd_of, kind):
     spec = part(crd_of[kind], "spec")
     shown = samples(CATALOG[kind])["full"]["spec"]
     excluded = {"userDataFrom", "snapshotReference", "backupReference"}  # by userData, and by image
+    excluded |= {field.supplies.field for field in CATALOG[kind].references if field.supplies}
     assert set(shown) == set(spec["properties"]) - (excluded - set(spec.get("required", ())))
     assert all(node_at(spec, field.name) for field in CATALOG[kind].fields)

@@ -27,7 +27,9 @@ OTHERS = {
 
 def refusals(*arguments: Any) -> list[str]:
     """Leaves out the rules about fields that exclude each other, since these tests change one field at a time."""
-    return [path for path in objects.refusals(*arguments) if path not in (".spec.target", ".spec.userDataFrom")]
+    return [
+        path for path in objects.refusals(*arguments) if path not in (".spec", ".spec.target", ".spec.userDataFrom")
+    ]
 
 
 def thing(kind: str, **status: Any) -> dict[str, Any]:

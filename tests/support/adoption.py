@@ -2,12 +2,15 @@
 
 from __future__ import annotations
 
+import asyncio
 from copy import deepcopy
 from typing import Any
 
 from hooks.aruba.engine.read.tenancy import ADOPTION_GRANTS
+from tests.kinds.data import data
 from tests.support import kinds
 from tests.support.checks import owner_tags
+from tests.support.databases import set_password, word
 from tests.support.edits import laid, uris
 from tests.support.stacks import stack_of
 from tests.support.system import STACK, System
@@ -74,6 +77,13 @@ async def adopted_subject(system: System, kind: str) -> str:
     return ids[kind, kinds.name(kind)]
 
 
+async def confirm_key(system: System, kind: str) -> None:
+    """Lets an adopted tunnel get the key of its Secret, without which it refuses changes."""
+    if kind == "VPNTunnel":
+        await set_password(system, word(1))
+        await asyncio.sleep(60)
+
+
 def _server(rows: list[Object], boot: Object) -> Object:
     """Returns the properties of a server in the set's network, with its own boot volume."""
 
@@ -82,6 +92,17 @@ def _server(rows: list[Object], boot: Object) -> Object:
 
     network = {"vpc": of("VPC"), "subnets": [of("Subnet")], "securityGroups": [of("SecurityGroup")]}
     return {"dataCenter": "ITBG-1", "flavorName": "CSO2A4", "bootVolume": {"uri": boot["uri"]}, **network}
+
+
+async def _tunnel(system: System) -> Object:
+    """Returns the properties of a tunnel in the set's VPC, with its own address and range."""
+    rows = await system.resources()
+    [vpc] = [row for row in rows if row["kind"] == "VPC"]
+    new = {"kind": "ElasticIP", "projectId": vpc["projectId"], "name": "other-address"}
+    address = await system.admin("POST", "resources", new)
+    subnet = {"name": "other-tunnel", "cidr": f"172.20.{len(rows)}.0/24"}
+    place = {"vpc": {"uri": vpc["uri"]}, "publicIp": {"uri": address["uri"]}, "subnet": subnet}
+    return data("VPNTunnel").put({}) | {"ipConfigurations": place}
 
 
 async def _properties(system: System, kind: str) -> Object:
@@ -103,6 +124,10 @@ async def _properties(system: System, kind: str) -> Object:
         own = {"name": f"nodes-{len(rows)}"}
         nodes = own | {"address": f"172.20.{len(rows)}.0/24"}
         return {"vpc": {"uri": uri["VPC"]}, "subnet": {"uri": uri["Subnet"]}, "nodeCidr": nodes, "securityGroup": own}
+    if kind == "VPNTunnel":
+        return await _tunnel(system)
+    if kind in ("VPCPeeringRoute", "VPNRoute"):
+        spec = {"localCIDR": "192.168.1.0/24", "remoteCIDR": "10.30.1.0/24"} | spec
     for field in kinds.KINDS[kind].fields:
         if field.at is not None and field.name in spec and field.name not in ("bootable", "image"):
             value = spec[field.name]
@@ -117,6 +142,8 @@ async def foreign_resource(system: System, kind: str, tags: list[str]) -> str:
     made = {"kind": kind, "name": kinds.name(kind), "tags": tags, **({"projectId": project} if project else {})}
     if kind not in STACK or kind == "BlockStorage":  # the simulator has no defaults for these
         made["properties"] = await _properties(system, kind)
+    if (owner := kinds.KINDS[kind].owner) is not None and owner.to.kind in ("VPC", "VPCPeering"):
+        made["parentId"] = (await system.status(owner.to.kind, "shop"))["resourceID"]
     if kind == "CloudServer":
         image = {"bootable": True, "image": "LU24-001", "sizeGb": 20, "billingPeriod": "Hour", "dataCenter": "ITBG-1"}
         disk = {"kind": "BlockStorage", "projectId": project, "name": "other-disk", "properties": image}

@@ -16,6 +16,13 @@ from tests.support.system import System
 Object = dict[str, Any]
 IGNORED = "tenant"
 """Selects the credentials; other tests cover it (S13)."""
+
+
+def supplied(kind: str) -> list[str]:
+    """Returns the fields that the subject cannot have, because its references give their values."""
+    return [one.supplies.field for one in kinds.KINDS[kind].references if one.supplies and one.name in data(kind).spec]
+
+
 FIXED = [
     (kind, field.name)
     for kind in kinds.ALL
@@ -23,6 +30,7 @@ FIXED = [
     if field.name not in kinds.KINDS[kind].mutable
     and field.name not in (IGNORED, "connectionSecret.name")
     and not field.name.startswith("dhcp.")  # they must fit the range, and have tests of their own
+    and field.name not in supplied(kind)
     and not (field.supplies or field.confidential or field.seed or field.on_delete)
 ]
 """Every field of every kind that the cloud shows and that no request can change."""

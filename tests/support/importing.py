@@ -49,7 +49,8 @@ async def check_adoption(system: System, items: list[Object]) -> None:
     await system.apply(*reversed(items))
     await system.until(lambda: all_settled(system))
     ids = {item["status"]["resourceID"] for item in await system.objects()}
-    parts = {own.id for one in system.simulator.world.store for own in one.hidden.get("own", ())}
+    originals = (one for one in system.simulator.world.store if not one.hidden.get("mirror"))
+    parts = {own.id for one in originals for own in one.hidden.get("own", ())}
     assert ids == set(before) - parts
     await asyncio.sleep(400)  # longer than the interval between two reads
     assert await all_settled(system), await system.told()

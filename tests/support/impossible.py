@@ -90,6 +90,22 @@ CASES = [
         lambda size: {"nodePools": [{"name": "main", "flavorName": "K2A4", "zone": "ITBG-1", **size}]},
     ),
     *_each("ContainerRegistry", "adminUsername", ["admin", "Admin"], ["admin2"]),
+    ("VPCPeering", {"remoteVpcReference": _ref("shop-net")}, "remoteVpcReference"),
+    *(
+        (kind, {field: wrong, reference: None}, field)
+        for kind, field, reference in (
+            ("VPCPeeringRoute", "localCIDR", "localSubnetReference"),
+            ("VPCPeeringRoute", "remoteCIDR", "remoteSubnetReference"),
+            ("VPNRoute", "localCIDR", "subnetReference"),
+            ("VPNTunnel", "cidr", "tags"),
+        )
+        for wrong in ("10.0.300.0/24", "10.0.0.1/24", "8.8.8.0/24")
+    ),
+    *_each("VPNRoute", "remoteCIDR", ["10.0.0.0/33", "10.0.0.1/24"], ["198.51.100.0/24"]),
+    *_each("VPNTunnel", "peerAddress", ["vpn.example.com", "203.0.113.1/32", "203.0.113.256"], ["198.51.100.7"]),
+    *_each("VPNTunnel", "ike", [{"encryption": "AES-256"}, {"hash": "sha2"}, {"dhGroup": "dh-group14"}], [{}]),
+    *_each("VPNTunnel", "esp", [{"encryption": "aes"}, {"hash": "SHA256"}, {"pfs": "14"}], [{"pfs": "disable"}]),
+    *_each("VPNTunnel", "psk", [{"cloudSite": "a", "onPremSite": "b"}], []),
     *_each("DBaaSDatabase", "name", ["shop-db", "Shop", "1st"], ["app", "app_db"]),
     *_each("DBaaSUser", "username", ["shop-db", "Shop"], ["app_1"]),
     *_each("VPC", "projectReference", [_ref("")], []),

@@ -4,6 +4,7 @@ from __future__ import annotations
 
 import json
 from collections.abc import Iterator
+from copy import deepcopy
 from typing import Any
 
 from hooks.aruba.kinds import discover
@@ -54,7 +55,7 @@ def _referenced(item: Object) -> Iterator[Object]:
         for one in value if isinstance(value, list) else [value]:
             if one is not None and field.to is not None:
                 target = subject(field.to.kind)
-                if (changes := data(item["kind"]).own.get(field.name)) is not None:
+                if (changes := deepcopy(data(item["kind"]).own.get(field.name))) is not None:
                     spec = {key: value for key, value in (target["spec"] | changes).items() if value is not None}
                     consent = {"allow_restore": item["metadata"]["name"]} if field.overwrites else {}
                     target = make(field.to.kind, one["name"], spec, **consent)

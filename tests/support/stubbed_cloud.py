@@ -14,6 +14,7 @@ from starlette.responses import JSONResponse, Response
 
 from tests.support import kinds, tag_in_name
 from tests.support.checks import condition
+from tests.support.manifests import make, ref
 from tests.support.system import CLOUD, System
 
 Object = dict[str, Any]
@@ -98,9 +99,10 @@ class ObjectPerResponse:
     async def apply(self) -> None:
         await self.system.apply(*of_registries(self.kind, len(self.names)))
         await kinds.prepared(self.system, self.kind)
+        await self.system.apply(*addresses(self.kind, len(self.names)))
         if self.kind == "CloudServer":
             await self.system.apply(another_subnet(), *map(boot_volume, range(len(self.names))))
-            await self.system.until(self.system.all_active)
+        await self.system.until(self.system.all_active)
         await self.system.apply(*(one_of_many(self.kind, number) for number in range(len(self.names))))
 
     async def meet(self, by_id: bool) -> None:
@@ -134,12 +136,20 @@ def one_of_many(kind: str, number: int) -> Object:
         item["spec"]["cidr"] = f"192.168.{100 + number}.0/24"
     if kind == "KaaS":
         item["spec"]["nodeCIDR"] = f"172.18.{number}.0/24"
+    if kind == "VPNTunnel":
+        item["spec"] |= {"cidr": f"172.19.{number}.0/24", "elasticIPReference": ref(f"address-{number:02}")}
     if kind == "SecurityRule":
         item["spec"]["target"] = {"type": "Ip", "value": f"10.{number}.0.0/16"}
     if kind == "CloudServer":
         item["spec"]["bootVolumeReference"]["name"] = f"boot-{number:02}"
         del item["spec"]["elasticIPReference"]
     return item
+
+
+def addresses(kind: str, count: int) -> list[Object]:
+    """Returns the addresses of so many objects from `one_of_many`."""
+    names = [f"address-{number:02}" for number in range(count if kind == "VPNTunnel" else 0)]
+    return [make("ElasticIP", name, kinds.subject("ElasticIP")["spec"]) for name in names]
 
 
 def boot_volume(number: int) -> Object:

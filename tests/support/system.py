@@ -8,6 +8,7 @@ from __future__ import annotations
 
 import asyncio
 import io
+from base64 import b64encode
 from collections.abc import AsyncIterator, Callable, Iterable, Mapping
 from contextlib import asynccontextmanager
 from contextvars import ContextVar
@@ -18,6 +19,7 @@ from hooks import stack
 from hooks.aruba.kinds import discover
 from hooks.aruba.manifests import crds
 from hooks.aruba.model.catalog import Catalog
+from hooks.aruba.model.marks import PASSWORD
 from hooks.aruba.names import operator_names
 from hooks.aruba.operator import assemble
 from hooks.aruba.settings import Settings
@@ -134,8 +136,18 @@ class System:
         for item in objects:
             assert item["kind"] in self.plurals, f"{item['kind']} is not started: name it in the marker `kinds`"
             await self.namespace(item["metadata"].setdefault("namespace", "default"))
+            if item["kind"] == "VPNTunnel":
+                await self._tunnel_key(item)
             answer = await self.kube.post(_path(item["kind"], item["metadata"]["namespace"]), json=item)
             assert answer.status_code == 201, answer.text
+
+    async def _tunnel_key(self, tunnel: Object) -> None:
+        """Creates the Secret that a tunnel names, if it is missing, so that tests of any kind need not know of it."""
+        if named := tunnel["spec"]["psk"].get("secretFrom", {}).get("secretKeyRef"):
+            data = {named["key"]: b64encode(b"Canary-0-canary").decode()}
+            secret = {"apiVersion": "v1", "kind": "Secret", "metadata": {"name": named["name"]}, "data": data}
+            path = f"/api/v1/namespaces/{tunnel['metadata']['namespace']}/secrets"
+            await self.kube.post(path, json=secret | {"type": PASSWORD})
 
     async def namespace(self, name: str) -> None:
         if (await self.kube.get(f"/api/v1/namespaces/{name}")).status_code == 404:

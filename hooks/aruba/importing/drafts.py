@@ -9,6 +9,7 @@ from hooks.aruba.importing.found import Found, Key
 from hooks.aruba.importing.names import name_all
 from hooks.aruba.importing.reading import allowed_values, references, values
 from hooks.aruba.importing.scope import by_resource
+from hooks.aruba.importing.suppliers import suppliers
 from hooks.aruba.model.annotations import ADOPTION_POLICY, RESOURCE_ID, RESOURCE_NAME
 from hooks.aruba.model.fields import set_at
 from hooks.aruba.model.live import last_segment
@@ -55,7 +56,10 @@ def draft_all(found: Sequence[Found], objects: Sequence[Raw], namespace: str) ->
         for one in found
     }
     for draft in drafts.values():
-        draft.targets.update(_namesake(draft.found, found))
+        draft.targets.update(_namesake(draft.found, found) | suppliers(draft.found, found))
+        for field in draft.found.kind.references:
+            if field.supplies is not None and field.name in draft.targets:
+                del draft.values[field.supplies.field]
     for key, item in by_resource(objects).items():
         if key in drafts:
             agreed = {name: value for name, value in item.get("spec", {}).items() if name in AGREED}

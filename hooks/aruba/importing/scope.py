@@ -6,6 +6,7 @@ from collections.abc import Collection, Iterable, Sequence
 
 from hooks.aruba.importing.found import Found, Key
 from hooks.aruba.importing.reading import references
+from hooks.aruba.importing.suppliers import suppliers
 from hooks.aruba.model.annotations import RESOURCE_ID
 from hooks.meta.objects import Raw
 
@@ -33,5 +34,5 @@ def with_targets(chosen: Iterable[Found], found: Sequence[Found], managed: Colle
     while waiting:
         if one := free.pop(waiting.pop(), None):
             needed.add(one.key)
-            waiting += [key for keys in references(one).values() for key in keys]
+            waiting += [key for keys in (references(one) | suppliers(one, found)).values() for key in keys]
     return needed

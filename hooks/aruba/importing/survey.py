@@ -59,7 +59,7 @@ async def survey(catalog: Catalog, root: Found, lister: Lister, getter: Getter) 
             for live in listing.rows:
                 if not _is_valid(live.id):
                     doubts.append(f"{Found(kind, path, live)} is left out: the cloud returns no valid ID for it")
-                elif classify_state(kind.states, live.state) is not StateClass.GONE:
+                elif classify_state(kind.states, live.state) is not StateClass.GONE and not live.is_mirror:
                     rows.setdefault(kind.names.kind, []).append(
                         Found(kind, path, await _complete(kind, path, live, getter))
                     )

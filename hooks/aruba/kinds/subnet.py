@@ -8,17 +8,15 @@ from typing import Annotated, Any, Literal
 
 from pydantic import Field
 
-from hooks.aruba.model.impossible import ADDRESS, PREFIX, has, matches
+from hooks.aruba.kinds.ranges import CIDR, OCTETS, RANGE, first, number, range_fault, range_warnings, size, valid
+from hooks.aruba.model.impossible import ADDRESS, has, matches
 from hooks.aruba.model.kind import Check, Collection, Impossible, Kind, Names, Put, Sibling, Translation
 from hooks.aruba.model.live import Live
 from hooks.aruba.model.marks import Added, At, Column, Seen, To
 from hooks.aruba.model.schema import CommonStatus, InVpcSpec, Ref, Schema
 from hooks.meta.objects import Raw
 
-PRIVATE = tuple(IPv4Network(text) for text in ("10.0.0.0/8", "172.16.0.0/12", "192.168.0.0/16"))
-OCTETS = r"^([0-9]{1,3}\.){3}[0-9]{1,3}"
 Address = Annotated[str, Field(pattern=OCTETS + "$", max_length=15)]
-CIDR = OCTETS + r"\/[0-9]{1,2}$"
 
 
 class Range(Schema):
@@ -93,18 +91,11 @@ class SubnetStatus(CommonStatus):
 
 
 def cidr_must_be_valid(spec: SubnetSpec) -> str | None:
-    """The cloud accepts only RFC 1918 ranges without host bits (api §8.3). The schema checks only the format."""
     if spec.cidr is None:
         return (
             "spec.cidr is needed for spec.type Advanced, for example 10.20.1.0/24" if spec.type == "Advanced" else None
         )
-    try:
-        network = ip_network(spec.cidr)
-    except ValueError as error:
-        return f"spec.cidr {spec.cidr} is not an IPv4 range: {error}"
-    if any(isinstance(network, IPv4Network) and network.subnet_of(private) for private in PRIVATE):
-        return None
-    return f"spec.cidr {spec.cidr} is not inside 10.0.0.0/8, 172.16.0.0/12 or 192.168.0.0/16"
+    return range_fault("cidr", spec.cidr)
 
 
 def dhcp_must_fit(spec: SubnetSpec) -> str | None:
@@ -116,8 +107,8 @@ def dhcp_must_fit(spec: SubnetSpec) -> str | None:
     if dhcp.range is None or spec.cidr is None or cidr_must_be_valid(spec):
         return None
     with suppress(ValueError):
-        first = IPv4Address(dhcp.range.start)
-        if all(one in IPv4Network(spec.cidr) for one in (first, first + dhcp.range.count - 1)):
+        start = IPv4Address(dhcp.range.start)
+        if all(one in IPv4Network(spec.cidr) for one in (start, start + dhcp.range.count - 1)):
             return None
     return f"spec.dhcp.range, {dhcp.range.count} addresses from {dhcp.range.start}, is not inside spec.cidr {spec.cidr}"
 
@@ -161,29 +152,10 @@ def cidr_must_not_overlap(spec: SubnetSpec, other: Live) -> str | None:
     return f"spec.cidr {spec.cidr} overlaps {theirs} of subnet {other.name!r} ({other.id}) in the same VPC"
 
 
-def _number(address: str) -> str:
-    return f"[{address}.split('.')].map(o, ((int(o[0]) * 256 + int(o[1])) * 256 + int(o[2])) * 256 + int(o[3]))[0]"
-
-
-_RANGE = f"{ADDRESS}/{PREFIX}"
-_VALID = f"has(self.cidr) && {matches('self.cidr', _RANGE)}"
-_PRIVATE = "10[.].*/(0?[89]|[1-3].)|172[.](1[6-9]|2.|3[01])[.].*/(1[2-9]|[23].)|192[.]168[.].*/(1[6-9]|[23].)"
-_FIRST = _number("self.cidr.split('/')[0]")
-_SIZE = f"{[2**bits for bits in range(32, -1, -1)]}[int(self.cidr.split('/')[1])]"
-_OFFSET = f"{_number('self.dhcp.range.start')} - {_FIRST}"
+_VALID, _SIZE = valid("self.cidr"), size("self.cidr")
+_OFFSET = f"{number('self.dhcp.range.start')} - {first('self.cidr')}"
 IMPOSSIBLE = (
-    Impossible(
-        f"has(self.cidr) && !{matches('self.cidr', _RANGE)}",
-        "spec.cidr is not an IPv4 range such as 10.20.1.0/24: it needs four numbers up to 255, and one up to 32",
-    ),
-    Impossible(
-        f"{_VALID} && !{matches('self.cidr', _PRIVATE)}",
-        "spec.cidr is not inside 10.0.0.0/8, 172.16.0.0/12 or 192.168.0.0/16",
-    ),
-    Impossible(
-        f"{_VALID} && {_FIRST} % {_SIZE} != 0",
-        "spec.cidr must begin with the first address of its range, as in 10.20.1.0/24",
-    ),
+    *range_warnings("cidr"),
     Impossible(
         "has(self.type) && self.type == 'Advanced' && !has(self.cidr)",
         "spec.cidr is needed for spec.type Advanced, for example 10.20.1.0/24",
@@ -204,7 +176,7 @@ IMPOSSIBLE = (
     ),
     Impossible(
         f"{has('dhcp.routes')} && self.dhcp.routes.exists(one, "
-        f"!{matches('one.address', _RANGE)} || !{matches('one.gateway', ADDRESS)})",
+        f"!{matches('one.address', RANGE)} || !{matches('one.gateway', ADDRESS)})",
         "spec.dhcp.routes has an address that is no IPv4 range, or a gateway that is no IPv4 address",
     ),
 )

@@ -28,23 +28,26 @@ def stack(catalog: Catalog, kind: Kind) -> dict[str, dict[str, Any]]:
     """
     demanding: dict[str, bool] = {}
     consents: dict[str, dict[str, Any]] = {}
+    own: dict[str, Mapping[str, Any]] = {}
     for user in catalog:
         refused = {check.reference for check in user.reference_checks if check.test(kind.sample)}
         for field, ref in named_references(user, user.full_sample or user.sample, "default"):
-            if field.to is not None and field.to.kind == str(kind):
+            if field.to is None or field.to.kind != str(kind):
+                continue
+            if field.name in user.sample_needs:
+                own[ref.name] = {**kind.sample, **user.sample_needs[field.name]}
+            else:
                 demanding[ref.name] = demanding.get(ref.name, False) or field.name in refused
                 if field.overwrites:
                     consents[ref.name] = {"annotations": {ALLOW_RESTORE: f"shop-{user.names.singular}"}}
-    made = {}
-    for name in demanding or [f"shop-{kind.names.singular}"]:
-        size = "full" if len(demanding) < 2 or demanding[name] else "minimal"
-        item = samples(kind)[size]
-        made[name] = {
-            **item,
-            "metadata": {"name": name, **consents.get(name, {})},
-            "spec": shortened(kind, item["spec"]),
-        }
-    return made
+    specs = {
+        name: samples(kind)["full" if len(demanding) < 2 or demanding[name] else "minimal"]["spec"]
+        for name in demanding or [f"shop-{kind.names.singular}"]
+    }
+    return {
+        name: {**_object(kind, shortened(kind, spec)), "metadata": {"name": name, **consents.get(name, {})}}
+        for name, spec in (specs | own).items()
+    }
 
 
 def shortened(kind: Kind, spec: Mapping[str, Any]) -> dict[str, Any]:

@@ -26,6 +26,7 @@ from hooks.aruba.model.marks import (
     Keyed,
     OnDelete,
     Overwrites,
+    Remote,
     Seed,
     Seen,
     Source,
@@ -33,6 +34,7 @@ from hooks.aruba.model.marks import (
     To,
     Unless,
     Version,
+    Within,
 )
 from hooks.meta.objects import Raw
 
@@ -58,6 +60,8 @@ class FieldSpec(NamedTuple):
     inherited: Inherited | None = None
     supplies: Supplies | None = None
     confidential: Confidential | None = None
+    within: Within | None = None
+    remote: bool = False
     added: bool = False
     follows: Follows | None = None
     seed: bool = False
@@ -158,6 +162,8 @@ def spec_fields(model: type[BaseModel], prefix: str = "") -> Iterator[FieldSpec]
             inherited=_mark(info, Inherited),
             supplies=_mark(info, Supplies),
             confidential=confidential,
+            within=_mark(info, Within),
+            remote=_mark(info, Remote) is not None,
             follows=_mark(info, Follows),
             seed=_mark(info, Seed) is not None,
             at_least=_mark(info, AtLeast) is not None,

@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-GROUPS = ("containers", "databases", "keys", "operations")
+GROUPS = ("connectivity", "containers", "databases", "keys", "operations")
 NONE = "none"
 """Stands for no group where an empty value would mean the default."""
 

@@ -123,10 +123,13 @@ class Switch(NamedTuple):
 
 
 class Rotate(NamedTuple):
-    """Sends the confidential `field` again when its Secret has changed: a PUT to `<resource>/<name>`."""
+    """Sends the confidential `field` again when its Secret has changed: a PUT to `<resource>/<name>`.
+
+    Without a name, the kind's `Put` sends it, and has the value whatever else it changes.
+    """
 
     field: str
-    name: str
+    name: str = ""
 
     @property
     def fields(self) -> tuple[str, ...]:
@@ -249,6 +252,8 @@ class Kind:
     collection: Collection
     sample: Mapping[str, Any]
     full_sample: Mapping[str, Any] = field(default_factory=dict)
+    sample_needs: Mapping[str, Mapping[str, Any]] = field(default_factory=dict)
+    """By reference: the samples name an object of their own there, which is a minimal sample with these changes."""
     group: str = ""
     """One of `GROUPS`: the kind is served only where the setting `kind-groups` names it."""
     states: States = States.SHOWN
@@ -346,7 +351,8 @@ class Kind:
 
     def part_ids(self, live: Live) -> frozenset[str]:
         """Returns the IDs of the resources that go with this one."""
-        return frozenset(last_segment(live.get(part.uri)) for part in self.parts) - {""}
+        uris = (live.mirror, *(live.get(part.uri) for part in self.parts))
+        return frozenset(map(last_segment, uris)) - {""}
 
     @cached_property
     def status_marks(self) -> tuple[tuple[str, object], ...]:

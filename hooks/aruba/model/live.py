@@ -50,6 +50,17 @@ class Live(NamedTuple):
         return dig(self.body, "data.private.unremovable") is True
 
     @property
+    def is_mirror(self) -> bool:
+        """Whether it only shows a peering that was made in another VPC (api §8.16)."""
+        return dig(self.body, "data.private.originalRequest") is False
+
+    @property
+    def mirror(self) -> object:
+        """The ID or URI under which the other VPC shows this peering or route."""
+        private = dig(self.body, "data.private")
+        return dig(private, "reversedVpcPeeringId") or dig(private, "reversedVpcPeeringRoute.uri")
+
+    @property
     def tags(self) -> tuple[str, ...]:
         tags = self._part("metadata").get("tags")
         return tuple(str(tag) for tag in tags) if isinstance(tags, list) else ()

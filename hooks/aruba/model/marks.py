@@ -58,6 +58,17 @@ class Supplies(NamedTuple):
     read: Callable[[Mapping[str, Any]], str | None] | None = None
 
 
+class Remote(NamedTuple):
+    """The referenced object may have other parents than this one, such as another Project."""
+
+
+class Within(NamedTuple):
+    """The owner of the referenced object is not this one's, but what the object of `reference` names in `field`."""
+
+    reference: str
+    field: str
+
+
 class Confidential(NamedTuple):
     """Only the create has this text, or the value of this `SecretKey`: in base64, at this path in `properties`.
 
@@ -67,6 +78,8 @@ class Confidential(NamedTuple):
 
     path: str
     secret_type: str = USER_DATA
+    plain: bool = False
+    """The API takes the value as text, not in base64."""
 
 
 class Column(NamedTuple):

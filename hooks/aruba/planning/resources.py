@@ -6,9 +6,10 @@ It reads each collection or resource from the real cloud when the engine first n
 from __future__ import annotations
 
 from collections import defaultdict
-from collections.abc import Callable
+from collections.abc import Callable, Mapping
 from copy import deepcopy
 from datetime import datetime
+from types import MappingProxyType
 from typing import Any, Protocol
 
 from hooks.aruba.model.asker import Asker
@@ -24,6 +25,10 @@ from hooks.meta.objects import Raw
 _Place = tuple[str, str]
 """Tenant and path, because each account has its own list of projects."""
 PROJECTS = "/projects"
+_CHOSEN: Mapping[str, Raw] = MappingProxyType(
+    {"subnets": {"network": {"address": "172.31.255.248/29"}}, "elasticIps": {"address": "192.0.2.1"}}
+)
+"""Stands for values that the platform chooses, so that a rule or route that needs one does not wait for ever."""
 
 
 class Reader(Protocol):
@@ -185,7 +190,7 @@ class Resources:
         if call.path.startswith(f"{PROJECTS}/"):
             metadata["project"] = {"id": call.path.split("/")[2]}
         state = {} if kind.states is States.EXISTS else {"state": "Active"}
-        properties = _shown((call.body or {}).get("properties", {}))
+        properties = {**_CHOSEN.get(kind.collection.name, {}), **_shown((call.body or {}).get("properties", {}))}
         return rows.put(Live({"metadata": metadata, "status": state, "properties": properties}))
 
     async def _known(self, tenant: str, path: str) -> _Rows | Failure:

@@ -9,6 +9,7 @@ from hooks.simulator.errors import dependency
 from hooks.simulator.network.errors import NOT_PRIVATE, OVERLAP
 from hooks.simulator.resource import Json, Resource
 from hooks.simulator.validation import Reader
+from hooks.simulator.world import World
 
 _PRIVATE = tuple(IPv4Network(net) for net in ("10.0.0.0/8", "172.16.0.0/12", "192.168.0.0/16"))
 _POOL = IPv4Network("192.168.0.0/16")
@@ -48,6 +49,15 @@ def read_network(properties: Reader, others: list[IPv4Network], *, required: boo
     if any(network.overlaps(other) for other in others):
         properties.note("Network.Address", OVERLAP)
     return network
+
+
+def subnet_with(world: World, vpc: Resource | None, sent: Reader, name: str) -> Resource | None:
+    """Returns the subnet of the VPC that has exactly the range in this member."""
+    subnets = world.store.children(vpc, "Subnet") if vpc else []
+    found = next((one for one in subnets if one.properties["network"]["address"] == sent.text(name)), None)
+    if found is None:
+        sent.note(name, f"no subnet has the address {sent.text(name)}")
+    return found
 
 
 def free_network(others: list[IPv4Network]) -> IPv4Network:

@@ -21,7 +21,7 @@ class VpcRules(Rules):
     regional = True
     filters = False
     deleted_flag = "ignoreDeletedStatus"
-    parts = ("Subnet", "SecurityGroup")
+    parts = ("Subnet", "SecurityGroup", "VPCPeering")
     flags = ("default", "preset")
 
     def __init__(self, subnets: Collection, groups: Collection) -> None:

@@ -11,6 +11,7 @@ from tests.support import kinds
 from tests.support.adoption import (
     adopted_subject,
     annotations_patch,
+    confirm_key,
     foreign_resource,
     key,
     orphaned_resources,
@@ -72,6 +73,7 @@ async def test_an_adopted_resource_is_updated_and_gets_no_owner_tag(kind: str) -
     """An edit of the spec changes the adopted resource like any other. The operator does not add its owner tag."""
     async with running_system() as system:
         resource = await adopted_subject(system, kind)
+        await confirm_key(system, kind)
         since = await last_call(system)
         await system.patch(kind, kinds.name(kind), {"spec": {"tags": ["adopted"]}})
         await system.until(lambda: _tags(system, resource, ["adopted"]))

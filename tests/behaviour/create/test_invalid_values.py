@@ -12,7 +12,7 @@ from tests.support.checks import OWNER_TAG, condition
 from tests.support.console import last_call
 from tests.support.edits import attempt, up_to_date
 from tests.support.running_system import running_system
-from tests.support.stubbed_cloud import another_subnet, boot_volume, of_registries, one_of_many
+from tests.support.stubbed_cloud import addresses, another_subnet, boot_volume, of_registries, one_of_many
 from tests.support.system import System
 
 pytestmark = pytest.mark.every_kind
@@ -54,7 +54,8 @@ async def prepared_objects(system: System, kind: str) -> dict[str, Object]:
     await kinds.prepared(system, kind)
     if kind == "CloudServer":
         await system.apply(another_subnet(), *map(boot_volume, range(len(items))))
-        await system.until(system.all_active)
+    await system.apply(*addresses(kind, len(items)))
+    await system.until(system.all_active)
     return items
 
 

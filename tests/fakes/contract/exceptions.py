@@ -62,6 +62,8 @@ DEPARTURES = (
     Departure("PUT .*/kaas/{id}", 500, "undeclared body", "likewise for a request without pools (api §14)"),
     Departure("PUT .*/registries/{id}", 200, "undeclared body", "declared without a body, but the SDK reads one"),
     Departure("DELETE .*/kms/.*", 400, UNDECLARED, "it still has keys, or is changing (api §8.20)"),
+    Departure("POST .*/vpcPeeringRoutes", 201, "undeclared body", "a live run received an ID (api §8.16)"),
+    Departure("PUT .*/vpcPeeringRoutes/{id}", 200, "undeclared body", "declared without a body, but the SDK reads one"),
     Departure("GET .*/download", 200, "undeclared body", "the kubeconfig has no schema (api §8.15)"),
 )
 

@@ -92,6 +92,16 @@ def judge(method: str, path: str, status: int, body: bytes) -> list[Violation]:
     return list(operation.judge(status, body))
 
 
+def faults_of_request(call: Mapping[str, Any], file: str) -> list[str]:
+    """Returns what the file does not allow in the body of a call from the simulator's log."""
+    operation, document = find(call["method"], call["path"]), load(file)
+    assert operation is not None, f"{call['method']} {call['path']} is not declared"
+    declared = document["paths"][operation.name.partition(" ")[2]][call["method"].lower()]["requestBody"]
+    schema = _schema(declared, _translated(document["components"]))
+    assert schema is not None
+    return [error.message for error in schema.iter_errors(call["requestBody"])]
+
+
 def _of(document: dict[str, Any]) -> Iterator[Operation]:
     components = _translated(document["components"])
     for path, calls in document["paths"].items():

@@ -5,6 +5,7 @@ from __future__ import annotations
 import asyncio
 from typing import Any
 
+from tests.fakes.contract.connectivity import connect
 from tests.fakes.simulator.caller import DISK, NOBODY, PLACE, POOL, STRONG, Session, cluster, encoded, service
 
 
@@ -13,6 +14,7 @@ async def play() -> Session:
     await session.login("one", "secret-1")
     made = await build(session)
     await _look(session, made)
+    await connect(session, made)
     await _change(session, made)
     await _use_services(session, await add_services(session, made))
     await _use_keys_and_registry(session, await add_keys_and_registry(session, made))

@@ -28,7 +28,7 @@ async def test_the_session_is_broad() -> None:
     statuses = Counter(answer.status_code for answer in session.seen)
     assert set(statuses) == {200, 201, 202, 204, 400, 401, 403, 404, 405, 409, 500}
     assert statuses[200] > 90
-    assert statuses[201] == 27
+    assert statuses[201] == 33
     asked = {(one.request.method, one.request.url.path.count("/")) for one in session.seen}
     assert len(asked) > 20
 

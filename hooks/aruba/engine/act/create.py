@@ -42,7 +42,7 @@ from hooks.aruba.model.sent import Sent, mark_sent
 from hooks.meta.deadline import Deadline
 from hooks.meta.objects import Raw
 from hooks.meta.outcomes import KubeFailure, Patched, Stale
-from hooks.runtime.live import SchemaChanged, patch_if_fresh
+from hooks.runtime.live import SchemaChanged, check_fresh, patch_if_fresh
 
 _NOT_ADMITTED = (Cause.CREDENTIALS, Cause.FORBIDDEN, Cause.ACCOUNT)
 
@@ -83,7 +83,7 @@ async def create(ctx: Assessment, ports: Ports, deadline: Deadline) -> Outcome:
         return values
     call = requests.create_request(ctx.kind, meta, ctx.references, path, values.by_path)
     used = {r.id.lower() for r in ctx.references.objects if not ctx.kind.by_name[r.field].late}
-    failure = await held_by_other(ctx, used, ports, deadline) or await name_taken(ctx, path, ports, deadline)
+    failure = await _held(ctx, used, ports, deadline) or await name_taken(ctx, path, ports, deadline)
     failure = failure or await ports.cloud.reserve(ctx.tenant, deadline)
     account = failure or await ports.cloud.account(ctx.tenant, deadline)
     if not isinstance(account, str):
@@ -134,6 +134,13 @@ async def _use_consent(ctx: Assessment, ports: Ports, deadline: Deadline) -> Sta
         *where, uid=live.uid, resource_version=version, annotations=record, labels={}, deadline=deadline
     )
     return None if isinstance(patched, Patched) else patched
+
+
+async def _held(ctx: Assessment, used: set[str], ports: Ports, deadline: Deadline) -> Failure | Stale | None:
+    """The holder may be what another replica has just created for this object."""
+    held = await held_by_other(ctx, used, ports, deadline)
+    doubt = held and await check_fresh(ports.kube, ctx.kind.names.plural, ctx.parent, deadline)
+    return doubt if isinstance(doubt, Stale) else held
 
 
 def _attached_at_once(ctx: Assessment) -> dict[str, Sent]:

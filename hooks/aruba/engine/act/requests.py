@@ -52,8 +52,7 @@ def create_request(
             set_at(properties, field.at.path, value)
     for part in kind.parts:
         set_at(properties, part.name, tag_of(meta))
-    for at, content in (confidential or {}).items():
-        set_at(properties, at, b64encode(content).decode())
+    _set_confidential(kind, properties, confidential or {})
     if kind.translation is not None:
         properties = kind.translation.write(properties)
     body: Raw = {"metadata": metadata, "properties": {**kind.fixed, **properties}}
@@ -74,19 +73,27 @@ def change_request(ctx: Assessment, pending: PendingChange, live: Live) -> Call:
         value = _value(field, ctx.references)
         effect = (field.name, field.read(live), value)
         return Call("POST", f"{ctx.resource_path}/{pending.change.names[value]}", effect=effect)
-    if isinstance(pending.change, Rotate):
-        return rotate_request(ctx, pending.change, {})
+    if isinstance(pending.change, Rotate) and pending.change.name:
+        return Call("PUT", f"{ctx.resource_path}/{pending.change.name}", {}, effect=(pending.change.field, None, None))
+    put = next(one for one in (pending.change, *ctx.kind.changes) if isinstance(one, Put))
     made = {field.name: own_keys(ctx, field, live) for field in ctx.kind.keyed}
     ours = ctx.attempt.at is not None and ctx.origin is not Origin.ADOPTED  # an adoption may follow a failed create
     subject = Subject(ctx.kind, ctx.parent.metadata, ctx.references, ours, made)
-    return Call("PUT", ctx.resource_path, put_body(subject, pending.change, pending.fields, live))
+    return Call("PUT", ctx.resource_path, put_body(subject, put, pending.fields, live))
 
 
-def rotate_request(ctx: Assessment, rotate: Rotate, confidential: Mapping[str, bytes]) -> Call:
-    body: Raw = {}
-    for at, content in confidential.items():
-        set_at(body, at, b64encode(content).decode())
-    return Call("PUT", f"{ctx.resource_path}/{rotate.name}", body, effect=(rotate.field, None, None))
+def confidential_request(ctx: Assessment, pending: PendingChange, live: Live, values: Mapping[str, bytes]) -> Call:
+    """Returns the request for a change, with the values of Secrets in it."""
+    call = change_request(ctx, pending, live)
+    assert call.body is not None
+    _set_confidential(ctx.kind, call.body.get("properties", call.body), values)
+    return call
+
+
+def _set_confidential(kind: Kind, properties: Raw, values: Mapping[str, bytes]) -> None:
+    for mark in (field.confidential for field in kind.fields):
+        if mark is not None and mark.path in values:
+            set_at(properties, mark.path, (values[mark.path] if mark.plain else b64encode(values[mark.path])).decode())
 
 
 def flag_request(kind: Kind, path: str, put: Put, live: Live, flag: str, value: bool) -> Call:

@@ -13,6 +13,7 @@ from hooks.aruba.engine.observe.made import announce
 from hooks.aruba.engine.observe.observation import MaxAge, state_of
 from hooks.aruba.engine.observe.preflight import held_by_other
 from hooks.aruba.engine.observe.resource_owner import Whose, claimed_by_other, whose
+from hooks.aruba.engine.observe.rotation import in_every_put
 from hooks.aruba.model import keyed
 from hooks.aruba.model.failure import Cause, Failure
 from hooks.aruba.model.kind import Action, Put, Rotate
@@ -56,19 +57,22 @@ async def update(ctx: Assessment, ports: Ports, deadline: Deadline) -> Outcome:
 async def _send(ctx: Assessment, pending: PendingChange, live: Live, ports: Ports, deadline: Deadline) -> Outcome:
     if isinstance(pending.change, Action):
         return await attach(ctx, pending, live, ports, deadline)
-    if isinstance(pending.change, Rotate):
-        return await _rotate(ctx, pending.change, ports, deadline)
+    if isinstance(pending.change, Rotate) or in_every_put(ctx):
+        return await _with_secret(ctx, pending, live, ports, deadline)
     if isinstance(pending.change, Put) and ctx.kind.patience:
         return await _slow_put(ctx, pending, live, ports, deadline)
     response = await ports.cloud.write(ctx.tenant, requests.change_request(ctx, pending, live), deadline)
     return response if isinstance(response, Failure) else Done(response)
 
 
-async def _rotate(ctx: Assessment, rotate: Rotate, ports: Ports, deadline: Deadline) -> Outcome:
+async def _with_secret(
+    ctx: Assessment, pending: PendingChange, live: Live, ports: Ports, deadline: Deadline
+) -> Outcome:
     values = await confidential.read_values(ctx, ports.kube, deadline)
     if isinstance(values, Failure):
         return values
-    response = await ports.cloud.write(ctx.tenant, requests.rotate_request(ctx, rotate, values.by_path), deadline)
+    call = requests.confidential_request(ctx, pending, live, values.by_path)
+    response = await ports.cloud.write(ctx.tenant, call, deadline)
     if isinstance(response, Failure):
         return confidential.without_quotes(response, values.by_path.values())
     return Done(secret=values.version)

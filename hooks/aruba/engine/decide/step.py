@@ -13,6 +13,7 @@ from hooks.aruba.engine.decide import failures
 from hooks.aruba.engine.observe.dependents import Dependents, DependentState
 from hooks.aruba.engine.observe.diff import Diff, DiffKind, PendingChange
 from hooks.aruba.engine.observe.observation import Observation, ResourceState
+from hooks.aruba.engine.observe.rotation import unconfirmed_secret
 from hooks.aruba.engine.read.context import Context, Goal
 from hooks.aruba.engine.read.status import History
 from hooks.aruba.engine.read.validation import Violation, check_create, check_values
@@ -247,7 +248,7 @@ def find_violations(ctx: Context, observation: Observation, diff: Diff) -> tuple
     if diff.replaced:
         found += check_create(ctx.kind, ctx.parent, ctx.references)
     elif diff.changes:
-        found += check_values(ctx.kind, ctx.references, diff.changes[0].fields)
+        found += check_values(ctx.kind, ctx.references, diff.changes[0].fields) + unconfirmed_secret(ctx)
     return found
 
 

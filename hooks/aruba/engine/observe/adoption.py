@@ -39,6 +39,10 @@ async def find_named(ctx: Context, path: str, resource_id: str, cloud: CloudPort
         seen = await cloud.get_resource(ctx.tenant, path, resource_id, since, deadline, proof=True)
     if isinstance(seen, Failure):
         return Observation(ResourceState.UNREACHABLE, failure=seen)
+    if seen.live is not None and seen.live.is_mirror:
+        text = f"the annotation {RESOURCE_ID} names the mirror of a {ctx.kind}: adopt the original, in the other VPC"
+        refused = Observation(ResourceState.NOT_OURS, violation=Violation("ResourceMustExist", text))
+        return refused if may_adopt(ctx, resource_id) else not_allowed(ctx)
     if seen.live is None or state_of(ctx, seen.live) is StateClass.GONE:
         doubt = await confirm_not_found(ctx, cloud, resource_id, seen.started, deadline)
         if doubt is not None:

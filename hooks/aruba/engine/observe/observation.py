@@ -86,5 +86,7 @@ class Observation(NamedTuple):
 
 
 def state_of(ctx: Context, live: Live) -> StateClass:
-    """Classifies the state of a resource of this object's kind."""
+    """Classifies the state of a resource of this object's kind. The mirror of another resource counts as none."""
+    if live.is_mirror and ctx.owner_tag not in live.tags and live.id.lower() != ctx.previous.resource_id.lower():
+        return StateClass.GONE
     return classify_state(ctx.kind.states, live.state)

@@ -5,8 +5,9 @@ from __future__ import annotations
 from hooks.aruba.engine.observe.diff import Diff, PendingChange
 from hooks.aruba.engine.observe.values import digest
 from hooks.aruba.engine.read.context import Context, Goal
-from hooks.aruba.engine.read.secrets import UNSENT
+from hooks.aruba.engine.read.secrets import UNSENT, rotated_key
 from hooks.aruba.engine.read.status import Origin
+from hooks.aruba.engine.read.validation import Violation
 from hooks.aruba.model.live import Live
 
 
@@ -24,3 +25,20 @@ def sent_secret(ctx: Context) -> str:
     """Returns `status.sentSecret`. An adopted resource keeps its value until the Secret changes."""
     recorded, version = ctx.previous.id_of("sentSecret"), ctx.secret.version
     return recorded or (f"{version}{UNSENT}" if version and ctx.origin is Origin.ADOPTED else "")
+
+
+def in_every_put(ctx: Context) -> bool:
+    return ctx.kind.rotation is not None and not ctx.kind.rotation.name
+
+
+def unconfirmed_secret(ctx: Context) -> tuple[Violation, ...]:
+    """Forbids a PUT that would replace the value of an adopted resource, which may differ from the Secret's."""
+    named = rotated_key(ctx.kind, ctx.parent.spec)
+    if named is None or not in_every_put(ctx) or sent_secret(ctx) != f"{ctx.secret.version}{UNSENT}":
+        return ()
+    text = (
+        f"every change also sends spec.{named[0].name}, which would replace the value of the adopted resource. "
+        f"To allow that, change the Secret: kubectl -n {ctx.parent.metadata.namespace} annotate secret {named[1].name} "
+        'confirmed="$(date)" --overwrite'
+    )
+    return (Violation("SecretMustBeConfirmed", text),)

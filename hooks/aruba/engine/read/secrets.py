@@ -46,6 +46,8 @@ async def read_secret(field: FieldSpec, key: SecretKey, namespace: str, kube: Ku
     value, version = found
     if not value.strip():  # a server would start without its user data, which cannot be added later
         return Given(fault=f"{named}, whose key is empty: fill it")
+    if field.confidential.plain and not (value.isascii() and value.decode().isprintable()):
+        return Given(fault=f"{named}, whose key has a line break or a character that is not ASCII: remove that")
     return Given(value, version and f"{version}/{key.key}")
 
 

@@ -44,6 +44,7 @@ def validate(kind: Kind, parent: Parent, references: References, shared: Collect
     return (
         *_missing_references(kind, parent.spec, references),
         *_contradictions(kind, parent.spec, references, shared),
+        *_misplaced(kind, references),
     )
 
 
@@ -83,7 +84,8 @@ def _contradictions(kind: Kind, spec: Raw, references: References, shared: Colle
         own = spec.get(field.name)
         if field.many or field.overwrites or not isinstance(own, dict):  # a backup fits another volume too
             continue
-        differing = [o for o in others if o.field != field.name and _leads_elsewhere(own, o.spec.get(field.name))]
+        near = (o for o in others if not (kind.by_name[o.field].remote or kind.by_name[o.field].within))
+        differing = [o for o in near if o.field != field.name and _leads_elsewhere(own, o.spec.get(field.name))]
         if differing:
             yield Violation(_rule(kind, _stem(field), differing), _text(field.name, _path(own), differing))
             others = [other for other in others if other not in differing]
@@ -95,6 +97,18 @@ def _contradictions(kind: Kind, spec: Raw, references: References, shared: Colle
         if differing:
             reason = ("TenantMismatch",) if name == "tenant" else ()
             yield Violation(_rule(kind, name, differing), _text(name, str(own), differing), *reason)
+
+
+def _misplaced(kind: Kind, references: References) -> Iterator[Violation]:
+    for one in references.objects:
+        field, owner = kind.by_name[one.field], one.kind.owner
+        if field.within is None or owner is None:
+            continue
+        for other in references.of(field.within.reference):
+            wanted, has = other.spec.get(field.within.field), one.spec.get(owner.name)
+            if isinstance(wanted, dict) and _leads_elsewhere(wanted, has):
+                text = f"spec.{field.name} names {one}, but {other} needs one of {_stem(owner)} {_path(wanted)!r}"
+                yield Violation(f"{_stem(field)}MustBeIn{_stem(owner)}", text)
 
 
 def _rule(kind: Kind, name: str, differing: list[OtherObject]) -> str:

@@ -1,0 +1,71 @@
+"""Rules for the IPv4 ranges in a spec, as checks and as warnings at apply."""
+
+from __future__ import annotations
+
+from collections.abc import Mapping
+from ipaddress import IPv4Network
+from typing import Any
+
+from pydantic import Field
+
+from hooks.aruba.model.impossible import ADDRESS, PREFIX, matches
+from hooks.aruba.model.kind import Impossible
+
+PRIVATE = tuple(IPv4Network(text) for text in ("10.0.0.0/8", "172.16.0.0/12", "192.168.0.0/16"))
+OCTETS = r"^([0-9]{1,3}\.){3}[0-9]{1,3}"
+CIDR = OCTETS + r"\/[0-9]{1,2}$"
+IS_RANGE = Field(pattern=CIDR, max_length=18)
+RANGE = f"{ADDRESS}/{PREFIX}"
+_PRIVATE = "10[.].*/(0?[89]|[1-3].)|172[.](1[6-9]|2.|3[01])[.].*/(1[2-9]|[23].)|192[.]168[.].*/(1[6-9]|[23].)"
+_OUTSIDE = "is not inside 10.0.0.0/8, 172.16.0.0/12 or 192.168.0.0/16"
+
+
+def range_fault(name: str, text: str | None, *, private: bool = True) -> str | None:
+    """The cloud accepts no host bits, and for subnets only RFC 1918 (api §8.3). The schema checks only the format."""
+    if text is None:
+        return None
+    try:
+        network = IPv4Network(text)
+    except ValueError as error:
+        return f"spec.{name} {text} is not an IPv4 range: {error}"
+    return f"spec.{name} {text} {_OUTSIDE}" if private and not any(map(network.subnet_of, PRIVATE)) else None
+
+
+def range_warnings(name: str, *, private: bool = True) -> tuple[Impossible, ...]:
+    field = f"self.{name}"
+    malformed = Impossible(
+        f"has({field}) && !{matches(field, RANGE)}",
+        f"spec.{name} is not an IPv4 range such as 10.20.1.0/24: it needs four numbers up to 255, and one up to 32",
+    )
+    public = Impossible(f"{valid(field)} && !{matches(field, _PRIVATE)}", f"spec.{name} {_OUTSIDE}")
+    host_bits = Impossible(
+        f"{valid(field)} && {first(field)} % {size(field)} != 0",
+        f"spec.{name} must begin with the first address of its range, as in 10.20.1.0/24",
+    )
+    return (malformed, public, host_bits) if private else (malformed, host_bits)
+
+
+def valid(field: str) -> str:
+    return f"has({field}) && {matches(field, RANGE)}"
+
+
+def number(address: str) -> str:
+    return f"[{address}.split('.')].map(o, ((int(o[0]) * 256 + int(o[1])) * 256 + int(o[2])) * 256 + int(o[3]))[0]"
+
+
+def first(field: str) -> str:
+    return number(f"{field}.split('/')[0]")
+
+
+def size(field: str) -> str:
+    return f"{[2**bits for bits in range(32, -1, -1)]}[int({field}.split('/')[1])]"
+
+
+def subnet_range(status: Mapping[str, Any]) -> str | None:
+    """Returns the range of a Subnet from its status, which has that of a Basic one too."""
+    return status.get("cidr") or None
+
+
+def one_of(reference: str, field: str) -> tuple[str, str, str]:
+    """Returns the CEL rule for a range that a reference to a Subnet can supply."""
+    return f"has(self.{reference}) != has(self.{field})", f"set either {reference} or {field}", ""

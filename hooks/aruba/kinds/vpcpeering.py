@@ -1,0 +1,55 @@
+"""VPCPeering: joins two VPCs. The cloud shows a mirror of it in the other VPC, which goes with it (api §8.16)."""
+
+from __future__ import annotations
+
+from typing import Annotated
+
+from hooks.aruba.model.kind import Check, Collection, Impossible, Kind, Names, Put
+from hooks.aruba.model.marks import At, Column, Remote, To
+from hooks.aruba.model.schema import CommonStatus, InVpcSpec, Ref
+
+SAME_VPC = "spec.remoteVpcReference names the same VPC as spec.vpcReference: name the other one"
+
+
+class VPCPeeringSpec(InVpcSpec):
+    """Joins two VPCs in both directions. Traffic also needs a VPCPeeringRoute."""
+
+    vpcReference: Annotated[Ref, To("VPC"), Column("VPC")]
+    """The VPC that this peering belongs to."""
+    remoteVpcReference: Annotated[Ref, To("VPC"), At("remoteVpc"), Remote(), Column("Remote VPC")]
+    """The other VPC, in any Project of the tenant. It needs no peering of its own."""
+
+
+class VPCPeeringStatus(CommonStatus):
+    """Observed state of a VPCPeering."""
+
+
+def vpcs_must_differ(spec: VPCPeeringSpec) -> str | None:
+    return SAME_VPC if spec.vpcReference == spec.remoteVpcReference else None
+
+
+_SAMPLE = {
+    "vpcReference": {"name": "shop-net", "namespace": "default"},
+    "remoteVpcReference": {"name": "shop-tools", "namespace": "default"},
+}
+
+VPC_PEERING = Kind(
+    names=Names("VPCPeering", "vpcpeerings", "vpcpeer", "aruvpcpeer"),
+    spec=VPCPeeringSpec,
+    status=VPCPeeringStatus,
+    collection=Collection("/projects/{project}/providers/Aruba.Network/vpcs/{vpc}/vpcPeerings"),
+    located=False,
+    group="connectivity",
+    changes=(Put(("tags",), metadata=("name", "tags")),),
+    checks=(Check(("remoteVpcReference",), vpcs_must_differ),),
+    impossible=(Impossible("self.vpcReference == self.remoteVpcReference", SAME_VPC),),
+    sample=_SAMPLE,
+    sample_needs={"remoteVpcReference": {}},
+    full_sample={
+        "tenant": "ARU-000001",
+        "region": "ITBG-Bergamo",
+        "tags": ["shop"],
+        "projectReference": {"name": "shop-prod", "namespace": "default"},
+        **_SAMPLE,
+    },
+)

@@ -1,0 +1,96 @@
+"""VPCPeeringRoute: joins one subnet of each VPC of a peering. The API knows subnets by their ranges (api §8.16)."""
+
+from __future__ import annotations
+
+from typing import Annotated
+
+from hooks.aruba.kinds.elasticip import Period, billing_period
+from hooks.aruba.kinds.ranges import IS_RANGE, one_of, range_fault, range_warnings, subnet_range
+from hooks.aruba.model.kind import Check, Collection, Kind, Names, Put, Refusal
+from hooks.aruba.model.marks import At, Column, Inherited, Seen, Supplies, To, Within
+from hooks.aruba.model.schema import CommonStatus, InVpcSpec, Ref
+
+
+class VPCPeeringRouteSpec(InVpcSpec):
+    """Lets two subnets of peered VPCs reach each other."""
+
+    peeringReference: Annotated[Ref, To("VPCPeering"), Column("Peering")]
+    """The VPCPeering that this route belongs to."""
+    vpcReference: Annotated[Ref | None, To("VPC"), Inherited("peeringReference")] = None
+    """The VPC of that peering, which is also the default."""
+    localSubnetReference: Annotated[
+        Ref | None, To("Subnet"), Supplies("localCIDR", subnet_range), Within("peeringReference", "vpcReference")
+    ] = None
+    """A Subnet of that VPC."""
+    remoteSubnetReference: Annotated[
+        Ref | None, To("Subnet"), Supplies("remoteCIDR", subnet_range), Within("peeringReference", "remoteVpcReference")
+    ] = None
+    """A Subnet of the other VPC."""
+    localCIDR: Annotated[str | None, At("localNetworkAddress"), IS_RANGE] = None
+    """Instead of the reference: the exact range of a subnet without an object."""
+    remoteCIDR: Annotated[str | None, At("remoteNetworkAddress"), IS_RANGE] = None
+    """The same for the other VPC."""
+    billingPeriod: Annotated[Period, At("billingPlan.billingPeriod"), Seen(billing_period)] = "Hour"
+    """Billing period of the route."""
+
+
+class VPCPeeringRouteStatus(CommonStatus):
+    """Observed state of a VPCPeeringRoute."""
+
+    localCIDR: Annotated[str | None, At("localNetworkAddress"), Column("Local")] = None
+    """Range of the local subnet."""
+    remoteCIDR: Annotated[str | None, At("remoteNetworkAddress"), Column("Remote")] = None
+    """Range of the remote subnet."""
+
+
+def ranges_must_be_valid(spec: VPCPeeringRouteSpec) -> str | None:
+    return range_fault("localCIDR", spec.localCIDR) or range_fault("remoteCIDR", spec.remoteCIDR)
+
+
+def local_subnet(spec: VPCPeeringRouteSpec) -> str | None:
+    text = "Set spec.localCIDR to the exact range of a subnet in the VPC of the peering"
+    return None if spec.localSubnetReference else text
+
+
+def remote_subnet(spec: VPCPeeringRouteSpec) -> str | None:
+    text = "Set spec.remoteCIDR to the exact range of a subnet in the other VPC"
+    return None if spec.remoteSubnetReference else text
+
+
+_SAMPLE = {
+    "peeringReference": {"name": "shop-peering", "namespace": "default"},
+    "localSubnetReference": {"name": "shop-front", "namespace": "default"},
+    "remoteSubnetReference": {"name": "shop-tools", "namespace": "default"},
+}
+
+VPC_PEERING_ROUTE = Kind(
+    names=Names("VPCPeeringRoute", "vpcpeeringroutes", "vpcpeerrt", "aruvpcpeerrt"),
+    spec=VPCPeeringRouteSpec,
+    status=VPCPeeringRouteStatus,
+    collection=Collection(
+        "/projects/{project}/providers/Aruba.Network/vpcs/{vpc}/vpcPeerings/{vpcpeering}/vpcPeeringRoutes"
+    ),
+    located=False,
+    group="connectivity",
+    changes=(Put(("tags",), metadata=("name", "tags")),),
+    checks=(Check(("localCIDR", "remoteCIDR"), ranges_must_be_valid),),
+    impossible=(*range_warnings("localCIDR"), *range_warnings("remoteCIDR")),
+    cel=(one_of("localSubnetReference", "localCIDR"), one_of("remoteSubnetReference", "remoteCIDR")),
+    refusals=(Refusal("LocalNetworkAddress", local_subnet), Refusal("RemoteNetworkAddress", remote_subnet)),
+    sample=_SAMPLE,
+    sample_needs={
+        "remoteSubnetReference": {
+            "cidr": "10.30.1.0/24",
+            "vpcReference": {"name": "shop-tools", "namespace": "default"},
+        }
+    },
+    full_sample={
+        "tenant": "ARU-000001",
+        "region": "ITBG-Bergamo",
+        "tags": ["shop"],
+        "projectReference": {"name": "shop-prod", "namespace": "default"},
+        "vpcReference": {"name": "shop-net", "namespace": "default"},
+        **_SAMPLE,
+        "billingPeriod": "Hour",
+    },
+)

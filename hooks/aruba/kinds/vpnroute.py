@@ -1,0 +1,79 @@
+"""VPNRoute: joins a subnet and a range behind the peer of a tunnel (api §8.17)."""
+
+from __future__ import annotations
+
+from typing import Annotated
+
+from hooks.aruba.kinds.ranges import IS_RANGE, one_of, range_fault, range_warnings, subnet_range
+from hooks.aruba.model.kind import Check, Collection, Kind, Names, Put, Refusal
+from hooks.aruba.model.live import Live
+from hooks.aruba.model.marks import At, Column, Inherited, Seen, Supplies, To, Within
+from hooks.aruba.model.schema import CommonStatus, LocatedSpec, Ref
+
+_SHAPES = ("cloudSubnet", "cloudSubnet.cidr", "cloudSubnet.properties.network.address", "cloudSubnet.network.address")
+
+
+def cloud_subnet(live: Live) -> str | None:
+    """Responses have the range, a reference with the range, or the whole subnet in one of two forms."""
+    return next((shown for shown in map(live.get, _SHAPES) if shown and isinstance(shown, str)), None)
+
+
+class VPNRouteSpec(LocatedSpec):
+    """Lets a subnet and a remote network reach each other through a tunnel."""
+
+    projectReference: Annotated[Ref | None, To("Project"), Inherited("tunnelReference")] = None
+    """The Project that this resource belongs to. The default is the Project of the tunnel."""
+    tunnelReference: Annotated[Ref, To("VPNTunnel"), Column("Tunnel")]
+    """The VPNTunnel that this route belongs to."""
+    subnetReference: Annotated[
+        Ref | None, To("Subnet"), Supplies("localCIDR", subnet_range), Within("tunnelReference", "vpcReference")
+    ] = None
+    """A Subnet of the tunnel's VPC."""
+    localCIDR: Annotated[str | None, At("cloudSubnet"), Seen(cloud_subnet), IS_RANGE] = None
+    """Instead of the reference: the exact range of a subnet without an object, such as the nodes of a KaaS."""
+    remoteCIDR: Annotated[str, At("onPremSubnet"), IS_RANGE, Column("Remote")]
+    """Range of the network behind the peer."""
+
+
+class VPNRouteStatus(CommonStatus):
+    """Observed state of a VPNRoute."""
+
+    localCIDR: Annotated[str | None, Seen(cloud_subnet), Column("Local")] = None
+    """Range of the subnet."""
+
+
+def ranges_must_be_valid(spec: VPNRouteSpec) -> str | None:
+    return range_fault("localCIDR", spec.localCIDR) or range_fault("remoteCIDR", spec.remoteCIDR, private=False)
+
+
+def routable_subnet(spec: VPNRouteSpec) -> str:
+    field = "subnetReference" if spec.subnetReference else "localCIDR"
+    return f"Set spec.{field} to a subnet of the tunnel's VPC, but not to the one that the tunnel made"
+
+
+_SAMPLE = {
+    "tunnelReference": {"name": "shop-office", "namespace": "default"},
+    "subnetReference": {"name": "shop-front", "namespace": "default"},
+    "remoteCIDR": "192.168.129.0/24",
+}
+
+VPN_ROUTE = Kind(
+    names=Names("VPNRoute", "vpnroutes", "vpnrt", "aruvpnrt"),
+    spec=VPNRouteSpec,
+    status=VPNRouteStatus,
+    collection=Collection("/projects/{project}/providers/Aruba.Network/vpnTunnels/{vpntunnel}/vpnRoutes"),
+    group="connectivity",
+    changes=(Put(("tags",)),),
+    checks=(Check(("localCIDR", "remoteCIDR"), ranges_must_be_valid),),
+    impossible=(*range_warnings("localCIDR"), *range_warnings("remoteCIDR", private=False)),
+    cel=(one_of("subnetReference", "localCIDR"),),
+    refusals=(Refusal("CloudSubnet", routable_subnet),),
+    sample=_SAMPLE,
+    full_sample={
+        "tenant": "ARU-000001",
+        "region": "ITBG-Bergamo",
+        "tags": ["shop"],
+        "projectReference": {"name": "shop-prod", "namespace": "default"},
+        **_SAMPLE,
+    },
+)

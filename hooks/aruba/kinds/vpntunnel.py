@@ -1,0 +1,141 @@
+"""VPNTunnel: an IPsec tunnel to another site. Reads do not return its key, so every PUT has it (api §8.17)."""
+
+from __future__ import annotations
+
+import re
+from datetime import timedelta
+from typing import Annotated
+
+from pydantic import Field
+
+from hooks.aruba.kinds import ipsec
+from hooks.aruba.kinds.elasticip import Period, billing_period
+from hooks.aruba.kinds.ipsec import CLIENT
+from hooks.aruba.kinds.ranges import IS_RANGE, range_fault, range_warnings
+from hooks.aruba.model.impossible import ADDRESS, matches
+from hooks.aruba.model.kind import Check, Collection, Impossible, Kind, Names, Part, Put, Refusal, Rotate, Translation
+from hooks.aruba.model.marks import PASSWORD, At, Column, Confidential, Exclusive, Of, Seen, To
+from hooks.aruba.model.schema import InVpcSpec, Ref, RotatingStatus, Schema, SecretKey
+
+_SITE = Field(min_length=1, max_length=255)
+NO_ADDRESS = "spec.peerAddress must be an IPv4 address such as 203.0.113.1, not a name or a range"
+
+
+class KeyFrom(Schema):
+    """Where the key comes from."""
+
+    secretKeyRef: Annotated[SecretKey, Confidential(f"{CLIENT}.psk.secret", PASSWORD, plain=True)]
+    """A key of a Secret with the type arubacloud.com/password. A new value is sent."""
+
+
+class Psk(Schema):
+    """How the two sites recognise each other."""
+
+    cloudSite: Annotated[str, At(f"{CLIENT}.psk.cloudSite"), _SITE]
+    """Identifier of this side."""
+    onPremSite: Annotated[str, At(f"{CLIENT}.psk.onPremSite"), _SITE]
+    """Identifier of the peer."""
+    secretFrom: KeyFrom | None = None
+    """The pre-shared key. Every change sends it, so an adopted tunnel changes only after the Secret has."""
+
+
+class VPNTunnelSpec(InVpcSpec):
+    """An IKEv2 tunnel between a VPC and another site. Ready does not mean that the peer is connected."""
+
+    vpcReference: Annotated[Ref, To("VPC"), At("ipConfigurations.vpc")]
+    """The VPC of the tunnel."""
+    elasticIPReference: Annotated[Ref, To("ElasticIP"), At("ipConfigurations.publicIp"), Exclusive()]
+    """The address that the peer connects to."""
+    cidr: Annotated[str, At("ipConfigurations.subnet.cidr"), IS_RANGE]
+    """Free private range for the subnet that the tunnel makes."""
+    peerAddress: Annotated[str, At(f"{CLIENT}.peerClientPublicIp"), Field(max_length=255), Column("Peer")]
+    """Public IPv4 address of the peer."""
+    psk: Psk
+    """How the two sites recognise each other."""
+    ike: ipsec.Ike | None = None
+    """The key exchange."""
+    esp: ipsec.Esp | None = None
+    """The encryption of the traffic."""
+    billingPeriod: Annotated[Period, At("billingPlan.billingPeriod"), Seen(billing_period)] = "Hour"
+    """Billing period of the tunnel."""
+
+
+class VPNTunnelStatus(RotatingStatus):
+    """Observed state of a VPNTunnel."""
+
+    publicIP: Annotated[str | None, Of("elasticIPReference", "address"), Column("Public IP")] = None
+    """The address that the peer connects to."""
+
+
+def cidr_must_be_valid(spec: VPNTunnelSpec) -> str | None:
+    return range_fault("cidr", spec.cidr)
+
+
+def peer_must_be_an_address(spec: VPNTunnelSpec) -> str | None:
+    return None if re.fullmatch(ADDRESS, spec.peerAddress) else NO_ADDRESS
+
+
+def key_required(spec: VPNTunnelSpec) -> str | None:
+    text = f"each request for a tunnel needs its key: name a Secret of the type {PASSWORD} in spec.psk.secretFrom"
+    return None if spec.psk.secretFrom else text
+
+
+def free_range(spec: VPNTunnelSpec) -> str:
+    return f"Set spec.cidr to a private range that no subnet of the VPC overlaps with, instead of {spec.cidr}"
+
+
+def another_key(spec: VPNTunnelSpec) -> str | None:
+    named = spec.psk.secretFrom
+    return f"Put another key into the Secret {named.secretKeyRef.name} of spec.psk.secretFrom" if named else None
+
+
+_CHANGING = ("tags", "peerAddress", "psk.cloudSite", "psk.onPremSite", *ipsec.FIELDS)
+_SAMPLE = {
+    "vpcReference": {"name": "shop-net", "namespace": "default"},
+    "elasticIPReference": {"name": "shop-vpn", "namespace": "default"},
+    "cidr": "10.20.255.0/24",
+    "peerAddress": "203.0.113.1",
+    "psk": {
+        "cloudSite": "cloud",
+        "onPremSite": "office",
+        "secretFrom": {"secretKeyRef": {"name": "shop-password", "key": "password"}},
+    },
+}
+
+VPN_TUNNEL = Kind(
+    names=Names("VPNTunnel", "vpntunnels", "vpntun", "aruvpntun"),
+    spec=VPNTunnelSpec,
+    status=VPNTunnelStatus,
+    collection=Collection("/projects/{project}/providers/Aruba.Network/vpnTunnels"),
+    group="connectivity",
+    fixed={"vpnType": "Site-To-Site", "vpnClientProtocol": "ikev2"},
+    parts=(Part("ipConfigurations.subnet.name", "ipConfigurations.subnet.uri"),),
+    changes=(Put(_CHANGING, body=("vpnType", "vpnClientProtocol", CLIENT)), Rotate("psk.secretFrom.secretKeyRef")),
+    translation=Translation(ipsec.with_defaults, lambda live: live, dict),
+    checks=(
+        Check(("cidr",), cidr_must_be_valid),
+        Check(("peerAddress",), peer_must_be_an_address),
+        Check(ipsec.FIELDS, ipsec.settings_must_be_known),
+        Check(_CHANGING, key_required),
+    ),
+    impossible=(
+        *range_warnings("cidr"),
+        Impossible(f"!{matches('self.peerAddress', ADDRESS)}", NO_ADDRESS),
+        *ipsec.IMPOSSIBLE,
+        Impossible("!has(self.psk.secretFrom)", f"spec.psk.secretFrom must name a Secret of the type {PASSWORD}"),
+    ),
+    refusals=(Refusal("overlaps", free_range), Refusal(r"Psk\.Secret|confidential", another_key)),
+    patience=timedelta(minutes=20),
+    sample=_SAMPLE,
+    sample_needs={"elasticIPReference": {}},
+    full_sample={
+        "tenant": "ARU-000001",
+        "region": "ITBG-Bergamo",
+        "tags": ["shop"],
+        "projectReference": {"name": "shop-prod", "namespace": "default"},
+        **_SAMPLE,
+        "ike": {"encryption": "aes256", "hash": "sha256", "dhGroup": "14", "lifetime": 86400},
+        "esp": {"encryption": "aes256", "hash": "sha256", "pfs": "dh-group14", "lifetime": 3600},
+        "billingPeriod": "Hour",
+    },
+)

@@ -1,0 +1,59 @@
+"""`plan` with peerings and tunnels, and their requests against the OpenAPI file."""
+
+from __future__ import annotations
+
+from typing import Any
+
+import pytest
+
+from tests.fakes.contract.oracle import faults_of_request
+from tests.support import kinds
+from tests.support.adoption import key
+from tests.support.databases import word
+from tests.support.edits import edit, up_to_date
+from tests.support.running_system import running_system
+from tests.unit.cli.test_plan_report import codes, plan
+
+Object = dict[str, Any]
+ROUTES = ("VPCPeeringRoute", "VPNRoute")
+ALL = ("VPCPeering", "VPNTunnel", *ROUTES)
+pytestmark = pytest.mark.kinds(*ROUTES)
+
+
+def everything() -> list[Object]:
+    return list({key(item): item for kind in ROUTES for item in (*kinds.needs(kind), kinds.subject(kind))}.values())
+
+
+async def test_a_plan_foresees_a_life_with_the_mirror_and_the_subnet_of_the_tunnel() -> None:
+    async with running_system() as system:
+        items = everything()
+        made = await plan(system, *items)
+        assert (codes(made), made.summary.startswith(f"Plan: {len(items)} to add")) == ((0, 2), True), made.lines
+        await system.apply(*items)
+        await system.until(system.all_active)
+        assert codes(await plan(system, *items)) == (0, 0)
+        made = await plan(system, kinds.subject("VPNTunnel", peerAddress="203.0.113.9"))
+        assert ("203.0.113.9" in str(made.lines), word(0) in str([made.lines, made.data])) == (True, False)
+        made = await plan(system, *items, delete=True)
+        assert (codes(made), f"{len(items)} to destroy" in made.summary) == ((0, 2), True), made.lines
+
+
+async def test_a_plan_foresees_routes_of_a_subnet_whose_range_the_platform_chooses() -> None:
+    items = everything()
+    for subnet in (item for item in items if item["kind"] == "Subnet"):
+        subnet["spec"] = {"vpcReference": subnet["spec"]["vpcReference"]}
+    async with running_system() as system:
+        made = await plan(system, *items)
+        assert (codes(made), made.summary.startswith(f"Plan: {len(items)} to add")) == ((0, 2), True), made.lines
+
+
+async def test_the_openapi_file_declares_every_request() -> None:
+    async with running_system() as system:
+        await system.apply(*everything())
+        await system.until(system.all_active)
+        for kind in ALL:
+            await edit(system, kind, "tags", ["other"])
+            await system.until(lambda kind=kind: up_to_date(system, kind))
+        writes = [call for call in await system.writes() if "/vpn" in call["path"] or "/vpcPeer" in call["path"]]
+        assert sorted(call["method"] for call in writes) == ["POST"] * 4 + ["PUT"] * 4
+        assert [fault for call in writes for fault in faults_of_request(call, "network-provider.json")] == []

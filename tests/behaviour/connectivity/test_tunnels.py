@@ -1,0 +1,161 @@
+"""Tunnels: their key, their settings, their own subnet, and the ranges of their routes."""
+
+from __future__ import annotations
+
+import asyncio
+import json
+from typing import Any
+
+import pytest
+
+from hooks.aruba.model.marks import USER_DATA
+from hooks.simulator.timings import FAST, Timings
+from hooks.simulator.transitions import AfterSeconds
+from tests.kinds.data.vpntunnel import ESP, IKE, put
+from tests.support import kinds
+from tests.support.adoption import adopted_subject, orphaned_resources
+from tests.support.checks import no_refusals
+from tests.support.console import last_call
+from tests.support.databases import set_password, until_reason, word
+from tests.support.edits import edit, up_to_date
+from tests.support.history import recording, walk
+from tests.support.importing import imported
+from tests.support.running_system import running_system
+from tests.support.system import ALL_EVENTS, System
+
+Object = dict[str, Any]
+pytestmark = pytest.mark.kinds("VPNRoute")
+TUNNEL = "VPNTunnel"
+TALKATIVE = {**ALL_EVENTS, "ARUBA_LOG_LEVEL": "debug"}
+
+
+def key(system: System, tunnel: str) -> str:
+    return system.simulator.world.store.find(tunnel).hidden["key"]
+
+
+async def arrives(system: System, tunnel: str, text: str) -> None:
+    async def arrived() -> bool:
+        return key(system, tunnel) == text and await up_to_date(system, TUNNEL)
+
+    await system.until(arrived)
+
+
+async def shown_anywhere(system: System) -> str:
+    return json.dumps([await system.objects(), await system.events()]) + system.log.getvalue()
+
+
+async def test_the_key_is_in_every_request_follows_its_secret_and_is_never_shown() -> None:
+    async with running_system(environ=TALKATIVE) as system:
+        await system.quirks(putResetsOmitted=True)
+        made = await kinds.active(system, TUNNEL)
+        assert key(system, made) == word(0)
+        since = await last_call(system)
+        await set_password(system, word(1))
+        await arrives(system, made, word(1))
+        await edit(system, TUNNEL, "tags", ["other"])
+        await asyncio.sleep(90)
+        assert ([call["method"] for call in await system.writes(since)], key(system, made)) == (["PUT"] * 2, word(1))
+
+        await system.quirks(refusalQuotesKey=True)
+        await set_password(system, word(2))
+        await asyncio.sleep(60)
+        assert "Put another key into the Secret password" in (await system.status(TUNNEL, "shop"))["message"]
+        assert "Canary" not in await shown_anywhere(system)
+
+
+@pytest.mark.parametrize(
+    ("text", "more", "told"),
+    [(f"{word()}\n", {}, "has a line break"), (word(), {"kind": USER_DATA}, "none with the type")],
+)
+async def test_an_unusable_key_is_not_sent(text: str, more: Object, told: str) -> None:
+    async with running_system() as system:
+        tunnel = await kinds.prepared(system, TUNNEL)
+        await set_password(system, text, **more)
+        await system.apply(tunnel)
+        await asyncio.sleep(30)
+        assert told in (await system.status(TUNNEL, "shop"))["message"]
+        assert await kinds.posts(system, TUNNEL) == []
+
+
+@pytest.mark.quick
+async def test_an_adopted_tunnel_keeps_its_key_until_its_secret_changes() -> None:
+    async with running_system() as system:
+        made = await adopted_subject(system, TUNNEL)
+        system.simulator.world.store.find(made).hidden["key"] = "from-the-console"
+        since = await last_call(system)
+        await edit(system, TUNNEL, "tags", ["other"])
+        assert "annotate secret password" in await until_reason(system, TUNNEL, "IntentionValidationFailed")
+        await asyncio.sleep(60)
+        assert await system.writes(since) == []
+        await set_password(system, word(1))
+        await arrives(system, made, word(1))
+        assert len(await system.writes(since)) == 1
+
+
+async def test_a_tunnel_without_a_secret_is_not_changed() -> None:
+    async with running_system() as system:
+        await kinds.active(system, TUNNEL)
+        since = await last_call(system)
+        await system.patch(TUNNEL, "shop", {"spec": {"tags": ["other"], "psk": {"secretFrom": None}}})
+        assert "spec.psk.secretFrom" in await until_reason(system, TUNNEL, "IntentionValidationFailed")
+        assert await system.writes(since) == []
+
+
+async def test_settings_start_with_defaults_and_change_in_one_request() -> None:
+    ike = {"encryption": "aes128gcm128", "hash": "sha512", "dhGroup": "19", "lifetime": 7200}
+    ike |= {"dpdAction": "clear", "dpdInterval": 10, "dpdTimeout": 40}
+    esp = {"encryption": "chacha20poly1305", "hash": "sha384", "pfs": "disable", "lifetime": 1800}
+    changed = {"ike": ike, "esp": esp, "psk": {"cloudSite": "here", "onPremSite": "there"}}
+    async with running_system() as system:
+        tunnel = await kinds.prepared(system, TUNNEL)
+        del tunnel["spec"]["ike"], tunnel["spec"]["esp"]
+        await system.apply(tunnel)
+        await system.until(system.all_active)
+        [post], since = await kinds.posts(system, TUNNEL), await last_call(system)
+        sent = post["requestBody"]["properties"]["vpnClientSettings"]
+        assert (sent["ike"], sent["esp"]) == (IKE, ESP)
+        await system.patch(TUNNEL, "shop", {"spec": changed})
+        await system.until(lambda: up_to_date(system, TUNNEL))
+        assert [call["requestBody"]["properties"] for call in await system.writes(since)] == [put(changed)]
+
+
+async def test_a_tunnel_that_takes_a_quarter_of_an_hour_never_fails() -> None:
+    slow = Timings({**FAST.paces, TUNNEL: {"create": AfterSeconds(900)}})
+    async with running_system(timings=slow) as system:
+        tunnel = await kinds.prepared(system, TUNNEL)
+        async with recording(system) as history:
+            await system.apply(tunnel)
+            await system.until(system.all_active, within=1000, every=10)
+        assert "Failed" not in walk(history.of(TUNNEL, "shop"))
+
+
+async def test_the_vpc_and_the_address_wait_for_the_tunnel_which_takes_its_subnet_along() -> None:
+    async with running_system() as system:
+        await kinds.active(system, "VPNRoute")
+        await system.delete("VPC", "shop")
+        await system.delete("ElasticIP", "tunnel")
+        await asyncio.sleep(30)
+        assert await kinds.deletes(system) == []
+        await system.delete(TUNNEL, "shop")
+        await asyncio.sleep(30)
+        assert [row["kind"] for row in await system.resources()] == ["Project"]
+        await no_refusals(system)
+
+
+@pytest.mark.parametrize("shape", ["text", "resource", "flat"])
+async def test_the_subnet_of_a_route_is_read_in_every_shape(shape: str) -> None:
+    async with running_system() as system:
+        await system.quirks(cloudSubnet=shape)
+        ids = await orphaned_resources(system, *kinds.needs("VPNRoute"), kinds.subject("VPNRoute"))
+        made, items = await imported(system, ids["Project", "shop"])
+        assert (made.left, len(items)) == ((), len(ids))
+        assert [item["spec"]["subnetReference"]["name"] for item in items if item["kind"] == "VPNRoute"] == ["shop"]
+
+
+async def test_a_route_to_the_subnet_of_the_tunnel_gets_advice() -> None:
+    async with running_system() as system:
+        route = await kinds.prepared(system, "VPNRoute")
+        del route["spec"]["subnetReference"]
+        route["spec"]["localCIDR"] = kinds.subject(TUNNEL)["spec"]["cidr"]
+        await system.apply(route)
+        assert "Set spec.localCIDR to a subnet" in await until_reason(system, "VPNRoute", "ValidationFailed")

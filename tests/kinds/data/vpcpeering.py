@@ -1,0 +1,33 @@
+from tests.kinds.data import (
+    CONSOLE_TAGS,
+    ELSEWHERE,
+    IN_PROJECT,
+    OTHER_TENANT,
+    SECOND,
+    SHOP,
+    TAGS,
+    Fixed,
+    KindData,
+    by_rule,
+)
+from tests.support.manifests import ref
+
+DATA = KindData(
+    plural="vpcpeerings",
+    spec={**IN_PROJECT, "tags": ["backbone"], "vpcReference": SHOP, "remoteVpcReference": ref("remote")},
+    own={"remoteVpcReference": {}},
+    fixed={
+        "region": Fixed(by_rule("ITBG-Other", "RegionMustMatchVPC")),
+        "projectReference": Fixed(OTHER_TENANT),
+        "vpcReference": Fixed(by_rule(ELSEWHERE, "ProjectMustMatchVPC"), SECOND),
+        "remoteVpcReference": Fixed(by_rule(SHOP, "VpcsMustDiffer"), SECOND),
+    },
+    edits={"tags": TAGS},
+    spelled={},
+    drift=(CONSOLE_TAGS, "PUT"),
+    recreated=True,
+    put=lambda _: {},
+    parts=1,
+    in_path=("projectReference", "vpcReference"),
+    columns=(("VPC", ".spec.vpcReference.name", 0), ("Remote VPC", ".spec.remoteVpcReference.name", 0)),
+)

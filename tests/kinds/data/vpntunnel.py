@@ -1,0 +1,69 @@
+from tests.kinds.data import (
+    CONSOLE_TAGS,
+    ELSEWHERE,
+    IN_PROJECT,
+    LOWER_CASE_REGION,
+    OTHER_TENANT,
+    SECOND,
+    SHOP,
+    TAGS,
+    Fixed,
+    KindData,
+    Object,
+    by_rule,
+)
+from tests.support.manifests import ref
+
+IKE = {"encryption": "aes256", "hash": "sha256", "dhGroup": "14", "lifetime": 86400}
+IKE |= {"dpdAction": "restart", "dpdInterval": 30, "dpdTimeout": 120}
+ESP = {"encryption": "aes256", "hash": "sha256", "pfs": "dh-group14", "lifetime": 3600}
+SITES = {"cloudSite": "cloud", "onPremSite": "office"}
+SPEC = {
+    **IN_PROJECT,
+    "tags": ["office"],
+    "vpcReference": SHOP,
+    "elasticIPReference": ref("tunnel"),
+    "cidr": "10.99.0.0/24",
+    "peerAddress": "203.0.113.1",
+    "psk": {**SITES, "secretFrom": {"secretKeyRef": {"name": "password", "key": "password"}}},
+    "ike": IKE,
+    "esp": ESP,
+    "billingPeriod": "Hour",
+}
+
+
+def put(given: Object) -> Object:
+    spec = SPEC | given
+    psk = {name: spec["psk"][name] for name in SITES} | {"secret": "***"}  # as the log of calls has it
+    settings = {"peerClientPublicIp": spec["peerAddress"], "ike": spec["ike"], "esp": spec["esp"], "psk": psk}
+    return {"vpnType": "Site-To-Site", "vpnClientProtocol": "ikev2", "vpnClientSettings": settings}
+
+
+DATA = KindData(
+    plural="vpntunnels",
+    spec=SPEC,
+    own={"elasticIPReference": {}},
+    fixed={
+        "region": Fixed(by_rule("ITBG-Other", "RegionMustMatchVPC")),
+        "projectReference": Fixed(OTHER_TENANT),
+        "vpcReference": Fixed(by_rule(ELSEWHERE, "ProjectMustMatchVPC"), SECOND),
+        "elasticIPReference": Fixed(by_rule(ELSEWHERE, "ProjectMustMatchElasticIP"), SECOND),
+        "cidr": Fixed(by_rule("8.8.8.0/24", "CidrMustBeValid"), "10.98.0.0/24"),
+        "billingPeriod": Fixed(good="Month"),
+    },
+    edits={
+        "tags": TAGS,
+        "peerAddress": ("203.0.113.2", "203.0.113.3"),
+        # tests/behaviour/connectivity changes these all at once, which costs less.
+        **dict.fromkeys((*(f"ike.{name}" for name in IKE), *(f"esp.{name}" for name in ESP)), ()),
+        **dict.fromkeys(("psk.cloudSite", "psk.onPremSite", "psk.secretFrom.secretKeyRef"), ()),
+    },
+    spelled=LOWER_CASE_REGION,
+    drift=(CONSOLE_TAGS, "PUT"),
+    recreated=True,
+    put=put,
+    put_has_region=True,
+    unset={"billingPeriod": {"properties": {"billingPlan": {"billingPeriod": "Month"}}}},
+    parts=1,
+    columns=(("Peer", ".spec.peerAddress", 0), ("Public IP", ".status.publicIP", 0)),
+)
