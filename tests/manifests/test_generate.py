@@ -6,6 +6,8 @@ from pathlib import Path
 
 import pytest
 
+from hooks.aruba.kinds import discover
+from hooks.aruba.manifests.samples import stack
 from hooks.cli import generate
 from hooks.manifests.text import is_generated
 from tests.manifests.commands import checkout, run
@@ -29,7 +31,8 @@ def test_generate_creates_all_files(fresh, capsys):
     assert run(generate, "--check", "--root", str(fresh)) == 0
     assert capsys.readouterr().out == ""
     always, many = len(kinds.ALWAYS), len(kinds.KINDS)
-    counts = [(always + 1, 4, many + 2, many + 2, 6, 14), (4, 4, 4, 4, 3, 14)]
+    samples = sum(len(stack(discover(), kind)) for kind in discover())
+    counts = [(always + 1, 4, many + 2, samples, 6, 14), (4, 4, 4, 4, 3, 14)]
     for operator, expected in zip(generate.MANIFESTS, counts, strict=True):
         folders = [(fresh / folder).iterdir() for folder in operator.FOLDERS]
         assert tuple(sum(path.is_file() for path in folder) for folder in folders) == expected

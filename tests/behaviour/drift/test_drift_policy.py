@@ -31,12 +31,14 @@ ELSEWHERE = {
     ("Subnet", "dhcp.enabled"): False,
     **{(kind, "billingPeriod"): "Month" for kind in ("ElasticIP", "KMS", "ContainerRegistry")},
     ("BlockStorage", "sizeGB"): 30,
+    ("VPNTunnel", "peerAddress"): "203.0.113.30",
 }
 EDITED = {
     ("Project", "description"): "words of the owner",
     ("Subnet", "dhcp.enabled"): False,
     **{(kind, "billingPeriod"): "Month" for kind in ("ElasticIP", "KMS", "ContainerRegistry")},
     ("BlockStorage", "sizeGB"): 50,
+    ("VPNTunnel", "peerAddress"): "203.0.113.50",
 }
 """Values set in the console, and values set in the spec later."""
 

@@ -57,8 +57,7 @@ async def test_s02_a_child_waits_until_its_parent_is_ready(kind: str) -> None:
             assert await standing(system, kind) == "Pending/Synchronized"
             assert f"{parent} default/{kinds.name(parent)}" in (await shown(system, kind))["status"]["message"]
             await system.until(system.all_active)
-    needed = {item["kind"] for item in kinds.needs(kind)}
-    ready = max(first(history.of(target, kinds.name(target)), "Active").at for target in needed)
+    ready = max(first(history.of(one["kind"], one["metadata"]["name"]), "Active").at for one in kinds.needs(kind))
     [post] = [call for call in history.calls if creates(call, kind)]
     assert 0 < (when(post) - ready).total_seconds() < 3
 

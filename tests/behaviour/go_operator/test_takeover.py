@@ -179,7 +179,7 @@ async def test_an_object_without_a_resource_creates_one(kind: str) -> None:
 
 
 @pytest.mark.quick
-@pytest.mark.parametrize("kind", kinds.TAGGED)
+@pytest.mark.parametrize("kind", [kind for kind in kinds.TAGGED if kinds.KINDS[kind].rotation is None])
 async def test_drift_from_the_go_operator_is_reported_and_edits_are_applied(kind: str) -> None:
     """The operator does not correct this drift by default. The user's next edit is sent as usual."""
     async with left_by_go(kind, ACTIVE, tags=["left", "over"]) as (system, _, since):

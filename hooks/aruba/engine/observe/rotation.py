@@ -24,7 +24,8 @@ def with_rotation(ctx: Context, diff: Diff, ready: Live | None) -> Diff:
 def sent_secret(ctx: Context) -> str:
     """Returns `status.sentSecret`. An adopted resource keeps its value until the Secret changes."""
     recorded, version = ctx.previous.id_of("sentSecret"), ctx.secret.version
-    return recorded or (f"{version}{UNSENT}" if version and ctx.origin is Origin.ADOPTED else "")
+    existed = ctx.origin in (Origin.ADOPTED, Origin.GO_OPERATOR)
+    return recorded or (f"{version}{UNSENT}" if version and existed else "")
 
 
 def in_every_put(ctx: Context) -> bool:
