@@ -115,8 +115,10 @@ async def test_create_and_delete_contain_every_flag_that_the_api_declares(kind: 
 @pytest.mark.quick
 @pytest.mark.kinds(*kinds.ALL)
 async def test_all_kinds_are_created_and_deleted_together() -> None:
+    needed = (item for kind in kinds.ALL for item in (*kinds.needs(kind), kinds.subject(kind)))
+    items = list({(item["kind"], name_of(item)): item for item in needed}.values())
     async with running_system() as system:
-        await apply_all(system, [kinds.subject(kind) for kind in kinds.ALL], order(2))
-        assert len(await system.resources()) == sum(1 + data(kind).parts for kind in kinds.ALL)
+        await apply_all(system, items, order(2))
+        assert len(await system.resources()) == sum(1 + data(item["kind"]).parts for item in items)
         await delete_all(system, order(3))
         await no_refusals(system)
