@@ -36,6 +36,7 @@ def pytest_configure(config: pytest.Config) -> None:
         "without_grants: adopts or refers across Namespaces with the default settings, so not for privileged kinds",
         "without_consent: creates twice, or under another name or Namespace, so not for a kind that overwrites",
         "usual_bodies: needs tags, a region or a reason of failure, so not for kinds with flat bodies",
+        "own_names: finds a resource by its name, so not for a kind whose names the cloud chooses",
         "quick: runs in `make test` although it starts the whole system; only for one kind if it takes several",
         "sweep: runs in `make sweep`, not in `make test`",
     ):
@@ -46,7 +47,7 @@ def _does_not_apply(item: pytest.Item) -> bool:
     if (name := _kind(item)) is None:
         return False
     kind, marked = System.catalog[name], item.get_closest_marker
-    if kind.collection.flat and marked("usual_bodies"):
+    if (kind.collection.flat and marked("usual_bodies")) or (kind.collection.cloud_names and marked("own_names")):
         return True
     return bool((kind.privileged and marked("without_grants")) or (kind.overwrites and marked("without_consent")))
 

@@ -2,6 +2,7 @@
 apiVersion: kustomize.config.k8s.io/v1beta1
 kind: Kustomization
 resources:
+  - dbaasbackups.yaml
   - dbaasdatabases.yaml
   - dbaases.yaml
   - dbaasgrants.yaml

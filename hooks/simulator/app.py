@@ -22,6 +22,7 @@ from hooks.simulator.compute import routes as compute
 from hooks.simulator.container.kaas import KaaSRules
 from hooks.simulator.container.registry import Registries, RegistryRules
 from hooks.simulator.container.routes import Clusters
+from hooks.simulator.database.backups import DatabaseBackupRules
 from hooks.simulator.database.contents import Contents, Databases, Grants, Users
 from hooks.simulator.database.dbaas import DBaaSRules
 from hooks.simulator.edge import ADMIN, Edge
@@ -29,6 +30,7 @@ from hooks.simulator.errors import ApiError
 from hooks.simulator.network import routes as network
 from hooks.simulator.project.routes import Projects
 from hooks.simulator.project.rules import ProjectRules
+from hooks.simulator.schedule.jobs import JobRules
 from hooks.simulator.security.contents import Endpoints, Flat, KeyRules, KMIPRules
 from hooks.simulator.security.kms import KMSRules, Services
 from hooks.simulator.storage import routes as storage
@@ -89,6 +91,7 @@ def _collections(world: World) -> Mapping[str, Collection | Contents]:
     managed += [Registries(world, RegistryRules()), Services(world, KMSRules())]
     managed += [Flat(world, KeyRules()), Endpoints(world, KMIPRules())]
     managed += [Databases(world), Users(world), Grants(world)]
+    managed += [Collection(world, DatabaseBackupRules()), Collection(world, JobRules())]
     return MappingProxyType({**basic, **{one.kind.name: one for one in managed}})
 
 

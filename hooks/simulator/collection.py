@@ -77,7 +77,7 @@ class Collection:
         metadata, properties = root.inner("metadata"), root.inner("properties")
         name, tags = read_name(self.world, metadata), read_tags(metadata)
         root.check()
-        if not resource.settled:
+        if not resource.settled and resource.state != self.rules.paused:
             raise wrong_state()
         self.rules.replace(self.world, resource, metadata, properties)
         resource.name, resource.tags = name, tags
@@ -129,12 +129,15 @@ class Collection:
 
     def body(self, resource: Resource) -> Json:
         """Returns the resource as a response shows it."""
-        return {
+        body = {
             "metadata": wire.metadata(self.world, resource, owned=self.rules.owned),
             "status": wire.status(resource),
             "properties": self.rules.properties(self.world, resource) | resource.masks,
             **self.rules.extras(resource),
         }
+        if not resource.alive and (state := self.rules.remains(self.world)):
+            body["status"]["state"] = state
+        return self.rules.shape(body)
 
     def _item(self, resource: Resource) -> Json:
         """Returns the resource as a list shows it."""
@@ -184,7 +187,7 @@ class Collection:
         for item in items:
             self.world.timeline.read(item, now)
         shown = [item for item in items if self.world.listed(item)]
-        if parent is not None and self.world.quirks.deleted_listed:
+        if parent is not None and (self.world.quirks.deleted_listed or self.rules.remains(self.world)):
             shown += [one for one in self.world.store if one.parent is parent and one.kind is self.kind and one.deleted]
         return shown
 
@@ -198,6 +201,8 @@ class Collection:
         if resource.deleted is None:
             return False
         if self.world.quirks.deleted_read == "Deleted" and resource.parent is not None:  # a project has no state
+            return True
+        if self.rules.remains(self.world):
             return True
         flag = request.query.get(self.rules.deleted_flag, "") if self.rules.deleted_flag else ""
         lag = self.world.quirks.deleted_rule_lag if self.kind.name == "SecurityRule" else 0.0

@@ -145,6 +145,14 @@ class Quirks(BaseModel):
     """`shop` and `Shop` are the same database or user."""
     flat_dates: Literal["seconds", "noZone", "null"] | None = None
     """`creationDate` of databases, users and grants has whole seconds, lacks the `Z`, or is null."""
+    database_lag: Seconds = Field(0.0, ge=0)
+    """Seconds in which the backup service does not know a new database. Off: the timing `warmUp` of DBaaSBackup."""
+    database_backup_drops_tags: bool = False
+    """A new backup of a database has no tags."""
+
+    # Scheduled jobs (api §8.18).
+    deleted_job: Literal["Deleted", "Deleting"] | None = None
+    """The state in which a deleted job stays readable and listed for ever."""
 
     # Keys and registries (api §8.20, §8.21).
     kms_order_fails: bool = False

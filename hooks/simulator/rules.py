@@ -45,6 +45,7 @@ class Rules:
     puts: ClassVar[int | None] = 200  # status code of a PUT; None: not supported
     deletes: ClassVar[int] = 202  # status code of a DELETE
     delete_body: ClassVar[bool] = False
+    paused: ClassVar[str | None] = None  # a state that allows a PUT, although the resource is not usable
     parts: ClassVar[tuple[str, ...]] = ()  # child kinds that prevent a deletion
     flags: ClassVar[tuple[str, ...]] = ()  # properties that the quirk `unsafeDefaults` sets if a request omits them
     delete_flags: ClassVar[tuple[str, ...]] = ()  # the same for the query parameters of a DELETE
@@ -95,6 +96,14 @@ class Rules:
     def extras(self, resource: Resource) -> Json:
         """Returns members for a response besides metadata, status and properties."""
         return {}
+
+    def shape(self, body: Json) -> Json:
+        """Returns any response with the resource, if its metadata or status differ from the usual ones."""
+        return body
+
+    def remains(self, world: World) -> str | None:
+        """Returns the state in which a deleted resource stays readable, if it does."""
+        return None
 
     def read(self, world: World, resource: Resource, body: Json, *, listed: bool) -> Json:
         """Returns the response to a GET, or the item of a list, if it differs from the usual body."""

@@ -19,7 +19,8 @@ from hooks.simulator.transitions import AfterReads, AfterSeconds, AtOnce, Progre
 Paces = Mapping[str, Mapping[str, Progress]]
 
 # `createBootable`: create a volume with an image. `action`: change power, elastic IPs, subnets or security groups of a
-# server. `attach`: change its volumes. `warmUp`: the time in which a new DBaaS is `Active` but refuses users.
+# server. `attach`: change its volumes. `warmUp`: the time in which a new DBaaS is `Active` but refuses users,
+# or in which a new database gets no DBaaSBackup.
 OPERATIONS = ("create", "createBootable", "update", "delete", "action", "attach", "warmUp")
 _FALLBACK = {"createBootable": "create", "attach": "action", "action": "update"}
 
@@ -70,6 +71,8 @@ FAST = _table(
     KMSKey={"create": 0.2, "delete": 0.2},
     KMIP={"create": 0.8, "delete": 0.4},
     ContainerRegistry={"create": 0.8, "update": 0.3, "delete": 0.6},
+    ScheduledJob={"create": 0.2, "update": 0.2, "delete": 0.2},
+    DBaaSBackup={"create": 0.4, "delete": 0.4},
     DBaaS={"create": 0.8, "update": 0.3, "delete": 0.6},
     KaaS={"create": 0.8, "update": 0.3, "delete": 0.6},
 )
@@ -95,6 +98,8 @@ REALISTIC = _table(
     KMSKey={"create": 2.0, "delete": 2.0},
     KMIP={"create": 2100.0, "delete": 60.0},
     ContainerRegistry={"create": 1800.0, "update": 60.0, "delete": 300.0},
+    ScheduledJob={"create": 2.0, "update": 1.0, "delete": 2.0},
+    DBaaSBackup={"create": 60.0, "delete": 5.0, "warmUp": 1500.0},
     DBaaS={"create": 840.0, "update": 60.0, "delete": 120.0, "warmUp": 30.0},
     KaaS={"create": 1200.0, "update": 300.0, "delete": 720.0},
 )

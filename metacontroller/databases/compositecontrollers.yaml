@@ -2,6 +2,33 @@
 apiVersion: metacontroller.k8s.io/v1alpha1
 kind: CompositeController
 metadata:
+  name: dbaasbackups.arubacloud.com
+spec:
+  generateSelector: true
+  resyncPeriodSeconds: 300
+  parentResource:
+    apiVersion: arubacloud.com/v1alpha1
+    resource: dbaasbackups
+  hooks:
+    sync:
+      version: v2
+      webhook:
+        url: http://aruba-cloud-operator-hooks.aruba-system.svc:8080/v2/dbaasbackups/sync
+        timeout: 30s
+    finalize:
+      version: v2
+      webhook:
+        url: http://aruba-cloud-operator-hooks.aruba-system.svc:8080/v2/dbaasbackups/finalize
+        timeout: 30s
+    customize:
+      version: v2
+      webhook:
+        url: http://aruba-cloud-operator-hooks.aruba-system.svc:8080/v2/dbaasbackups/customize
+        timeout: 5s
+---
+apiVersion: metacontroller.k8s.io/v1alpha1
+kind: CompositeController
+metadata:
   name: dbaasdatabases.arubacloud.com
 spec:
   generateSelector: true

@@ -7,6 +7,7 @@ rules:
   - apiGroups:
       - arubacloud.com
     resources:
+      - dbaasbackups
       - dbaasdatabases
       - dbaases
       - dbaasgrants
@@ -29,6 +30,7 @@ rules:
     verbs:
       - get
     resourceNames:
+      - dbaasbackups.arubacloud.com
       - dbaasdatabases.arubacloud.com
       - dbaases.arubacloud.com
       - dbaasgrants.arubacloud.com

@@ -9,6 +9,7 @@ rules:
   - apiGroups:
       - arubacloud.com
     resources:
+      - dbaasbackups
       - dbaasdatabases
       - dbaases
       - dbaasgrants
@@ -21,6 +22,7 @@ rules:
   - apiGroups:
       - arubacloud.com
     resources:
+      - dbaasbackups/status
       - dbaasdatabases/status
       - dbaases/status
       - dbaasgrants/status

@@ -2,6 +2,33 @@
 apiVersion: metacontroller.k8s.io/v1alpha1
 kind: CompositeController
 metadata:
+  name: scheduledjobs.arubacloud.com
+spec:
+  generateSelector: true
+  resyncPeriodSeconds: 300
+  parentResource:
+    apiVersion: arubacloud.com/v1alpha1
+    resource: scheduledjobs
+  hooks:
+    sync:
+      version: v2
+      webhook:
+        url: http://aruba-cloud-operator-hooks.aruba-system.svc:8080/v2/scheduledjobs/sync
+        timeout: 30s
+    finalize:
+      version: v2
+      webhook:
+        url: http://aruba-cloud-operator-hooks.aruba-system.svc:8080/v2/scheduledjobs/finalize
+        timeout: 30s
+    customize:
+      version: v2
+      webhook:
+        url: http://aruba-cloud-operator-hooks.aruba-system.svc:8080/v2/scheduledjobs/customize
+        timeout: 5s
+---
+apiVersion: metacontroller.k8s.io/v1alpha1
+kind: CompositeController
+metadata:
   name: volumerestores.arubacloud.com
 spec:
   generateSelector: true

@@ -7,6 +7,7 @@ rules:
   - apiGroups:
       - arubacloud.com
     resources:
+      - scheduledjobs
       - volumerestores
     verbs:
       - get
@@ -26,6 +27,7 @@ rules:
     verbs:
       - get
     resourceNames:
+      - scheduledjobs.arubacloud.com
       - volumerestores.arubacloud.com
   - apiGroups:
       - ''

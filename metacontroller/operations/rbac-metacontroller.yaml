@@ -9,6 +9,7 @@ rules:
   - apiGroups:
       - arubacloud.com
     resources:
+      - scheduledjobs
       - volumerestores
     verbs:
       - get
@@ -18,6 +19,7 @@ rules:
   - apiGroups:
       - arubacloud.com
     resources:
+      - scheduledjobs/status
       - volumerestores/status
     verbs:
       - update

@@ -30,6 +30,7 @@ OPTIONAL = [
     for field in kinds.KINDS[kind].fields
     if field.optional and field.compared and "." not in field.name  # the tests remove whole members of a spec
     if field.name not in supplied(kind)
+    if field.name not in data(kind).paired
 ]
 """Every field of every kind that a manifest can omit, and that the operator compares with the cloud."""
 ELSEWHERE = {"metadata": {"location": {"value": "ITMI-Milan"}}}

@@ -29,7 +29,7 @@ EITHER = "x-kubernetes-int-or-string"
 ANYWHERE = {"type", "description", "default", "nullable", RULES}
 REASONS = {"FieldValueInvalid", "FieldValueForbidden", "FieldValueRequired", "FieldValueDuplicate"}
 FOR_VERSIONS = {"int", "split"}
-CORE = {"has", "size"}
+CORE = {"has", "matches", "size"}
 PYTHON = {"string": str, "integer": int, "number": (int, float), "boolean": bool, "array": list, "object": dict}
 
 

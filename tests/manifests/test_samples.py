@@ -24,5 +24,6 @@ def test_the_samples_are_valid_and_the_full_one_has_every_field(crd_of, kind):
     shown = samples(CATALOG[kind])["full"]["spec"]
     excluded = {"userDataFrom", "snapshotReference", "backupReference"}  # by userData, and by image
     excluded |= {field.supplies.field for field in CATALOG[kind].references if field.supplies}
+    excluded |= {"at", "powerState"}  # by cron, and by the job that switches the server
     assert set(shown) == set(spec["properties"]) - (excluded - set(spec.get("required", ())))
     assert all(node_at(spec, field.name) for field in CATALOG[kind].fields)

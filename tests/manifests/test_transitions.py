@@ -85,6 +85,8 @@ def test_the_immutable_fields_have_a_rule_with_a_message(crd_of, kind):
 def test_the_rules_refuse_only_edits_of_immutable_fields(crd_of, kind, subtests):
     for field in CATALOG[kind].fields:
         with subtests.test(field.name):
+            if field.name in data(kind).paired:
+                continue  # the kind's own rules apply, which have their own tests
             if freedom(CATALOG[kind], field) in (Freedom.FREE, Freedom.REPLACES):
                 can_always_change(crd_of[kind], kind, field.name)
             elif freedom(CATALOG[kind], field) is Freedom.BOUND:

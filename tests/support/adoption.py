@@ -128,6 +128,12 @@ async def _properties(system: System, kind: str) -> Object:
         return await _tunnel(system)
     if kind in ("VPCPeeringRoute", "VPNRoute"):
         spec = {"localCIDR": "192.168.1.0/24", "remoteCIDR": "10.30.1.0/24"} | spec
+    if kind == "ScheduledJob":
+        step = {"resourceUri": (await uris(system, "serverReference", spec["serverReference"]))[0], "httpVerb": "POST"}
+        return data(kind).put({}) | {"steps": [step | {"actionUri": "poweroff"}]}
+    if kind == "DBaaSBackup":
+        service = {"uri": (await uris(system, "dbaasReference", spec["dbaasReference"]))[0]}
+        return {"dataCenter": spec["zone"], "dbaas": service, "database": {"name": "shop"}}
     for field in kinds.KINDS[kind].fields:
         if field.at is not None and field.name in spec and field.name not in ("bootable", "image"):
             value = spec[field.name]

@@ -32,6 +32,7 @@ FIXED = [
     and not field.name.startswith("dhcp.")  # they must fit the range, and have tests of their own
     and field.name not in supplied(kind)
     and not (field.supplies or field.confidential or field.seed or field.on_delete)
+    and (field.name in data(kind).spec or field.name not in data(kind).paired)
 ]
 """Every field of every kind that the cloud shows and that no request can change."""
 
@@ -72,8 +73,14 @@ def _named(kind: str, name: str) -> list[Object]:
             before += [one for one in _named(TARGETS[reference], name) if one not in before]
     if name == "plain":
         item["spec"] = {key: value for key, value in item["spec"].items() if key not in ("bootable", "image")}
+    if kind == "DBaaSDatabase":
+        item["spec"]["name"] = name
     if kind == "Subnet":
         item["spec"]["cidr"] = "192.168.9.0/24"
+    if (kind, name) == ("CloudServer", "second"):  # it cannot share its boot volume and its address
+        item["spec"]["bootVolumeReference"] = dict(SECOND)
+        item["spec"].pop("elasticIPReference", None)
+        before += _named("BlockStorage", name)
     return [*before, item]
 
 

@@ -9,6 +9,7 @@ import yaml
 
 from hooks.aruba.importing import Found, Import, Place, select, survey
 from hooks.aruba.importing.survey import Survey
+from hooks.aruba.model.by_name import unstamped
 from hooks.aruba.settings import Settings
 from hooks.cli.import_.text import stream
 from hooks.cli.shared.cloud import RetryingCloud
@@ -51,7 +52,8 @@ async def check_adoption(system: System, items: list[Object]) -> None:
     ids = {item["status"]["resourceID"] for item in await system.objects()}
     originals = (one for one in system.simulator.world.store if not one.hidden.get("mirror"))
     parts = {own.id for one in originals for own in one.hidden.get("own", ())}
-    assert ids == set(before) - parts
+    named = {key: row["name"] for key, row in before.items() if system.catalog[row["kind"]].collection.by_name}
+    assert set(map(unstamped, ids)) == {named.get(key, key) for key in set(before) - parts}
     await asyncio.sleep(400)  # longer than the interval between two reads
     assert await all_settled(system), await system.told()
     for item in await system.objects():

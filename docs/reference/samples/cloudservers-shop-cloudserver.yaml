@@ -22,7 +22,6 @@ spec:
     name: shop-web1-boot
   dataVolumeReferences:
     - name: shop-web1-data
-  powerState: 'On'
   userData: |
     #cloud-config
     packages: [nginx]

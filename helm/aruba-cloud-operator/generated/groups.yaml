@@ -988,6 +988,7 @@ groups:
   databases:
     apiVersion: arubacloud.com/v1alpha1
     kinds:
+      - DBaaSBackup
       - DBaaSDatabase
       - DBaaS
       - DBaaSGrant
@@ -998,6 +999,7 @@ groups:
           - apiGroups:
               - arubacloud.com
             resources:
+              - dbaasbackups
               - dbaasdatabases
               - dbaases
               - dbaasgrants
@@ -1014,6 +1016,7 @@ groups:
             verbs:
               - get
             resourceNames:
+              - dbaasbackups.arubacloud.com
               - dbaasdatabases.arubacloud.com
               - dbaases.arubacloud.com
               - dbaasgrants.arubacloud.com
@@ -1022,6 +1025,7 @@ groups:
           - apiGroups:
               - arubacloud.com
             resources:
+              - dbaasbackups
               - dbaasdatabases
               - dbaases
               - dbaasgrants
@@ -1034,6 +1038,7 @@ groups:
           - apiGroups:
               - arubacloud.com
             resources:
+              - dbaasbackups/status
               - dbaasdatabases/status
               - dbaases/status
               - dbaasgrants/status
@@ -1044,10 +1049,12 @@ groups:
           - apiGroups:
               - arubacloud.com
             resources:
+              - dbaasbackups
               - dbaasdatabases
               - dbaases
               - dbaasgrants
               - dbaasusers
+              - dbaasbackups/status
               - dbaasdatabases/status
               - dbaases/status
               - dbaasgrants/status
@@ -1060,10 +1067,12 @@ groups:
           - apiGroups:
               - arubacloud.com
             resources:
+              - dbaasbackups
               - dbaasdatabases
               - dbaases
               - dbaasgrants
               - dbaasusers
+              - dbaasbackups/status
               - dbaasdatabases/status
               - dbaases/status
               - dbaasgrants/status
@@ -1075,6 +1084,7 @@ groups:
           - apiGroups:
               - arubacloud.com
             resources:
+              - dbaasbackups
               - dbaasdatabases
               - dbaases
               - dbaasgrants
@@ -1087,6 +1097,32 @@ groups:
               - deletecollection
       compositecontrollers:
         items:
+          - apiVersion: metacontroller.k8s.io/v1alpha1
+            kind: CompositeController
+            metadata:
+              name: dbaasbackups.arubacloud.com
+            spec:
+              generateSelector: true
+              resyncPeriodSeconds: 0
+              parentResource:
+                apiVersion: arubacloud.com/v1alpha1
+                resource: dbaasbackups
+              hooks:
+                sync:
+                  version: v2
+                  webhook:
+                    url: /v2/dbaasbackups/sync
+                    timeout: 30s
+                finalize:
+                  version: v2
+                  webhook:
+                    url: /v2/dbaasbackups/finalize
+                    timeout: 30s
+                customize:
+                  version: v2
+                  webhook:
+                    url: /v2/dbaasbackups/customize
+                    timeout: 5s
           - apiVersion: metacontroller.k8s.io/v1alpha1
             kind: CompositeController
             metadata:
@@ -1193,6 +1229,7 @@ groups:
                     timeout: 5s
       kinds:
         plurals:
+          - dbaasbackups
           - dbaasdatabases
           - dbaases
           - dbaasgrants
@@ -1203,17 +1240,28 @@ groups:
           - DBaaSUser
         impossible:
           - kinds:
-              - DBaaSDatabase
-            when: '!self.name.matches(''^[a-z][a-z0-9_]*$'')'
-            text: 'spec.name may only have lower-case letters, digits and underscores, with a letter first: write _ for
-              a hyphen'
-          - kinds:
+              - DBaaSBackup
               - DBaaSDatabase
               - DBaaS
               - DBaaSGrant
               - DBaaSUser
             when: has(self.projectReference) && [self.projectReference].exists(one, !one.name.matches('^([a-z0-9]([-a-z0-9.]*[a-z0-9])?|)$'))
             text: 'spec.projectReference needs the name of an object: lowercase letters, digits, hyphens and dots'
+          - kinds:
+              - DBaaSBackup
+              - DBaaSGrant
+            when: has(self.databaseReference) && [self.databaseReference].exists(one, !one.name.matches('^([a-z0-9]([-a-z0-9.]*[a-z0-9])?)$'))
+            text: 'spec.databaseReference needs the name of an object: lowercase letters, digits, hyphens and dots'
+          - kinds:
+              - DBaaSBackup
+              - DBaaSGrant
+            when: has(self.dbaasReference) && [self.dbaasReference].exists(one, !one.name.matches('^([a-z0-9]([-a-z0-9.]*[a-z0-9])?|)$'))
+            text: 'spec.dbaasReference needs the name of an object: lowercase letters, digits, hyphens and dots'
+          - kinds:
+              - DBaaSDatabase
+            when: '!self.name.matches(''^[a-z][a-z0-9_]*$'')'
+            text: 'spec.name may only have lower-case letters, digits and underscores, with a letter first: write _ for
+              a hyphen'
           - kinds:
               - DBaaSDatabase
               - DBaaSUser
@@ -1242,14 +1290,6 @@ groups:
             text: 'spec.elasticIPReference needs the name of an object: lowercase letters, digits, hyphens and dots'
           - kinds:
               - DBaaSGrant
-            when: has(self.dbaasReference) && [self.dbaasReference].exists(one, !one.name.matches('^([a-z0-9]([-a-z0-9.]*[a-z0-9])?|)$'))
-            text: 'spec.dbaasReference needs the name of an object: lowercase letters, digits, hyphens and dots'
-          - kinds:
-              - DBaaSGrant
-            when: has(self.databaseReference) && [self.databaseReference].exists(one, !one.name.matches('^([a-z0-9]([-a-z0-9.]*[a-z0-9])?)$'))
-            text: 'spec.databaseReference needs the name of an object: lowercase letters, digits, hyphens and dots'
-          - kinds:
-              - DBaaSGrant
             when: has(self.userReference) && [self.userReference].exists(one, !one.name.matches('^([a-z0-9]([-a-z0-9.]*[a-z0-9])?)$'))
             text: 'spec.userReference needs the name of an object: lowercase letters, digits, hyphens and dots'
           - kinds:
@@ -1263,10 +1303,12 @@ groups:
           - apiGroups:
               - arubacloud.com
             resources:
+              - dbaasbackups
               - dbaasdatabases
               - dbaases
               - dbaasgrants
               - dbaasusers
+              - dbaasbackups/status
               - dbaasdatabases/status
               - dbaases/status
               - dbaasgrants/status
@@ -1279,10 +1321,12 @@ groups:
           - apiGroups:
               - arubacloud.com
             resources:
+              - dbaasbackups
               - dbaasdatabases
               - dbaases
               - dbaasgrants
               - dbaasusers
+              - dbaasbackups/status
               - dbaasdatabases/status
               - dbaases/status
               - dbaasgrants/status
@@ -1295,10 +1339,12 @@ groups:
           - apiGroups:
               - arubacloud.com
             resources:
+              - dbaasbackups
               - dbaasdatabases
               - dbaases
               - dbaasgrants
               - dbaasusers
+              - dbaasbackups/status
               - dbaasdatabases/status
               - dbaases/status
               - dbaasgrants/status
@@ -1311,10 +1357,12 @@ groups:
           - apiGroups:
               - arubacloud.com
             resources:
+              - dbaasbackups
               - dbaasdatabases
               - dbaases
               - dbaasgrants
               - dbaasusers
+              - dbaasbackups/status
               - dbaasdatabases/status
               - dbaases/status
               - dbaasgrants/status
@@ -1324,6 +1372,61 @@ groups:
               - list
               - watch
     metrics:
+      - groupVersionKind:
+          group: arubacloud.com
+          version: v1alpha1
+          kind: DBaaSBackup
+        resourcePlural: dbaasbackups
+        metricNamePrefix: aruba
+        labelsFromPath:
+          namespace:
+            - metadata
+            - namespace
+          name:
+            - metadata
+            - name
+        metrics:
+          - name: object_phase
+            help: Phase of the object
+            each:
+              type: StateSet
+              stateSet:
+                labelName: phase
+                path:
+                  - status
+                  - phase
+                list:
+                  - Pending
+                  - Creating
+                  - Provisioning
+                  - WaitingCondition
+                  - Active
+                  - Updating
+                  - Deleting
+                  - Deleted
+                  - Failed
+          - name: object_ready
+            help: 1 if the condition Ready is True
+            each:
+              type: Gauge
+              gauge:
+                path:
+                  - status
+                  - conditions
+                  - '[type=Ready]'
+                  - status
+                nilIsZero: true
+          - name: object_suspended
+            help: 1 if the condition Suspended is True
+            each:
+              type: Gauge
+              gauge:
+                path:
+                  - status
+                  - conditions
+                  - '[type=Suspended]'
+                  - status
+                nilIsZero: true
       - groupVersionKind:
           group: arubacloud.com
           version: v1alpha1
@@ -1965,6 +2068,7 @@ groups:
   operations:
     apiVersion: arubacloud.com/v1alpha1
     kinds:
+      - ScheduledJob
       - VolumeRestore
     enabled:
       rbac:
@@ -1972,6 +2076,7 @@ groups:
           - apiGroups:
               - arubacloud.com
             resources:
+              - scheduledjobs
               - volumerestores
             verbs:
               - get
@@ -1985,11 +2090,13 @@ groups:
             verbs:
               - get
             resourceNames:
+              - scheduledjobs.arubacloud.com
               - volumerestores.arubacloud.com
         metacontroller:
           - apiGroups:
               - arubacloud.com
             resources:
+              - scheduledjobs
               - volumerestores
             verbs:
               - get
@@ -1999,6 +2106,7 @@ groups:
           - apiGroups:
               - arubacloud.com
             resources:
+              - scheduledjobs/status
               - volumerestores/status
             verbs:
               - update
@@ -2006,7 +2114,9 @@ groups:
           - apiGroups:
               - arubacloud.com
             resources:
+              - scheduledjobs
               - volumerestores
+              - scheduledjobs/status
               - volumerestores/status
             verbs:
               - get
@@ -2016,7 +2126,9 @@ groups:
           - apiGroups:
               - arubacloud.com
             resources:
+              - scheduledjobs
               - volumerestores
+              - scheduledjobs/status
               - volumerestores/status
             verbs:
               - get
@@ -2025,6 +2137,7 @@ groups:
           - apiGroups:
               - arubacloud.com
             resources:
+              - scheduledjobs
               - volumerestores
             verbs:
               - create
@@ -2034,6 +2147,32 @@ groups:
               - deletecollection
       compositecontrollers:
         items:
+          - apiVersion: metacontroller.k8s.io/v1alpha1
+            kind: CompositeController
+            metadata:
+              name: scheduledjobs.arubacloud.com
+            spec:
+              generateSelector: true
+              resyncPeriodSeconds: 0
+              parentResource:
+                apiVersion: arubacloud.com/v1alpha1
+                resource: scheduledjobs
+              hooks:
+                sync:
+                  version: v2
+                  webhook:
+                    url: /v2/scheduledjobs/sync
+                    timeout: 30s
+                finalize:
+                  version: v2
+                  webhook:
+                    url: /v2/scheduledjobs/finalize
+                    timeout: 30s
+                customize:
+                  version: v2
+                  webhook:
+                    url: /v2/scheduledjobs/customize
+                    timeout: 5s
           - apiVersion: metacontroller.k8s.io/v1alpha1
             kind: CompositeController
             metadata:
@@ -2062,6 +2201,7 @@ groups:
                     timeout: 5s
       kinds:
         plurals:
+          - scheduledjobs
           - volumerestores
         namedInSpec:
           - DBaaSDatabase
@@ -2069,9 +2209,14 @@ groups:
           - DBaaSUser
         impossible:
           - kinds:
+              - ScheduledJob
               - VolumeRestore
             when: has(self.projectReference) && [self.projectReference].exists(one, !one.name.matches('^([a-z0-9]([-a-z0-9.]*[a-z0-9])?|)$'))
             text: 'spec.projectReference needs the name of an object: lowercase letters, digits, hyphens and dots'
+          - kinds:
+              - ScheduledJob
+            when: has(self.serverReference) && [self.serverReference].exists(one, !one.name.matches('^([a-z0-9]([-a-z0-9.]*[a-z0-9])?)$'))
+            text: 'spec.serverReference needs the name of an object: lowercase letters, digits, hyphens and dots'
           - kinds:
               - VolumeRestore
             when: has(self.backupReference) && [self.backupReference].exists(one, !one.name.matches('^([a-z0-9]([-a-z0-9.]*[a-z0-9])?)$'))
@@ -2086,7 +2231,9 @@ groups:
           - apiGroups:
               - arubacloud.com
             resources:
+              - scheduledjobs
               - volumerestores
+              - scheduledjobs/status
               - volumerestores/status
             verbs:
               - get
@@ -2096,7 +2243,9 @@ groups:
           - apiGroups:
               - arubacloud.com
             resources:
+              - scheduledjobs
               - volumerestores
+              - scheduledjobs/status
               - volumerestores/status
             verbs:
               - get
@@ -2106,7 +2255,9 @@ groups:
           - apiGroups:
               - arubacloud.com
             resources:
+              - scheduledjobs
               - volumerestores
+              - scheduledjobs/status
               - volumerestores/status
             verbs:
               - get
@@ -2116,13 +2267,70 @@ groups:
           - apiGroups:
               - arubacloud.com
             resources:
+              - scheduledjobs
               - volumerestores
+              - scheduledjobs/status
               - volumerestores/status
             verbs:
               - get
               - list
               - watch
     metrics:
+      - groupVersionKind:
+          group: arubacloud.com
+          version: v1alpha1
+          kind: ScheduledJob
+        resourcePlural: scheduledjobs
+        metricNamePrefix: aruba
+        labelsFromPath:
+          namespace:
+            - metadata
+            - namespace
+          name:
+            - metadata
+            - name
+        metrics:
+          - name: object_phase
+            help: Phase of the object
+            each:
+              type: StateSet
+              stateSet:
+                labelName: phase
+                path:
+                  - status
+                  - phase
+                list:
+                  - Pending
+                  - Creating
+                  - Provisioning
+                  - WaitingCondition
+                  - Active
+                  - Updating
+                  - Deleting
+                  - Deleted
+                  - Failed
+          - name: object_ready
+            help: 1 if the condition Ready is True
+            each:
+              type: Gauge
+              gauge:
+                path:
+                  - status
+                  - conditions
+                  - '[type=Ready]'
+                  - status
+                nilIsZero: true
+          - name: object_suspended
+            help: 1 if the condition Suspended is True
+            each:
+              type: Gauge
+              gauge:
+                path:
+                  - status
+                  - conditions
+                  - '[type=Suspended]'
+                  - status
+                nilIsZero: true
       - groupVersionKind:
           group: arubacloud.com
           version: v1alpha1

@@ -1,14 +1,16 @@
-"""Completes servers that do not show their attachments, from what the other resources show."""
+"""Completes the attachments of servers and the originals of copies, from what the other resources show."""
 
 from __future__ import annotations
 
 from collections.abc import Sequence
+from typing import Any
 
 from hooks.aruba.engine.observe.attachments import naming
 from hooks.aruba.engine.observe.values import as_set
 from hooks.aruba.importing.found import Found
 from hooks.aruba.model.fields import FieldSpec
 from hooks.aruba.model.live import Ids
+from hooks.aruba.model.marks import To
 
 
 def with_attachments(found: Sequence[Found]) -> list[Found]:
@@ -18,8 +20,23 @@ def with_attachments(found: Sequence[Found]) -> list[Found]:
 
 def _completed(one: Found, found: Sequence[Found]) -> Found:
     hidden = [field for field in one.kind.attachments if field.read(one.live) is None]
-    known = {field.name: ids for field in hidden if (ids := _attached(one, field, found))}
+    known: dict[str, Any] = {field.name: ids for field in hidden if (ids := _attached(one, field, found))}
+    known |= _originals(one, found)
     return one._replace(live=one.live._replace(known=known)) if known else one
+
+
+def _originals(copy: Found, found: Sequence[Found]) -> dict[str, Any]:
+    """Returns the ID of an original of which the copy shows only the name and the owner, as of a database."""
+    shown = {field.name: str(field.read(copy.live)) for field in copy.kind.references if field.source}
+    return {
+        name: one.key[1]
+        for name, value in shown.items()
+        for one in found
+        if one.kind.collection.by_name
+        and copy.kind.by_name[name].to == To(str(one.kind))
+        and one.live.name.lower() == value
+        and one.path.lower().split("/")[-2] in shown.values()
+    }
 
 
 def _attached(user: Found, field: FieldSpec, found: Sequence[Found]) -> Ids:

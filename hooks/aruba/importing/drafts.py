@@ -60,6 +60,7 @@ def draft_all(found: Sequence[Found], objects: Sequence[Raw], namespace: str) ->
         for field in draft.found.kind.references:
             if field.supplies is not None and field.name in draft.targets:
                 del draft.values[field.supplies.field]
+    _leave_power_to_jobs(drafts)
     for key, item in by_resource(objects).items():
         if key in drafts:
             agreed = {name: value for name, value in item.get("spec", {}).items() if name in AGREED}
@@ -71,6 +72,12 @@ def draft_all(found: Sequence[Found], objects: Sequence[Raw], namespace: str) ->
             if key in drafts:
                 _fill(drafts[key], user, spelling=False)
     return drafts
+
+
+def _leave_power_to_jobs(drafts: Drafts) -> None:
+    """A server that a job switches may be off only for the night, and must not stay so."""
+    for key in drafts.keys() & {key for one in drafts.values() for key in one.targets.get("serverReference", ())}:
+        drafts[key].values.pop("powerState", None)
 
 
 def _values(one: Found, allowed: tuple[str, ...], paths: Mapping[str, str]) -> dict[str, Any]:

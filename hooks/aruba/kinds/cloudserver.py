@@ -183,7 +183,6 @@ CLOUD_SERVER = Kind(
         "keyPairReference": {"name": "ops-laptop", "namespace": "default"},
         "bootVolumeReference": {"name": "shop-web1-boot", "namespace": "default"},
         "dataVolumeReferences": [{"name": "shop-web1-data", "namespace": "default"}],
-        "powerState": "On",
         "userData": "#cloud-config\npackages: [nginx]\n",
         "elasticIPReference": {"name": "shop-front-ip", "namespace": "default"},
         "projectReference": {"name": "shop-prod", "namespace": "default"},

@@ -47,6 +47,8 @@ class Collection(NamedTuple):
     create_version: str = "1.0"
     by_name: ByName | None = None
     tag_in_name: TagInName | None = None
+    cloud_names: bool = False
+    """The cloud replaces the name of a new resource, and may drop its tags."""
 
     @property
     def flat(self) -> ByName | TagInName | None:
@@ -171,7 +173,7 @@ class Refusal(NamedTuple):
     """Advice for a create that the cloud calls invalid with a text that `pattern` finds.
 
     `advice` receives the spec, and returns None if it does not apply. `temporary`: the same spec may succeed soon.
-    With `early`, that holds only so long after the owner has become Active.
+    With `early`, that holds only so long after the source of a copy, or else the owner, has become Active.
     """
 
     pattern: str
@@ -186,6 +188,8 @@ class ReferenceCheck(NamedTuple):
 
     reference: str
     test: Callable[[Mapping[str, Any]], str | None]
+    lasting: bool = False
+    """It is also a warning about a resource that exists."""
 
 
 class Sibling(NamedTuple):
@@ -292,9 +296,11 @@ class Kind:
     impossible: tuple[Impossible, ...] = ()
     """Give one for each way to fail a check."""
     privileged: bool = False
-    """An object gives access to data. So adoptions and references to other Namespaces always need a grant."""
+    """An object gives access to data or a server. So adoptions and references to other Namespaces need a grant."""
     goes_last: bool = False
     """Its owner deletes it after all other children, because what stays of them may need it without a reference."""
+    ends: tuple[str, ...] = ()
+    """Fields with the time after which the resource does nothing. Then it is neither created nor corrected."""
 
     def __post_init__(self) -> None:
         if bool(self.output) != ("connectionSecret.name" in self.by_name and "connection" in self.status.model_fields):

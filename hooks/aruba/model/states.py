@@ -36,6 +36,8 @@ class States(Enum):
     """In `status.state` or not at all. Without a state, an existing resource is ready (key pairs, api §8.6)."""
     EXISTS = "exists"
     """Never. An existing resource is ready (projects, api §8.1)."""
+    SWITCHED = "switched"
+    """Like SHOWN, but `Disabled` is ready, and `Deleting`, which may never end, is gone after a while (api §8.18)."""
 
 
 def classify_state(states: States, state: str) -> StateClass:
@@ -44,4 +46,6 @@ def classify_state(states: States, state: str) -> StateClass:
         return StateClass.READY
     if not state:
         return StateClass.READY if states is States.SHOWN_OR_EXISTS else StateClass.IN_PROGRESS
+    if states is States.SWITCHED and state.lower() == "disabled":
+        return StateClass.READY
     return _TABLE.get(state.lower(), StateClass.UNKNOWN)

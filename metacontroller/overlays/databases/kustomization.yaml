@@ -14,6 +14,7 @@ patches:
           apiGroups:
             - arubacloud.com
           resources:
+            - dbaasbackups
             - dbaasdatabases
             - dbaases
             - dbaasgrants
@@ -29,6 +30,7 @@ patches:
           apiGroups:
             - apiextensions.k8s.io
           resourceNames:
+            - dbaasbackups.arubacloud.com
             - dbaasdatabases.arubacloud.com
             - dbaases.arubacloud.com
             - dbaasgrants.arubacloud.com
@@ -47,6 +49,7 @@ patches:
           apiGroups:
             - arubacloud.com
           resources:
+            - dbaasbackups
             - dbaasdatabases
             - dbaases
             - dbaasgrants
@@ -62,6 +65,7 @@ patches:
           apiGroups:
             - arubacloud.com
           resources:
+            - dbaasbackups/status
             - dbaasdatabases/status
             - dbaases/status
             - dbaasgrants/status
@@ -78,10 +82,12 @@ patches:
           apiGroups:
             - arubacloud.com
           resources:
+            - dbaasbackups
             - dbaasdatabases
             - dbaases
             - dbaasgrants
             - dbaasusers
+            - dbaasbackups/status
             - dbaasdatabases/status
             - dbaases/status
             - dbaasgrants/status
@@ -96,6 +102,7 @@ patches:
           apiGroups:
             - arubacloud.com
           resources:
+            - dbaasbackups
             - dbaasdatabases
             - dbaases
             - dbaasgrants
@@ -116,10 +123,12 @@ patches:
           apiGroups:
             - arubacloud.com
           resources:
+            - dbaasbackups
             - dbaasdatabases
             - dbaases
             - dbaasgrants
             - dbaasusers
+            - dbaasbackups/status
             - dbaasdatabases/status
             - dbaases/status
             - dbaasgrants/status
@@ -132,6 +141,9 @@ patches:
       kind: ValidatingAdmissionPolicy
       name: deletion-protection.arubacloud.com
     patch: |
+      - op: add
+        path: /spec/matchConstraints/resourceRules/0/resources/-
+        value: dbaasbackups
       - op: add
         path: /spec/matchConstraints/resourceRules/0/resources/-
         value: dbaasdatabases
@@ -150,6 +162,9 @@ patches:
     patch: |
       - op: add
         path: /spec/matchConstraints/resourceRules/0/resources/-
+        value: dbaasbackups
+      - op: add
+        path: /spec/matchConstraints/resourceRules/0/resources/-
         value: dbaasdatabases
       - op: add
         path: /spec/matchConstraints/resourceRules/0/resources/-
@@ -166,6 +181,9 @@ patches:
     patch: |
       - op: add
         path: /spec/matchConstraints/resourceRules/0/resources/-
+        value: dbaasbackups
+      - op: add
+        path: /spec/matchConstraints/resourceRules/0/resources/-
         value: dbaasdatabases
       - op: add
         path: /spec/matchConstraints/resourceRules/0/resources/-
@@ -180,6 +198,9 @@ patches:
       kind: ValidatingAdmissionPolicy
       name: names.arubacloud.com
     patch: |
+      - op: add
+        path: /spec/matchConstraints/resourceRules/0/resources/-
+        value: dbaasbackups
       - op: add
         path: /spec/matchConstraints/resourceRules/0/resources/-
         value: dbaasdatabases
@@ -199,18 +220,34 @@ patches:
       - op: add
         path: /spec/validations/-
         value:
+          expression: '!(object.kind in ["DBaaSBackup","DBaaSDatabase","DBaaS","DBaaSGrant","DBaaSUser"]) || !(variables.specs.map(self,
+            has(self.projectReference) && [self.projectReference].exists(one, !one.name.matches(''^([a-z0-9]([-a-z0-9.]*[a-z0-9])?|)$'')))
+            in [[true], [true, false]])'
+          messageExpression: 'object.kind + " " + object.metadata.name + ": spec.projectReference needs the name of an object:
+            lowercase letters, digits, hyphens and dots"'
+      - op: add
+        path: /spec/validations/-
+        value:
+          expression: '!(object.kind in ["DBaaSBackup","DBaaSGrant"]) || !(variables.specs.map(self, has(self.databaseReference)
+            && [self.databaseReference].exists(one, !one.name.matches(''^([a-z0-9]([-a-z0-9.]*[a-z0-9])?)$''))) in [[true], [true,
+            false]])'
+          messageExpression: 'object.kind + " " + object.metadata.name + ": spec.databaseReference needs the name of an object:
+            lowercase letters, digits, hyphens and dots"'
+      - op: add
+        path: /spec/validations/-
+        value:
+          expression: '!(object.kind in ["DBaaSBackup","DBaaSGrant"]) || !(variables.specs.map(self, has(self.dbaasReference)
+            && [self.dbaasReference].exists(one, !one.name.matches(''^([a-z0-9]([-a-z0-9.]*[a-z0-9])?|)$''))) in [[true], [true,
+            false]])'
+          messageExpression: 'object.kind + " " + object.metadata.name + ": spec.dbaasReference needs the name of an object: lowercase
+            letters, digits, hyphens and dots"'
+      - op: add
+        path: /spec/validations/-
+        value:
           expression: '!(object.kind in ["DBaaSDatabase"]) || !(variables.specs.map(self, !self.name.matches(''^[a-z][a-z0-9_]*$''))
             in [[true], [true, false]])'
           messageExpression: 'object.kind + " " + object.metadata.name + ": spec.name may only have lower-case letters, digits
             and underscores, with a letter first: write _ for a hyphen"'
-      - op: add
-        path: /spec/validations/-
-        value:
-          expression: '!(object.kind in ["DBaaSDatabase","DBaaS","DBaaSGrant","DBaaSUser"]) || !(variables.specs.map(self, has(self.projectReference)
-            && [self.projectReference].exists(one, !one.name.matches(''^([a-z0-9]([-a-z0-9.]*[a-z0-9])?|)$''))) in [[true], [true,
-            false]])'
-          messageExpression: 'object.kind + " " + object.metadata.name + ": spec.projectReference needs the name of an object:
-            lowercase letters, digits, hyphens and dots"'
       - op: add
         path: /spec/validations/-
         value:
@@ -258,20 +295,6 @@ patches:
       - op: add
         path: /spec/validations/-
         value:
-          expression: '!(object.kind in ["DBaaSGrant"]) || !(variables.specs.map(self, has(self.dbaasReference) && [self.dbaasReference].exists(one,
-            !one.name.matches(''^([a-z0-9]([-a-z0-9.]*[a-z0-9])?|)$''))) in [[true], [true, false]])'
-          messageExpression: 'object.kind + " " + object.metadata.name + ": spec.dbaasReference needs the name of an object: lowercase
-            letters, digits, hyphens and dots"'
-      - op: add
-        path: /spec/validations/-
-        value:
-          expression: '!(object.kind in ["DBaaSGrant"]) || !(variables.specs.map(self, has(self.databaseReference) && [self.databaseReference].exists(one,
-            !one.name.matches(''^([a-z0-9]([-a-z0-9.]*[a-z0-9])?)$''))) in [[true], [true, false]])'
-          messageExpression: 'object.kind + " " + object.metadata.name + ": spec.databaseReference needs the name of an object:
-            lowercase letters, digits, hyphens and dots"'
-      - op: add
-        path: /spec/validations/-
-        value:
           expression: '!(object.kind in ["DBaaSGrant"]) || !(variables.specs.map(self, has(self.userReference) && [self.userReference].exists(one,
             !one.name.matches(''^([a-z0-9]([-a-z0-9.]*[a-z0-9])?)$''))) in [[true], [true, false]])'
           messageExpression: 'object.kind + " " + object.metadata.name + ": spec.userReference needs the name of an object: lowercase
@@ -286,7 +309,7 @@ patches:
 replacements:
   - source:
       kind: CompositeController
-      name: dbaasdatabases.arubacloud.com
+      name: dbaasbackups.arubacloud.com
       fieldPath: metadata.annotations.kind-group
     targets:
       - select:

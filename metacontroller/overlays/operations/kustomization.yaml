@@ -14,6 +14,7 @@ patches:
           apiGroups:
             - arubacloud.com
           resources:
+            - scheduledjobs
             - volumerestores
           verbs:
             - get
@@ -26,6 +27,7 @@ patches:
           apiGroups:
             - apiextensions.k8s.io
           resourceNames:
+            - scheduledjobs.arubacloud.com
             - volumerestores.arubacloud.com
           resources:
             - customresourcedefinitions
@@ -41,6 +43,7 @@ patches:
           apiGroups:
             - arubacloud.com
           resources:
+            - scheduledjobs
             - volumerestores
           verbs:
             - get
@@ -53,6 +56,7 @@ patches:
           apiGroups:
             - arubacloud.com
           resources:
+            - scheduledjobs/status
             - volumerestores/status
           verbs:
             - update
@@ -66,7 +70,9 @@ patches:
           apiGroups:
             - arubacloud.com
           resources:
+            - scheduledjobs
             - volumerestores
+            - scheduledjobs/status
             - volumerestores/status
           verbs:
             - get
@@ -78,6 +84,7 @@ patches:
           apiGroups:
             - arubacloud.com
           resources:
+            - scheduledjobs
             - volumerestores
           verbs:
             - create
@@ -95,7 +102,9 @@ patches:
           apiGroups:
             - arubacloud.com
           resources:
+            - scheduledjobs
             - volumerestores
+            - scheduledjobs/status
             - volumerestores/status
           verbs:
             - get
@@ -107,11 +116,17 @@ patches:
     patch: |
       - op: add
         path: /spec/matchConstraints/resourceRules/0/resources/-
+        value: scheduledjobs
+      - op: add
+        path: /spec/matchConstraints/resourceRules/0/resources/-
         value: volumerestores
   - target:
       kind: ValidatingAdmissionPolicy
       name: in-use.arubacloud.com
     patch: |
+      - op: add
+        path: /spec/matchConstraints/resourceRules/0/resources/-
+        value: scheduledjobs
       - op: add
         path: /spec/matchConstraints/resourceRules/0/resources/-
         value: volumerestores
@@ -121,11 +136,17 @@ patches:
     patch: |
       - op: add
         path: /spec/matchConstraints/resourceRules/0/resources/-
+        value: scheduledjobs
+      - op: add
+        path: /spec/matchConstraints/resourceRules/0/resources/-
         value: volumerestores
   - target:
       kind: ValidatingAdmissionPolicy
       name: names.arubacloud.com
     patch: |
+      - op: add
+        path: /spec/matchConstraints/resourceRules/0/resources/-
+        value: scheduledjobs
       - op: add
         path: /spec/matchConstraints/resourceRules/0/resources/-
         value: volumerestores
@@ -136,9 +157,17 @@ patches:
       - op: add
         path: /spec/validations/-
         value:
-          expression: '!(object.kind in ["VolumeRestore"]) || !(variables.specs.map(self, has(self.projectReference) && [self.projectReference].exists(one,
-            !one.name.matches(''^([a-z0-9]([-a-z0-9.]*[a-z0-9])?|)$''))) in [[true], [true, false]])'
+          expression: '!(object.kind in ["ScheduledJob","VolumeRestore"]) || !(variables.specs.map(self, has(self.projectReference)
+            && [self.projectReference].exists(one, !one.name.matches(''^([a-z0-9]([-a-z0-9.]*[a-z0-9])?|)$''))) in [[true], [true,
+            false]])'
           messageExpression: 'object.kind + " " + object.metadata.name + ": spec.projectReference needs the name of an object:
+            lowercase letters, digits, hyphens and dots"'
+      - op: add
+        path: /spec/validations/-
+        value:
+          expression: '!(object.kind in ["ScheduledJob"]) || !(variables.specs.map(self, has(self.serverReference) && [self.serverReference].exists(one,
+            !one.name.matches(''^([a-z0-9]([-a-z0-9.]*[a-z0-9])?)$''))) in [[true], [true, false]])'
+          messageExpression: 'object.kind + " " + object.metadata.name + ": spec.serverReference needs the name of an object:
             lowercase letters, digits, hyphens and dots"'
       - op: add
         path: /spec/validations/-
@@ -157,7 +186,7 @@ patches:
 replacements:
   - source:
       kind: CompositeController
-      name: volumerestores.arubacloud.com
+      name: scheduledjobs.arubacloud.com
       fieldPath: metadata.annotations.kind-group
     targets:
       - select:

@@ -106,6 +106,7 @@ async def _named(system: System, kind: str, resource: str) -> bool:
 
 @pytest.mark.parametrize("kind", kinds.ALL)
 @pytest.mark.parametrize("policy", ["if-unowned", "always"])
+@pytest.mark.own_names
 async def test_a_resource_of_the_same_name_is_adopted_if_the_policy_allows_it(kind: str, policy: str) -> None:
     """A resource with the same name and without an owner is adopted. Nothing is written or created."""
     async with running_system() as system:
@@ -124,6 +125,7 @@ async def test_a_resource_of_the_same_name_is_adopted_if_the_policy_allows_it(ki
 
 @pytest.mark.parametrize("kind", kinds.ALL)
 @pytest.mark.parametrize("policy", ["never", "if-unowned", "always"])
+@pytest.mark.own_names
 async def test_a_resource_with_the_owner_tag_of_a_deleted_object(kind: str, policy: str) -> None:
     """Only the policy `always` adopts it. Otherwise the message names the annotations to set."""
     async with running_system() as system:
@@ -222,6 +224,7 @@ async def test_two_objects_adopt_one_resource_at_the_same_time(kind: str) -> Non
 
 @pytest.mark.quick
 @pytest.mark.parametrize("kind", kinds.ALL)
+@pytest.mark.own_names
 async def test_two_resources_of_the_same_name_are_ambiguous(kind: str) -> None:
     """Even with the policy `always`, the operator adopts neither of them. The message names both; an ID decides."""
     async with running_system() as system:

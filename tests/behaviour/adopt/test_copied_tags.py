@@ -52,6 +52,7 @@ async def test_a_copy_outlives_the_object_of_the_original(kind: str) -> None:
 
 @pytest.mark.parametrize("kind", kinds.ALL)
 @pytest.mark.without_consent
+@pytest.mark.own_names
 async def test_a_copy_with_another_name_replaces_nothing(kind: str) -> None:
     """The original is deleted in the console. The object does not take the copy, and does not delete it."""
     async with running_system() as system:

@@ -158,6 +158,7 @@ async def test_case_09_an_object_without_a_resource_sends_no_delete(kind: str) -
         await system.faults(
             {"match": {"method": "POST", "path": kinds.collection(kind)}, "then": {"status": 400, "body": refusal}}
         )
+        await asyncio.sleep(2)  # a volume reads which server uses it
         await system.apply(item)
         await system.until(lambda: _failed(system, kind))
         since = (await system.calls())[-1]["n"]

@@ -32,6 +32,7 @@ ELSEWHERE = {
     **{(kind, "billingPeriod"): "Month" for kind in ("ElasticIP", "KMS", "ContainerRegistry")},
     ("BlockStorage", "sizeGB"): 30,
     ("VPNTunnel", "peerAddress"): "203.0.113.30",
+    ("ScheduledJob", "enabled"): False,
 }
 EDITED = {
     ("Project", "description"): "words of the owner",
@@ -39,6 +40,7 @@ EDITED = {
     **{(kind, "billingPeriod"): "Month" for kind in ("ElasticIP", "KMS", "ContainerRegistry")},
     ("BlockStorage", "sizeGB"): 50,
     ("VPNTunnel", "peerAddress"): "203.0.113.50",
+    ("ScheduledJob", "enabled"): False,
 }
 """Values set in the console, and values set in the spec later."""
 

@@ -42,6 +42,7 @@ async def test_a_429_pauses_the_requests(kind: str) -> None:
     """The operator sends nothing until the time in `Retry-After` is over, and then continues."""
     async with running_system() as system:
         item = await kinds.prepared(system, kind)
+        await asyncio.sleep(2)  # a volume reads which server uses it
         answer = {"status": 429, "headers": {"Retry-After": str(RETRY_AFTER)}}
         place = f"/{COLLECTIONS[kind]}$"
         await system.faults({"match": {"method": "POST", "path": place}, "times": 1, "then": answer})

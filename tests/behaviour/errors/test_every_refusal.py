@@ -170,7 +170,7 @@ async def test_case_07_error_responses_to_a_create(kind: str) -> None:
         assert await kinds.deletes(system) == []
 
 
-@pytest.mark.parametrize("kind", [kind for kind in kinds.ALL if kind != "KeyPair"])
+@pytest.mark.parametrize("kind", [kind for kind in kinds.ALL if kinds.KINDS[kind].mutable])
 @pytest.mark.without_consent
 @pytest.mark.usual_bodies
 async def test_case_07_error_responses_to_an_update(kind: str) -> None:

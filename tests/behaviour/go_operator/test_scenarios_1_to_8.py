@@ -172,7 +172,7 @@ async def test_s08_the_cloud_reports_a_failed_resource(kind: str) -> None:
     async with running_system(environ=SOON) as system:
         made = await kinds.active(system, kind)
         since = await last_call(system)
-        for state in ("Failed", "Error", "Disabled"):
+        for state in ("Failed", "Error", "Faulted" if kind == "ScheduledJob" else "Disabled"):
             await system.admin("POST", f"resources/{made}", {"state": state, "failureReason": "disk on fire"})
             await until_standing(system, kind, "Failed/Synchronized")
             item = await shown(system, kind)

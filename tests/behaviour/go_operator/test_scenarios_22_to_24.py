@@ -25,6 +25,7 @@ Object = dict[str, Any]
 
 
 @pytest.mark.parametrize("kind", kinds.ALL)
+@pytest.mark.own_names
 async def test_s22_two_resources_of_one_name(kind: str) -> None:
     """A name proves no ownership (W10). The operator names a resource, changes neither and creates no third."""
     async with running_system() as system:

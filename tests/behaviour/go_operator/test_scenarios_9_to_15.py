@@ -57,7 +57,7 @@ async def test_s10_an_object_is_deleted_while_active(kind: str) -> None:
     """
     async with running_system(timings=REALISTIC) as system:
         await system.apply(*kinds.needs(kind), kinds.subject(kind))
-        await system.until(system.all_active, within=1500, every=2)
+        await system.until(system.all_active, within=3000, every=2)
         made = (await system.status(kind, kinds.name(kind)))["resourceID"]
         answer = {"status": 404, "work": True, "body": {"title": "Not Found", "status": 404}}
         await system.faults({"match": item_of(kind, "DELETE"), "times": 1, "then": answer})

@@ -137,6 +137,7 @@ async def test_an_object_with_an_id_is_taken_over(kind: str, left: str) -> None:
 
 @pytest.mark.parametrize("left", FOUND)
 @pytest.mark.parametrize("kind", kinds.ALL)
+@pytest.mark.own_names
 async def test_an_object_without_an_id_gets_the_resource_of_its_name(kind: str, left: str) -> None:
     async with left_by_go(kind, FOUND[left]) as (system, resource, since):
         begin(system)
@@ -148,6 +149,7 @@ async def test_an_object_without_an_id_gets_the_resource_of_its_name(kind: str, 
 
 @pytest.mark.quick
 @pytest.mark.parametrize("kind", kinds.ALL)
+@pytest.mark.own_names
 async def test_an_object_without_an_id_and_two_resources_of_its_name(kind: str) -> None:
     async with left_by_go(kind, FOUND["creating, Synchronizing"]) as (system, resource, since):
         begin(system)
@@ -215,6 +217,7 @@ GOING = {
 
 @pytest.mark.parametrize("left", GOING)
 @pytest.mark.parametrize("kind", kinds.ALL)
+@pytest.mark.own_names
 async def test_an_object_in_deletion_is_removed_with_its_resource(kind: str, left: str) -> None:
     async with left_by_go(kind, GOING[left]) as (system, resource, since):
         await system.delete(kind, kinds.name(kind))

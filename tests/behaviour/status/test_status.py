@@ -164,7 +164,7 @@ EXISTING: Shown = ("Active", "True", "Available", "False")
 
 def meaning(kind: str, state: str | None) -> Shown:
     """Returns phase, status and reason of Ready, and Stalled. Projects show no state, and key pairs need none."""
-    if kind == "Project" or (kind == "KeyPair" and not state):
+    if kind == "Project" or (kind == "KeyPair" and not state) or (kind, state) == ("ScheduledJob", "Disabled"):
         return EXISTING
     return MEANING[state]
 

@@ -16,6 +16,7 @@ from typing import Any
 import pytest
 
 from hooks.aruba.model.annotations import go_finalizer
+from hooks.aruba.model.catalog import refers
 from hooks.http import Request, Response
 from hooks.kube.wire import JSON_PATCH
 from hooks.meta.deadline import Deadline
@@ -238,7 +239,7 @@ async def test_case_19_forged_references(kind: str) -> None:
         async with untouched(system, kind) as forger:
             shown = await forger._related()
             for group in list(shown):
-                if group.startswith(kind):
+                if not refers(kinds.KINDS[kind], group.partition(".")[0]) or group.startswith(kind):
                     continue
                 forged = deepcopy(shown)
                 for target in forged[group].values():

@@ -133,9 +133,9 @@ async def test_case_69_an_edit_of_an_immutable_field_gets_through(kind: str) -> 
     async with unguarded(kind, fixed_of(kind)) as (system, made):
         count = len(await system.resources(everything=True))
         # The source of a copy is compared only until it matched once; afterwards only the schema guards it.
-        for turn, field in enumerate(name for name in refused_of(kind) if not kinds.KINDS[kind].by_name[name].source):
-            if (kind, field) == ("DBaaS", "elasticIPReference"):
-                continue  # an address that the cloud does not show is unknown, not absent
+        compared = (name for name in refused_of(kind) if not kinds.KINDS[kind].by_name[name].source)
+        hidden = (("DBaaS", "elasticIPReference"), ("ScheduledJob", "region"))  # unknown is not different
+        for turn, field in enumerate(name for name in compared if (kind, name) not in hidden):
             since, before, more = await last_call(system), present(kind, field), beside(kind, turn)
             await everywhere(system, kind, field, other(kind, field), more)
             await system.until(lambda: tells(system, kind, REFUSED), within=30)

@@ -64,6 +64,7 @@ DEPARTURES = (
     Departure("DELETE .*/kms/.*", 400, UNDECLARED, "it still has keys, or is changing (api §8.20)"),
     Departure("POST .*/vpcPeeringRoutes", 201, "undeclared body", "a live run received an ID (api §8.16)"),
     Departure("PUT .*/vpcPeeringRoutes/{id}", 200, "undeclared body", "declared without a body, but the SDK reads one"),
+    Departure("GET .*Database/backups/.*", 200, "undeclared call", "Aruba's SDK reads a backup by ID (api §8.19)"),
     Departure("GET .*/download", 200, "undeclared body", "the kubeconfig has no schema (api §8.15)"),
 )
 

@@ -24,6 +24,7 @@ FILES = (
     "database-provider.json",
     "network-provider.json",
     "project.json",
+    "schedule-provider.json",
     "security-provider.json",
     "storage-provider.json",
 )

@@ -6,6 +6,7 @@ import asyncio
 from typing import Any
 
 from tests.fakes.contract.connectivity import connect
+from tests.fakes.contract.operations import use_job_and_backup
 from tests.fakes.simulator.caller import DISK, NOBODY, PLACE, POOL, STRONG, Session, cluster, encoded, service
 
 
@@ -73,6 +74,7 @@ async def add_services(session: Session, made: dict[str, str]) -> dict[str, str]
 
 
 async def _use_services(session: Session, made: dict[str, str]) -> None:
+    await use_job_and_backup(session, made)
     dbaas, kaas, named = made["dbaas"], made["kaas"], {"metadata": {"name": "other-name"}}
     database, user, grant = (f"{dbaas}/{path}/shop" for path in ("databases", "users", "databases/shop/grants"))
     for uri in (dbaas, kaas, database, user, grant, f"{user}/grants/shop"):

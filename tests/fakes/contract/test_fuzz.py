@@ -19,6 +19,7 @@ from schemathesis.core.result import Ok
 
 from hooks.http import Response
 from tests.fakes.contract.exceptions import excuse
+from tests.fakes.contract.operations import add_job_and_backup
 from tests.fakes.contract.oracle import FILES, judge, load
 from tests.fakes.contract.session import add_keys_and_registry, add_services, build
 from tests.fakes.simulator.caller import Session
@@ -29,7 +30,8 @@ SHARES = 8
 """The operations are divided among this many tests, since the files cannot be read while tests are collected."""
 IN_PROJECTS = re.compile(r"/projects.*")
 OTHERS = re.compile(
-    r"loadBalancers|vpcPeerings|vpnTunnels|restores|resetAdminPassword|tach$|(Database|Id}|Name})/backups"
+    r"loadBalancers|vpcPeerings|vpnTunnels|restores|resetAdminPassword|tach$|(Id}|Name})/backups"
+    r"|Database/backups/{id}/|plannings|executions|backupPolic"
 )
 
 
@@ -50,7 +52,7 @@ def test_only_declared_answers(share: int, operations: list[Any]) -> None:
 
 
 def test_nothing_is_left_out(operations: list[Any]) -> None:
-    assert len(operations) == 111
+    assert len(operations) == 119
 
 
 def _fuzz(operation: Any) -> None:
@@ -78,7 +80,7 @@ async def _furnished() -> tuple[Session, dict[str, str]]:
     session = Session()
     await session.login("one", "secret-1")
     made = await add_services(session, await build(session))
-    return session, made | await add_keys_and_registry(session, made)
+    return session, made | await add_keys_and_registry(session, made) | await add_job_and_backup(session, made)
 
 
 def _ids(path: str, made: Mapping[str, str]) -> dict[str, str]:
@@ -101,6 +103,7 @@ def _ids(path: str, made: Mapping[str, str]) -> dict[str, str]:
     }
     if "/kms/" in path:
         names |= {"id": "kms", "keyId": "keys", "kmipId": "kmip"}
+    names |= {"jobId": "job"} | ({"id": "dump"} if "Database/backups" in path else {})
     flat = {"databaseName": "shop", "name": "shop", "username": "shop", "nodePoolName": "main"}
     return flat | {name: made[kind][-24:] for name, kind in names.items()}
 

@@ -28,7 +28,7 @@ async def test_the_session_is_broad() -> None:
     statuses = Counter(answer.status_code for answer in session.seen)
     assert set(statuses) == {200, 201, 202, 204, 400, 401, 403, 404, 405, 409, 500}
     assert statuses[200] > 90
-    assert statuses[201] == 33
+    assert statuses[201] == 35
     asked = {(one.request.method, one.request.url.path.count("/")) for one in session.seen}
     assert len(asked) > 20
 
@@ -38,4 +38,4 @@ def test_the_judge_can_fail() -> None:
     assert {violation.what for violation in bad} == {"metadata/id: type", "metadata: additionalProperties"}
     assert [violation.what for violation in judge("GET", "/projects/1", 418, b"")] == ["undeclared status"]
     assert [violation.what for violation in judge("PATCH", "/projects/1", 200, b"")] == ["undeclared call"]
-    assert len(operations()) == 164
+    assert len(operations()) == 183

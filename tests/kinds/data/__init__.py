@@ -77,6 +77,8 @@ class KindData:
     """Properties that somebody may set in the console, and that a PUT must keep."""
     unset: Mapping[str, Object] = field(default_factory=dict)
     """For each optional field but tags, region and references: a change in the cloud away from its default."""
+    paired: tuple[str, ...] = ()
+    """Optional fields that the schema lets nobody add or remove alone."""
     never_hidden: tuple[str, ...] = ()
     """Properties without which the operator sends no PUT, or one with other members."""
     parts: int = 0

@@ -13,7 +13,7 @@ from hooks.aruba.engine.observe.made import announce
 from hooks.aruba.engine.observe.names import name_taken
 from hooks.aruba.engine.observe.preflight import held_by_other
 from hooks.aruba.engine.observe.replacement import requested
-from hooks.aruba.engine.observe.resource_owner import claimed_by_other
+from hooks.aruba.engine.observe.resource_owner import claimed_by_other, of_another_source
 from hooks.aruba.engine.observe.values import as_set
 from hooks.aruba.engine.read.others import OtherObject
 from hooks.aruba.engine.read.status import Origin
@@ -108,9 +108,10 @@ async def create(ctx: Assessment, ports: Ports, deadline: Deadline) -> Outcome:
             ctx, ports, deadline, fence, confidential.without_quotes(response, values.by_path.values())
         )
         return await free_name(ctx, failure, ports, deadline) if ctx.left_over else failure
+    untagged = ctx.kind.collection.cloud_names and not response.tags and not of_another_source(ctx, response)
     if name:  # it is unique, so this request has made it. A lookup adds the stamp, as all later ones will see it
         response = Live({"metadata": {"id": name}})
-    elif not response.id or ctx.owner_tag not in response.tags:
+    elif not response.id or not (ctx.owner_tag in response.tags or untagged):
         return Done(Live({}))  # the reply names no resource, or another one: later lookups search for the tag
     # If this patch fails, the status has the ID, and a later pass writes the annotation.
     await patch(ctx, ports, deadline, mark_created(meta, response.id), version=_version(fence))

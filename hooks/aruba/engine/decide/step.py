@@ -246,7 +246,7 @@ def find_violations(ctx: Context, observation: Observation, diff: Diff) -> tuple
     if ctx.create_violations and observation.state not in (*PRESENT, ResourceState.ADOPTABLE):
         found += ctx.create_violations
     if diff.replaced:
-        found += check_create(ctx.kind, ctx.parent, ctx.references)
+        found += check_create(ctx.kind, ctx.parent, ctx.references) + ctx.ended
     elif diff.changes:
         found += check_values(ctx.kind, ctx.references, diff.changes[0].fields) + unconfirmed_secret(ctx)
     return found

@@ -8,10 +8,10 @@ from __future__ import annotations
 from hooks.aruba.engine.observe.adoption_scope import may_adopt, not_allowed
 from hooks.aruba.engine.observe.not_found import confirm_not_found
 from hooks.aruba.engine.observe.observation import MaxAge, Observation, ResourceState, state_of
-from hooks.aruba.engine.observe.resource_owner import others_tag
+from hooks.aruba.engine.observe.resource_owner import of_another_source, others_tag
 from hooks.aruba.engine.read.context import Context, Goal
 from hooks.aruba.engine.read.validation import Violation
-from hooks.aruba.model.annotations import RESOURCE_ID, is_owner_tag, proven_tag
+from hooks.aruba.model.annotations import RESOURCE_ID, is_owner_tag
 from hooks.aruba.model.failure import Failure
 from hooks.aruba.model.live import Live
 from hooks.aruba.model.paths import is_id
@@ -60,14 +60,6 @@ def _no_such_resource(ctx: Context, resource_id: str, path: str) -> Observation:
         f"no {ctx.kind} with ID {resource_id[:64]!r} exists at {path}: correct or remove the annotation {RESOURCE_ID}"
     )
     return Observation(ResourceState.NOT_OURS, violation=Violation("ResourceMustExist", text))
-
-
-def of_another_source(ctx: Context, live: Live) -> bool:
-    """Whether a copy is, or may be, of another volume than the spec names. The object's own tag outweighs that."""
-    source = ctx.kind.source
-    if source is None or proven_tag(ctx.parent.metadata, live.tags):
-        return False
-    return str(source.read(live)).lower() != ctx.references.ids(source)
 
 
 def judge_namesakes(ctx: Context, rows: list[Live], by_go_operator: bool = False) -> Observation:

@@ -12,7 +12,7 @@ from hooks.aruba.engine.read.context import Context
 from hooks.aruba.engine.read.status import recorded_parents
 from hooks.aruba.engine.read.tenancy import ADOPTION_GRANTS, NOT_PERMITTED
 from hooks.aruba.engine.read.validation import Violation
-from hooks.aruba.model.annotations import CREATED_ID, RESOURCE_ID, RESOURCE_NAME, owner_tag
+from hooks.aruba.model.annotations import CREATED_ID, DELETE_POLICY, RESOURCE_ID, RESOURCE_NAME, owner_tag
 from hooks.aruba.model.live import Live
 
 
@@ -59,6 +59,9 @@ def not_allowed(ctx: Context) -> Observation:
         what, step = f"the annotation {CREATED_ID} names a resource without this object's tag", "remove the annotation"
     elif ctx.named_id:
         what, step = f"the annotation {RESOURCE_ID} asks for an existing resource", "remove the annotation"
+    elif ctx.kind.collection.cloud_names:
+        what = "a resource without tags may be this object's"
+        step = f"set {DELETE_POLICY}: orphan and delete the object"
     else:
         what = "a resource with this name already exists"
         step = f"choose another metadata.name or set the annotation {RESOURCE_NAME}"

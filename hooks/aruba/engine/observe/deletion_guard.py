@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from collections.abc import Iterable, Mapping
+from collections.abc import Mapping, Sequence
 
 from hooks.aruba.engine.observe.copy_guard import why_sources_stay
 from hooks.aruba.engine.observe.dependents import Dependents, list_dependents, shown_dependents
@@ -48,8 +48,7 @@ async def find_dependents(ctx: Context, observation: Observation, ports: Ports, 
         return Dependents(blockers=(f"this object is protected: {UNPROTECT}",))
     if started or not found.children:
         return found
-    blockers = await _subtree_blockers(ctx, found.children, deletes, kube, deadline)
-    blockers = blockers or await why_sources_stay(ctx, found.children, ports.cloud, deadline)
+    blockers = await _subtree_blockers(ctx, found.children, deletes, ports, deadline)
     return found._replace(failure=blockers) if isinstance(blockers, KubeFailure) else found._replace(blockers=blockers)
 
 
@@ -93,7 +92,7 @@ async def _without_protected_guests(ctx: Context, found: Dependents, kube: KubeP
 
 
 async def _subtree_blockers(
-    ctx: Context, children: Iterable[OtherObject], deletes: bool, kube: KubePort, deadline: Deadline
+    ctx: Context, children: Sequence[OtherObject], deletes: bool, ports: Ports, deadline: Deadline
 ) -> tuple[str, ...] | KubeFailure:
     """Reads the whole subtree before its first object is deleted, and says which of its objects forbid it.
 
@@ -103,15 +102,15 @@ async def _subtree_blockers(
     level = list(filter(ctx.relatives.holds, children))
     while level:
         found += level
-        below = await _children_of(ctx, level, kube, deadline)
+        below = await _children_of(ctx, level, ports.kube, deadline)
         if isinstance(below, KubeFailure):
             return below
         level = below
-    namespaces = await namespaces_of(found, kube, deadline)
+    namespaces = await namespaces_of(found, ports.kube, deadline)
     if isinstance(namespaces, KubeFailure):
         return namespaces
     blockers = [text for other in found if (text := _blocks(ctx, other, namespaces, deletes))]
-    return tuple(blockers[:NAMED])
+    return tuple(blockers[:NAMED]) or await why_sources_stay(ctx, found, ports.cloud, deadline)
 
 
 async def _children_of(

@@ -116,6 +116,7 @@ def compare(ctx: Context, live: Live | None) -> Diff:
     known = all(reference.id for reference in references.objects)
     asked = spec_digest(kind, desired) if known else ""
     differing += _unconfirmed(ctx, desired, actual, asked)
+    differing = [f for f in differing if f.name in kind.ends or not ctx.ended]
     moved, wrong_parents = tuple(_moved_references(ctx)), tuple(_wrong_parents(ctx, live))
     if not differing:
         return Diff(immutable=moved, unmanaged=foreign, wrong_parents=wrong_parents, digest=asked)

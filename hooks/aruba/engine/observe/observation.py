@@ -9,8 +9,9 @@ from typing import NamedTuple
 from hooks.aruba.engine.read.context import Context
 from hooks.aruba.engine.read.validation import Violation
 from hooks.aruba.model.failure import Failure
-from hooks.aruba.model.live import Live
-from hooks.aruba.model.states import StateClass, classify_state
+from hooks.aruba.model.live import Live, dig
+from hooks.aruba.model.states import StateClass, States, classify_state
+from hooks.meta.times import parse_time
 
 
 class MaxAge:
@@ -89,4 +90,8 @@ def state_of(ctx: Context, live: Live) -> StateClass:
     """Classifies the state of a resource of this object's kind. The mirror of another resource counts as none."""
     if live.is_mirror and ctx.owner_tag not in live.tags and live.id.lower() != ctx.previous.resource_id.lower():
         return StateClass.GONE
-    return classify_state(ctx.kind.states, live.state)
+    state = classify_state(ctx.kind.states, live.state)
+    if state is StateClass.DELETING and ctx.kind.states is States.SWITCHED:
+        since = parse_time(dig(live.body, "status.creationDate")) or ctx.parent.metadata.deletionTimestamp or ctx.now
+        return StateClass.GONE if ctx.now - since > timedelta(minutes=5) else state
+    return state

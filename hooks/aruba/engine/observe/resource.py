@@ -5,6 +5,7 @@ A lookup uses a shared reading if it is recent enough for its purpose, and does 
 
 from __future__ import annotations
 
+from collections.abc import Sequence
 from datetime import datetime, timedelta
 
 from hooks.aruba.engine.observe.adoption import find_named, judge_namesakes
@@ -13,7 +14,7 @@ from hooks.aruba.engine.observe.freshness import TOGETHER, fresh_since_by_id, fr
 from hooks.aruba.engine.observe.not_found import confirm_not_found, deletion_accepted
 from hooks.aruba.engine.observe.observation import MaxAge, Observation, ResourceState, state_of
 from hooks.aruba.engine.observe.preflight import check_neighbours
-from hooks.aruba.engine.observe.resource_owner import Whose, from_lost_request, whose
+from hooks.aruba.engine.observe.resource_owner import Whose, from_lost_request, is_namesake, whose
 from hooks.aruba.engine.read.context import Context, Goal
 from hooks.aruba.engine.read.status import History, Origin
 from hooks.aruba.model.annotations import (
@@ -187,8 +188,8 @@ async def _with_tags(
     """Reads the namesakes that have no tags in the list, which may just not show them."""
     if isinstance(listing, Failure) or ctx.mark is CreateMark.INTENT:
         return listing
-    for row in listing.about(name := ctx.name):
-        if row.name == name and not row.tags and is_id(row.id) and state_of(ctx, row) is not StateClass.GONE:
+    for row in _near(ctx, listing):
+        if is_namesake(ctx, row) and not row.tags and is_id(row.id) and state_of(ctx, row) is not StateClass.GONE:
             read = await cloud.get_resource(ctx.tenant, path, unstamped(row.id), listing.started, deadline, proof=True)
             if isinstance(read, Failure):
                 return read
@@ -262,8 +263,7 @@ async def _by_tag(ctx: Context, path: str, cloud: CloudPort, deadline: Deadline)
     if isinstance(listing, Failure):
         never_sent = ctx.goal is Goal.DELETE and ctx.mark is CreateMark.INTENT
         return Observation(ResourceState.GONE) if never_sent else Observation(ResourceState.UNREACHABLE, None, listing)
-    near = listing.about(ctx.previous.resource_id.lower(), ctx.name, ctx.owner_tag)  # `whose` counts no others as ours
-    rows = [row for row in near if state_of(ctx, row) is not StateClass.GONE]
+    rows = [row for row in _near(ctx, listing) if state_of(ctx, row) is not StateClass.GONE]
     found = _from_tagged(ctx, rows) or _from_namesakes(ctx, rows)
     if found is not None:
         return found._replace(account=listing.account)
@@ -276,6 +276,12 @@ async def _by_tag(ctx: Context, path: str, cloud: CloudPort, deadline: Deadline)
         if doubt is not None:
             return Observation(ResourceState.UNREACHABLE, failure=doubt)
     return await check_neighbours(ctx, path, listing.rows, cloud, deadline) or Observation(ResourceState.GONE)
+
+
+def _near(ctx: Context, listing: Listing) -> Sequence[Live]:
+    """Returns the rows that `whose` may count as this object's."""
+    words = ctx.previous.resource_id.lower(), ctx.name, ctx.owner_tag
+    return listing.rows if ctx.kind.collection.cloud_names else listing.about(*words)
 
 
 def _from_namesakes(ctx: Context, rows: list[Live]) -> Observation | None:

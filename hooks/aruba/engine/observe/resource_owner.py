@@ -26,6 +26,7 @@ from hooks.aruba.model.annotations import (
     owner_tag,
     proven_tag,
 )
+from hooks.aruba.model.by_name import unstamped
 from hooks.aruba.model.failure import Cause, Failure
 from hooks.aruba.model.live import Live
 from hooks.meta.deadline import Deadline
@@ -55,13 +56,31 @@ def whose(ctx: Context, live: Live) -> Whose:
     if ctx.kind.collection.by_name:
         return _by_name(ctx, live)
     tags = [tag for tag in live.tags if is_owner_tag(tag)]
-    same_name = live.name == ctx.name
+    same_name = is_namesake(ctx, live)
     if ctx.owner_tag not in tags:
         lost_tags = not tags and same_name and _may_have_lost_its_tags(ctx, live)
         return Whose.UNPROVEN if lost_tags else Whose.OTHERS
     if _fits_last_request(ctx, live):
         return Whose.OURS if same_name else Whose.UNPROVEN
     return Whose.UNPROVEN if same_name else Whose.OTHERS
+
+
+def is_namesake(ctx: Context, live: Live) -> bool:
+    """Where the cloud chooses the names, any resource counts that a request of this object may have made."""
+    if not ctx.kind.collection.cloud_names:
+        return live.name == ctx.name
+    created, meta = parse_time(live.meta("creationDate")), ctx.parent.metadata
+    older = created and meta.creationTimestamp and created < meta.creationTimestamp - ctx.settings.create_window
+    shown = all(field.read(live) and ctx.references.ids(field) for field in ctx.kind.references if field.source)
+    return ctx.owner_tag in live.tags or not (
+        older or (meta.generation == 1 and shown and of_another_source(ctx, live))
+    )
+
+
+def of_another_source(ctx: Context, live: Live) -> bool:
+    """Whether a copy is, or may be, of another original than the spec names. The object's own tag outweighs that."""
+    sources = () if proven_tag(ctx.parent.metadata, live.tags) else [f for f in ctx.kind.references if f.source]
+    return any(f.read(live) != unstamped(str(ctx.references.ids(f))) for f in sources)
 
 
 def _by_name(ctx: Context, live: Live) -> Whose:
@@ -122,7 +141,7 @@ def _fits_last_request(ctx: Context, live: Live) -> bool:
 def _may_have_lost_its_tags(ctx: Context, live: Live) -> bool:
     """Whether this namesake without tags may come from the last request: somebody or some service removed the tags."""
     answer_lost = not ctx.previous.resource_id and ctx.mark is CreateMark.EXPIRED
-    return answer_lost and ctx.attempt.at is not None and _is_younger(ctx, live)
+    return answer_lost and ctx.attempt.at is not None and (ctx.kind.collection.cloud_names or _is_younger(ctx, live))
 
 
 def _is_younger(ctx: Context, live: Live) -> bool:

@@ -14,6 +14,7 @@ from typing import Any
 from hooks.aruba.engine.read.references import References
 from hooks.aruba.model import keyed
 from hooks.aruba.model.annotations import is_owner_tag
+from hooks.aruba.model.by_name import unstamped
 from hooks.aruba.model.fields import FieldSpec, value_at
 from hooks.aruba.model.kind import Kind
 from hooks.aruba.model.live import Live
@@ -39,6 +40,8 @@ def differs(kind: Kind, field: FieldSpec, desired: Any, actual: Any) -> bool:
     if actual is None:
         return False
     if field.to is not None:
+        if field.source and desired and unstamped(desired) == actual:
+            return False  # a copy shows only the name of a database
         return (desired is not None or field.seen is not None) and as_set(desired) != as_set(actual)
     if desired is None or (field.word and desired == ""):
         return False

@@ -33,7 +33,7 @@ from hooks.aruba.engine.read.status import (
     reconcile_requested,
 )
 from hooks.aruba.engine.read.users import shown_users
-from hooks.aruba.engine.read.validation import SAME_VALUES, Violation, check_create, validate
+from hooks.aruba.engine.read.validation import SAME_VALUES, Violation, check_create, passed, validate
 from hooks.aruba.model.annotations import (
     INSTALLATION,
     NOTHING_PENDING,
@@ -163,12 +163,16 @@ class Context:
 
         One whose ID the cloud returned, but which it never showed, may still appear: a person must allow a new one.
         """
-        if self.kind.overwrites:
+        if self.kind.overwrites or self.ended:
             return False
         if self.kind.needs_own_consent:
             return self.parent.metadata.annotations.get(ON_EXTERNAL_DELETE) == "recreate"
         by_default = self.kind.recreate and self.origin is not Origin.ADOPTED and self.previous.confirmed
         return (self.policies.external_delete or ("recreate" if by_default else "report")) == "recreate"
+
+    @property
+    def ended(self) -> tuple[Violation, ...]:
+        return passed(self.kind, self.references, self.now) if self.kind.ends else ()
 
     @property
     def defaulted_fields(self) -> tuple[str, ...]:
@@ -272,7 +276,7 @@ def build_context(
         path=collection_path(kind, parent, previous, mark, references),
         violations=(*broken.for_calls, *broken.for_changes, *validate(kind, parent, references, shared)),
         tenant_violations=broken.for_calls,
-        create_violations=() if exists else check_create(kind, parent, references),
+        create_violations=() if exists else check_create(kind, parent, references) + passed(kind, references, now),
         reconcile_requested=requested,
         secret=cluster.secret,
         timeout=policies.timeout or settings.phase_timeout,

@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 from collections.abc import Collection, Iterator
+from datetime import datetime
 from typing import Any, NamedTuple
 
 from hooks.aruba.engine.read.others import OtherObject
@@ -15,6 +16,7 @@ from hooks.aruba.model.naming import NAME_PATTERN, NAME_RULE, TAG_PATTERN, TAG_R
 from hooks.contract.requests import Parent
 from hooks.meta.objects import Raw
 from hooks.meta.text import NAMED
+from hooks.meta.times import parse_time
 
 SAME_VALUES = ("tenant", "region", "zone")
 """Fields that must be the same in this object and in those that it refers to, if both have them."""
@@ -144,6 +146,13 @@ def check_create(kind: Kind, parent: Parent, references: References) -> tuple[Vi
         return ()
     named = () if kind.collection.by_name else _name(parent)
     return (*named, *check_values(kind, references, [field.name for field in kind.fields]))
+
+
+def passed(kind: Kind, references: References, now: datetime) -> tuple[Violation, ...]:
+    """Returns why a resource would do nothing any more."""
+    times = {name: parse_time(references.spec and value_at(references.spec, name)) for name in kind.ends}
+    over = (name for name, time in times.items() if time and time <= now)
+    return tuple(Violation("TimeAhead", f"spec.{name} has passed: set a later time") for name in over)
 
 
 def check_values(kind: Kind, references: References, fields: Collection[str]) -> tuple[Violation, ...]:

@@ -12,7 +12,7 @@ from hooks.aruba.engine.observe.values import value_pairs
 from hooks.aruba.engine.read.policies import keeps_resource
 from hooks.aruba.engine.read.status import Origin
 from hooks.aruba.engine.report.progress import Progress, next_poll
-from hooks.aruba.engine.report.wording import show_value
+from hooks.aruba.engine.report.wording import ENDED, show_value
 from hooks.aruba.model.annotations import DELETE_POLICY, DRIFT_POLICY, RESOURCE_ID, RESOURCE_NAME, CreateMark
 from hooks.aruba.model.by_name import unstamped
 from hooks.aruba.model.phases import Phase, Reason
@@ -129,6 +129,9 @@ def _of_kind(ctx: Assessment) -> Iterator[str]:
     spec, live = ctx.references.spec, ctx.observation.live
     if spec is not None and live is not None:
         yield from filter(None, (note(spec, live) for note in ctx.kind.notes))
+    for check in (one for one in ctx.kind.reference_checks if one.lasting and not ctx.ended):
+        yield from (f"{one} {text}" for one in ctx.references.of(check.reference) if (text := check.test(one.spec)))
+    yield from (ENDED for _ in ctx.ended)
 
 
 def _found(ctx: Assessment) -> Iterator[str]:

@@ -12,7 +12,7 @@ from hooks.aruba.engine.observe.consent import NO_RECORD
 from hooks.aruba.engine.observe.observation import ResourceState
 from hooks.aruba.engine.read.references import UNTIL
 from hooks.aruba.engine.report.progress import QUIET, Progress, earlier_message, next_poll
-from hooks.aruba.engine.report.wording import named_objects
+from hooks.aruba.engine.report.wording import named_objects, source_word
 from hooks.aruba.model.annotations import ADOPTION_POLICY, RESOURCE_ID, RESOURCE_NAME, is_copy
 from hooks.aruba.model.live import Live
 from hooks.aruba.model.phases import Phase, Reason
@@ -31,8 +31,9 @@ def waiting_for_references(ctx: Assessment) -> Progress:
     source = next(iter(ctx.references.of(ctx.kind.source.name)), None) if ctx.kind.source else None
     if source is not None and source.deleting:
         text = (
-            f"No copy will be made, because {source} is being deleted. To keep the volume, leave its protection on, "
-            f"and run: kubectl aruba undelete {source.kind.names.singular} {source.name} -n {source.namespace}"
+            f"No copy will be made, because {source} is being deleted. To keep the {source_word(ctx)}, leave its "
+            "protection on, and run: "
+            f"kubectl aruba undelete {source.kind.names.singular} {source.name} -n {source.namespace}"
         )
     since = parse_time(ctx.previous.condition(Phase.PENDING).get("lastTransitionTime"))
     if since is not None and ctx.now - since < QUIET and _includes(earlier_message(ctx), text):

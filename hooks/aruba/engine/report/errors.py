@@ -8,18 +8,19 @@ from hooks.aruba.engine.act.attach import ABOUT_THE_REQUEST
 from hooks.aruba.engine.decide import failures
 from hooks.aruba.engine.decide.assessment import Assessment
 from hooks.aruba.engine.decide.step import PRESENT
-from hooks.aruba.engine.observe.adoption import of_another_source
 from hooks.aruba.engine.observe.consent import MAY_HAVE_RUN, NO_CONSENT, may_have_run
 from hooks.aruba.engine.observe.observation import ResourceState
+from hooks.aruba.engine.observe.resource_owner import of_another_source
 from hooks.aruba.engine.observe.values import desired_values, spec_digest
 from hooks.aruba.engine.read.status import History
 from hooks.aruba.engine.read.validation import validation_message
 from hooks.aruba.engine.report.creating import CREATE_FAILED, cause_of_doubt, in_progress, repeated_later
 from hooks.aruba.engine.report.progress import Progress, next_poll, retry_cloud, unchanged
-from hooks.aruba.engine.report.wording import seen_at, show_value
+from hooks.aruba.engine.report.wording import ENDED, seen_at, show_value, source_word
 from hooks.aruba.model import published
 from hooks.aruba.model.annotations import (
     ADOPTION_POLICY,
+    DELETE_POLICY,
     ON_EXTERNAL_DELETE,
     RESOURCE_ID,
     RESOURCE_NAME,
@@ -96,7 +97,8 @@ def _explained(ctx: Assessment, failure: Failure) -> tuple[Failure, str]:
 
 
 def _may_pass(ctx: Assessment, refusal: Refusal) -> bool:
-    since = next((one.active_since for one in ctx.references.of(ctx.kind.owner.name)), None) if ctx.kind.owner else None
+    needed = ctx.kind.source or ctx.kind.owner
+    since = next((one.active_since for one in ctx.references.of(needed.name)), None) if needed else None
     return refusal.temporary or (since is not None and ctx.now < since + refusal.early)
 
 
@@ -217,12 +219,13 @@ def blocked(ctx: Assessment) -> Progress:
             return unchanged(ctx, requeue.POLL_INTERVAL)
         due = ctx.previous.next_attempt
         return unchanged(ctx, None if due is None else max(1.0, (due - ctx.now).total_seconds()))
-    return _record_lost(ctx) if ctx.kind.overwrites else _lost(ctx)
+    return _record_lost(ctx) if ctx.kind.overwrites or ctx.ended else _lost(ctx)
 
 
 def _record_lost(ctx: Assessment) -> Progress:
-    if ctx.previous.was_active:
+    if ctx.previous.was_active or ctx.ended:
         text = "It is complete. The cloud no longer has its record, and the operator does not repeat it"
+        text = sentence(ENDED) if ctx.ended else text
         after = ctx.settings.listing_age.total_seconds()
         return Progress(Phase.ACTIVE, Reason.SYNCHRONIZED, text, "Available", ready="True", requeue_after=after)
     return Progress(Phase.FAILED, Reason.SYNCHRONIZED, may_have_run(ctx).text, MAY_HAVE_RUN, stalled=True)
@@ -273,6 +276,7 @@ def _not_ours(ctx: Assessment, live: Live) -> Progress:
     ambiguous = ctx.situation.resource is ResourceState.AMBIGUOUS
     if ambiguous:
         other = "delete this object" if ctx.kind.collection.by_name else "rename it in the cloud"
+        other = f"set {DELETE_POLICY}: orphan and create this object anew" if ctx.kind.collection.cloud_names else other
         text = f"{which_resource(ctx, live)}. If not, {other}"
     elif ctx.previous.resource_id:
         whose = f"belongs to {ctx.owner}" if ctx.owner else "has the tag of another object"
@@ -309,7 +313,7 @@ def _already_exists(ctx: Assessment, live: Live) -> str:
     if ctx.owner:
         return f"{exists} and belongs to {ctx.owner}. Nothing was changed: {rename}"
     if of_another_source(ctx, live):
-        return f"{exists}, but is not known to be a copy of this volume. Nothing was changed: {rename}"
+        return f"{exists}, but is not known to be a copy of this {source_word(ctx)}. Nothing was changed: {rename}"
     if is_copy(ctx.parent.metadata):
         return (
             f"{exists}. Nothing was changed. This manifest comes from another object, for example from a backup: if "

@@ -111,9 +111,11 @@ def _at_work(ctx: Assessment) -> bool:
         ctx.previous.phase_start,
         parse_time(ctx.previous.raw.get("phaseStartTime")),
     )
-    if ctx.policies.timeout or last is None or began is None or live is None or not live.state:
+    if ctx.policies.timeout or last is None or began is None:
         return False
-    working = classify_state(ctx.kind.states, live.state) in (StateClass.IN_PROGRESS, StateClass.DELETING)
+    state = classify_state(ctx.kind.states, live.state) if live is not None and live.state else None
+    too_early = bool(ctx.kind.source) and ctx.previous.condition("Ready").get("reason") == "DependencyNotReady"
+    working = too_early or state in (StateClass.IN_PROGRESS, StateClass.DELETING)
     return working and ctx.now - began < ctx.kind.patience and ctx.now - last >= min(HEARTBEAT, ctx.timeout / 2)
 
 

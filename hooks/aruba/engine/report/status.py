@@ -24,6 +24,7 @@ from hooks.aruba.engine.report.conditions import conditions
 from hooks.aruba.engine.report.progress import Progress, has_progressed, next_attempt
 from hooks.aruba.engine.report.wording import same_failure
 from hooks.aruba.model.annotations import NOTHING_PENDING
+from hooks.aruba.model.by_name import unstamped
 from hooks.aruba.model.failure import Cause, Failure
 from hooks.aruba.model.live import Live
 from hooks.aruba.model.long_form import omitted
@@ -273,7 +274,7 @@ def _id_value(many: bool, desired: Any, actual: Any, recorded: frozenset[str]) -
     if isinstance(actual, frozenset):
         ids = sorted(actual & ours)
     elif actual:
-        ids = [str(actual)]
+        ids = [next((one for one in (*recorded, *as_set(desired)) if unstamped(one) == actual), str(actual))]
     else:
         ids = sorted(ours if many else [desired] if desired else recorded)
     if many:

@@ -17,6 +17,7 @@ from hooks.meta.times import format_time, parse_time
 
 REWORD_AFTER = timedelta(minutes=2)
 """How long the message of a failed lookup stays although the response differs: each new status starts another pass."""
+ENDED = "its time has passed, so it does nothing any more: set a later time in the spec, or delete this object"
 _SEEN = re.compile(r" \(seen at (\S+Z)\)")
 _TIME = re.compile(r" at \d{4}-\d\d-\d\dT[\d:.]+Z")
 _VARYING = re.compile(r"\S*\d\S*")
@@ -75,3 +76,8 @@ def _moves(ctx: Assessment, change: PendingChange) -> Iterator[str]:
 def named_objects(message: str) -> set[str]:
     """Returns the objects that a message names, such as `VPC default/net`."""
     return set(re.findall(r"[A-Z]\w+ [a-z0-9.-]+/[a-z0-9.-]*[a-z0-9]", message))
+
+
+def source_word(ctx: Assessment) -> str:
+    """Returns what a copy is made of: `volumeReference` -> `volume`."""
+    return ctx.kind.source.stem if ctx.kind.source else ""

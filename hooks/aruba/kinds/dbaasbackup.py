@@ -1,0 +1,75 @@
+"""DBaaSBackup: a copy of one database. The cloud chooses its name, and cannot change it (api §8.19)."""
+
+from __future__ import annotations
+
+from datetime import timedelta
+from typing import Annotated
+
+from hooks.aruba.model.by_name import unstamped
+from hooks.aruba.model.fields import raw_at
+from hooks.aruba.model.kind import Collection, Kind, Names, Refusal, Translation
+from hooks.aruba.model.live import Live
+from hooks.aruba.model.marks import At, CaseInsensitive, Column, Follows, Inherited, Seen, Source, To
+from hooks.aruba.model.schema import CommonStatus, LocatedSpec, Ref
+from hooks.meta.objects import Raw
+
+
+class DBaaSBackupSpec(LocatedSpec):
+    """A backup of a database, made once and billed by the hour."""
+
+    projectReference: Annotated[Ref | None, To("Project"), Inherited("dbaasReference")] = None
+    """The Project that this resource belongs to. The default is the Project of the DBaaS."""
+    databaseReference: Annotated[Ref, To("DBaaSDatabase"), At("database.name"), Source(), Column("Database")]
+    """The database to back up. Its deletion, and that of its DBaaS, waits until this object is gone."""
+    dbaasReference: Annotated[Ref | None, To("DBaaS"), At("dbaas"), Inherited("databaseReference"), Source()] = None
+    """The DBaaS that contains the database. The default is that of the database."""
+    zone: Annotated[str, At("dataCenter"), CaseInsensitive(), Follows("dbaasReference")] = ""
+    """Data center of the backup. With "", it is that of the DBaaS."""
+
+
+def cloud_name(live: Live) -> str | None:
+    return live.name or None
+
+
+class DBaaSBackupStatus(CommonStatus):
+    """Observed state of a DBaaSBackup."""
+
+    cloudName: Annotated[str | None, Seen(cloud_name), Column("Cloud name")] = None
+    """Name that the cloud gave the backup."""
+    sizeBytes: Annotated[int | None, At("storage.size"), Column("Bytes", type="integer")] = None
+    """Size of the backup."""
+
+
+def write(properties: Raw) -> Raw:
+    """The API takes the name of the database, and not its path."""
+    return {**properties, "database": {"name": unstamped(raw_at(properties, "database.name.uri")).rpartition("/")[2]}}
+
+
+def unknown_database(spec: DBaaSBackupSpec) -> str:
+    return "The backup service can take 30 minutes to learn of a new database. After that, check spec.databaseReference"
+
+
+DBAAS_BACKUP = Kind(
+    names=Names("DBaaSBackup", "dbaasbackups", "dbaasbkp", "arudbbkp"),
+    group="databases",
+    spec=DBaaSBackupSpec,
+    status=DBaaSBackupStatus,
+    collection=Collection("/projects/{project}/providers/Aruba.Database/backups", cloud_names=True),
+    fixed={"billingPlan": {"billingPeriod": "Hour"}},
+    translation=Translation(write, lambda live: live, lambda values: values),
+    refusals=(Refusal(r"Database name is not found", unknown_database, early=timedelta(minutes=45)),),
+    recreate=False,
+    precious=True,
+    privileged=True,
+    patience=timedelta(minutes=60),
+    sample={"databaseReference": {"name": "shop", "namespace": "default"}},
+    full_sample={
+        "tenant": "ARU-000001",
+        "region": "ITBG-Bergamo",
+        "zone": "ITBG-1",
+        "tags": ["shop"],
+        "databaseReference": {"name": "shop", "namespace": "default"},
+        "dbaasReference": {"name": "shop-dbaas", "namespace": "default"},
+        "projectReference": {"name": "shop-prod", "namespace": "default"},
+    },
+)

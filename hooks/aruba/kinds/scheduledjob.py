@@ -1,0 +1,192 @@
+"""ScheduledJob: switches a server on or off, once or again and again. Only `enabled` can change (api §8.18)."""
+
+from __future__ import annotations
+
+from collections.abc import Mapping
+from typing import Annotated, Any, Literal
+
+from pydantic import Field
+
+from hooks.aruba.model.fields import raw_at, without_none
+from hooks.aruba.model.impossible import matches
+from hooks.aruba.model.kind import Collection, Kind, Names, Put, ReferenceCheck, Refusal, Replace, Translation
+from hooks.aruba.model.live import Live, last_segment
+from hooks.aruba.model.marks import At, Column, Inherited, Seen, To
+from hooks.aruba.model.schema import CommonStatus, LocatedSpec, Ref
+from hooks.aruba.model.states import States
+from hooks.meta.objects import Raw
+from hooks.meta.times import format_time, parse_time
+
+ACTIONS = {"poweron": "PowerOn", "poweroff": "PowerOff"}
+
+
+def in_utc(time: object) -> str | None:
+    """Returns one spelling of a time. The cloud writes `+00:00` for `Z`."""
+    parsed = parse_time(time)
+    return format_time(parsed) if parsed else None
+
+
+def _step(live: Live) -> Raw:
+    steps = live.get("steps")
+    return steps[0] if isinstance(steps, list) and steps and isinstance(steps[0], dict) else {}
+
+
+def server(live: Live) -> str | None:
+    return last_segment(_step(live).get("resourceUri")) or None
+
+
+def action(live: Live) -> str | None:
+    """The cloud writes `/poweroff` for `poweroff`."""
+    word = last_segment(_step(live).get("actionUri"))
+    return ACTIONS.get(word, word) or None
+
+
+def only_run(live: Live) -> str | None:
+    """For a recurring job, `scheduleAt` is its start, which the spec does not have."""
+    return None if live.get("cron") else in_utc(live.get("scheduleAt"))
+
+
+def end(live: Live) -> str | None:
+    return in_utc(live.get("executeUntil")) if live.get("cron") else None
+
+
+def next_run(live: Live) -> str | None:
+    return in_utc(live.get("nextExecution"))
+
+
+class ScheduledJobSpec(LocatedSpec):
+    """Switches a server on or off, once or by a schedule."""
+
+    projectReference: Annotated[Ref | None, To("Project"), Inherited("serverReference")] = None
+    """The Project that this resource belongs to. The default is the Project of the server."""
+    serverReference: Annotated[Ref, To("CloudServer"), At("server"), Seen(server), Column("Server")]
+    """The server. It must not have spec.powerState, which would undo the job."""
+    action: Annotated[Literal["PowerOn", "PowerOff"], At("action"), Seen(action), Column("Action")]
+    """What happens to the server."""
+    cron: Annotated[str | None, At("cron"), Column("Cron"), Field(max_length=200)] = None
+    """Minute, hour, day, month and weekday of the runs, in UTC, such as "0 20 * * 1-5". It needs until."""
+    until: Annotated[str | None, At("executeUntil"), Seen(end), Field(max_length=40)] = None
+    """Time when cron ends, such as "2035-12-31T00:00:00Z"."""
+    at: Annotated[str | None, At("scheduleAt"), Seen(only_run), Field(max_length=40)] = None
+    """Time of a single run, instead of cron."""
+    enabled: Annotated[bool, At("enabled"), Column("Enabled", type="boolean")] = True
+    """Set it to false to pause the job."""
+
+
+class ScheduledJobStatus(CommonStatus):
+    """Observed state of a ScheduledJob."""
+
+    nextExecution: Annotated[str | None, Seen(next_run), Column("Next run")] = None
+    """Time of the next run."""
+
+
+def write(properties: Raw) -> Raw:
+    """A create has the server and the action. A PUT has the step as the cloud shows it."""
+    shown = Live({"properties": properties})
+    step = {
+        "name": _step(shown).get("name") or "power",
+        "resourceUri": raw_at(properties, "server.uri") or _step(shown).get("resourceUri"),
+        "actionUri": str(properties.get("action") or action(shown)).lower(),
+        "httpVerb": "POST",
+    }
+    return without_none(
+        {
+            "enabled": properties.get("enabled"),
+            "scheduleJobType": "Recurring" if properties.get("cron") else "OneShot",
+            "cron": properties.get("cron"),
+            **{name: in_utc(properties.get(name)) for name in ("scheduleAt", "executeUntil")},
+            "steps": [step],
+        }
+    )
+
+
+def plain(values: dict[str, Any]) -> dict[str, Any]:
+    return {**values, "at": in_utc(values["at"]), "until": in_utc(values["until"])}
+
+
+def server_has_no_power_state(spec: Mapping[str, Any]) -> str | None:
+    undone = "has spec.powerState, so the operator would undo each run of this job: remove that field there"
+    return undone if spec.get("powerState") else None
+
+
+def turned_off_by_cloud(spec: ScheduledJobSpec, live: Live) -> str | None:
+    if live.state.lower() != "disabled" or live.get("enabled") is not True:
+        return None
+    return "the cloud reports Disabled although the job is enabled, so it may not run: check the account in the console"
+
+
+def cron_of_cloud(spec: ScheduledJobSpec) -> str:
+    return f"The cloud does not accept spec.cron {spec.cron!r}: use numbers, and let each range go from low to high"
+
+
+def _cron_field(value: str) -> str:
+    item = f"([*]|({value})(-({value}))?)(/[1-9][0-9]?)?"
+    return f"{item}(,{item})*"
+
+
+_MONTHS = "0?[1-9]|1[0-2]|(?i:jan|feb|mar|apr|may|jun|jul|aug|sep|oct|nov|dec)"
+_FIELDS = (
+    "[0-5]?[0-9]",
+    "[01]?[0-9]|2[0-3]",
+    "0?[1-9]|[12][0-9]|3[01]",
+    _MONTHS,
+    "[0-7]|(?i:sun|mon|tue|wed|thu|fri|sat)",
+)
+_DAY = "(0[1-9]|1[0-2])-(0[1-9]|1[0-9]|2[0-8])|(0[13-9]|1[0-2])-(29|30)|(0[13578]|1[02])-31"
+_DATE = f"(2[0-9]{{3}}-({_DAY})|20([02468][048]|[13579][26])-02-29)"
+_CLOCK = "([01][0-9]|2[0-3]):[0-5][0-9]"
+_TIME = f"{_DATE}T{_CLOCK}:[0-5][0-9]([.][0-9]+)?(Z|[+-]{_CLOCK})"
+_RULES = (
+    ("!has(self.action) || has(self.cron) != has(self.at)", "set either spec.cron, for many runs, or spec.at, for one"),
+    ("has(self.cron) == has(self.until)", "spec.cron and spec.until go together, because the cloud needs an end"),
+    (
+        f"!has(self.cron) || {matches('self.cron', ' '.join(map(_cron_field, _FIELDS)))}",
+        "spec.cron needs five fields, such as 0 20 * * 1-5: minute 0-59, hour 0-23, day 1-31, month 1-12, weekday 0-7",
+    ),
+    *(
+        (
+            f"!has(self.{name}) || {matches(f'self.{name}', _TIME)}",
+            f"spec.{name} needs a valid date and time with seconds and zone, such as 2035-12-31T20:00:00Z",
+        )
+        for name in ("at", "until")
+    ),
+)
+_SAMPLE = {
+    "serverReference": {"name": "shop-cloudserver", "namespace": "default"},
+    "action": "PowerOff",
+    "cron": "0 20 * * *",
+    "until": "2099-12-31T00:00:00Z",
+}
+
+SCHEDULED_JOB = Kind(
+    names=Names("ScheduledJob", "scheduledjobs", "sjob", "arusjob"),
+    group="operations",
+    spec=ScheduledJobSpec,
+    status=ScheduledJobStatus,
+    collection=Collection("/projects/{project}/providers/Aruba.Schedule/jobs"),
+    states=States.SWITCHED,
+    changes=(
+        Put(
+            ("tags", "enabled"),
+            body=("enabled", "scheduleAt", "executeUntil", "cron", "steps", "server", "action"),
+            translated=True,
+        ),
+    ),
+    replace=Replace(("serverReference", "action", "cron", "until", "at")),
+    ends=("at", "until"),
+    translation=Translation(write, lambda live: live, plain),
+    cel=tuple((rule, text, "") for rule, text in _RULES),
+    reference_checks=(ReferenceCheck("serverReference", server_has_no_power_state, lasting=True),),
+    refusals=(Refusal(r"\bCron\b", cron_of_cloud),),
+    notes=(turned_off_by_cloud,),
+    privileged=True,  # its author could switch off the server of another Namespace
+    sample=_SAMPLE,
+    full_sample={
+        "tenant": "ARU-000001",
+        "region": "ITBG-Bergamo",
+        "tags": ["shop"],
+        **_SAMPLE,
+        "enabled": True,
+        "projectReference": {"name": "shop-prod", "namespace": "default"},
+    },
+)

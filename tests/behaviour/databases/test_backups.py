@@ -1,0 +1,131 @@
+"""Backups of databases: the cloud names them, and they are kept like those of volumes."""
+
+from __future__ import annotations
+
+import asyncio
+from typing import Any
+
+import pytest
+
+from tests.support import kinds
+from tests.support.apply_and_delete import all_settled, ended
+from tests.support.checks import no_refusals
+from tests.support.daily import annotate
+from tests.support.databases import allow_adoption, by_hand, database, until_reason, with_service
+from tests.support.history import recording, walk
+from tests.support.manifests import make, ref
+from tests.support.running_system import running_system
+from tests.support.system import System
+from tests.unit.cli.test_plan_report import plan
+
+Object = dict[str, Any]
+BACKUP = "DBaaSBackup"
+LOST = {"match": {"method": "POST", "path": "/backups$"}, "times": 1, "then": {"drop": "after"}}
+pytestmark = pytest.mark.kinds(BACKUP)
+
+
+def backup(name: str = "shop", of: str = "shop") -> Object:
+    return make(BACKUP, name, {"databaseReference": ref(of)})
+
+
+async def theirs(system: System, of: str) -> None:
+    [service] = await system.resources("DBaaS")
+    await by_hand(system, BACKUP, "theirs", dataCenter="ITBG-1", dbaas={"uri": service["uri"]}, database={"name": of})
+
+
+async def test_a_backup_waits_without_failing_until_the_service_knows_its_database() -> None:
+    async with running_system() as system:
+        await system.quirks(databaseLag=1500.0)
+        await with_service(system, database())
+        async with recording(system) as history:
+            await system.apply(backup())
+            assert "can take 30 minutes" in await until_reason(system, BACKUP, "DependencyNotReady")
+            await system.until(system.all_active, within=1900, every=20)
+        assert "Failed" not in walk(history.of(BACKUP, "shop"))
+        status = await system.status(BACKUP, "shop")
+        assert status["cloudName"].startswith("mysql_shop_2026")
+        assert status["databaseID"] == (await system.status("DBaaSDatabase", "shop"))["resourceID"]
+        assert len(await kinds.posts(system, BACKUP)) < 50
+
+
+@pytest.mark.quick
+async def test_without_tags_a_lost_reply_leads_to_a_question_and_not_to_a_second_backup() -> None:
+    async with running_system() as system:
+        await system.quirks(databaseBackupDropsTags=True)
+        await with_service(system, database(), backup("first"))
+        await by_hand(system, "DBaaSDatabase", "blog")
+        await asyncio.sleep(70)
+        await theirs(system, "blog")
+        await system.faults(LOST)
+        await system.apply(backup())
+        assert "without tags may be this object's" in await until_reason(system, BACKUP, "AdoptionNotAllowed")
+        await allow_adoption(system)
+        told = await until_reason(system, BACKUP, "Ambiguous")
+        await asyncio.sleep(120)
+        *_, made = await system.resources(BACKUP)
+        assert (f"resource-id: {made['id']}" in told, len(await kinds.posts(system, BACKUP))) == (True, 1)
+        await annotate(system, BACKUP, "shop", "resource-id", made["id"])
+        await system.until(lambda: all_settled(system))
+
+
+async def test_a_lost_reply_is_resolved_if_only_a_get_shows_the_tags() -> None:
+    async with running_system() as system:
+        await with_service(system, database())
+        await system.quirks(listsOmitTags=True)
+        await system.faults(LOST)
+        await system.apply(backup())
+        await system.until(lambda: all_settled(system), within=200)
+        assert len(await system.resources(BACKUP)) == 1
+
+
+@pytest.mark.parametrize("source", ["DBaaS", "DBaaSDatabase"])
+async def test_the_deletion_of_an_original_waits_for_its_backup(source: str) -> None:
+    async with running_system() as system:
+        await with_service(system, database(), backup())
+        await system.delete(source, "shop")
+        told = await until_reason(system, source, "InUse")
+        assert "DBaaSBackup default/shop. Delete these first, if you no longer need their data" in told
+        await asyncio.sleep(60)
+        assert await kinds.deletes(system) == []
+        await system.delete(BACKUP, "shop")
+        await system.until(lambda: kinds.absent(system, source))
+        await no_refusals(system)
+
+
+@pytest.mark.quick
+@pytest.mark.parametrize("way_out", ["drop", "consent"])
+async def test_a_project_keeps_its_backups_while_their_service_cannot_go(way_out: str) -> None:
+    async with running_system() as system:
+        await with_service(system, database(), backup())
+        blog = await by_hand(system, "DBaaSDatabase", "blog")
+        await system.delete("Project", "shop")
+        await asyncio.sleep(20)
+        told = (await system.status("Project", "shop"))["message"]
+        assert "DBaaS default/shop cannot go while the cloud has databases/blog without an object" in told
+        assert await kinds.deletes(system) == []
+        if way_out == "drop":
+            await system.admin("DELETE", f"resources/{blog['id']}")
+        else:
+            await annotate(system, "DBaaS", "shop", "delete-policy", "delete")
+        await ended(system, within=400)
+        await no_refusals(system)
+
+
+async def test_a_new_database_leaves_the_backup_of_the_lost_one_ready() -> None:
+    async with running_system(environ={"ARUBA_LISTING_AGE": "30s"}) as system:
+        await with_service(system, database(), backup())
+        [service] = await system.resources("DBaaS")
+        await system.admin("DELETE", f"resources/{service['id']}")
+        await until_reason(system, "DBaaS", "ExternallyDeleted")
+        await annotate(system, "DBaaS", "shop", "on-external-delete", "recreate")
+        await system.until(lambda: system.resources("DBaaS"))
+        await asyncio.sleep(70)
+        assert await kinds.reason_is(system, BACKUP, "Available")
+        assert len(await kinds.posts(system, BACKUP)) == 1
+
+
+async def test_a_plan_marks_the_deletion() -> None:
+    async with running_system() as system:
+        await with_service(system, database(), backup())
+        made = await plan(system, backup(), delete=True)
+        assert [(one["kind"], one.get("irreversible")) for one in made.data["changes"]] == [(BACKUP, True)]

@@ -1,0 +1,180 @@
+"""Scheduled jobs switch a server in the simulated cloud. The tests begin on a Wednesday, 2026-07-01, at 08:00."""
+
+from __future__ import annotations
+
+import asyncio
+from typing import Any
+
+import pytest
+import yaml
+
+from tests.support import kinds
+from tests.support.adoption import orphaned_resources
+from tests.support.apply_and_delete import all_settled, ended
+from tests.support.checks import no_refusals, settled
+from tests.support.console import last_call
+from tests.support.daily import annotate
+from tests.support.databases import until_reason
+from tests.support.edits import attempt, edit, up_to_date
+from tests.support.importing import check_adoption, imported
+from tests.support.manifests import make, ref
+from tests.support.pages import steps
+from tests.support.running_system import running_system
+from tests.support.system import System
+
+Object = dict[str, Any]
+JOB, HOUR = "ScheduledJob", 3600
+SOON = {"ARUBA_LISTING_AGE": "30s"}
+pytestmark = pytest.mark.kinds(JOB)
+
+
+def once(at: str = "2026-07-01T10:02:00+02:00", namespace: str = "default") -> Object:
+    return make(JOB, "shop", {"serverReference": ref("shop"), "action": "PowerOff", "at": at}, namespace)
+
+
+async def server_after(system: System, hours: float) -> str:
+    """Moves only the clock of the cloud, which spares the operator's passes."""
+    await system.admin("POST", "clock", {"advance": hours * HOUR})
+    [row] = await system.resources("CloudServer")
+    return str(row["state"])
+
+
+async def until_told(system: System, text: str) -> None:
+    async def told() -> bool:
+        return text in (await system.status(JOB, "shop")).get("message", "")
+
+    await system.until(told, within=400, every=2)
+
+
+@pytest.mark.quick
+async def test_the_recipe_stops_a_server_at_night_and_over_the_weekend() -> None:
+    [text] = [step.text for step in steps("docs/how-to/night.md") if step.file]
+    jobs = [make(JOB, one["metadata"]["name"], one["spec"]) for one in yaml.safe_load_all(text)]
+    async with running_system() as system:
+        server = make("CloudServer", "shop-web", kinds.subject("CloudServer")["spec"])
+        await system.apply(*jobs, *kinds.needs("CloudServer"), server)
+        await system.until(lambda: all_settled(system))
+        runs = [(await system.status(JOB, one["metadata"]["name"]))["nextExecution"] for one in jobs]
+        assert runs == ["2026-07-01T20:00:00Z", "2026-07-02T06:00:00Z"]
+        states = [await server_after(system, hours) for hours in (11, 2, 8, 2, 48, 24, 24)]
+        assert states == ["Active", "Stopped", "Stopped", "Active", "Stopped", "Stopped", "Active"]
+        assert await system.calls(path="/power") == []
+
+
+async def test_a_paused_job_is_ready_and_does_not_run() -> None:
+    async with running_system() as system:
+        await system.apply(*kinds.needs(JOB), kinds.subject(JOB, cron="0 9 * * *", enabled=False))
+        await system.until(lambda: all_settled(system))
+        assert (await system.status(JOB, "shop"))["cloudState"] == "Disabled"
+        assert await server_after(system, 2) == "Active"
+        await edit(system, JOB, "enabled", True)
+        await system.until(lambda: up_to_date(system, JOB))
+        assert await server_after(system, 24) == "Stopped"
+
+
+async def test_a_job_that_the_cloud_has_disabled_says_so() -> None:
+    async with running_system(environ=SOON) as system:
+        made = await kinds.active(system, JOB)
+        await system.admin("POST", f"resources/{made}", {"state": "Disabled"})
+        await until_told(system, "Disabled although the job is enabled")
+
+
+@pytest.mark.quick
+async def test_a_job_that_has_run_once_stays_ready_and_is_neither_enabled_nor_created_again() -> None:
+    async with running_system(environ=SOON) as system:
+        await system.apply(*kinds.needs(JOB), once())
+        await system.until(lambda: all_settled(system))
+        since = await last_call(system)
+        await annotate(system, JOB, "shop", "on-external-delete", "recreate")
+        await until_told(system, "time has passed")
+        await asyncio.sleep(40)
+        [row] = await system.resources(JOB)
+        assert (row["state"], await server_after(system, 0)) == ("Disabled", "Stopped")
+        await system.admin("DELETE", f"resources/{row['id']}")
+        await asyncio.sleep(120)
+        assert settled(await kinds.shown(system, JOB))
+        assert await system.writes(since) == []
+        await system.delete("Project", "shop")
+        await ended(system)
+
+
+async def test_a_time_in_the_past_is_refused_and_a_later_one_replaces_the_job() -> None:
+    async with running_system() as system:
+        await system.apply(*kinds.needs(JOB), once("2026-07-01T07:00:00Z"))
+        await until_told(system, "spec.at has passed: set a later time")
+        for at in ("2026-07-01T09:00:00Z", "2026-07-01T06:00:00Z", "2026-07-02T09:00:00Z"):
+            await edit(system, JOB, "at", at)
+            past = "T06" in at
+            await (until_told(system, "spec.at has passed") if past else system.until(lambda: up_to_date(system, JOB)))
+        assert (len(await kinds.posts(system, JOB)), len(await system.resources(JOB))) == (2, 1)
+        assert [await server_after(system, hours) for hours in (2, 24)] == ["Active", "Stopped"]
+        await no_refusals(system)
+
+
+@pytest.mark.parametrize("state", ["Deleted", "Deleting"])
+async def test_a_deleted_job_that_stays_readable_blocks_nothing(state: str) -> None:
+    async with running_system() as system:
+        await system.quirks(deletedJob=state)
+        await kinds.active(system, JOB)
+        await system.patch(JOB, "shop", {"spec": {"cron": None, "until": None, "at": "2027-01-01T00:00:00Z"}})
+        await system.until(lambda: up_to_date(system, JOB), within=400, every=5)
+        await system.delete(JOB, "shop")
+        await system.until(lambda: kinds.absent(system, JOB), within=400, every=5)
+        await system.apply(kinds.subject(JOB))
+        await system.until(system.all_active)
+        await system.delete("Project", "shop")
+        await system.until(system.all_gone, within=500, every=5)
+        assert len(await kinds.posts(system, JOB)) == 3
+        await no_refusals(system)
+
+
+async def test_a_power_state_of_the_server_is_told_before_and_after_the_create() -> None:
+    async with running_system() as system:
+        job = await kinds.prepared(system, JOB)
+        await edit(system, "CloudServer", "powerState", "On")
+        await system.apply(job)
+        await until_told(system, "CloudServer default/shop has spec.powerState")
+        assert not await kinds.posted(system, JOB)
+        await edit(system, "CloudServer", "powerState", None)
+        await system.until(lambda: up_to_date(system, JOB))
+        await edit(system, "CloudServer", "powerState", "Off")
+        await until_told(system, "would undo each run")
+
+
+async def test_another_namespace_needs_a_grant_to_switch_a_server() -> None:
+    async with running_system() as system:
+        await kinds.prepared(system, JOB)
+        await system.apply(once("2027-01-01T00:00:00Z", "other"))
+        assert "allow-references-from" in await until_reason(system, JOB, "ReferenceNotPermitted", namespace="other")
+        assert not await kinds.posted(system, JOB)
+
+
+async def test_an_import_at_night_does_not_keep_the_server_off() -> None:
+    async with running_system() as system:
+        ids = await orphaned_resources(system, *kinds.needs(JOB), kinds.subject(JOB, cron="0 9 * * *"))
+        assert await server_after(system, 2) == "Stopped"
+        made, items = await imported(system, ids["Project", "shop"])
+        assert (made.left, [one for one in items if "powerState" in one["spec"]]) == ((), [])
+        await check_adoption(system, items)
+
+
+CRON = ("0 20 * *", "0 0 20 * * *", "60 20 * * *", "0 24 * * *", "0 0 0 * *", "0 0 * 13 *", "0 0 * * 8", "@daily", "")
+TIMES = ("2035-12-31", "2035-12-31T20:00Z", "2035-12-31T20:00:00", "2035-02-29T00:00:00Z", "2035-04-31T00:00:00Z")
+REFUSED = [
+    *(({"cron": one}, "spec.cron needs five fields") for one in CRON),
+    *(({"until": one}, "spec.until needs a valid date") for one in TIMES),
+    ({"cron": None, "until": None, "at": "tomorrow"}, "spec.at needs a valid date"),
+    ({"until": None}, "go together"),
+    ({"at": "2035-01-01T00:00:00Z"}, "either spec.cron"),
+    ({"cron": None, "until": None}, "either spec.cron"),
+]
+ACCEPTED = [{"cron": "*/15 8-18/2,23 1,31 JAN-dec mon-Fri"}, {"until": "2036-02-29T23:59:59.5-03:30"}]
+
+
+async def test_the_api_server_refuses_a_bad_schedule() -> None:
+    async with running_system() as system:
+        await system.apply(kinds.subject(JOB))
+        for spec, told in REFUSED:
+            assert told in (await attempt(system, JOB, spec)).json().get("message", ""), spec
+        for spec in ACCEPTED:
+            assert (await attempt(system, JOB, spec)).status_code == 200, spec

@@ -1,0 +1,46 @@
+from tests.kinds.data import ELSEWHERE, IN_PROJECT, OTHER_TENANT, SHOP, TAGS, Fixed, KindData, by_cloud, by_rule
+
+UNTIL = "2099-12-31T00:00:00Z"
+
+DATA = KindData(
+    plural="scheduledjobs",
+    spec={
+        **IN_PROJECT,
+        "tags": ["at-night"],
+        "serverReference": SHOP,
+        "action": "PowerOff",
+        "cron": "0 20 29 2 *",
+        "until": UNTIL,
+        "enabled": True,
+    },
+    fixed={
+        "region": Fixed(by_rule("ITBG-Other", "RegionMustMatchServer")),
+        "projectReference": Fixed(OTHER_TENANT),
+        "serverReference": Fixed(by_rule(ELSEWHERE, "ProjectMustMatchServer")),
+        "action": Fixed(good="PowerOn"),
+        "cron": Fixed(by_cloud("0 20-10 * * *", "does not accept spec.cron"), "30 21 29 2 *"),
+        "until": Fixed(by_rule("2001-01-01T00:00:00Z", "TimeAhead"), "2098-12-31T00:00:00Z"),
+    },
+    edits={"tags": TAGS, "enabled": (False, True)},
+    spelled={"properties": {"executeUntil": "2099-12-31T01:00:00.000+01:00"}},
+    drift=({"properties": {"enabled": False}}, "PUT"),
+    recreated=True,
+    put=lambda spec: {
+        "enabled": spec.get("enabled", True),
+        "scheduleJobType": "Recurring",
+        "cron": "0 20 29 2 *",
+        "executeUntil": UNTIL,
+    },
+    put_has_region=True,
+    put_repeats=("steps",),
+    flags=("enabled",),
+    paired=("cron", "until", "at"),
+    unset={"enabled": {"state": "Disabled", "properties": {"enabled": False}}},
+    columns=(
+        ("Server", ".spec.serverReference.name", 0),
+        ("Action", ".spec.action", 0),
+        ("Cron", ".spec.cron", 0),
+        ("Enabled", ".spec.enabled", 0),
+        ("Next run", ".status.nextExecution", 0),
+    ),
+)
