@@ -9,7 +9,7 @@ DATA = KindData(
     },
     edits={},
     spelled={},
-    drift=({}, ""),
+    drift=({"state": "Failed"}, "Failed"),
     recreated=False,
     rest="CertificateAvailable",
     in_path=("projectReference", "kmsReference"),
