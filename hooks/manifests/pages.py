@@ -47,8 +47,8 @@ def fields(schema: Schema, prefix: str = "") -> Iterator[tuple[str, Schema, bool
 
 
 def table(titles: list[str], rows: Iterable[list[Any]]) -> str:
-    lines = [titles, ["---"] * len(titles), *rows]
-    return "".join(f"| {' | '.join(str(cell).replace('|', chr(92) + '|') for cell in line)} |\n" for line in lines)
+    head, *body = (" | ".join(str(cell).replace("|", "\\|") for cell in line) for line in (titles, *rows))
+    return f"| {head} |\n|{'---|' * len(titles)}\n" + "".join(f"| {line} |\n" for line in body)
 
 
 def type_of(node: Schema) -> str:

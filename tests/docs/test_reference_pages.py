@@ -9,6 +9,7 @@ import yaml
 
 from hooks.aruba.kinds import discover
 from hooks.aruba.manifests import crds, generated, samples
+from hooks.aruba.manifests.samples import shortened
 from hooks.component import manifests as component
 
 CATALOG = discover()
@@ -46,7 +47,7 @@ def test_the_index_names_every_kind_and_its_owner():
     assert [re.findall(r"\| \[(\w+)\]", line)[0] for line in index.splitlines() if line.startswith("| [")] == [
         str(kind) for kind in CATALOG
     ]
-    assert "| [Subnet](subnet.md) | `subnets` | `sn`, `arusn` | [VPC](vpc.md) | A subnet of a VPC. |" in index
+    assert "| [Subnet](subnet.md) | `sn`, `arusn` |  | [VPC](vpc.md) | A subnet of a VPC. | OpenAPI, clients" in index
 
 
 @pytest.mark.parametrize("kind", [str(kind) for kind in CATALOG])
@@ -54,7 +55,8 @@ def test_every_field_has_its_row(kind):
     parts = {f"{field.name}[].{part.name}" for field in CATALOG[kind].fields for part in field.parts}
     assert set(described(kind, "Spec")) == {field.name for field in CATALOG[kind].fields} | parts
     status = CRDS[kind]["spec"]["versions"][0]["schema"]["openAPIV3Schema"]["properties"]["status"]["properties"]
-    assert set(status) <= set(described(kind, "Status"))
+    implied = re.findall(r"`(\w+)`", "".join(re.findall("From its references: .*", page(kind))))
+    assert set(status) <= {*described(kind, "Status"), *implied}
     columns = CRDS[kind]["spec"]["versions"][0]["additionalPrinterColumns"]
     assert set(described(kind, "Columns")) == {column["name"] for column in columns}
 
@@ -63,14 +65,14 @@ def test_a_row_says_type_default_need_and_freedom():
     spec = described("BlockStorage", "Spec")
     assert spec["sizeGB"][:4] == ["int32", "`20`", "no", "can only increase once the resource exists"]
     assert spec["sizeGB"][4].endswith("(at least 1; at most 16384)")
-    assert spec["type"][:4] == ["`Standard` or `Performance`", "", "no", "only until the resource exists"]
+    assert spec["type"][:4] == ["`Standard` or `Performance`", "", "no", "until created"]
     assert spec["projectReference"][:3] == ["reference to [Project](project.md)", "", "yes"]
     assert rows(page("Subnet"), "Spec")["dhcp.enabled"][:4] == ["boolean", "", "no", "yes"]
     assert rows(page("Project"), "Spec")["tenant"][3] == "no"
     assert (
         rows(page("CloudServer"), "Spec")["dataVolumeReferences"][0] == "references to [BlockStorage](blockstorage.md)"
     )
-    assert rows(page("CloudServer"), "Status")["subnetIDs"][0] == "list of strings"
+    assert rows(page("CloudServer"), "Status")["volumeIDs"][0] == "list of strings"
     assert rows(page("Subnet"), "Columns")["Gateway"] == ["`.status.gateway`", "with `-o wide`"]
 
 
@@ -78,7 +80,7 @@ def test_what_the_kinds_share_is_on_one_page():
     assert rows(page("common"), "Status")["phase"][-1] == "all"
     assert rows(page("common"), "Spec")["region"][-1].startswith("all but DBaaSDatabase, ")
     assert "phase" not in rows(page("Subnet"), "Status")
-    assert {"projectReference", "projectReference.name"} <= set(rows(page("Subnet"), "Status"))
+    assert "From its references: `projectID`, `vpcID`, `projectReference`." in page("Subnet")
     assert "[common fields](common.md#spec) `tenant`, `tags`" in page("Subnet")
 
 
@@ -86,14 +88,15 @@ def test_a_page_tells_of_the_family():
     deleted = "also deletes its [SecurityGroup](securitygroup.md), [Subnet](subnet.md) and [VPCPeering](vpcpeering.md)"
     assert deleted in page("VPC")
     assert "It is used by [CloudServer](cloudserver.md) objects." in page("KeyPair")
-    assert "Its owner is the [SecurityGroup](securitygroup.md) in `spec.securityGroupReference`" in page("SecurityRule")
-    assert "Its owner" not in page("Project")
+    assert "its owner, the [SecurityGroup](securitygroup.md) in `spec.securityGroupReference`" in page("SecurityRule")
+    assert "its owner" not in page("Project")
 
 
 @pytest.mark.parametrize("kind", [str(kind) for kind in CATALOG])
 def test_the_example_is_the_full_sample(kind):
     (block,) = re.findall(r"```yaml\n(.*?)```", page(kind), re.DOTALL)
-    assert yaml.safe_load(block) == samples(CATALOG[kind])["full"]
+    full = samples(CATALOG[kind])["full"]
+    assert yaml.safe_load(block) == full | {"spec": shortened(CATALOG[kind], full["spec"])}
 
 
 def test_pages_of_the_component_operator():

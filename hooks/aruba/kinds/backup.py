@@ -45,6 +45,7 @@ def full_backup_first(spec: BackupSpec) -> str | None:
 
 BACKUP = Kind(
     names=Names("Backup", "backups", "bkp", "arubkp"),
+    evidence="OpenAPI, clients, reports",
     spec=BackupSpec,
     status=BackupStatus,
     collection=Collection("/projects/{project}/providers/Aruba.Storage/backups"),

@@ -82,6 +82,7 @@ IMPOSSIBLE = (
 
 BLOCK_STORAGE = Kind(
     names=Names("BlockStorage", "blockstorages", "bs", "arubs"),
+    evidence="OpenAPI, clients, reports",
     spec=BlockStorageSpec,
     status=BlockStorageStatus,
     collection=Collection("/projects/{project}/providers/Aruba.Storage/blockStorages"),

@@ -132,6 +132,7 @@ def flavor_of_account(spec: CloudServerSpec) -> str:
 
 CLOUD_SERVER = Kind(
     names=Names("CloudServer", "cloudservers", "cs", "arucs"),
+    evidence="OpenAPI, clients, reports",
     spec=CloudServerSpec,
     status=CloudServerStatus,
     collection=Collection("/projects/{project}/providers/Aruba.Compute/cloudServers", create_version="1.1"),

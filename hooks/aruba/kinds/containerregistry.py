@@ -77,6 +77,7 @@ _SAMPLE = {
 
 CONTAINER_REGISTRY = Kind(
     names=Names("ContainerRegistry", "containerregistries", "creg", "arucreg"),
+    evidence="OpenAPI, clients, reports of failed creates",
     group="containers",
     spec=ContainerRegistrySpec,
     status=ContainerRegistryStatus,

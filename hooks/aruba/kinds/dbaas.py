@@ -128,6 +128,7 @@ _SAMPLE = {
 
 DBAAS = Kind(
     names=Names("DBaaS", "dbaases", "dbs", "arudbs"),
+    evidence="OpenAPI, clients, reports",
     group="databases",
     spec=DBaaSSpec,
     status=DBaaSStatus,

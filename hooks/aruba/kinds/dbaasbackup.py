@@ -51,6 +51,7 @@ def unknown_database(spec: DBaaSBackupSpec) -> str:
 
 DBAAS_BACKUP = Kind(
     names=Names("DBaaSBackup", "dbaasbackups", "dbaasbkp", "arudbbkp"),
+    evidence="OpenAPI, clients, reports; tags unconfirmed",
     group="databases",
     spec=DBaaSBackupSpec,
     status=DBaaSBackupStatus,

@@ -34,6 +34,7 @@ def name_fits(spec: DBaaSDatabaseSpec) -> str | None:
 
 DBAAS_DATABASE = Kind(
     names=Names("DBaaSDatabase", "dbaasdatabases", "dbaasdb", "arudb"),
+    evidence="OpenAPI, clients, reports",
     spec=DBaaSDatabaseSpec,
     status=DBaaSDatabaseStatus,
     collection=Collection(

@@ -44,6 +44,7 @@ def port(engine: str) -> str:
 
 DBAAS_GRANT = Kind(
     names=Names("DBaaSGrant", "dbaasgrants", "dbaasgr", "arudbgrant"),
+    evidence="OpenAPI, clients, reports",
     spec=DBaaSGrantSpec,
     status=DBaaSGrantStatus,
     collection=Collection(

@@ -58,6 +58,7 @@ def stronger_password(spec: DBaaSUserSpec) -> str | None:
 
 DBAAS_USER = Kind(
     names=Names("DBaaSUser", "dbaasusers", "dbaasusr", "arudbuser"),
+    evidence="OpenAPI, clients, reports; a new password: OpenAPI",
     spec=DBaaSUserSpec,
     status=DBaaSUserStatus,
     collection=Collection(

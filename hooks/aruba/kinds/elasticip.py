@@ -42,6 +42,7 @@ class ElasticIPStatus(CommonStatus):
 
 ELASTIC_IP = Kind(
     names=Names("ElasticIP", "elasticips", "eip", "arueip"),
+    evidence="OpenAPI, clients",
     spec=ElasticIPSpec,
     status=ElasticIPStatus,
     collection=Collection("/projects/{project}/providers/Aruba.Network/elasticIps"),

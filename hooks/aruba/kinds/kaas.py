@@ -134,6 +134,7 @@ _SAMPLE = {
 
 KAAS = Kind(
     names=Names("KaaS", "kaases", "kas", "arukas"),
+    evidence="OpenAPI, clients, reports",
     spec=KaaSSpec,
     status=KaaSStatus,
     collection=Collection("/projects/{project}/providers/Aruba.Container/kaas"),

@@ -25,6 +25,7 @@ class KeyPairStatus(CommonStatus):
 
 KEY_PAIR = Kind(
     names=Names("KeyPair", "keypairs", "kp", "arukp"),
+    evidence="OpenAPI, clients",
     spec=KeyPairSpec,
     status=KeyPairStatus,
     collection=Collection("/projects/{project}/providers/Aruba.Compute/keyPairs"),

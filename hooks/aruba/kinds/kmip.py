@@ -41,6 +41,7 @@ _SAMPLE = {"kmsReference": {"name": "shop-kms", "namespace": "default"}}
 
 KMIP = Kind(
     names=Names("KMIP", "kmips", "akmip", "arukmip"),
+    evidence="OpenAPI, SDK, one report",
     group="keys",
     spec=KMIPSpec,
     status=KMIPStatus,

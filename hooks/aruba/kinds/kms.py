@@ -27,6 +27,7 @@ _SAMPLE = {"projectReference": {"name": "shop-prod", "namespace": "default"}}
 
 KMS = Kind(
     names=Names("KMS", "kmses", "akms", "arukms"),
+    evidence="OpenAPI, clients, reports",
     group="keys",
     spec=KMSSpec,
     status=KMSStatus,

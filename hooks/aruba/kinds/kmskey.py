@@ -30,6 +30,7 @@ _SAMPLE = {"kmsReference": {"name": "shop-kms", "namespace": "default"}, "algori
 
 KMS_KEY = Kind(
     names=Names("KMSKey", "kmskeys", "akey", "arukey"),
+    evidence="OpenAPI, SDK, reports",
     group="keys",
     spec=KMSKeySpec,
     status=KMSKeyStatus,

@@ -31,6 +31,7 @@ class ProjectStatus(CommonStatus):
 
 PROJECT = Kind(
     names=Names("Project", "projects", "prj", "aruprj"),
+    evidence="OpenAPI, clients",
     spec=ProjectSpec,
     status=ProjectStatus,
     collection=Collection("/projects"),

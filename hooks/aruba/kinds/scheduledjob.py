@@ -160,6 +160,7 @@ _SAMPLE = {
 
 SCHEDULED_JOB = Kind(
     names=Names("ScheduledJob", "scheduledjobs", "sjob", "arusjob"),
+    evidence="OpenAPI, clients, reports",
     group="operations",
     spec=ScheduledJobSpec,
     status=ScheduledJobStatus,

@@ -22,6 +22,7 @@ class SecurityGroupStatus(CommonStatus):
 
 SECURITY_GROUP = Kind(
     names=Names("SecurityGroup", "securitygroups", "sg", "arusg"),
+    evidence="OpenAPI, clients",
     spec=SecurityGroupSpec,
     status=SecurityGroupStatus,
     collection=Collection("/projects/{project}/providers/Aruba.Network/vpcs/{vpc}/securityGroups"),

@@ -176,6 +176,7 @@ IMPOSSIBLE = (
 
 SECURITY_RULE = Kind(
     names=Names("SecurityRule", "securityrules", "sr", "arusr"),
+    evidence="OpenAPI, clients",
     spec=SecurityRuleSpec,
     status=SecurityRuleStatus,
     collection=Collection(

@@ -27,6 +27,7 @@ class SnapshotStatus(CommonStatus):
 
 SNAPSHOT = Kind(
     names=Names("Snapshot", "snapshots", "snap", "arusnap"),
+    evidence="OpenAPI, clients",
     spec=SnapshotSpec,
     status=SnapshotStatus,
     collection=Collection("/projects/{project}/providers/Aruba.Storage/snapshots"),

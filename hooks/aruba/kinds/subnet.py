@@ -183,6 +183,7 @@ IMPOSSIBLE = (
 
 SUBNET = Kind(
     names=Names("Subnet", "subnets", "sn", "arusn"),
+    evidence="OpenAPI, clients, reports",
     spec=SubnetSpec,
     status=SubnetStatus,
     collection=Collection("/projects/{project}/providers/Aruba.Network/vpcs/{vpc}/subnets"),

@@ -32,6 +32,7 @@ _SAMPLE = {
 
 VOLUME_RESTORE = Kind(
     names=Names("VolumeRestore", "volumerestores", "volrst", "arurst"),
+    evidence="OpenAPI, clients, one report",
     group="operations",
     spec=VolumeRestoreSpec,
     status=VolumeRestoreStatus,

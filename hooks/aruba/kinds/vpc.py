@@ -16,6 +16,7 @@ class VPCStatus(CommonStatus):
 
 VPC = Kind(
     names=Names("VPC", "vpcs", "vpc", "aruvpc"),
+    evidence="OpenAPI, clients",
     spec=VPCSpec,
     status=VPCStatus,
     collection=Collection("/projects/{project}/providers/Aruba.Network/vpcs"),

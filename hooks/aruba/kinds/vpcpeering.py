@@ -35,6 +35,7 @@ _SAMPLE = {
 
 VPC_PEERING = Kind(
     names=Names("VPCPeering", "vpcpeerings", "vpcpeer", "aruvpcpeer"),
+    evidence="OpenAPI, clients, reports",
     spec=VPCPeeringSpec,
     status=VPCPeeringStatus,
     collection=Collection("/projects/{project}/providers/Aruba.Network/vpcs/{vpc}/vpcPeerings"),

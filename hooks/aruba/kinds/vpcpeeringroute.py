@@ -65,6 +65,7 @@ _SAMPLE = {
 
 VPC_PEERING_ROUTE = Kind(
     names=Names("VPCPeeringRoute", "vpcpeeringroutes", "vpcpeerrt", "aruvpcpeerrt"),
+    evidence="OpenAPI, clients, reports",
     spec=VPCPeeringRouteSpec,
     status=VPCPeeringRouteStatus,
     collection=Collection(

@@ -59,6 +59,7 @@ _SAMPLE = {
 
 VPN_ROUTE = Kind(
     names=Names("VPNRoute", "vpnroutes", "vpnrt", "aruvpnrt"),
+    evidence="OpenAPI, clients, reports",
     spec=VPNRouteSpec,
     status=VPNRouteStatus,
     collection=Collection("/projects/{project}/providers/Aruba.Network/vpnTunnels/{vpntunnel}/vpnRoutes"),

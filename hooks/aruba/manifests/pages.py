@@ -9,6 +9,7 @@ from collections.abc import Iterable
 
 from hooks.aruba.manifests.crd import served, spec_schema
 from hooks.aruba.manifests.rules import freedom
+from hooks.aruba.manifests.samples import samples, shortened
 from hooks.aruba.manifests.text import BANNER
 from hooks.aruba.model.catalog import Catalog
 from hooks.aruba.model.fields import FieldSpec
@@ -27,8 +28,32 @@ _COMMON = (
     f"All [kinds](README.md) are namespaced and belong to `{API_VERSION}`. `kubectl get aruba` lists the objects of all"
     " kinds. The name of a resource in the cloud has 4 to 50 letters, digits and hyphens. All kinds take the same"
     " [annotations](../annotations.md).\n\n"
+    "The status has the ID behind each reference, such as `vpcID` for `spec.vpcReference`. If the spec omits a"
+    " reference that follows from another, the status has that reference too.\n\n"
     "If a row leaves a kind out, that kind lacks the field or describes it on its own page."
 )
+_INDEX = (
+    "The page of a kind has its own fields. [What the kinds share](common.md) has the others. A"
+    " [group](../../how-to/install.md#groups-of-kinds) is off until you enable it.\n\n"
+    "**No kind has run against the live cloud.** *OpenAPI* means Aruba's published files. *Clients* are its Go SDK and"
+    " its Terraform provider, whose code we read. *Reports* are"
+    " [what others saw in the live cloud](../../background/aruba-api.md#14-reports-from-the-live-cloud)."
+)
+_LEFT_OUT = """## Types that are left out
+
+Aruba's Terraform and Crossplane providers lack them too. The reasons are from the OpenAPI files and from reports.
+
+| Type | Why |
+|---|---|
+| backup policy, assignment | The deletion of an assignment never ended, and a policy is useless without one |
+| backup of a KaaS | The API cannot restore it, and the only reported one failed |
+| folder | The create returns no ID, and a Project is the top of our tree |
+| image | The only reported one never became ready, and could not be deleted |
+| alert rule | Its values are undocumented, and its collection returned 404 |
+| bare metal | The API cannot delete it |
+| VPS | The create returns no body, and no client has it |
+| load balancer, alert, metric, audit event | The API can only read them |
+"""
 
 Row = tuple[str, ...]
 Tables = dict[str, list[Row]]
@@ -45,8 +70,16 @@ def kind_pages(catalog: Catalog) -> dict[str, str]:
 
 def _tables(kind: Kind) -> Tables:
     crd = served(kind)
-    rows = {"Spec": _spec_rows(kind), "Status": pages.status_rows(crd), "Columns": pages.column_rows(crd)}
+    implied = _of_references(kind)
+    status = (row for row in pages.status_rows(crd) if re.sub(r"\..*`", "`", row[0]) not in implied)
+    rows = {"Spec": _spec_rows(kind), "Status": status, "Columns": pages.column_rows(crd)}
     return {title: [tuple(row) for row in rows[title]] for title in _TITLES}
+
+
+def _of_references(kind: Kind) -> list[str]:
+    """Returns the status fields that the common page explains once for all references."""
+    ids = [field.id_field for field in kind.references if not field.seed]
+    return [f"`{name}`" for name in (*ids, *(field.name for field in kind.references if field.inherited))]
 
 
 def _common_rows(tables: list[list[Row]]) -> list[Row]:
@@ -58,10 +91,9 @@ def _common_rows(tables: list[list[Row]]) -> list[Row]:
 
 
 def _index_page(catalog: Catalog) -> str:
-    rows = ([_link(k), f"`{k.names.plural}`", short_names(served(k)), _owner(k), _about(k)] for k in catalog)
-    kinds = table(["Kind", "Plural", "Short names", "Owner", "Description"], rows)
-    text = "The page of a kind has its own fields. [What the kinds share](common.md) has the others."
-    return f"<!-- {BANNER} -->\n# The kinds\n\n{text}\n\n{kinds}"
+    rows = ([_link(k), short_names(served(k)), k.group, _owner(k), _about(k), k.evidence] for k in catalog)
+    kinds = table(["Kind", "Short names", "Group", "Owner", "Description", "Known from"], rows)
+    return f"<!-- {BANNER} -->\n# The kinds\n\n{_INDEX}\n\n{kinds}\n{_LEFT_OUT}"
 
 
 def _common_page(tables: dict[str, Tables], common: Tables) -> str:
@@ -78,7 +110,11 @@ def _all_but(kinds: list[str]) -> str:
 
 def _kind_page(catalog: Catalog, kind: Kind, tables: Tables, common: Tables) -> str:
     sections = {title: _section(title, rows, common[title]) for title, rows in tables.items()}
-    return pages.kind_page(BANNER, API_VERSION, served(kind), _family(catalog, kind), sections)
+    if implied := _of_references(kind):
+        sections["Status"] = f"{sections['Status'].rstrip()}\n\nFrom its references: {', '.join(implied)}."
+    full = samples(kind)["full"]
+    shown = served(kind)._replace(samples={"full": full | {"spec": shortened(kind, full["spec"])}})
+    return pages.kind_page(BANNER, API_VERSION, shown, _family(catalog, kind), sections)
 
 
 def _section(title: str, rows: list[Row], common: list[Row]) -> str:
@@ -96,26 +132,23 @@ def _family(catalog: Catalog, kind: Kind) -> str:
     enable = f"It needs the [group](../../how-to/install.md#groups-of-kinds) `{kind.group}`."
     sentences = [enable] if kind.group else []
     if kind.owner is not None:
-        sentences.append(
-            f"Its owner is the {_owner(kind)} in `spec.{kind.owner.name}`, and it is deleted with its owner."
-        )
+        sentences.append(f"It is deleted with its owner, the {_owner(kind)} in `spec.{kind.owner.name}`.")
     for others, text in (
         (catalog.children(kind), f"Deleting a {kind} also deletes its"),
         (catalog.users(kind), "It is used by"),
     ):
         if others:
             sentences.append(f"{text} {listed([_link(other) for other in others])} objects.")
-    sentences.append(f"Path in the Aruba API: `{kind.collection.path}`.")
+    sentences.append(f"API path: `{kind.collection.path}`.")
     if kind.patience:
         minutes = kind.patience.total_seconds() / 60
         sentences.append(f"The cloud may work on it for {minutes:.0f} minutes before the timeout starts.")
     if kind.overwrites:
         sentences.append("It [runs at most once](../../how-to/manifests.md#overwrite-a-volume-with-a-backup).")
     elif not kind.recreate:
-        where = "of this object" if kind.needs_own_consent else "or setting"
+        where = " on this very object" if kind.needs_own_consent else ""
         sentences.append(
-            "If the resource disappears from the cloud, the operator reports that. It creates a new one only with"
-            f" the annotation {where} `on-external-delete: recreate`."
+            f"A lost resource is reported, and created again only with `on-external-delete: recreate`{where}."
         )
     return " ".join(sentences)
 

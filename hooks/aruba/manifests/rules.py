@@ -30,7 +30,7 @@ class Freedom(StrEnum):
     FREE = "yes"
     GROWS = "can only increase once the resource exists"
     REPLACES = "yes, which replaces the resource"
-    BOUND = "only until the resource exists"
+    BOUND = "until created"
     NEVER = "no"
 
 

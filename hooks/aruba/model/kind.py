@@ -301,6 +301,8 @@ class Kind:
     """Its owner deletes it after all other children, because what stays of them may need it without a reference."""
     ends: tuple[str, ...] = ()
     """Fields with the time after which the resource does nothing. Then it is neither created nor corrected."""
+    evidence: str = "OpenAPI"
+    """What our knowledge of the kind rests on, for the table of kinds."""
 
     def __post_init__(self) -> None:
         if bool(self.output) != ("connectionSecret.name" in self.by_name and "connection" in self.status.model_fields):
