@@ -17,7 +17,7 @@ from hooks.aruba.model.schema import CommonStatus, InVpcSpec, Ref
 
 
 class ContainerRegistrySpec(InVpcSpec):
-    """A managed registry for container images. Set the password of its administrator in Aruba's console."""
+    """A managed registry for container images. The API neither takes nor returns its password."""
 
     size: Annotated[Literal["Small", "Medium", "HighPerf"], At("size"), Column("Size")] = "Small"
     """Class of the registry, by the number of clients at a time."""

@@ -109,7 +109,7 @@ def linked(live: Live) -> list[str]:
     links = live.get("linkedResources")
     uris = [link.get("uri") for link in links if isinstance(link, Mapping)] if isinstance(links, list) else []
     paths = [uri for uri in uris if isinstance(uri, str) and uri.rstrip("/").count("/") > 1]
-    paths = [uri.replace("/containerRegistries/", "/registries/") for uri in paths]  # as requests spell it (api §3.2)
+    paths = [uri.replace("/containerRegistries/", "/registries/") for uri in paths]  # as requests spell it (api §8.21)
     return sorted(uri for uri in paths if uri.rstrip("/").rsplit("/", 2)[-2].lower() not in COPIES)
 
 
