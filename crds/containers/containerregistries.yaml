@@ -55,7 +55,7 @@ spec:
           priority: 1
       schema:
         openAPIV3Schema:
-          description: A managed registry for container images. Set the password of its administrator in Aruba's console.
+          description: A managed registry for container images. The API neither takes nor returns its password.
           type: object
           properties:
             apiVersion:
