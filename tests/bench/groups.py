@@ -7,17 +7,16 @@ from collections import Counter
 
 from hooks.clock import seeded
 from hooks.http import Request, Response
-from hooks.local.kubernetes import KubernetesApi
 from hooks.simulator import REALISTIC
 from tests.bench.figures import Figure
 from tests.support import kinds
 from tests.support.apply_and_delete import all_settled
 from tests.support.stacks import stack_of
 from tests.support.system import CLOUD, KUBE, running_system
-from tests.support.time import LoopClock
 
-SEEDS = range(3)
-REST = 3000.0
+SEEDS = range(2)
+REST = 5700.0
+"""Whole periods of the resync, 300 s, and of the lookups, 285 s. So it does not matter when the rest begins."""
 HOSTS = {KUBE: "kubernetes", CLOUD: "cloud"}
 
 
@@ -44,8 +43,7 @@ async def _one_life(names: list[str], seed: int) -> Counter[str]:
     """Counts the requests of the webhooks and of Metacontroller, without watches."""
     counts, phase, items = Counter(), "start", stack_of("full")
     seeded(seed).shuffle(items)
-    api = KubernetesApi(LoopClock(), uids := seeded(seed))
-    async with running_system(timings=REALISTIC, seed=seed, kinds=names, kubernetes=api) as system:
+    async with running_system(timings=REALISTIC, seed=seed, kinds=names) as system:
         pass_on = system.net.handle_async_request
 
         async def counted(request: Request) -> Response:
@@ -54,7 +52,6 @@ async def _one_life(names: list[str], seed: int) -> Counter[str]:
             return await pass_on(request)
 
         await asyncio.sleep(30)
-        uids.seed(seed + 1000)  # the times of an object's lookups follow from its UID
         system.kube.headers["x-user"] = "yes"
         system.net.handle_async_request = counted
         phase = "life"
@@ -64,6 +61,7 @@ async def _one_life(names: list[str], seed: int) -> Counter[str]:
         phase = "rest"
         await asyncio.sleep(REST)
         phase = "life"
-        await system.delete("Project", next(one["metadata"]["name"] for one in items if one["kind"] == "Project"))
+        for item in (one for one in items if seed % 2 or one["kind"] == "Project"):  # both ways to delete a stack
+            await system.delete(item["kind"], item["metadata"]["name"])
         await system.until(system.all_gone, within=600, every=5)
     return counts
