@@ -10,9 +10,13 @@ from pathlib import Path
 
 import pytest
 
+from tests.properties.campaign import groups, managed
 from tests.properties.campaign.plan import EXTRAS, FAULTS, SETS, plan_of
 from tests.properties.campaign.planted import PLANTED, SEARCHED, planted, seeds_for
 from tests.properties.campaign.run import IN_CI, run
+from tests.support.databases import FLAT
+from tests.support.kinds import KINDS
+from tests.support.system import STACK
 
 ROOT = Path(__file__).parents[2]
 DIGESTS = """
@@ -27,6 +31,19 @@ def test_the_seeds_of_the_ci_contain_every_usual_set_and_every_fault() -> None:
     assert f"make campaign SEEDS={len(IN_CI)}\n" in (ROOT / ".ci/run").read_text()
     words = {word for plan in map(plan_of, IN_CI) for word in (plan.objects, *plan.faults, *plan.extras)}
     assert words >= {*(name for name, share in SETS.items() if share * len(IN_CI) >= 1000), *FAULTS, *EXTRAS}
+
+
+@pytest.mark.quick
+def test_a_thousand_seeds_contain_every_kind() -> None:
+    plans = [groups.plan_of(seed) for seed in SEARCHED if plan_of(seed).objects == "groups"]
+    others = {managed.plan_of(seed).objects for seed in SEARCHED if plan_of(seed).objects == "managed"}
+    assert others == {"cluster", "databases"}
+    assert {kind for plan in plans for kind in plan.objects.split("+")} == KINDS.keys() - {
+        *STACK,
+        *FLAT,
+        "DBaaS",
+        "KaaS",
+    }
 
 
 @pytest.mark.quick

@@ -4,7 +4,7 @@ from __future__ import annotations
 
 import pytest
 
-from tests.properties.campaign import managed
+from tests.properties.campaign import groups, managed
 from tests.properties.campaign.plan import EXTRAS, FAULTS, Plan
 from tests.properties.campaign.trial import trial
 
@@ -28,4 +28,11 @@ async def test_a_server_with_its_dependencies_survives_two_periods_with_faults(s
 async def test_a_managed_service_survives_two_periods_with_faults(objects: str, seed: int) -> None:
     extras = tuple(name for name in managed.EXTRAS if seed == 2 or name != "cold")
     result = await managed.trial(seed, Plan(objects, tuple(managed.WEIGHTS), extras))
+    assert not result.problems, "\n".join([*result.story, *result.problems])
+
+
+@pytest.mark.parametrize("objects", ["VolumeRestore", "VPCPeering+KMIP", "ScheduledJob+DBaaSBackup"])
+async def test_the_kinds_of_the_groups_survive_two_periods_with_faults(objects: str) -> None:
+    extras = tuple(name for name in groups.EXTRAS if name != "cold")
+    result = await groups.trial(1, Plan(objects, tuple(groups.FAULTS), extras))
     assert not result.problems, "\n".join([*result.story, *result.problems])

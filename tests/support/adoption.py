@@ -105,7 +105,7 @@ async def _tunnel(system: System) -> Object:
     return data("VPNTunnel").put({}) | {"ipConfigurations": place}
 
 
-async def _properties(system: System, kind: str) -> Object:
+async def properties_of(system: System, kind: str) -> Object:
     """Returns the subject's values in the form of the API."""
     spec, found = kinds.subject(kind)["spec"], {}
     if kind in ("DBaaS", "KaaS"):
@@ -147,7 +147,7 @@ async def foreign_resource(system: System, kind: str, tags: list[str]) -> str:
     await allow_adoption(system, kind)
     made = {"kind": kind, "name": kinds.name(kind), "tags": tags, **({"projectId": project} if project else {})}
     if kind not in STACK or kind == "BlockStorage":  # the simulator has no defaults for these
-        made["properties"] = await _properties(system, kind)
+        made["properties"] = await properties_of(system, kind)
     if (owner := kinds.KINDS[kind].owner) is not None and owner.to.kind in ("VPC", "VPCPeering"):
         made["parentId"] = (await system.status(owner.to.kind, "shop"))["resourceID"]
     if kind == "CloudServer":

@@ -11,10 +11,11 @@ from tests.support import kinds
 from tests.support.apply_and_delete import all_settled, ended
 from tests.support.checks import no_refusals
 from tests.support.daily import annotate
-from tests.support.databases import allow_adoption, by_hand, database, until_reason, with_service
+from tests.support.databases import allow_adoption, by_hand, database, drop, until_reason, with_service
 from tests.support.history import recording, walk
 from tests.support.manifests import make, ref
 from tests.support.running_system import running_system
+from tests.support.second_cluster import apply_backup, second_cluster
 from tests.support.system import System
 from tests.unit.cli.test_plan_report import plan
 
@@ -52,7 +53,7 @@ async def test_a_backup_waits_without_failing_until_the_service_knows_its_databa
 async def test_without_tags_a_lost_reply_leads_to_a_question_and_not_to_a_second_backup() -> None:
     async with running_system() as system:
         await system.quirks(databaseBackupDropsTags=True)
-        await with_service(system, database(), backup("first"))
+        await with_service(system, database(), kinds.subject(BACKUP) | {"metadata": {"name": "first"}})
         await by_hand(system, "DBaaSDatabase", "blog")
         await asyncio.sleep(70)
         await theirs(system, "blog")
@@ -121,6 +122,24 @@ async def test_a_new_database_leaves_the_backup_of_the_lost_one_ready() -> None:
         await system.until(lambda: system.resources("DBaaS"))
         await asyncio.sleep(70)
         assert await kinds.reason_is(system, BACKUP, "Available")
+        assert len(await kinds.posts(system, BACKUP)) == 1
+
+
+@pytest.mark.parametrize("replaced", [False, True])
+@pytest.mark.parametrize("reason", ["Available", "ExternallyDeleted"])
+async def test_a_restored_cluster_finds_its_backup_and_makes_no_other(reason: str, replaced: bool) -> None:
+    async with running_system() as system:
+        await with_service(system, database(), backup())
+        if replaced:
+            assert await system.replace(backup()) == 200
+            await asyncio.sleep(5)
+        saved = await system.objects()
+        if reason != "Available":
+            await drop(system, BACKUP)
+        async with second_cluster(system, ARUBA_ADOPTION_POLICY="always") as second:
+            await allow_adoption(second)
+            await apply_backup(saved, second)
+            await until_reason(second, BACKUP, reason)
         assert len(await kinds.posts(system, BACKUP)) == 1
 
 

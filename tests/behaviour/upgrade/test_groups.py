@@ -90,7 +90,7 @@ async def test_an_import_goes_on_if_the_service_of_a_group_refuses(status: int) 
             root = Found(kind, kind.collection.path, (await cloud.item(kind.collection.path, project["id"])).live)
             seen = await survey(catalog, root, cloud.listing, cloud.item)
         assert isinstance(seen, Survey), seen
-        assert (len(seen.doubts), len(seen.refused)) == ((1, 0) if status == 500 else (0, 1))
+        assert (len(seen.doubts), len(seen.refused)) == ((2, 0) if status == 500 else (0, 2))
         text = stream(select(catalog, seen.found, Place("shop", take_over=True)), seen, project["id"])
         assert "dbaases at" in text
         assert "it needs the group containers" in text

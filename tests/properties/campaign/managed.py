@@ -215,7 +215,7 @@ async def _databases(scene: Scene, result: Result) -> None:
     person = Person(system, scene.chance, scene.note)
     await scene.up(lambda seconds: person.act(seconds, scene.traffic, scene.extras))
     await within(system, lambda: _whole(system, owner, person), result, "not all Active with the last password")
-    result.problems += await person.losses() + await _made_again(system) + await _shown(system, person)
+    result.problems += await person.losses() + await _made_again(system) + await shown(system, person)
     if result.problems:
         return
     # With its service, a database that was found after a lost answer would go too (protocol §17).
@@ -226,7 +226,7 @@ async def _databases(scene: Scene, result: Result) -> None:
     result.problems += await person.losses()
     if await system.get("DBaaS", "shop"):
         await system.patch("DBaaS", "shop", {"metadata": {"annotations": {DELETE_POLICY: "delete"}}})
-    result.problems += await _shown(system, person)
+    result.problems += await shown(system, person)
 
 
 async def _whole(system: System, owner: User, person: Person) -> bool:
@@ -266,7 +266,7 @@ async def _made_again(system: System) -> list[str]:
     return again + [f"twins {a['kind']} {a['id']} {b['id']}" for a, b in twins(ever)]
 
 
-async def _shown(system: System, person: Person) -> list[str]:
+async def shown(system: System, person: Person) -> list[str]:
     output = f"{await system.objects()} {await system.events()} {system.log.getvalue()}"
     forms = (form for text in person.passwords for form in (text, b64encode(text.encode()).decode()))
-    return [f"a password is shown: {form}" for form in forms if form in output]
+    return [f"a password is shown: {form}" for form in (*forms, "PRIVATE KEY") if form in output]

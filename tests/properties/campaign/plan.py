@@ -11,7 +11,9 @@ from typing import NamedTuple
 from hooks.clock import seeded
 
 SETS = {
-    "project": 340,  # a Project
+    "groups": 90,  # a seed of the trial with this name
+    "managed": 15,  # likewise
+    "project": 235,  # a Project
     "key": 160,  # ... with a KeyPair
     "address": 160,  # ... with an ElasticIP
     "volume": 160,  # ... with a BlockStorage

@@ -8,12 +8,14 @@ import logging
 import traceback
 from pkgutil import resolve_name
 
+from tests.properties.campaign.plan import plan_of
 from tests.properties.campaign.result import Result
 from tests.support.time import virtual_loop
 
 TRIALS = {
     "aruba": "tests.properties.campaign.trial:trial",
     "managed": "tests.properties.campaign.managed:trial",
+    "groups": "tests.properties.campaign.groups:trial",
     "component": "tests.properties.component_campaign:trial",
 }
 """By name, so that a process loads only one operator."""
@@ -29,7 +31,8 @@ def prepare() -> None:
 
 def run(operator: str, seed: int) -> Result:
     """Runs one trial on its own event loop, in virtual time. An exception fails this seed, not the campaign."""
-    trial = resolve_name(TRIALS[operator])
+    other = plan_of(seed).objects if operator == "aruba" else operator
+    trial = resolve_name(TRIALS.get(other, TRIALS[operator]))
     try:
         with asyncio.Runner(loop_factory=virtual_loop) as runner:
             return runner.run(trial(seed))

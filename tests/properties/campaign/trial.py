@@ -82,10 +82,10 @@ async def _live(
     result.problems += [] if result.problems else await _wrong_ports(system, user, copies)
     result.problems += [] if result.problems else _wrong_networks(system, user, copies)
     if result.problems:
-        _judge_writes(result, await system.writes(), copies)
+        judge_writes(result, await system.writes(), copies)
         return
     if "second_cluster" in plan.extras:
-        await _restored_elsewhere(system, result, note)
+        await restored_elsewhere(system, result, note)
     if "CloudServer" in leaves and "deleted_in_use" in plan.extras:
         await _deleted_while_in_use(system, chaos, user, result)
     elif "regret" in plan.extras:
@@ -100,7 +100,7 @@ async def _live(
     await within(system, user.all_gone, result, "not all gone")
     await _judge(result, system, chaos, copies)
     result.problems += [f"left over {row['kind']} {row['id']}" for row in await system.resources()]
-    _judge_writes(result, await system.writes(), copies)
+    judge_writes(result, await system.writes(), copies)
 
 
 def _renewable(item: Object) -> Object:
@@ -150,7 +150,7 @@ async def _whole(system: System, user: User, copies: set[str]) -> bool:
     )
 
 
-async def _restored_elsewhere(system: System, result: Result, note: Callable[[str], None]) -> None:
+async def restored_elsewhere(system: System, result: Result, note: Callable[[str], None]) -> None:
     """Restores the database in a second cluster and deletes everything there. It must not reach the cloud."""
     note("the database is restored in a second cluster")
 
@@ -192,7 +192,7 @@ async def _protected_just_in_time(system: System, chaos: Chaos, user: User, resu
     result.problems += [f"deleted although protected: {call['path']}" for call in late]
 
 
-def _judge_writes(result: Result, writes: list[Object], copies: set[str]) -> None:
+def judge_writes(result: Result, writes: list[Object], copies: set[str]) -> None:
     """Adds the requests that no operator may send. The user never takes a volume or an address away."""
     for call in writes:
         request, body = f"{call['method']} {call['path']}", call["requestBody"] or {}

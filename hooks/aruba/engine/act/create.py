@@ -49,7 +49,7 @@ _NOT_ADMITTED = (Cause.CREDENTIALS, Cause.FORBIDDEN, Cause.ACCOUNT)
 
 async def record_intent(ctx: Assessment, ports: Ports, deadline: Deadline) -> Outcome | SchemaChanged:
     """Writes on the object that a resource is about to be created, and removes the records of the last one."""
-    intent = mark_intent(ctx.parent.metadata, ctx.tenant, str(ctx.installation))
+    intent = mark_intent(ctx.parent.metadata, ctx.tenant, "" if ctx.earlier_uid else str(ctx.installation))
     if ctx.diff.replaced and (old := ctx.observation.live) is not None:
         if held := await claimed_by_other(ctx, old, ports.kube, deadline):
             return held

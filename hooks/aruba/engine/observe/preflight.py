@@ -39,7 +39,7 @@ async def check_neighbours(
         return Observation(ResourceState.NOT_OURS, violation=refusal)
     if not ctx.may_create or ctx.references.spec is None:
         return None
-    if ctx.kind.needs_own_consent and is_copy(ctx.parent.metadata) and not ctx.recreates_lost:
+    if ctx.kind.needs_own_consent and (is_copy(ctx.parent.metadata) or ctx.earlier_uid) and not ctx.recreates_lost:
         return Observation(ResourceState.NOT_OURS, violation=Violation("CopyMustExist", LOST_COPY, "ExternallyDeleted"))
     for sibling in ctx.kind.siblings:
         for row in (row for row in rows if state_of(ctx, row) not in (StateClass.DELETING, StateClass.GONE)):

@@ -18,9 +18,11 @@ from hooks.aruba.engine.observe.resource_owner import Whose, from_lost_request, 
 from hooks.aruba.engine.read.context import Context, Goal
 from hooks.aruba.engine.read.status import History, Origin
 from hooks.aruba.model.annotations import (
+    CREATED_ID,
     RESOURCE_TENANT,
     CreateMark,
     is_owner_tag,
+    owner_tag,
     recorded_value,
 )
 from hooks.aruba.model.by_name import unstamped
@@ -286,7 +288,8 @@ def _near(ctx: Context, listing: Listing) -> Sequence[Live]:
 
 def _from_namesakes(ctx: Context, rows: list[Live]) -> Observation | None:
     """Considers resources of the same name: before the first attempt, or if the Go operator may have created one."""
-    namesakes = [row for row in rows if row.name == ctx.name and not ctx.previous.is_replaced(row.id)]
+    named = (row for row in rows if row.name == ctx.name or _of_earlier_object(ctx, row))
+    namesakes = [row for row in named if not ctx.previous.is_replaced(row.id)]
     if namesakes and from_lost_request(ctx, namesakes[0]):  # the adoption checks that no other object has it
         return Observation(ResourceState.ADOPTABLE, namesakes[0])
     if namesakes and ctx.kind.collection.by_name and ctx.goal is Goal.KEEP:
@@ -297,6 +300,12 @@ def _from_namesakes(ctx: Context, rows: list[Live]) -> Observation | None:
     if ctx.may_create and namesakes:
         return judge_namesakes(ctx, namesakes)
     return None
+
+
+def _of_earlier_object(ctx: Context, row: Live) -> bool:
+    """Where the cloud chooses the names, a restored manifest knows its resource by the ID or the tag."""
+    made = ctx.parent.metadata.annotations.get(CREATED_ID, "").partition(" ")[0]
+    return ctx.kind.collection.cloud_names and (made == row.id != "" or owner_tag(ctx.earlier_uid) in row.tags)
 
 
 def _from_tagged(ctx: Context, rows: list[Live]) -> Observation | None:

@@ -171,6 +171,12 @@ class Context:
         return (self.policies.external_delete or ("recreate" if by_default else "report")) == "recreate"
 
     @property
+    def earlier_uid(self) -> str:
+        """The object that this one is a copy of, if no name leads to its resource. A replace loses other records."""
+        installation, _, uid = self.parent.metadata.annotations.get(INSTALLATION, "").rpartition(" ")
+        return uid if self.kind.collection.cloud_names and installation and uid != self.parent.metadata.uid else ""
+
+    @property
     def ended(self) -> tuple[Violation, ...]:
         return passed(self.kind, self.references, self.now) if self.kind.ends else ()
 
