@@ -150,12 +150,10 @@ spec:
                   description: 'Instead of the reference: the exact range of a subnet without an object.'
                   type: string
                   pattern: ^([0-9]{1,3}\.){3}[0-9]{1,3}\/[0-9]{1,2}$
-                  maxLength: 18
                 remoteCIDR:
                   description: The same for the other VPC.
                   type: string
                   pattern: ^([0-9]{1,3}\.){3}[0-9]{1,3}\/[0-9]{1,2}$
-                  maxLength: 18
                 billingPeriod:
                   description: Billing period of the route.
                   type: string

@@ -19,16 +19,10 @@ spec:
     onPremSite: office
     secretFrom:
       secretKeyRef:
-        name: shop-password
+        name: shop-vpn
         key: password
   ike:
-    encryption: aes256
-    hash: sha256
-    dhGroup: '14'
-    lifetime: 86400
+    dhGroup: '19'
   esp:
-    encryption: aes256
-    hash: sha256
-    pfs: dh-group14
-    lifetime: 3600
+    pfs: dh-group19
   billingPeriod: Hour

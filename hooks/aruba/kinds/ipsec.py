@@ -16,39 +16,39 @@ from hooks.aruba.model.schema import Schema
 from hooks.meta.objects import Raw
 
 CLIENT = "vpnClientSettings"
-_WORD, _SECONDS = Field(max_length=32), Field(ge=0, le=2**31 - 1)
+_SECONDS = Field(ge=0)
 
 
 class Ike(Schema):
-    """The key exchange."""
+    """The key exchange. A new tunnel gets the values in brackets by default."""
 
-    encryption: Annotated[str | None, At(f"{CLIENT}.ike.encryption"), _WORD] = None
-    """Cipher, at first aes256."""
-    hash: Annotated[str | None, At(f"{CLIENT}.ike.hash"), _WORD] = None
-    """Hash, at first sha256."""
-    dhGroup: Annotated[str | None, At(f"{CLIENT}.ike.dhGroup"), _WORD] = None
-    """Diffie-Hellman group, at first "14"."""
+    encryption: Annotated[str | None, At(f"{CLIENT}.ike.encryption")] = None
+    """Cipher (aes256)."""
+    hash: Annotated[str | None, At(f"{CLIENT}.ike.hash")] = None
+    """Hash (sha256)."""
+    dhGroup: Annotated[str | None, At(f"{CLIENT}.ike.dhGroup")] = None
+    """Diffie-Hellman group ("14")."""
     lifetime: Annotated[int | None, At(f"{CLIENT}.ike.lifetime"), _SECONDS] = None
-    """Seconds, at first 86400."""
+    """Seconds (86400)."""
     dpdAction: Annotated[Literal["trap", "clear", "restart"] | None, At(f"{CLIENT}.ike.dpdAction")] = None
-    """Reaction to a dead peer, at first restart."""
+    """Reaction to a dead peer (restart)."""
     dpdInterval: Annotated[int | None, At(f"{CLIENT}.ike.dpdInterval"), _SECONDS] = None
-    """Seconds between checks, at first 30."""
+    """Seconds between checks (30)."""
     dpdTimeout: Annotated[int | None, At(f"{CLIENT}.ike.dpdTimeout"), _SECONDS] = None
-    """Seconds until the peer is dead, at first 120."""
+    """Seconds until the peer is dead (120)."""
 
 
 class Esp(Schema):
-    """The encryption of the traffic."""
+    """The encryption of the traffic. A new tunnel gets the values in brackets by default."""
 
-    encryption: Annotated[str | None, At(f"{CLIENT}.esp.encryption"), _WORD] = None
-    """Cipher, at first aes256."""
-    hash: Annotated[str | None, At(f"{CLIENT}.esp.hash"), _WORD] = None
-    """Hash, at first sha256."""
-    pfs: Annotated[str | None, At(f"{CLIENT}.esp.pfs"), _WORD] = None
-    """Forward secrecy, at first dh-group14."""
+    encryption: Annotated[str | None, At(f"{CLIENT}.esp.encryption")] = None
+    """Cipher (aes256)."""
+    hash: Annotated[str | None, At(f"{CLIENT}.esp.hash")] = None
+    """Hash (sha256)."""
+    pfs: Annotated[str | None, At(f"{CLIENT}.esp.pfs")] = None
+    """Forward secrecy (dh-group14)."""
     lifetime: Annotated[int | None, At(f"{CLIENT}.esp.lifetime"), _SECONDS] = None
-    """Seconds, at first 3600."""
+    """Seconds (3600)."""
 
 
 FIELDS = (*(f"ike.{name}" for name in Ike.model_fields), *(f"esp.{name}" for name in Esp.model_fields))

@@ -14,7 +14,7 @@ from hooks.aruba.model.kind import Impossible
 PRIVATE = tuple(IPv4Network(text) for text in ("10.0.0.0/8", "172.16.0.0/12", "192.168.0.0/16"))
 OCTETS = r"^([0-9]{1,3}\.){3}[0-9]{1,3}"
 CIDR = OCTETS + r"\/[0-9]{1,2}$"
-IS_RANGE = Field(pattern=CIDR, max_length=18)
+IS_RANGE = Field(pattern=CIDR)
 RANGE = f"{ADDRESS}/{PREFIX}"
 _PRIVATE = "10[.].*/(0?[89]|[1-3].)|172[.](1[6-9]|2.|3[01])[.].*/(1[2-9]|[23].)|192[.]168[.].*/(1[6-9]|[23].)"
 _OUTSIDE = "is not inside 10.0.0.0/8, 172.16.0.0/12 or 192.168.0.0/16"

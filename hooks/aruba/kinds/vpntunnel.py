@@ -17,7 +17,7 @@ from hooks.aruba.model.kind import Check, Collection, Impossible, Kind, Names, P
 from hooks.aruba.model.marks import PASSWORD, At, Column, Confidential, Exclusive, Of, Seen, To
 from hooks.aruba.model.schema import InVpcSpec, Ref, RotatingStatus, Schema, SecretKey
 
-_SITE = Field(min_length=1, max_length=255)
+_SITE = Field(min_length=1)
 NO_ADDRESS = "spec.peerAddress must be an IPv4 address such as 203.0.113.1, not a name or a range"
 
 
@@ -25,7 +25,7 @@ class KeyFrom(Schema):
     """Where the key comes from."""
 
     secretKeyRef: Annotated[SecretKey, Confidential(f"{CLIENT}.psk.secret", PASSWORD, plain=True)]
-    """A key of a Secret with the type arubacloud.com/password. A new value is sent."""
+    """The pre-shared key, in a Secret with the type arubacloud.com/password. Every change sends it."""
 
 
 class Psk(Schema):
@@ -36,11 +36,11 @@ class Psk(Schema):
     onPremSite: Annotated[str, At(f"{CLIENT}.psk.onPremSite"), _SITE]
     """Identifier of the peer."""
     secretFrom: KeyFrom | None = None
-    """The pre-shared key. Every change sends it, so an adopted tunnel changes only after the Secret has."""
+    """Required for a new tunnel. An adopted one keeps its key, and refuses changes, until the Secret changes."""
 
 
 class VPNTunnelSpec(InVpcSpec):
-    """An IKEv2 tunnel between a VPC and another site. Ready does not mean that the peer is connected."""
+    """An IKEv2 tunnel between a VPC and another site. A new one gets the values in brackets by default."""
 
     vpcReference: Annotated[Ref, To("VPC"), At("ipConfigurations.vpc")]
     """The VPC of the tunnel."""
@@ -48,7 +48,7 @@ class VPNTunnelSpec(InVpcSpec):
     """The address that the peer connects to."""
     cidr: Annotated[str, At("ipConfigurations.subnet.cidr"), IS_RANGE]
     """Free private range for the subnet that the tunnel makes."""
-    peerAddress: Annotated[str, At(f"{CLIENT}.peerClientPublicIp"), Field(max_length=255), Column("Peer")]
+    peerAddress: Annotated[str, At(f"{CLIENT}.peerClientPublicIp"), Column("Peer")]
     """Public IPv4 address of the peer."""
     psk: Psk
     """How the two sites recognise each other."""
@@ -98,7 +98,7 @@ _SAMPLE = {
     "psk": {
         "cloudSite": "cloud",
         "onPremSite": "office",
-        "secretFrom": {"secretKeyRef": {"name": "shop-password", "key": "password"}},
+        "secretFrom": {"secretKeyRef": {"name": "shop-vpn", "key": "password"}},
     },
 }
 
@@ -135,8 +135,8 @@ VPN_TUNNEL = Kind(
         "tags": ["shop"],
         "projectReference": {"name": "shop-prod", "namespace": "default"},
         **_SAMPLE,
-        "ike": {"encryption": "aes256", "hash": "sha256", "dhGroup": "14", "lifetime": 86400},
-        "esp": {"encryption": "aes256", "hash": "sha256", "pfs": "dh-group14", "lifetime": 3600},
+        "ike": {"dhGroup": "19"},
+        "esp": {"pfs": "dh-group19"},
         "billingPeriod": "Hour",
     },
 )

@@ -2,13 +2,17 @@
 
 from __future__ import annotations
 
+import json
+from pathlib import Path
 from typing import Any
 
 import pytest
 
+from hooks.simulator import ADMIN
+from tests.behaviour.commands.test_probe import Cloud
 from tests.fakes.contract.oracle import faults_of_request
 from tests.support import kinds
-from tests.support.adoption import key
+from tests.support.adoption import adopted_subject, key
 from tests.support.databases import word
 from tests.support.edits import edit, up_to_date
 from tests.support.running_system import running_system
@@ -57,3 +61,25 @@ async def test_the_openapi_file_declares_every_request() -> None:
         writes = [call for call in await system.writes() if "/vpn" in call["path"] or "/vpcPeer" in call["path"]]
         assert sorted(call["method"] for call in writes) == ["POST"] * 4 + ["PUT"] * 4
         assert [fault for call in writes for fault in faults_of_request(call, "network-provider.json")] == []
+
+
+async def test_a_plan_foresees_that_an_adopted_tunnel_refuses_a_change() -> None:
+    async with running_system() as system:
+        await adopted_subject(system, "VPNTunnel")
+        made = await plan(system, kinds.subject("VPNTunnel", tags=["other"]))
+        assert (codes(made)[0], "SecretMustBeConfirmed" in str(made.lines)) == (1, True), made.lines
+
+
+async def test_the_probe_reports_how_a_peering_names_its_mirror(tmp_path: Path) -> None:
+    cloud = Cloud(tmp_path)
+
+    async def made(kind: str, **more: Any) -> Object:
+        return (await cloud.http.post(f"{ADMIN}/resources", json={"kind": kind, "name": "hush-hush", **more})).json()
+
+    place = {"projectId": (await made("Project"))["id"]}
+    local, remote = await made("VPC", **place), await made("VPC", **place)
+    await made("VPCPeering", parentId=local["id"], properties={"remoteVpc": {"uri": remote["uri"]}}, **place)
+    assert (await cloud.probe(), cloud.writes) == (0, [])
+    [shape] = json.loads(cloud.report.read_text())["responses"]["get VPCPeering"]
+    assert shape["data"]["private"]["originalRequest"] is True
+    assert remote["id"] not in cloud.report.read_text()

@@ -129,12 +129,10 @@ spec:
                     of a KaaS.'
                   type: string
                   pattern: ^([0-9]{1,3}\.){3}[0-9]{1,3}\/[0-9]{1,2}$
-                  maxLength: 18
                 remoteCIDR:
                   description: Range of the network behind the peer.
                   type: string
                   pattern: ^([0-9]{1,3}\.){3}[0-9]{1,3}\/[0-9]{1,2}$
-                  maxLength: 18
               required:
                 - tunnelReference
                 - remoteCIDR

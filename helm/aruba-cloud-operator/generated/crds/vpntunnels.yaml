@@ -57,7 +57,7 @@ spec:
           priority: 1
       schema:
         openAPIV3Schema:
-          description: An IKEv2 tunnel between a VPC and another site. Ready does not mean that the peer is connected.
+          description: An IKEv2 tunnel between a VPC and another site. A new one gets the values in brackets by default.
           type: object
           properties:
             apiVersion:
@@ -125,11 +125,9 @@ spec:
                   description: Free private range for the subnet that the tunnel makes.
                   type: string
                   pattern: ^([0-9]{1,3}\.){3}[0-9]{1,3}\/[0-9]{1,2}$
-                  maxLength: 18
                 peerAddress:
                   description: Public IPv4 address of the peer.
                   type: string
-                  maxLength: 255
                 psk:
                   description: How the two sites recognise each other.
                   type: object
@@ -138,19 +136,18 @@ spec:
                       description: Identifier of this side.
                       type: string
                       minLength: 1
-                      maxLength: 255
                     onPremSite:
                       description: Identifier of the peer.
                       type: string
                       minLength: 1
-                      maxLength: 255
                     secretFrom:
-                      description: The pre-shared key. Every change sends it, so an adopted tunnel changes only after the
-                        Secret has.
+                      description: Required for a new tunnel. An adopted one keeps its key, and refuses changes, until the
+                        Secret changes.
                       type: object
                       properties:
                         secretKeyRef:
-                          description: A key of a Secret with the type arubacloud.com/password. A new value is sent.
+                          description: The pre-shared key, in a Secret with the type arubacloud.com/password. Every change
+                            sends it.
                           type: object
                           properties:
                             name:
@@ -176,64 +173,54 @@ spec:
                   type: object
                   properties:
                     encryption:
-                      description: Cipher, at first aes256.
+                      description: Cipher (aes256).
                       type: string
-                      maxLength: 32
                     hash:
-                      description: Hash, at first sha256.
+                      description: Hash (sha256).
                       type: string
-                      maxLength: 32
                     dhGroup:
-                      description: Diffie-Hellman group, at first "14".
+                      description: Diffie-Hellman group ("14").
                       type: string
-                      maxLength: 32
                     lifetime:
-                      description: Seconds, at first 86400.
+                      description: Seconds (86400).
                       type: integer
-                      format: int32
+                      format: int64
                       minimum: 0
-                      maximum: 2147483647
                     dpdAction:
-                      description: Reaction to a dead peer, at first restart.
+                      description: Reaction to a dead peer (restart).
                       type: string
                       enum:
                         - trap
                         - clear
                         - restart
                     dpdInterval:
-                      description: Seconds between checks, at first 30.
+                      description: Seconds between checks (30).
                       type: integer
-                      format: int32
+                      format: int64
                       minimum: 0
-                      maximum: 2147483647
                     dpdTimeout:
-                      description: Seconds until the peer is dead, at first 120.
+                      description: Seconds until the peer is dead (120).
                       type: integer
-                      format: int32
+                      format: int64
                       minimum: 0
-                      maximum: 2147483647
                 esp:
                   description: The encryption of the traffic.
                   type: object
                   properties:
                     encryption:
-                      description: Cipher, at first aes256.
+                      description: Cipher (aes256).
                       type: string
-                      maxLength: 32
                     hash:
-                      description: Hash, at first sha256.
+                      description: Hash (sha256).
                       type: string
-                      maxLength: 32
                     pfs:
-                      description: Forward secrecy, at first dh-group14.
+                      description: Forward secrecy (dh-group14).
                       type: string
-                      maxLength: 32
                     lifetime:
-                      description: Seconds, at first 3600.
+                      description: Seconds (3600).
                       type: integer
-                      format: int32
+                      format: int64
                       minimum: 0
-                      maximum: 2147483647
                 billingPeriod:
                   description: Billing period of the tunnel.
                   type: string

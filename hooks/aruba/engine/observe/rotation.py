@@ -10,6 +10,8 @@ from hooks.aruba.engine.read.status import Origin
 from hooks.aruba.engine.read.validation import Violation
 from hooks.aruba.model.live import Live
 
+_EXISTED = (Origin.ADOPTED, Origin.GO_OPERATOR)
+
 
 def with_rotation(ctx: Context, diff: Diff, ready: Live | None) -> Diff:
     """Adds the change for a Secret with another version than the cloud has accepted. To repeat it does no harm."""
@@ -24,8 +26,7 @@ def with_rotation(ctx: Context, diff: Diff, ready: Live | None) -> Diff:
 def sent_secret(ctx: Context) -> str:
     """Returns `status.sentSecret`. An adopted resource keeps its value until the Secret changes."""
     recorded, version = ctx.previous.id_of("sentSecret"), ctx.secret.version
-    existed = ctx.origin in (Origin.ADOPTED, Origin.GO_OPERATOR)
-    return recorded or (f"{version}{UNSENT}" if version and existed else "")
+    return recorded or (f"{version}{UNSENT}" if version and ctx.origin in _EXISTED else "")
 
 
 def in_every_put(ctx: Context) -> bool:
@@ -34,8 +35,10 @@ def in_every_put(ctx: Context) -> bool:
 
 def unconfirmed_secret(ctx: Context) -> tuple[Violation, ...]:
     """Forbids a PUT that would replace the value of an adopted resource, which may differ from the Secret's."""
-    named = rotated_key(ctx.kind, ctx.parent.spec)
-    if named is None or not in_every_put(ctx) or sent_secret(ctx) != f"{ctx.secret.version}{UNSENT}":
+    named, sent = rotated_key(ctx.kind, ctx.parent.spec), sent_secret(ctx)
+    # Without a version, as in a plan or after a failed read, nothing shows that the Secret has changed.
+    unsent = sent.endswith(f"{ctx.secret.version}{UNSENT}") if sent else ctx.origin in _EXISTED
+    if named is None or not in_every_put(ctx) or not unsent:
         return ()
     text = (
         f"every change also sends spec.{named[0].name}, which would replace the value of the adopted resource. "
