@@ -75,6 +75,9 @@ def _named(kind: str, name: str) -> list[Object]:
         item["spec"] = {key: value for key, value in item["spec"].items() if key not in ("bootable", "image")}
     if kind == "DBaaSDatabase":
         item["spec"]["name"] = name
+    if (kind, name) == ("VPNTunnel", "second"):
+        item["spec"] |= {"cidr": "10.97.0.0/24", "elasticIPReference": dict(SECOND)}
+        before += _named("ElasticIP", name)
     if kind == "Subnet":
         item["spec"]["cidr"] = "192.168.9.0/24"
     if (kind, name) == ("CloudServer", "second"):  # it cannot share its boot volume and its address

@@ -52,8 +52,9 @@ async def check_adoption(system: System, items: list[Object]) -> None:
     ids = {item["status"]["resourceID"] for item in await system.objects()}
     originals = (one for one in system.simulator.world.store if not one.hidden.get("mirror"))
     parts = {own.id for one in originals for own in one.hidden.get("own", ())}
-    named = {key: row["name"] for key, row in before.items() if system.catalog[row["kind"]].collection.by_name}
-    assert set(map(unstamped, ids)) == {named.get(key, key) for key in set(before) - parts}
+    rows = {key: row for key, row in before.items() if key not in parts}
+    named = {key: row["name"] for key, row in rows.items() if system.catalog[row["kind"]].collection.by_name}
+    assert set(map(unstamped, ids)) == {named.get(key, key) for key in rows}
     await asyncio.sleep(400)  # longer than the interval between two reads
     assert await all_settled(system), await system.told()
     for item in await system.objects():

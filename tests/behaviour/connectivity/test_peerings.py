@@ -133,3 +133,11 @@ async def test_an_import_has_no_mirror_and_refers_to_the_right_subnets() -> None
         assert (made.left, len(items)) == ((), len(ids))
         [spec] = [item["spec"] for item in items if item["kind"] == ROUTE]
         assert [spec[f"{side}SubnetReference"]["name"] for side in ("local", "remote")] == ["shop", "remote"]
+
+
+async def test_a_vpc_is_not_peered_with_itself() -> None:
+    """The warning at apply does not see that the short and the long form name the same VPC."""
+    async with running_system() as system:
+        await up(system, *kinds.needs("VPCPeering"))
+        await system.apply(kinds.subject("VPCPeering", remoteVpcReference={"name": "shop"}))
+        assert "names the same VPC" in await until_reason(system, "VPCPeering", "IntentionValidationFailed")

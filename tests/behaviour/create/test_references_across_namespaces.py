@@ -55,7 +55,8 @@ def direct(kind: str) -> list[str]:
 
 async def ids(system: System, kind: str, namespace: str) -> set[str]:
     """Returns the IDs of the subject's references in this Namespace."""
-    found = [(TARGETS[field], target["name"]) for field, target in references(kinds.subject(kind))]
+    sent = (one for one in references(kinds.subject(kind)) if not kinds.KINDS[kind].by_name[one[0]].within)
+    found = [(TARGETS[field], target["name"]) for field, target in sent]  # of a route's subnet, only the range is sent
     return {str((await system.status(target, name, namespace))["resourceID"]) for target, name in found}
 
 

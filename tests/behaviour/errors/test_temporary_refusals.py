@@ -189,4 +189,6 @@ async def _place(system: System, kind: str) -> Object:
     place = {"projectId": (await system.status("Project", kinds.name("Project")))["resourceID"]}
     if kind in STACK and kind != "CloudServer":
         return place
+    if kind in ("VPCPeering", "VPCPeeringRoute"):  # there are two VPCs, and a mirror
+        place["parentId"] = (await kinds.posts(system, kind))[0]["path"].split("/")[-2]
     return {**place, "properties": (await kinds.posts(system, kind))[0]["requestBody"]["properties"]}

@@ -20,7 +20,7 @@ DATA = KindData(
         "region": Fixed(by_rule("ITBG-Other", "RegionMustMatchVPC")),
         "projectReference": Fixed(OTHER_TENANT),
         "vpcReference": Fixed(by_rule(ELSEWHERE, "ProjectMustMatchVPC"), SECOND),
-        "remoteVpcReference": Fixed(by_rule(SHOP, "VpcsMustDiffer"), SECOND),
+        "remoteVpcReference": Fixed(good=SECOND),
     },
     edits={"tags": TAGS},
     spelled={},

@@ -113,7 +113,7 @@ def compare(ctx: Context, live: Live | None) -> Diff:
     desired, actual = compared_values(ctx, live)
     foreign = tuple(_foreign_items(kind, live, actual))
     differing = [f for f in kind.fields if f.compared and differs(kind, f, desired[f.name], actual[f.name])]
-    known = all(reference.id for reference in references.objects)
+    known = all(reference.id for reference in references.objects) and not references.update_waits
     asked = spec_digest(kind, desired) if known else ""
     differing += _unconfirmed(ctx, desired, actual, asked)
     differing = [f for f in differing if f.name in kind.ends or not ctx.ended]
