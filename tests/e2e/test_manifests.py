@@ -15,6 +15,7 @@ from hooks.aruba.model.groups import GROUPS
 from hooks.aruba.model.marks import USER_DATA
 from hooks.clock import seeded
 from hooks.http import AsyncClient, Response
+from tests.behaviour.operations.test_jobs import ACCEPTED, REFUSED
 from tests.e2e.controlplane.cluster import Cluster, apply
 from tests.e2e.system import ACCOUNT, NAMESPACE, install, real_system
 from tests.e2e.waiting import until
@@ -102,6 +103,17 @@ async def test_a_cluster_keeps_its_pools_by_name_and_its_version_only_goes_up(cl
             ("nodePools", item["spec"]["nodePools"] * 2, "Duplicate value"),
         ):
             answer = await kube.patch(f"{url}/shop", json={"spec": {field: value}}, headers=MERGE, params=DRY)
+            assert (answer.is_success, refusal in answer.text) == (not refusal, True), answer.text
+        assert (await kube.delete(f"{url}/shop")).is_success
+
+
+async def test_the_schedule_of_a_job_is_checked(cluster: Cluster) -> None:
+    url = f"{API}/namespaces/default/scheduledjobs"
+    async with cluster.client() as kube:
+        await install(kube)
+        assert (await kube.post(url, json=kinds.subject("ScheduledJob"))).is_success
+        for spec, refusal in (*REFUSED, *((one, "") for one in ACCEPTED)):
+            answer = await kube.patch(f"{url}/shop", json={"spec": spec}, headers=MERGE, params=DRY)
             assert (answer.is_success, refusal in answer.text) == (not refusal, True), answer.text
         assert (await kube.delete(f"{url}/shop")).is_success
 

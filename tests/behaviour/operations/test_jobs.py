@@ -8,8 +8,9 @@ from typing import Any
 import pytest
 import yaml
 
+from tests.fakes.contract.oracle import faults_of_request
 from tests.support import kinds
-from tests.support.adoption import orphaned_resources
+from tests.support.adoption import key, orphaned_resources
 from tests.support.apply_and_delete import all_settled, ended
 from tests.support.checks import no_refusals, settled
 from tests.support.console import last_call
@@ -156,6 +157,19 @@ async def test_an_import_at_night_does_not_keep_the_server_off() -> None:
         made, items = await imported(system, ids["Project", "shop"])
         assert (made.left, [one for one in items if "powerState" in one["spec"]]) == ((), [])
         await check_adoption(system, items)
+
+
+@pytest.mark.kinds("DBaaSBackup")
+async def test_the_requests_for_jobs_and_database_backups_fit_the_published_api() -> None:
+    async with running_system() as system:
+        items = (*kinds.needs(JOB), *kinds.needs("DBaaSBackup"), kinds.subject("DBaaSBackup"), once())
+        await system.apply(*{key(one): one for one in items}.values(), make(JOB, "daily", kinds.subject(JOB)["spec"]))
+        await system.until(lambda: all_settled(system))
+        await edit(system, JOB, "enabled", False)
+        await system.until(lambda: up_to_date(system, JOB))
+        for end, file, count in (("/jobs", "schedule", 3), ("/backups", "database", 1)):
+            writes = [call for call in await system.writes() if end in call["path"]]
+            assert [faults_of_request(call, f"{file}-provider.json") for call in writes] == [[]] * count
 
 
 CRON = ("0 20 * *", "0 0 20 * * *", "60 20 * * *", "0 24 * * *", "0 0 0 * *", "0 0 * 13 *", "0 0 * * 8", "@daily", "")
