@@ -41,8 +41,9 @@ def public_url(live: Live) -> Any:
     return dig(live.body, "data.info.publicBaseUrl") or None
 
 
-def password_set(live: Live) -> Any:
-    return dig(live.body, "data.private.passwordSet")
+def password_state(live: Live) -> str | None:
+    is_set = dig(live.body, "data.private.passwordSet")
+    return None if is_set is None else "Set" if is_set else "Missing"
 
 
 class ContainerRegistryStatus(CommonStatus):
@@ -50,8 +51,8 @@ class ContainerRegistryStatus(CommonStatus):
 
     url: Annotated[str | None, Seen(public_url), Column("URL")] = None
     """Public URL of the registry."""
-    passwordSet: Annotated[bool | None, Seen(password_set)] = None
-    """Whether the administrator has a password."""
+    passwordState: Annotated[str | None, Seen(password_state)] = None
+    """Set, or Missing while the administrator has no password."""
 
 
 RESERVED = "spec.adminUsername must not be admin, which the cloud reserves: choose another name"

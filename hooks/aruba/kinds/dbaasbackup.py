@@ -51,7 +51,7 @@ def unknown_database(spec: DBaaSBackupSpec) -> str:
 
 DBAAS_BACKUP = Kind(
     names=Names("DBaaSBackup", "dbaasbackups", "dbaasbkp", "arudbbkp"),
-    evidence="OpenAPI, clients, reports; tags unconfirmed",
+    evidence="OpenAPI, clients, reports; tags and the wait for a new database unconfirmed",
     group="databases",
     spec=DBaaSBackupSpec,
     status=DBaaSBackupStatus,

@@ -160,7 +160,7 @@ _SAMPLE = {
 
 SCHEDULED_JOB = Kind(
     names=Names("ScheduledJob", "scheduledjobs", "sjob", "arusjob"),
-    evidence="OpenAPI, clients, reports",
+    evidence="OpenAPI, clients, reports; the time zone: Terraform examples",
     group="operations",
     spec=ScheduledJobSpec,
     status=ScheduledJobStatus,

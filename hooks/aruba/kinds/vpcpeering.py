@@ -35,7 +35,7 @@ _SAMPLE = {
 
 VPC_PEERING = Kind(
     names=Names("VPCPeering", "vpcpeerings", "vpcpeer", "aruvpcpeer"),
-    evidence="OpenAPI, clients, reports",
+    evidence="OpenAPI, clients, reports; how to tell a mirror: OpenAPI",
     spec=VPCPeeringSpec,
     status=VPCPeeringStatus,
     collection=Collection("/projects/{project}/providers/Aruba.Network/vpcs/{vpc}/vpcPeerings"),

@@ -104,7 +104,7 @@ _SAMPLE = {
 
 VPN_TUNNEL = Kind(
     names=Names("VPNTunnel", "vpntunnels", "vpntun", "aruvpntun"),
-    evidence="OpenAPI, clients, reports; a new key: OpenAPI",
+    evidence="OpenAPI, clients, reports; new keys and settings: OpenAPI",
     spec=VPNTunnelSpec,
     status=VPNTunnelStatus,
     collection=Collection("/projects/{project}/providers/Aruba.Network/vpnTunnels"),

@@ -18,7 +18,8 @@ pytestmark = pytest.mark.kinds(REGISTRY)
 async def test_it_has_its_address_and_volume_for_itself() -> None:
     async with running_system() as system:
         made = await kinds.active(system, REGISTRY)
-        assert (await system.status(REGISTRY, "shop"))["url"] == f"https://{made}.registry.invalid"
+        status = await system.status(REGISTRY, "shop")
+        assert (status["url"], status["passwordState"]) == (f"https://{made}.registry.invalid", "Missing")
         second = kinds.subject(REGISTRY)
         await system.clock.sleep(30)
         for kind in ("ElasticIP", "BlockStorage"):

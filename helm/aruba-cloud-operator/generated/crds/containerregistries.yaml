@@ -272,9 +272,9 @@ spec:
                 url:
                   description: Public URL of the registry.
                   type: string
-                passwordSet:
-                  description: Whether the administrator has a password.
-                  type: boolean
+                passwordState:
+                  description: Set, or Missing while the administrator has no password.
+                  type: string
                 projectReference:
                   description: What follows from spec.vpcReference, if the spec omits projectReference.
                   type: object

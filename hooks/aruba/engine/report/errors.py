@@ -37,6 +37,7 @@ from hooks.meta.outcomes import KubeFailure
 from hooks.meta.text import NAMED, sentence
 from hooks.runtime import requeue
 
+_NOT_ABOUT_THE_SPEC = ("ExternallyDeleted", NO_CONSENT, MAY_HAVE_RUN)
 _ABOUT_TAGS = re.compile(r"\btags?(\[\d+\])?:", re.IGNORECASE)
 """A fault that the cloud reports for the field of the tags."""
 
@@ -203,11 +204,7 @@ def blocked(ctx: Assessment) -> Progress:
         error = validation_message(ctx.diff.wrong_parents)
         text = f"{error}. Nothing was sent to the cloud. Check the resource there, and the references in the spec"
         return Progress(Phase.FAILED, Reason.POST_FAILED, text, "PostValidationFailed", stalled=True, error=error)
-    if (lost := ctx.observation.violation) is not None and lost.reason in (
-        "ExternallyDeleted",
-        NO_CONSENT,
-        MAY_HAVE_RUN,
-    ):
+    if (lost := ctx.observation.violation) is not None and lost.reason in _NOT_ABOUT_THE_SPEC:
         wait, text = requeue.MAX_WAIT, ". ".join(filter(None, (cause_of_doubt(ctx), lost.text)))
         return Progress(Phase.FAILED, Reason.SYNCHRONIZED, text, lost.reason, stalled=True, requeue_after=wait)
     if ctx.observation.violation is not None:
