@@ -25,7 +25,7 @@ WITH_DATA = CONTAINERS | {
     ("", "PersistentVolume"),
     ("snapshot.storage.k8s.io", "VolumeSnapshot"),
     *(("arubacloud.com", kind) for kind in ("BlockStorage", "Snapshot", "Backup", "DBaaS", "DBaaSDatabase", "KaaS")),
-    *(("arubacloud.com", kind) for kind in ("ContainerRegistry", "KMS", "KMSKey", "KMIP")),
+    *(("arubacloud.com", kind) for kind in ("DBaaSBackup", "ContainerRegistry", "KMS", "KMSKey", "KMIP")),
 }
 """Kinds whose deletion can lose something that no manifest brings back."""
 
