@@ -1,6 +1,6 @@
 """`probe`: checks with a real account which of the operator's assumptions about the cloud hold.
 
-It needs no cluster. It only reads, unless `--network`, `--billable` or `--managed` let it create a project of its own.
+It needs no cluster. It only reads, unless an option lets it create a project of its own.
 """
 
 from __future__ import annotations
@@ -22,6 +22,7 @@ from hooks.aruba.settings import Settings
 from hooks.cli.probe import clusters, databases, trials
 from hooks.cli.probe.account import Account, Stop, must
 from hooks.cli.probe.cleanup import clean_up
+from hooks.cli.probe.extras import TRIALS, Trial
 from hooks.cli.probe.findings import Findings
 from hooks.cli.probe.journal import Journal
 from hooks.cli.probe.reading import examine
@@ -41,6 +42,7 @@ EXAMPLES = """
 %(prog)s
 %(prog)s --network
 %(prog)s --managed
+%(prog)s --trial peering keys
 %(prog)s --cleanup probe-journal.json
 """
 
@@ -51,11 +53,13 @@ def add_arguments(parser: ArgumentParser) -> None:
     what.add_argument("--network", action="store_true", help=f"create and delete {trials.NETWORK}")
     what.add_argument("--billable", action="store_true", help=f"as --network, and {trials.BILLABLE}")
     what.add_argument("--managed", action="store_true", help=f"as --network, and {trials.MANAGED}")
+    trial = f"as --network, and resources that may be BILLED: {', '.join(TRIALS)}"
+    what.add_argument("--trial", nargs="+", action="extend", choices=TRIALS, default=[], metavar="NAME", help=trial)
     what.add_argument("--cleanup", type=Path, metavar="JOURNAL", help="delete what an interrupted probe has left")
     parser.add_argument("--yes", action="store_true", help="do not ask before creating")
     parser.add_argument("--report", type=Path, default=Path("probe-report.json"), help="default: %(default)s")
     parser.add_argument("--journal", type=Path, default=Path("probe-journal.json"), help="default: %(default)s")
-    limit = "limit for the trial, and again for the cleanup (default: 45m; with --managed, 3h)"
+    limit = "limit for the trial, and again for the cleanup (default: 45m; with --managed or --trial, 3h)"
     parser.add_argument("--timeout", type=parse_duration, help=limit)
     parser.add_argument("--kubernetes-version", default="1.33.2", help="for --managed (default: %(default)s)")
     parser.add_argument("--tenant", default="", help="whose API key to read from Vault")
@@ -83,11 +87,15 @@ def run(args: Namespace) -> int:
 
 
 def _writes(args: Namespace) -> bool:
-    return bool(args.network or args.billable or args.managed)
+    return bool(args.network or args.billable or args.managed or args.trial)
+
+
+def _trials(args: Namespace) -> list[Trial]:
+    return [trial for name, trial in TRIALS.items() if name in args.trial]
 
 
 def _limit(args: Namespace) -> timedelta:
-    return timedelta(minutes=180 if args.managed else 45) if args.timeout is None else args.timeout
+    return timedelta(minutes=180 if args.managed or args.trial else 45) if args.timeout is None else args.timeout
 
 
 def _agreed(args: Namespace) -> bool:
@@ -97,6 +105,8 @@ def _agreed(args: Namespace) -> bool:
     _log(f"this creates {trials.NETWORK}")
     if args.billable or args.managed:
         _log(f"and {trials.BILLABLE if args.billable else trials.MANAGED}")
+    for trial in _trials(args):
+        _log(f"and {trial.creates}, which may be BILLED")
     if not args.yes:
         _log("it deletes all that again. Type yes to go on:")
     if args.yes or sys.stdin.readline().strip().lower() == "yes":
@@ -161,6 +171,8 @@ async def _try(
                 await examine(account, network.project.found, findings)
                 await databases.take_apart(shop, service)
                 await clusters.cluster(shop, network, service, args.kubernetes_version, connect)
+            for trial in _trials(args):
+                await trial.run(shop, network)
             finished = True
     except (Stop, TimeoutError) as why:
         _log(f"stopped: {str(why) or 'the time is over; --timeout allows more'}")

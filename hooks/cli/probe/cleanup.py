@@ -10,6 +10,7 @@ from hooks.aruba.importing import Found
 from hooks.aruba.model.catalog import refers
 from hooks.aruba.model.failure import Failure
 from hooks.aruba.model.kind import Put
+from hooks.aruba.model.states import States
 from hooks.cli.probe.account import POLL, Account
 from hooks.cli.probe.journal import Journal
 
@@ -22,7 +23,7 @@ async def clean_up(account: Account, journal: Journal, window: timedelta, within
     refusals: dict[str, str] = {}
     while projects := [one for one in await account.projects() if one.live.name == journal.project]:
         survey = await account.contents(projects[0])
-        there = projects if isinstance(survey, Failure) else [one for one in survey.found if not one.live.unremovable]
+        there = projects if isinstance(survey, Failure) else [one for one in survey.found if _holds(one)]
         if clock.now() >= end:
             return [f"{one} {refusals.get(one.item, '')}".strip() for one in there]
         if isinstance(survey, Failure):
@@ -32,6 +33,12 @@ async def clean_up(account: Account, journal: Journal, window: timedelta, within
                 refusals[found.item] = await _delete(account, found)
         await clock.sleep(POLL)
     return []
+
+
+def _holds(found: Found) -> bool:
+    """A deleted job may show `Deleting` for ever, and must not keep its billed server."""
+    ended = found.kind.states is States.SWITCHED and found.live.state.lower() == "deleting"
+    return not (found.live.unremovable or ended)
 
 
 def _unneeded(there: Sequence[Found]) -> list[Found]:

@@ -96,11 +96,11 @@ async def take_apart(shop: Workshop, made: Machine) -> None:
     note = shop.findings.note
     await shop.delete(made.snapshot)
     await shop.delete(made.server)
-    boot, data = await shop.gone(made.boot, GOING), await shop.gone(made.data, GOING)
+    boot, data = await shop.gone(made.boot.found, GOING), await shop.gone(made.data.found, GOING)
     note("volumes-stay", "all" if data else "boot" if boot else "")
     if not data:
         await shop.delete(made.data)
-    note("backup-stays", "deleted" if await shop.gone(made.backup, GOING) else "")
+    note("backup-stays", "deleted" if await shop.gone(made.backup.found, GOING) else "")
 
 
 def _has_dhcp(enabled: bool) -> Callable[[Live], bool]:

@@ -5,6 +5,7 @@ from __future__ import annotations
 import secrets
 from collections.abc import Callable, Mapping
 from pathlib import Path
+from types import MappingProxyType
 from typing import Any, NamedTuple
 from uuid import UUID
 
@@ -59,14 +60,16 @@ class Workshop:
         *needs: Made,
         secret: Mapping[str, bytes] | None = None,
         body: Raw | None = None,
+        named: Mapping[str, Made] = MappingProxyType({}),
     ) -> Made | Failure:
         """Creates a resource and waits until it is ready. Each reference gets the first of `needs` that fits.
 
-        `secret` has the values that an object takes from Secrets. `body` replaces that of the operator.
+        `secret` has the values that an object takes from Secrets. `body` replaces that of the operator. `named` has
+        resources for single references.
         """
         kind = self.account.catalog[of]
         objects = [
-            _as_object(fits[0].found, field.name)
+            _as_object(named.get(field.name, fits[0]).found, field.name)
             for field in kind.references
             if "." not in field.name and (field.at is not None or not field.many)
             if (fits := [one for one in needs if field.to is not None and str(one.found.kind) == field.to.kind])
@@ -110,11 +113,11 @@ class Workshop:
         """Waits until the list has the resource and a GET finds it, and notes whether that took time."""
         clock, began = self.account.clock, self.account.clock.monotonic()
         waited = dict.fromkeys(("read-lag", "list-lag"), 0.0)
-        states = []
+        states, renamed = [], found.kind.collection.cloud_names or found.kind.collection.tag_in_name
         while True:
             live = await self.account.read(found) if found.live.id else None
             rows = must(await self.account.cloud.listing(found.path)).rows
-            row = next((one for one in rows if one.name == name and one.id not in before), None)
+            row = next((one for one in rows if (renamed or one.name == name) and one.id not in before), None)
             states += [one.state for one in (live, row) if one is not None]
             if live is not None and row is not None:
                 break
@@ -174,8 +177,11 @@ class Workshop:
 
     async def change(self, made: Made, spec: Raw, field: str, shown: Callable[[Live], bool]) -> str:
         """Sends the PUT for a changed spec. Returns what went wrong, in words that a report may have."""
+        return await self.outcome(made, await self.put(made, spec, field), shown)
+
+    async def outcome(self, made: Made, body: Raw, shown: Callable[[Live], bool]) -> str:
         kind = made.found.kind
-        answer = await self.send(Call("PUT", made.found.item, await self.put(made, spec, field)))
+        answer = await self.send(Call("PUT", made.found.item, body))
         if isinstance(answer, Failure):
             self.log(answer.text)
             return f"HTTP {answer.status} for a {kind}"
@@ -193,14 +199,14 @@ class Workshop:
         self.log(f"deleting {found.kind} {found.live.name}")
         call = delete_request(found.kind, found.item)
         must(await self.send(call._replace(query={**call.query, **query})))
-        while not await self.gone(made):
+        while not await self.gone(found):
             await self.account.clock.sleep(POLL)
         self.findings.note("deleted-list", "" if await self.account.row(found) is None else "Deleted")
         reading = await self.account.cloud.item(found.path, found.live.id)
         self.findings.note("deleted-read", f"HTTP {reading.status}" if isinstance(reading, Failure) else "")
 
-    async def gone(self, made: Made, states: tuple[str, ...] = ("deleted",)) -> bool:
-        row = await self.account.row(made.found)
+    async def gone(self, found: Found, states: tuple[str, ...] = ("deleted",)) -> bool:
+        row = await self.account.row(found)
         return row is None or row.state.lower() in states
 
 

@@ -15,6 +15,7 @@ import pytest
 from hooks.__main__ import main
 from hooks.aruba.settings import Settings
 from hooks.cli import probe
+from hooks.cli.probe.extras import TRIALS
 from hooks.cli.probe.findings import ASSUMPTIONS, shape
 from hooks.http import AsyncClient
 from hooks.simulator import ADMIN, FAST, Simulator
@@ -80,6 +81,14 @@ MANAGED_QUIRKS = [
 ]
 MANAGED = {key for key, _ in MANAGED_QUIRKS} | {"date-zone", "date-stable", "kubeconfig-life", "pods-reach"}
 """The assumptions about databases and clusters."""
+TRIAL_QUIRKS = [
+    ("peering", "mirror-tags", {"mirrorsHaveTags": True}),
+    *(("job", "job-goes", {"deletedJob": word}) for word in ("Deleted", "Deleting")),
+    ("keys", "kmip-delete", {"kmipDeleteErrs": True}),
+    ("database-backup", "database-lag", {"databaseLag": 3000.0}),
+    ("database-backup", "database-backup-tags", {"databaseBackupDropsTags": True}),
+]
+OF_TRIALS = set(list(ASSUMPTIONS)[list(ASSUMPTIONS).index("as-sent") :])
 
 
 class Cloud(Loopback):
@@ -131,7 +140,7 @@ def having(report, verdict: str) -> dict[str, str]:
 async def test_the_simulator_confirms_every_assumption_and_the_report_identifies_nobody(tmp_path):
     cloud = Cloud(tmp_path)
     assert await cloud.probe("--billable") == 0
-    assert cloud.having("confirmed").keys() == ASSUMPTIONS.keys() - MANAGED
+    assert cloud.having("confirmed").keys() == ASSUMPTIONS.keys() - MANAGED - OF_TRIALS
     assert (await cloud.resources(), cloud.journal.exists()) == ([], False)
     assert not re.search(r"\d+\.\d+\.\d+\.\d+|[0-9a-f]{16}|probe|ssh-|aruba-local|ARU-", cloud.report.read_text())
     assert not [one for one in cloud.writes if re.search(rb'"(default|preset)": ?true', one.content)]
@@ -202,7 +211,7 @@ def test_it_asks_first_and_keeps_an_old_journal(tmp_path, monkeypatch, capsys):
     monkeypatch.chdir(tmp_path)
     monkeypatch.setattr(probe, "probe", None)
     monkeypatch.setattr("sys.stdin", io.StringIO("y\n"))
-    for option in ("--billable", "--managed"):
+    for option in ("--billable", "--managed", "--trial=keys"):
         assert main(["probe", option]) == 2
         assert re.search("BILLED.*nothing was created", capsys.readouterr().err, re.DOTALL)
     Path("probe-journal.json").touch()
@@ -225,10 +234,12 @@ async def test_the_simulator_can_replay_a_report(tmp_path):
     seen = having(report, "contradicted")
     again = Cloud(tmp_path)
     for key, words in seen.items():
-        quirks = [quirk for known, quirk in QUIRKS + MANAGED_QUIRKS if known == key]
+        quirks = [quirk for known, quirk in QUIRKS + MANAGED_QUIRKS + [one[1:] for one in TRIAL_QUIRKS] if known == key]
         assert quirks, f"no quirk for {key}"
         await again.quirks(next((one for one in quirks if str(*one.values()) in words), quirks[0]))
-    await again.probe("--managed" if MANAGED - having(report, "not tried").keys() else "--billable")
+    skipped = having(report, "not tried").keys()
+    usual = "--managed" if MANAGED - skipped else "--billable"
+    await again.probe(*(["--trial", *TRIALS] if OF_TRIALS - skipped else [usual]))
     assert again.having("contradicted").keys() == seen.keys()
     replayed = json.loads(again.report.read_text())["responses"]
     for name, shapes in report["responses"].items():

@@ -1,0 +1,99 @@
+"""`probe --trial` against the simulated cloud."""
+
+from __future__ import annotations
+
+import json
+import re
+
+import pytest
+
+from hooks.aruba.kinds import discover
+from hooks.cli.probe.extras import TRIALS
+from hooks.http import Response
+from hooks.simulator import REALISTIC, Simulator
+from tests.behaviour.commands.test_probe import OF_TRIALS, TRIAL_QUIRKS, Cloud
+from tests.support.time import LoopClock
+
+
+async def test_all_is_confirmed_and_no_kind_is_without_a_trial(tmp_path, capsys):
+    cloud = Cloud(tmp_path)
+    assert await cloud.probe("--trial", *TRIALS) == 0
+    assert cloud.having("confirmed").keys() >= OF_TRIALS
+    assert (await cloud.resources(), cloud.journal.exists()) == ([], False)
+    report, told = cloud.report.read_text(), "".join(capsys.readouterr())
+    untried = {str(kind) for kind in discover() if f"get {kind}" not in json.loads(report)["responses"]}
+    assert untried == {"Snapshot", "KaaS", "DBaaSUser", "DBaaSGrant"}, "--billable and --managed have these"
+    assert not re.search(r"\d+\.\d+\.\d+\.\d+|[0-9a-f]{14}|probe|ARU-", report)
+    assert not re.search("[0-9a-f]{32}|BEGIN", told)
+
+
+@pytest.mark.parametrize("trial", TRIALS)
+async def test_each_trial_ends_within_the_default_limit_at_realistic_timings(tmp_path, trial):
+    cloud = Cloud(tmp_path)
+    cloud.hosts["cloud.test"] = Simulator(LoopClock(), timings=REALISTIC).app
+    assert (await cloud.probe("--trial", trial), await cloud.resources()) == (0, [])
+
+
+@pytest.mark.parametrize(("trial", "key", "quirk"), TRIAL_QUIRKS, ids=str)
+async def test_a_quirk_contradicts_its_assumption_and_no_other(tmp_path, trial, key, quirk):
+    cloud = Cloud(tmp_path)
+    await cloud.quirks(quirk)
+    assert await cloud.probe("--trial", trial) == (2 if key == "database-lag" else 1)
+    assert list(cloud.having("contradicted")) == [key]
+    assert {row["kind"] for row in await cloud.resources()} <= {"ScheduledJob"}
+    assert not cloud.journal.exists()
+
+
+class Respelling(Cloud):
+    """Replaces a text in the responses to reads."""
+
+    def __init__(self, folder, old, new) -> None:
+        super().__init__(folder)
+        self.old, self.new = old, new
+
+    async def handle_async_request(self, request):
+        response = await super().handle_async_request(request)
+        if request.method != "GET" or response.status_code != 200:
+            return response
+        text = re.sub(self.old, self.new, (await response.aread()).decode())
+        return Response(200, text=text, headers={"Content-Type": "application/json"}, request=request)
+
+
+@pytest.mark.parametrize(
+    ("trial", "old", "new", "seen"),
+    [
+        ("peering", '"originalRequest":false', '"other":false', {"mirror": "not marked"}),
+        ("vpn", "192.168.129.0/24", "192.168.0.0/16", {"as-sent": "another remoteCIDR in a VPNRoute"}),
+        ("vpn", "28800", "86400", {"tunnel-put": "no effect on a VPNTunnel"}),
+        ("job", "T20:00:00", "T19:00:00", {"job-zone": "19:00 UTC for 20:00"}),
+        ("job", "Stopped", "Active", {"job-runs": "the server did not stop"}),
+        ("keys", "(probe-key)-k8s-[a-z2-7]+", r"\1", {"key-name": "another name"}),
+        ("keys", "-----BEGIN SIMULATED", "", {"kmip-form": "no PEM in key"}),
+    ],
+    ids=str,
+)
+async def test_what_no_quirk_shows(tmp_path, trial, old, new, seen):
+    cloud = Respelling(tmp_path, old, new)
+    assert await cloud.probe("--trial", trial) == 1
+    assert (cloud.having("contradicted"), await cloud.resources()) == (seen, [])
+
+
+async def test_a_registry_that_cannot_be_deleted_is_named(tmp_path, capsys):
+    cloud = Cloud(tmp_path)
+    await cloud.quirks({"registryFails": True})
+    assert await cloud.probe("--trial", "registry", "--timeout=5m") == 2
+    assert ("left: ContainerRegistry probe-registry" in capsys.readouterr().err, cloud.journal.exists()) == (True, True)
+
+
+@pytest.mark.parametrize("trial", TRIALS)
+async def test_a_cleanup_after_a_kill_at_each_of_its_creates_leaves_nothing(tmp_path, trial):
+    first = Cloud(tmp_path)
+    await first.probe("--trial", trial)
+    new = "Peering|vpn|/jobs|/restores|/kms|/registries|Database/backups"
+    creates = [n for n, one in enumerate(first.writes, 1) if one.method == "POST" and re.search(new, one.url.path)]
+    assert creates
+    for kill_at in creates:
+        cloud = Cloud(tmp_path, kill_at)
+        assert await cloud.probe("--trial", trial) is None
+        assert await cloud.probe("--cleanup", str(cloud.journal)) == 0, kill_at
+        assert (await cloud.resources(), cloud.journal.exists()) == ([], False), kill_at
