@@ -43,6 +43,11 @@ OTHERS: list[Object] = [
 ]
 ELSEWHERE = {"never_settle", "reject_tags", "project_preset", "skip_on_paging", "read_lag", "unsafe_defaults"}
 """Quirks that are always on, or that cause refusals. They have tests of their own."""
+OF_OTHER_KINDS = {
+    *("mirrors_have_tags", "cloud_subnet", "refusal_quotes_key", "database_lag", "database_backup_drops_tags"),
+    *("deleted_job", "kms_order_fails", "kms_ignores_deletes", "kmip_delete_errs", "registry_fails"),
+}
+"""Quirks that no server meets. The tests of their kinds have them."""
 EDIT = {
     "subnetReferences": [ref("next")],
     "securityGroupReferences": [ref("next")],
@@ -93,7 +98,7 @@ async def last_call(system: System) -> int:
 def test_every_quirk_has_a_life() -> None:
     used = {name for quirks in (*SHAPES, *OTHERS) for name in Quirks.model_validate(quirks).model_fields_set}
     managed = {name for _, quirks in MANAGED_QUIRKS for name in Quirks.model_validate(quirks).model_fields_set}
-    assert used | managed | ELSEWHERE == set(Quirks.model_fields)
+    assert used | managed | ELSEWHERE | OF_OTHER_KINDS == set(Quirks.model_fields)
 
 
 @pytest.mark.parametrize("quirks", [pytest.param(BLIND, marks=pytest.mark.quick), *SHAPES, *OTHERS], ids=named)

@@ -83,7 +83,7 @@ async def test_a_plan_names_the_missing_group_and_lists_none_of_its_kinds() -> N
 async def test_an_import_goes_on_if_the_service_of_a_group_refuses(status: int) -> None:
     async with running_system() as system:
         await kinds.active(system, "KaaS")
-        await system.faults({"match": {"path": ".*Aruba.Database/dbaas.*"}, "then": {"status": status}})
+        await system.faults({"match": {"path": ".*Aruba.Database.*"}, "then": {"status": status}})
         catalog, settings = discover(), Settings.load({}, {}, system.environ).settings
         kind, (project,) = catalog["Project"], await system.resources("Project")
         async with RetryingCloud(settings, AsyncClient(transport=system.net), system.clock, "", print) as cloud:
