@@ -343,3 +343,16 @@ async def test_a_new_resource_is_not_given_up_after_its_mark_was_lost() -> None:
         await system.delete("ElasticIP", kinds.name("ElasticIP"))
         await system.until(lambda: kinds.absent(system, "ElasticIP"))
         assert await system.resources("ElasticIP") == []
+
+
+async def test_a_replaced_object_finds_its_tag_although_lists_omit_it() -> None:
+    """`kubectl replace` removes the record of the create, so only the tag proves whose the resource is."""
+    async with running_system() as system:
+        await system.quirks(listsOmitTags=True)
+        await kinds.active(system, "KeyPair")
+        await system.replace(kinds.subject("KeyPair"))
+        await system.apply(kinds.subject("KeyPair") | {"metadata": {"name": "listing", "namespace": "default"}})
+        await system.until(system.all_active)
+        await system.delete("KeyPair", kinds.name("KeyPair"))
+        await system.until(lambda: kinds.absent(system, "KeyPair"))
+        assert [row["name"] for row in await system.resources("KeyPair")] == ["listing"]

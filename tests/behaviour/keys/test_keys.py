@@ -18,6 +18,7 @@ from tests.support.apply_and_delete import ended
 from tests.support.checks import no_refusals
 from tests.support.daily import annotate
 from tests.support.databases import by_hand, until_reason
+from tests.support.empty_tenant import EMPTY_TENANT
 from tests.support.importing import imported
 from tests.support.system import System, running_system
 from tests.unit.cli.test_plan_report import codes, plan
@@ -120,6 +121,19 @@ async def test_deletions_that_seem_to_fail_or_must_be_repeated() -> None:
         await system.until(system.all_gone, within=600, every=1)
         assert await system.resources() == []
         assert [len(await kinds.deletes(system, kind)) for kind in ("KMSKey", "KMIP", "KMS")] == [1, 1, 3]
+
+
+async def test_a_wrong_404_does_not_hide_a_deletion_that_the_cloud_has_dropped() -> None:
+    async with running_system() as system:
+        await kinds.active(system, "KMS")
+        await system.quirks(kmsIgnoresDeletes=1)
+        await system.delete("KMS", "shop")
+        await system.until(lambda: kinds.deletes(system, "KMS"))
+        await system.faults(*EMPTY_TENANT["problem"])
+        await until_reason(system, "KMS", "TenantUnreadable")
+        await system.admin("DELETE", "faults")
+        await system.until(lambda: kinds.absent(system, "KMS"), within=600, every=1)
+        assert await system.resources("KMS") == []
 
 
 async def test_a_failed_order_is_told_and_not_repeated() -> None:

@@ -230,6 +230,8 @@ async def _from_elsewhere(scene: Scene, manifests: list[Object], result: Result)
         await apply_backup([restore | {"metadata": restore["metadata"] | {"name": "again"}}], system)
         await system.delete(RESTORE, name_of(restore))
         await within(system, lambda: kinds.absent(system, RESTORE), result, "not all gone")
+        if result.problems:
+            return
         await system.apply(kinds.subject(RESTORE))
         await scene.chaos.storm(20.0, 2)
         await scene.chaos.calm()

@@ -31,17 +31,18 @@ async def confirm_not_found(
     `missing_at` is the start of the reading that did not show the resource: only a later one of the project counts,
     since the API may have answered wrongly in between. `sent`: this pass sent a DELETE.
     """
-    if deletion_accepted(ctx):
-        return None
+    account = await cloud.account(ctx.tenant, deadline)
+    same_key = _recorded_account(ctx) in ("", account)
+    if deletion_accepted(ctx) and (same_key or not _project_id(ctx)) and not ctx.kind.precious:
+        return None  # in other cases, a wrong 404 could hide a deletion that the cloud has accepted and then dropped
     seen = await cloud.project_visibility(ctx.tenant, ctx.path or "", resource_id, missing_at, deadline)
     if isinstance(seen, Failure):
         return seen
     if seen is ProjectVisibility.PROJECT_ANSWERS and _project_id(ctx):
         return None
-    account = await cloud.account(ctx.tenant, deadline)
     if isinstance(account, Failure):
         return account
-    if _recorded_account(ctx) not in ("", account):
+    if not same_key:
         return _other_account(ctx)
     if seen is ProjectVisibility.PROJECT_ANSWERS or _accepted(ctx, seen, resource_id, sent):
         return None

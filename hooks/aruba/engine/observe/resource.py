@@ -203,7 +203,7 @@ async def _with_tags(
 async def _in_inventory(
     ctx: Context, path: str, live: Live, cloud: CloudPort, deadline: Deadline
 ) -> Live | Failure | None:
-    """Reads again who owns the resource, because `live` may be minutes old. None if the inventory does not show it.
+    """Reads again who owns the resource, because `live` may be minutes old. None if only a GET can tell.
 
     One inventory of the project serves all deletions that were requested before it began.
     """
@@ -215,7 +215,9 @@ async def _in_inventory(
         return listing
     rows = () if isinstance(listing, Failure) else listing.about(live.id.lower())
     newer = next((row for row in rows if row.id.lower() == live.id.lower()), None)
-    return live if newer is not None and whose(ctx, newer) is Whose.OURS else newer
+    if newer is None or whose(ctx, newer) is Whose.OTHERS:
+        return newer
+    return live if whose(ctx, newer) is whose(ctx, live) is Whose.OURS else None  # a list may omit the tags
 
 
 def _shows_past_user(ctx: Context, live: Live | None) -> bool:

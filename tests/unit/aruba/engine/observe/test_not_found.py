@@ -88,6 +88,13 @@ async def test_after_an_accepted_delete_a_404_is_expected(around: ProjectVisibil
     assert await reason_for_doubt(deleting_vpc(5, "Synchronizing"), around, calls=0) is None
 
 
+async def test_after_an_accepted_delete_the_404_of_another_account_does_not_count() -> None:
+    """The deletion may have failed since. A new key of the same account still sees the project."""
+    item = deleting_vpc(5, "Synchronizing", account="earlier-key")
+    assert "API key is not the one" in await reason_for_doubt(item, ProjectVisibility.PROJECT_GONE)
+    assert await reason_for_doubt(item, ProjectVisibility.PROJECT_ANSWERS) is None
+
+
 async def test_after_a_rejected_delete_a_404_is_not_expected() -> None:
     refused = deleting_vpc(5, "Synchronizing", nextAttemptTime=ago(-20))
     assert await reason_for_doubt(refused, ProjectVisibility.NOTHING_VISIBLE) == NOTHING
