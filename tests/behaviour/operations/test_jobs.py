@@ -192,3 +192,14 @@ async def test_the_api_server_refuses_a_bad_schedule() -> None:
             assert told in (await attempt(system, JOB, spec)).json().get("message", ""), spec
         for spec in ACCEPTED:
             assert (await attempt(system, JOB, spec)).status_code == 200, spec
+
+
+async def test_an_edit_gets_through_if_the_cloud_wants_unique_names() -> None:
+    """The old job gets another name first, and that request needs all its properties."""
+    async with running_system() as system:
+        await system.quirks(uniqueNames=True)
+        old = await kinds.active(system, JOB)
+        await edit(system, JOB, "cron", "30 21 * * *")
+        await system.until(lambda: up_to_date(system, JOB), within=300)
+        [row] = await system.resources(JOB)
+        assert (row["id"] != old, row["name"]) == (True, "shop")

@@ -13,6 +13,7 @@ from hooks.aruba.engine.observe.resource import DELETE_VISIBLE_AFTER
 from hooks.aruba.engine.observe.resource_owner import claimed_by_other
 from hooks.aruba.model.annotations import resource_name
 from hooks.aruba.model.failure import Cause, Failure
+from hooks.aruba.model.kind import Put
 from hooks.aruba.model.live import Live
 from hooks.aruba.model.ports import Ports
 from hooks.aruba.model.replaced import Replaced, mark_replaced
@@ -62,16 +63,16 @@ async def free_name(ctx: Assessment, refusal: Failure, ports: Ports, deadline: D
     """After a refused create: renames the replaced resources, in case the cloud wants names to be unique."""
     if refusal.sent or not (refusal.cause is Cause.CONFLICT or _ABOUT_NAME.search(refusal.text)):
         return refusal
-    name = resource_name(ctx.parent.metadata)
+    name, now = resource_name(ctx.parent.metadata), ports.clock.now()
+    subject = requests.Subject(ctx.kind, ctx.parent.metadata, ctx.references, created_by_us=False)
     for old in ctx.left_over:
-        seen = await ports.cloud.get_resource(
-            ctx.tenant, old.collection, old.id, ports.clock.now(), deadline, proof=True
-        )
+        seen = await ports.cloud.get_resource(ctx.tenant, old.collection, old.id, now, deadline, proof=True)
         if isinstance(seen, Failure):
             return seen._replace(sent=False)
         if (live := seen.live) is not None and live.name == name and _is_ours(ctx, old, live):
-            metadata = {"name": f"{name[:40].rstrip('-')}-{old.id[-8:]}", "tags": list(live.tags)}
-            response = await ports.cloud.write(ctx.tenant, Call("PUT", old.path, {"metadata": metadata}), deadline)
+            body = requests.put_body(subject, next(one for one in ctx.kind.changes if isinstance(one, Put)), (), live)
+            body["metadata"]["name"] = f"{name[:40].rstrip('-')}-{old.id[-8:]}"
+            response = await ports.cloud.write(ctx.tenant, Call("PUT", old.path, body), deadline)
             if isinstance(response, Failure):
                 return response._replace(sent=False)
             text = f"the replaced resource {old.id} had the same name, and has another one now"

@@ -46,10 +46,8 @@ def why_not(ctx: Context, target: OtherObject) -> Violation | None:
 
 def _why_uid(ctx: Context, target: OtherObject) -> str:
     """A name can come back, from Git or a backup. So it counts once, and only if the target knows its whole past."""
-    name = entry(ctx).partition(" ")[0]
-    if is_copy(ctx.parent.metadata) or any(
-        one.partition(" ")[0] == name for one in set(entries(target)) - {entry(ctx)}
-    ):
+    earlier = {one.partition(" ")[0] for one in entries(target) if one != entry(ctx)}
+    if is_copy(ctx.parent.metadata) or entry(ctx).partition(" ")[0] in earlier:
         return ": an earlier object with this name or manifest has had its turn"
     made = target.status.get("origin") == "Created" and parse_time(target.recorded(CREATE_PENDING))
     if not made or target.recorded(OWNER_TAG):

@@ -72,9 +72,8 @@ def is_namesake(ctx: Context, live: Live) -> bool:
     created, meta = parse_time(live.meta("creationDate")), ctx.parent.metadata
     older = created and meta.creationTimestamp and created < meta.creationTimestamp - ctx.settings.create_window
     shown = all(field.read(live) and ctx.references.ids(field) for field in ctx.kind.references if field.source)
-    return ctx.owner_tag in live.tags or not (
-        older or (meta.generation == 1 and shown and of_another_source(ctx, live))
-    )
+    foreign = older or (meta.generation == 1 and shown and of_another_source(ctx, live))
+    return ctx.owner_tag in live.tags or not foreign
 
 
 def of_another_source(ctx: Context, live: Live) -> bool:
