@@ -58,7 +58,6 @@ SHAPES: dict[str, tuple[object, ...]] = {
     "cloudSubnet": ("text", "resource", "flat"),
     "deletedJob": ("Deleted", "Deleting"),
     "databaseLag": (20.0,),
-    "kmsIgnoresDeletes": (1,),
     **dict.fromkeys(("mirrorsHaveTags", "databaseBackupDropsTags", "kmipDeleteErrs"), (True,)),
 }
 THEIRS = ("Backup", "DBaaSBackup", "KMS", JOB)
@@ -165,6 +164,10 @@ async def _live(
         result.problems += await _mirrors_taken(system)
         await _from_elsewhere(scene, items, result)
         keeper.wanted[:] = items
+        if result.seed % 3 == 0:
+            await asyncio.sleep(10)  # a real KMS takes minutes, so the lag of reads is over before its deletion
+            note("a KMS needs two DELETEs")
+            await system.quirks(kmsIgnoresDeletes=1)
         await scene.down()
         result.problems += [f"a resource of the person was deleted: {one}" for one in await chaos.missing_copies()]
         await within(system, keeper.all_gone, result, "not all gone")

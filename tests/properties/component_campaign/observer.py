@@ -33,7 +33,7 @@ class Observer:
         self._released: set[Key] = set()
         """Objects that were left behind because their delete policy says so."""
         self._taken_over: dict[str, set[Key]] = defaultdict(set)
-        """The objects of each Component that existed before their record. A rollback leaves them."""
+        """Objects that existed before their record, or were not the Component's for a while. A rollback leaves them."""
         self._shelters: set[str] = set()
         """UIDs of Namespaces and definitions that had no owner, held a kept or foreign object, or were left behind."""
         self._orphaning: set[str] = set()
@@ -73,7 +73,8 @@ class Observer:
         if (change.new.get("status", {}).get("operation") or {}).get("rollback") and not deleting:
             self._released |= dropped & self._taken_over[label]
         self._taken_over[label] -= dropped
-        self._taken_over[label] |= (after.keys() - before.keys()) & self.objects.keys()
+        there = after.keys() & self.objects.keys()
+        self._taken_over[label] |= {key for key in there if key not in before or key not in self._labelled[label]}
         left = (self.objects[key] for key in self._released & self.objects.keys() if key.kind == "Namespace")
         self._shelters |= {live["metadata"]["uid"] for live in left}
         self._released -= after.keys()
