@@ -75,12 +75,18 @@ def plan_of(seed: int) -> Plan:
 
 
 class Console(Chaos):
+    """`renewable` has the removed resources whose object still had the consent to an earlier replacement."""
+
+    renewable: frozenset[tuple[str, str]] = frozenset()
+
     async def _removed_in_console(self) -> None:
         """Removes only what an object has recorded. Of any other resource, the operator cannot know that it was."""
         known = [item for item in await self._system.objects() if item["kind"] in self._prey]
-        ids = {item.get("status", {}).get("resourceID") for item in known}
+        ids = {item.get("status", {}).get("resourceID"): item for item in known}
         if rows := [row for row in await self._system.resources() if row["id"] in ids]:
             row = self._chance.choice(rows)
+            if ON_EXTERNAL_DELETE in ids[row["id"]]["metadata"].get("annotations", ()):
+                self.renewable |= {(row["kind"], row["id"])}
             self._note(f"{row['kind']} {row['id']} removed in the console")
             await self._system.admin("DELETE", f"resources/{row['id']}")
 
@@ -174,6 +180,7 @@ async def _live(
         result.problems += [f"left over {row['kind']} {row['id']}" for row in await system.resources()]
     mirrors = {row["id"] for row in await system.resources(everything=True) if row["kind"].endswith("Mirror")}
     judge_writes(result, await system.writes(), copies | mirrors)
+    keeper.allowed |= chaos.renewable
     result.problems += await _made_again(system, keeper, copies | mirrors) + await shown(system, person)
 
 
