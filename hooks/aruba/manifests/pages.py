@@ -38,6 +38,7 @@ _INDEX = (
     "**No kind has run against the live cloud.** *OpenAPI* means Aruba's published files. *Clients* are its Go SDK and"
     " its Terraform provider, whose code we read. *Reports* are"
     " [what others saw in the live cloud](../../background/aruba-api.md#14-reports-from-the-live-cloud)."
+    " [`probe`](../commands.md#probe) can try each kind with your account."
 )
 _LEFT_OUT = """## Types that are left out
 
