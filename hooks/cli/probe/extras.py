@@ -116,6 +116,8 @@ async def _keys(shop: Workshop, net: Network) -> None:
     else:
         note("kmip-form", next((f"no PEM in {name}" for name in ("cert", "key") if not pem(name, answer)), ""))
     note("kmip-delete", _status(await shop.send(delete_request(access.found.kind, access.found.item))))
+    while not await shop.gone(access.found):  # otherwise it could be the reason for the refusal
+        await shop.account.clock.sleep(POLL)
     refused = refusal(await shop.account.cloud.write(delete_request(service.found.kind, service.found.item)))
     note("keys-hold", "" if refused else "accepted")
 
