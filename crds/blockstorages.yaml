@@ -219,6 +219,12 @@ spec:
                   type: array
                   items:
                     type: string
+                boundReferences:
+                  description: 'For each reference that must keep its resource: the field, the object that it names, and
+                    that object''s ID.'
+                  type: array
+                  items:
+                    type: string
                 account:
                   description: Digest of the API key that creates the resource or last showed it. Another account cannot
                     see it.
@@ -308,15 +314,6 @@ spec:
               fieldPath: .spec.region
             - rule: |-
                 !has(oldSelf.status) || !has(oldSelf.status.resourceID) || oldSelf.status.resourceID == ''
-                || (has(self.spec) && has(self.spec.projectReference) && has(oldSelf.spec) && has(oldSelf.spec.projectReference) && self.spec.projectReference == oldSelf.spec.projectReference)
-                || (!(has(self.spec) && has(self.spec.projectReference)) && !(has(oldSelf.spec) && has(oldSelf.spec.projectReference)))
-              message: 'projectReference cannot be changed once the resource exists, not even to a shorter or longer form.
-                Create another BlockStorage with a new name, and then delete this one. Do not use --force: it deletes the
-                cloud resource and its data, unless deletion-protection is set'
-              reason: FieldValueForbidden
-              fieldPath: .spec.projectReference
-            - rule: |-
-                !has(oldSelf.status) || !has(oldSelf.status.resourceID) || oldSelf.status.resourceID == ''
                 || (has(self.spec) && has(self.spec.zone) && has(oldSelf.spec) && has(oldSelf.spec.zone) && self.spec.zone == oldSelf.spec.zone)
                 || (!(has(self.spec) && has(self.spec.zone)) && !(has(oldSelf.spec) && has(oldSelf.spec.zone)))
               message: 'zone cannot be changed once the resource exists. Create another BlockStorage with a new name, and
@@ -363,21 +360,19 @@ spec:
               fieldPath: .spec.image
             - rule: |-
                 !has(oldSelf.status) || !has(oldSelf.status.resourceID) || oldSelf.status.resourceID == ''
-                || (has(self.spec) && has(self.spec.snapshotReference) && has(oldSelf.spec) && has(oldSelf.spec.snapshotReference) && self.spec.snapshotReference == oldSelf.spec.snapshotReference)
-                || (!(has(self.spec) && has(self.spec.snapshotReference)) && !(has(oldSelf.spec) && has(oldSelf.spec.snapshotReference)))
+                || (has(self.spec) && has(self.spec.snapshotReference)) == (has(oldSelf.spec) && has(oldSelf.spec.snapshotReference))
                 || !has(self.spec.snapshotReference)
-              message: 'snapshotReference cannot be changed once the resource exists, not even to a shorter or longer form.
-                Create another BlockStorage with a new name, and then delete this one. Do not use --force: it deletes the
-                cloud resource and its data, unless deletion-protection is set'
+              message: 'snapshotReference cannot be added once the resource exists. Create another BlockStorage with a new
+                name, and then delete this one. Do not use --force: it deletes the cloud resource and its data, unless deletion-protection
+                is set'
               reason: FieldValueForbidden
               fieldPath: .spec.snapshotReference
             - rule: |-
                 !has(oldSelf.status) || !has(oldSelf.status.resourceID) || oldSelf.status.resourceID == ''
-                || (has(self.spec) && has(self.spec.backupReference) && has(oldSelf.spec) && has(oldSelf.spec.backupReference) && self.spec.backupReference == oldSelf.spec.backupReference)
-                || (!(has(self.spec) && has(self.spec.backupReference)) && !(has(oldSelf.spec) && has(oldSelf.spec.backupReference)))
+                || (has(self.spec) && has(self.spec.backupReference)) == (has(oldSelf.spec) && has(oldSelf.spec.backupReference))
                 || !has(self.spec.backupReference)
-              message: 'backupReference cannot be changed once the resource exists, not even to a shorter or longer form.
-                Create another BlockStorage with a new name, and then delete this one. Do not use --force: it deletes the
-                cloud resource and its data, unless deletion-protection is set'
+              message: 'backupReference cannot be added once the resource exists. Create another BlockStorage with a new
+                name, and then delete this one. Do not use --force: it deletes the cloud resource and its data, unless deletion-protection
+                is set'
               reason: FieldValueForbidden
               fieldPath: .spec.backupReference

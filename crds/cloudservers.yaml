@@ -307,6 +307,12 @@ spec:
                   type: array
                   items:
                     type: string
+                boundReferences:
+                  description: 'For each reference that must keep its resource: the field, the object that it names, and
+                    that object''s ID.'
+                  type: array
+                  items:
+                    type: string
                 account:
                   description: Digest of the API key that creates the resource or last showed it. Another account cannot
                     see it.
@@ -447,15 +453,6 @@ spec:
               fieldPath: .spec.region
             - rule: |-
                 !has(oldSelf.status) || !has(oldSelf.status.resourceID) || oldSelf.status.resourceID == ''
-                || (has(self.spec) && has(self.spec.projectReference) && has(oldSelf.spec) && has(oldSelf.spec.projectReference) && self.spec.projectReference == oldSelf.spec.projectReference)
-                || (!(has(self.spec) && has(self.spec.projectReference)) && !(has(oldSelf.spec) && has(oldSelf.spec.projectReference)))
-              message: 'projectReference cannot be changed once the resource exists, not even to a shorter or longer form.
-                Create another CloudServer with a new name, and then delete this one. Do not use --force: it deletes the
-                cloud resource and its data, unless deletion-protection is set'
-              reason: FieldValueForbidden
-              fieldPath: .spec.projectReference
-            - rule: |-
-                !has(oldSelf.status) || !has(oldSelf.status.resourceID) || oldSelf.status.resourceID == ''
                 || (has(self.spec) && has(self.spec.zone) && has(oldSelf.spec) && has(oldSelf.spec.zone) && self.spec.zone == oldSelf.spec.zone)
                 || (!(has(self.spec) && has(self.spec.zone)) && !(has(oldSelf.spec) && has(oldSelf.spec.zone)))
               message: 'zone cannot be changed once the resource exists. Create another CloudServer with a new name, and
@@ -474,31 +471,12 @@ spec:
               fieldPath: .spec.flavorName
             - rule: |-
                 !has(oldSelf.status) || !has(oldSelf.status.resourceID) || oldSelf.status.resourceID == ''
-                || (has(self.spec) && has(self.spec.vpcReference) && has(oldSelf.spec) && has(oldSelf.spec.vpcReference) && self.spec.vpcReference == oldSelf.spec.vpcReference)
-                || (!(has(self.spec) && has(self.spec.vpcReference)) && !(has(oldSelf.spec) && has(oldSelf.spec.vpcReference)))
-              message: 'vpcReference cannot be changed once the resource exists, not even to a shorter or longer form. Create
-                another CloudServer with a new name, and then delete this one. Do not use --force: it deletes the cloud
-                resource and its data, unless deletion-protection is set'
-              reason: FieldValueForbidden
-              fieldPath: .spec.vpcReference
-            - rule: |-
-                !has(oldSelf.status) || !has(oldSelf.status.resourceID) || oldSelf.status.resourceID == ''
-                || (has(self.spec) && has(self.spec.keyPairReference) && has(oldSelf.spec) && has(oldSelf.spec.keyPairReference) && self.spec.keyPairReference == oldSelf.spec.keyPairReference)
-                || (!(has(self.spec) && has(self.spec.keyPairReference)) && !(has(oldSelf.spec) && has(oldSelf.spec.keyPairReference)))
-              message: 'keyPairReference cannot be changed once the resource exists, not even to a shorter or longer form.
-                Create another CloudServer with a new name, and then delete this one. Do not use --force: it deletes the
-                cloud resource and its data, unless deletion-protection is set'
+                || (has(self.spec) && has(self.spec.keyPairReference)) == (has(oldSelf.spec) && has(oldSelf.spec.keyPairReference))
+              message: 'keyPairReference cannot be added or removed once the resource exists. Create another CloudServer
+                with a new name, and then delete this one. Do not use --force: it deletes the cloud resource and its data,
+                unless deletion-protection is set'
               reason: FieldValueForbidden
               fieldPath: .spec.keyPairReference
-            - rule: |-
-                !has(oldSelf.status) || !has(oldSelf.status.resourceID) || oldSelf.status.resourceID == ''
-                || (has(self.spec) && has(self.spec.bootVolumeReference) && has(oldSelf.spec) && has(oldSelf.spec.bootVolumeReference) && self.spec.bootVolumeReference == oldSelf.spec.bootVolumeReference)
-                || (!(has(self.spec) && has(self.spec.bootVolumeReference)) && !(has(oldSelf.spec) && has(oldSelf.spec.bootVolumeReference)))
-              message: 'bootVolumeReference cannot be changed once the resource exists, not even to a shorter or longer
-                form. Create another CloudServer with a new name, and then delete this one. Do not use --force: it deletes
-                the cloud resource and its data, unless deletion-protection is set'
-              reason: FieldValueForbidden
-              fieldPath: .spec.bootVolumeReference
             - rule: |-
                 !has(oldSelf.status) || !has(oldSelf.status.resourceID) || oldSelf.status.resourceID == ''
                 || (has(self.spec) && has(self.spec.userData) && has(oldSelf.spec) && has(oldSelf.spec.userData) && self.spec.userData == oldSelf.spec.userData)

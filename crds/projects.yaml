@@ -145,6 +145,12 @@ spec:
                   type: array
                   items:
                     type: string
+                boundReferences:
+                  description: 'For each reference that must keep its resource: the field, the object that it names, and
+                    that object''s ID.'
+                  type: array
+                  items:
+                    type: string
                 account:
                   description: Digest of the API key that creates the resource or last showed it. Another account cannot
                     see it.

@@ -245,6 +245,12 @@ spec:
                   type: array
                   items:
                     type: string
+                boundReferences:
+                  description: 'For each reference that must keep its resource: the field, the object that it names, and
+                    that object''s ID.'
+                  type: array
+                  items:
+                    type: string
                 account:
                   description: Digest of the API key that creates the resource or last showed it. Another account cannot
                     see it.
@@ -359,15 +365,6 @@ spec:
               fieldPath: .spec.region
             - rule: |-
                 !has(oldSelf.status) || !has(oldSelf.status.resourceID) || oldSelf.status.resourceID == ''
-                || (has(self.spec) && has(self.spec.projectReference) && has(oldSelf.spec) && has(oldSelf.spec.projectReference) && self.spec.projectReference == oldSelf.spec.projectReference)
-                || (!(has(self.spec) && has(self.spec.projectReference)) && !(has(oldSelf.spec) && has(oldSelf.spec.projectReference)))
-              message: 'projectReference cannot be changed once the resource exists, not even to a shorter or longer form.
-                Create another ContainerRegistry with a new name, and then delete this one. Do not use --force: it deletes
-                the cloud resource and its data, unless deletion-protection is set'
-              reason: FieldValueForbidden
-              fieldPath: .spec.projectReference
-            - rule: |-
-                !has(oldSelf.status) || !has(oldSelf.status.resourceID) || oldSelf.status.resourceID == ''
                 || (has(self.spec) && has(self.spec.size) && has(oldSelf.spec) && has(oldSelf.spec.size) && self.spec.size == oldSelf.spec.size)
                 || (!(has(self.spec) && has(self.spec.size)) && !(has(oldSelf.spec) && has(oldSelf.spec.size)))
               message: 'size cannot be changed once the resource exists. Create another ContainerRegistry with a new name,
@@ -384,48 +381,3 @@ spec:
                 deletion-protection is set'
               reason: FieldValueForbidden
               fieldPath: .spec.adminUsername
-            - rule: |-
-                !has(oldSelf.status) || !has(oldSelf.status.resourceID) || oldSelf.status.resourceID == ''
-                || (has(self.spec) && has(self.spec.vpcReference) && has(oldSelf.spec) && has(oldSelf.spec.vpcReference) && self.spec.vpcReference == oldSelf.spec.vpcReference)
-                || (!(has(self.spec) && has(self.spec.vpcReference)) && !(has(oldSelf.spec) && has(oldSelf.spec.vpcReference)))
-              message: 'vpcReference cannot be changed once the resource exists, not even to a shorter or longer form. Create
-                another ContainerRegistry with a new name, and then delete this one. Do not use --force: it deletes the
-                cloud resource and its data, unless deletion-protection is set'
-              reason: FieldValueForbidden
-              fieldPath: .spec.vpcReference
-            - rule: |-
-                !has(oldSelf.status) || !has(oldSelf.status.resourceID) || oldSelf.status.resourceID == ''
-                || (has(self.spec) && has(self.spec.subnetReference) && has(oldSelf.spec) && has(oldSelf.spec.subnetReference) && self.spec.subnetReference == oldSelf.spec.subnetReference)
-                || (!(has(self.spec) && has(self.spec.subnetReference)) && !(has(oldSelf.spec) && has(oldSelf.spec.subnetReference)))
-              message: 'subnetReference cannot be changed once the resource exists, not even to a shorter or longer form.
-                Create another ContainerRegistry with a new name, and then delete this one. Do not use --force: it deletes
-                the cloud resource and its data, unless deletion-protection is set'
-              reason: FieldValueForbidden
-              fieldPath: .spec.subnetReference
-            - rule: |-
-                !has(oldSelf.status) || !has(oldSelf.status.resourceID) || oldSelf.status.resourceID == ''
-                || (has(self.spec) && has(self.spec.securityGroupReference) && has(oldSelf.spec) && has(oldSelf.spec.securityGroupReference) && self.spec.securityGroupReference == oldSelf.spec.securityGroupReference)
-                || (!(has(self.spec) && has(self.spec.securityGroupReference)) && !(has(oldSelf.spec) && has(oldSelf.spec.securityGroupReference)))
-              message: 'securityGroupReference cannot be changed once the resource exists, not even to a shorter or longer
-                form. Create another ContainerRegistry with a new name, and then delete this one. Do not use --force: it
-                deletes the cloud resource and its data, unless deletion-protection is set'
-              reason: FieldValueForbidden
-              fieldPath: .spec.securityGroupReference
-            - rule: |-
-                !has(oldSelf.status) || !has(oldSelf.status.resourceID) || oldSelf.status.resourceID == ''
-                || (has(self.spec) && has(self.spec.elasticIPReference) && has(oldSelf.spec) && has(oldSelf.spec.elasticIPReference) && self.spec.elasticIPReference == oldSelf.spec.elasticIPReference)
-                || (!(has(self.spec) && has(self.spec.elasticIPReference)) && !(has(oldSelf.spec) && has(oldSelf.spec.elasticIPReference)))
-              message: 'elasticIPReference cannot be changed once the resource exists, not even to a shorter or longer form.
-                Create another ContainerRegistry with a new name, and then delete this one. Do not use --force: it deletes
-                the cloud resource and its data, unless deletion-protection is set'
-              reason: FieldValueForbidden
-              fieldPath: .spec.elasticIPReference
-            - rule: |-
-                !has(oldSelf.status) || !has(oldSelf.status.resourceID) || oldSelf.status.resourceID == ''
-                || (has(self.spec) && has(self.spec.volumeReference) && has(oldSelf.spec) && has(oldSelf.spec.volumeReference) && self.spec.volumeReference == oldSelf.spec.volumeReference)
-                || (!(has(self.spec) && has(self.spec.volumeReference)) && !(has(oldSelf.spec) && has(oldSelf.spec.volumeReference)))
-              message: 'volumeReference cannot be changed once the resource exists, not even to a shorter or longer form.
-                Create another ContainerRegistry with a new name, and then delete this one. Do not use --force: it deletes
-                the cloud resource and its data, unless deletion-protection is set'
-              reason: FieldValueForbidden
-              fieldPath: .spec.volumeReference

@@ -312,6 +312,12 @@ spec:
                   type: array
                   items:
                     type: string
+                boundReferences:
+                  description: 'For each reference that must keep its resource: the field, the object that it names, and
+                    that object''s ID.'
+                  type: array
+                  items:
+                    type: string
                 account:
                   description: Digest of the API key that creates the resource or last showed it. Another account cannot
                     see it.
@@ -447,15 +453,6 @@ spec:
               fieldPath: .spec.region
             - rule: |-
                 !has(oldSelf.status) || !has(oldSelf.status.resourceID) || oldSelf.status.resourceID == ''
-                || (has(self.spec) && has(self.spec.projectReference) && has(oldSelf.spec) && has(oldSelf.spec.projectReference) && self.spec.projectReference == oldSelf.spec.projectReference)
-                || (!(has(self.spec) && has(self.spec.projectReference)) && !(has(oldSelf.spec) && has(oldSelf.spec.projectReference)))
-              message: 'projectReference cannot be changed once the resource exists, not even to a shorter or longer form.
-                Create another KaaS with a new name, and then delete this one. Do not use --force: it deletes the cloud
-                resource and its data, unless deletion-protection is set'
-              reason: FieldValueForbidden
-              fieldPath: .spec.projectReference
-            - rule: |-
-                !has(oldSelf.status) || !has(oldSelf.status.resourceID) || oldSelf.status.resourceID == ''
                 || !(has(oldSelf.spec) && has(oldSelf.spec.kubernetesVersion))
                 || (has(self.spec) && has(self.spec.kubernetesVersion) && int(self.spec.kubernetesVersion.split('.')[0]) * 1000000 + int(self.spec.kubernetesVersion.split('.')[1]) * 1000 + int(self.spec.kubernetesVersion.split('.')[2]) * 1 >= int(oldSelf.spec.kubernetesVersion.split('.')[0]) * 1000000 + int(oldSelf.spec.kubernetesVersion.split('.')[1]) * 1000 + int(oldSelf.spec.kubernetesVersion.split('.')[2]) * 1)
                 || (has(self.spec) && has(self.spec.kubernetesVersion) && has(oldSelf.status.kubernetesVersion) && self.spec.kubernetesVersion == oldSelf.status.kubernetesVersion)
@@ -464,24 +461,6 @@ spec:
                 the cloud resource and its data, unless deletion-protection is set'
               reason: FieldValueForbidden
               fieldPath: .spec.kubernetesVersion
-            - rule: |-
-                !has(oldSelf.status) || !has(oldSelf.status.resourceID) || oldSelf.status.resourceID == ''
-                || (has(self.spec) && has(self.spec.vpcReference) && has(oldSelf.spec) && has(oldSelf.spec.vpcReference) && self.spec.vpcReference == oldSelf.spec.vpcReference)
-                || (!(has(self.spec) && has(self.spec.vpcReference)) && !(has(oldSelf.spec) && has(oldSelf.spec.vpcReference)))
-              message: 'vpcReference cannot be changed once the resource exists, not even to a shorter or longer form. Create
-                another KaaS with a new name, and then delete this one. Do not use --force: it deletes the cloud resource
-                and its data, unless deletion-protection is set'
-              reason: FieldValueForbidden
-              fieldPath: .spec.vpcReference
-            - rule: |-
-                !has(oldSelf.status) || !has(oldSelf.status.resourceID) || oldSelf.status.resourceID == ''
-                || (has(self.spec) && has(self.spec.subnetReference) && has(oldSelf.spec) && has(oldSelf.spec.subnetReference) && self.spec.subnetReference == oldSelf.spec.subnetReference)
-                || (!(has(self.spec) && has(self.spec.subnetReference)) && !(has(oldSelf.spec) && has(oldSelf.spec.subnetReference)))
-              message: 'subnetReference cannot be changed once the resource exists, not even to a shorter or longer form.
-                Create another KaaS with a new name, and then delete this one. Do not use --force: it deletes the cloud
-                resource and its data, unless deletion-protection is set'
-              reason: FieldValueForbidden
-              fieldPath: .spec.subnetReference
             - rule: |-
                 !has(oldSelf.status) || !has(oldSelf.status.resourceID) || oldSelf.status.resourceID == ''
                 || (has(self.spec) && has(self.spec.nodeCIDR) && has(oldSelf.spec) && has(oldSelf.spec.nodeCIDR) && self.spec.nodeCIDR == oldSelf.spec.nodeCIDR)

@@ -185,6 +185,12 @@ spec:
                   type: array
                   items:
                     type: string
+                boundReferences:
+                  description: 'For each reference that must keep its resource: the field, the object that it names, and
+                    that object''s ID.'
+                  type: array
+                  items:
+                    type: string
                 account:
                   description: Digest of the API key that creates the resource or last showed it. Another account cannot
                     see it.
@@ -282,30 +288,3 @@ spec:
                 is set'
               reason: FieldValueForbidden
               fieldPath: .spec.region
-            - rule: |-
-                !has(oldSelf.status) || !has(oldSelf.status.resourceID) || oldSelf.status.resourceID == ''
-                || (has(self.spec) && has(self.spec.projectReference) && has(oldSelf.spec) && has(oldSelf.spec.projectReference) && self.spec.projectReference == oldSelf.spec.projectReference)
-                || (!(has(self.spec) && has(self.spec.projectReference)) && !(has(oldSelf.spec) && has(oldSelf.spec.projectReference)))
-              message: 'projectReference cannot be changed once the resource exists, not even to a shorter or longer form.
-                Create another VolumeRestore with a new name, and then delete this one. Do not use --force: it deletes the
-                cloud resource and its data, unless deletion-protection is set'
-              reason: FieldValueForbidden
-              fieldPath: .spec.projectReference
-            - rule: |-
-                !has(oldSelf.status) || !has(oldSelf.status.resourceID) || oldSelf.status.resourceID == ''
-                || (has(self.spec) && has(self.spec.backupReference) && has(oldSelf.spec) && has(oldSelf.spec.backupReference) && self.spec.backupReference == oldSelf.spec.backupReference)
-                || (!(has(self.spec) && has(self.spec.backupReference)) && !(has(oldSelf.spec) && has(oldSelf.spec.backupReference)))
-              message: 'backupReference cannot be changed once the resource exists, not even to a shorter or longer form.
-                Create another VolumeRestore with a new name, and then delete this one. Do not use --force: it deletes the
-                cloud resource and its data, unless deletion-protection is set'
-              reason: FieldValueForbidden
-              fieldPath: .spec.backupReference
-            - rule: |-
-                !has(oldSelf.status) || !has(oldSelf.status.resourceID) || oldSelf.status.resourceID == ''
-                || (has(self.spec) && has(self.spec.volumeReference) && has(oldSelf.spec) && has(oldSelf.spec.volumeReference) && self.spec.volumeReference == oldSelf.spec.volumeReference)
-                || (!(has(self.spec) && has(self.spec.volumeReference)) && !(has(oldSelf.spec) && has(oldSelf.spec.volumeReference)))
-              message: 'volumeReference cannot be changed once the resource exists, not even to a shorter or longer form.
-                Create another VolumeRestore with a new name, and then delete this one. Do not use --force: it deletes the
-                cloud resource and its data, unless deletion-protection is set'
-              reason: FieldValueForbidden
-              fieldPath: .spec.volumeReference

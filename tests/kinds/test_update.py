@@ -186,6 +186,12 @@ async def test_kinds_without_put_never_send_one(kind: str) -> None:
             assert cloud_has(system, kind, made, field) == wanted
 
 
+def refused_by_schema(kind: str, name: str, value: Any) -> bool:
+    """Of a reference, the schema guards only whether it is there. The operator checks where it leads."""
+    field = kinds.KINDS[kind].by_name[name]
+    return field.to is None or (field.inherited is None and None in (value, present(kind, name)))
+
+
 @pytest.mark.quick
 @pytest.mark.parametrize("kind", kinds.ALL)
 async def test_case_69_the_api_server_rejects_an_edit_of_an_immutable_field(kind: str) -> None:
@@ -196,6 +202,7 @@ async def test_case_69_the_api_server_rejects_an_edit_of_an_immutable_field(kind
         before, since = await shown(system, kind), await last_call(system)
         edits = [(field, other(kind, field)) for field in refused_of(kind)]
         edits += [(f, None) for f, _ in edits if kinds.KINDS[kind].by_name[f].optional and present(kind, f) is not None]
+        edits = [(f, value) for f, value in edits if refused_by_schema(kind, f, value)]
         edits += {"Project": [("tenant", "ARU-000002")], "BlockStorage": [("sizeGB", 39)]}.get(kind, [])
         for field, value in edits:
             if value is None and present(kind, field) == kinds.KINDS[kind].by_name[field].default:

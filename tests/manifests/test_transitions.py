@@ -71,11 +71,15 @@ def test_the_immutable_fields_have_a_rule_with_a_message(crd_of, kind):
         rule["fieldPath"].removeprefix(".spec."): rule
         for rule in schema_of(crd_of[kind]).get("x-kubernetes-validations", [])
     }
-    seeds = {field.name for field in CATALOG[kind].fields if field.seed}
+    references = {field.name for field in CATALOG[kind].references}
     growing = {"sizeGB": "grow", "kubernetesVersion": "go up", "highAvailability": "be turned on or raised"}
-    assert set(rules) - set(growing) - seeds == set(data(kind).fixed) - set(CATALOG[kind].replace.fields)
+    assert set(rules) - set(growing) - references == set(data(kind).fixed) - references - set(
+        CATALOG[kind].replace.fields
+    )
     for name, rule in rules.items():
         end = f"can only {growing[name]}" if name in growing else "cannot be changed"
+        if name in references:
+            end = "cannot be added" if CATALOG[kind].by_name[name].seed else "cannot be added or removed"
         assert rule["message"].startswith(f"{name} {end} once the resource exists")
         assert "Do not use --force" in rule["message"]
         assert rule["reason"] == "FieldValueForbidden"
@@ -89,6 +93,10 @@ def test_the_rules_refuse_only_edits_of_immutable_fields(crd_of, kind, subtests)
                 continue  # the kind's own rules apply, which have their own tests
             if freedom(CATALOG[kind], field) in (Freedom.FREE, Freedom.REPLACES):
                 can_always_change(crd_of[kind], kind, field.name)
+            elif field.to is not None:
+                can_get_another_name(crd_of[kind], kind, field.name)
+                if field.optional and field.inherited is None:
+                    cannot_be_added_or_removed(crd_of[kind], kind, field.name)
             elif freedom(CATALOG[kind], field) is Freedom.BOUND:
                 can_change_only_before_the_resource_exists(crd_of[kind], kind, field.name)
                 if field.optional:
@@ -104,6 +112,11 @@ def can_change_only_before_the_resource_exists(crd, kind, name):
         assert refusals(crd, old, with_field(old, name, another(crd, old, name))) == []
     old = thing(kind, resourceID="abc")
     assert refusals(crd, old, with_field(old, name, another(crd, old, name))) == [f".spec.{name}"]
+
+
+def can_get_another_name(crd, kind, name):
+    old = with_field(thing(kind, resourceID="abc"), name, {"name": "before"})
+    assert refusals(crd, old, with_field(old, name, OTHERS["object"])) == []
 
 
 def can_always_change(crd, kind, name):
@@ -158,4 +171,4 @@ def test_a_project_without_a_tenant_can_be_updated(crd_of):
 def test_the_spec_cannot_be_removed(crd_of):
     old = thing("VPC", resourceID="abc")
     new = {name: value for name, value in old.items() if name != "spec"}
-    assert sorted(refusals(crd_of["VPC"], old, new)) == [".spec.projectReference", ".spec.region"]
+    assert refusals(crd_of["VPC"], old, new) == [".spec.region"]

@@ -2,6 +2,7 @@
 
 - The rules are at the root of the schema, because only there they can read `oldSelf.status`.
 - They apply only if `status.resourceID` is set, so that users can correct a value that the cloud refused.
+- A reference may get another name, because its object may have been renamed. Only the engine can tell.
 - They check each step of a path with `has`. An error in a rule would also block writes of metadata and finalizers.
 - They do not iterate over lists. The lists have no maximum length, so the API server would estimate too high a cost.
 """
@@ -31,6 +32,8 @@ class Freedom(StrEnum):
     GROWS = "can only increase once the resource exists"
     REPLACES = "yes, which replaces the resource"
     BOUND = "until created"
+    RENAMES = "once created, only to the new name of the same resource"
+    SEEDS = "yes, without effect once created"
     NEVER = "no"
 
 
@@ -42,6 +45,10 @@ def freedom(kind: Kind, field: FieldSpec) -> Freedom:
         return Freedom.GROWS
     if field.name in kind.replace.fields:
         return Freedom.REPLACES
+    if field.seed:
+        return Freedom.SEEDS
+    if kind.is_bound(field):
+        return Freedom.RENAMES
     if field.name in kind.mutable or field.late or not (field.compared or field.to or field.confidential):
         return Freedom.FREE
     return Freedom.BOUND
@@ -58,12 +65,15 @@ def own_rules(kind: Kind) -> list[Rule]:
 
 
 def _rule(kind: Kind, freedom: Freedom, name: str) -> Rule | None:
+    field, free = kind.by_name[name], [kind.free_when[name]] if name in kind.free_when else []
     if freedom is Freedom.BOUND:
-        form = ", not even to a shorter or longer form" if kind.by_name[name].to else ""
-        text = f"{name} cannot be changed once the resource exists{form}. {_next_step(kind)}"
-        return _worded(_any(UNBORN, *_same(name), *filter(None, [kind.free_when.get(name)])), text, f".spec.{name}")
+        text = f"{name} cannot be changed once the resource exists. {_next_step(kind)}"
+        return _worded(_any(UNBORN, *_same(name), *free), text, f".spec.{name}")
+    if freedom in (Freedom.RENAMES, Freedom.SEEDS) and field.optional and field.inherited is None:
+        text = f"{name} cannot be added{'' if free else ' or removed'} once the resource exists. {_next_step(kind)}"
+        same = f"({_present('self', name)}) == ({_present('oldSelf', name)})"
+        return _worded(_any(UNBORN, same, *free), text, f".spec.{name}")
     if freedom is Freedom.GROWS:
-        field = kind.by_name[name]
         way = "go up" if field.version else "grow" if field.default is not None else "be turned on or raised"
         keep = f"Set it to status.{name}, or else start anew. " if field.version else ""
         return _worded(

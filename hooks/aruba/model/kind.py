@@ -397,6 +397,11 @@ class Kind:
         """Returns the resource in the form that the marks of the spec describe."""
         return live if self.translation is None else self.translation.read(live)
 
+    def is_bound(self, field: FieldSpec) -> bool:
+        """Whether the field is a reference that must lead to the same resource for as long as this one exists."""
+        changes = field.name in self.mutable or field.name in self.replace.fields or field.late
+        return field.to is not None and not (changes or field.seed)
+
     def uses(self, kind: str) -> list[FieldSpec]:
         """Returns the references to a kind, except for the one to the owner."""
         return [f for f in self.references if f is not self.owner and f.to is not None and f.to.kind == kind]

@@ -146,6 +146,8 @@ class CommonStatus(Schema):
     """Digest of the spec that the cloud resource last matched. If the spec is still the same, a difference is drift."""
     defaultedFields: list[str] | None = None
     """Fields of an adopted resource for which the spec only has the schema's default. The operator does not change them."""  # noqa: E501 - one text, shown whole by kubectl explain
+    boundReferences: list[str] | None = None
+    """For each reference that must keep its resource: the field, the object that it names, and that object's ID."""
     account: str | None = None
     """Digest of the API key that creates the resource or last showed it. Another account cannot see it."""
     installation: str | None = None

@@ -12,7 +12,7 @@ from tests.support import kinds
 from tests.support.checks import no_leftovers, no_refusals
 from tests.support.manifests import make, ref
 from tests.support.running_system import running_system
-from tests.support.tenants import MERGE, OTHER, OWN, moved, say, two_tenants, until_ready
+from tests.support.tenants import OTHER, OWN, moved, say, two_tenants, until_ready
 
 Object = dict[str, Any]
 
@@ -40,9 +40,6 @@ async def test_a_short_stack_has_the_tenant_of_its_project_and_goes_with_it() ->
         (server,) = await system.list("CloudServer")
         assert "projectReference" not in server["spec"]
         assert server["status"]["projectReference"] == {"name": "shop", "namespace": "team"}
-        for edit in ({"projectReference": {"name": "other"}}, {"vpcReference": {"namespace": "other"}}):
-            path = f"{system.path(server)}/{kinds.name('CloudServer')}"
-            assert (await system.kube.patch(path, json={"spec": edit}, headers=MERGE)).status_code == 422
         await system.delete("KeyPair", kinds.name("KeyPair"), "team")
         await until_ready(system, "KeyPair", "InUse", "team")
         await system.delete("Project", "shop", "team")

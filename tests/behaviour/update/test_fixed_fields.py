@@ -132,12 +132,11 @@ async def test_case_69_an_edit_of_an_immutable_field_gets_through(kind: str) -> 
     """
     async with unguarded(kind, fixed_of(kind)) as (system, made):
         count = len(await system.resources(everything=True))
-        # The source of a copy is compared only until it matched once; afterwards only the schema guards it.
-        compared = (name for name in refused_of(kind) if not kinds.KINDS[kind].by_name[name].source)
         hidden = (("DBaaS", "elasticIPReference"), ("ScheduledJob", "region"))  # unknown is not different
         hidden += (("VPCPeering", "region"), ("VPCPeeringRoute", "region"))
         hidden += (("VPCPeeringRoute", "vpcReference"),)  # the same edit everywhere would move the remote subnet too
-        for turn, field in enumerate(name for name in compared if (kind, name) not in hidden):
+        hidden += (("DBaaSBackup", "dbaasReference"),)  # it must agree with the database
+        for turn, field in enumerate(name for name in refused_of(kind) if (kind, name) not in hidden):
             since, before, more = await last_call(system), present(kind, field), beside(kind, turn)
             await everywhere(system, kind, field, other(kind, field), more)
             await system.until(lambda: tells(system, kind, REFUSED), within=30)

@@ -169,6 +169,12 @@ spec:
                   type: array
                   items:
                     type: string
+                boundReferences:
+                  description: 'For each reference that must keep its resource: the field, the object that it names, and
+                    that object''s ID.'
+                  type: array
+                  items:
+                    type: string
                 account:
                   description: Digest of the API key that creates the resource or last showed it. Another account cannot
                     see it.
@@ -254,24 +260,6 @@ spec:
                 observedGeneration: -1
               x-kubernetes-map-type: atomic
           x-kubernetes-validations:
-            - rule: |-
-                !has(oldSelf.status) || !has(oldSelf.status.resourceID) || oldSelf.status.resourceID == ''
-                || (has(self.spec) && has(self.spec.projectReference) && has(oldSelf.spec) && has(oldSelf.spec.projectReference) && self.spec.projectReference == oldSelf.spec.projectReference)
-                || (!(has(self.spec) && has(self.spec.projectReference)) && !(has(oldSelf.spec) && has(oldSelf.spec.projectReference)))
-              message: 'projectReference cannot be changed once the resource exists, not even to a shorter or longer form.
-                Create another DBaaSDatabase with a new name, and then delete this one. Do not use --force: it deletes the
-                cloud resource and its data, unless deletion-protection is set'
-              reason: FieldValueForbidden
-              fieldPath: .spec.projectReference
-            - rule: |-
-                !has(oldSelf.status) || !has(oldSelf.status.resourceID) || oldSelf.status.resourceID == ''
-                || (has(self.spec) && has(self.spec.dbaasReference) && has(oldSelf.spec) && has(oldSelf.spec.dbaasReference) && self.spec.dbaasReference == oldSelf.spec.dbaasReference)
-                || (!(has(self.spec) && has(self.spec.dbaasReference)) && !(has(oldSelf.spec) && has(oldSelf.spec.dbaasReference)))
-              message: 'dbaasReference cannot be changed once the resource exists, not even to a shorter or longer form.
-                Create another DBaaSDatabase with a new name, and then delete this one. Do not use --force: it deletes the
-                cloud resource and its data, unless deletion-protection is set'
-              reason: FieldValueForbidden
-              fieldPath: .spec.dbaasReference
             - rule: |-
                 !has(oldSelf.status) || !has(oldSelf.status.resourceID) || oldSelf.status.resourceID == ''
                 || (has(self.spec) && has(self.spec.name) && has(oldSelf.spec) && has(oldSelf.spec.name) && self.spec.name == oldSelf.spec.name)

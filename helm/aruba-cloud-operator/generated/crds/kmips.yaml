@@ -173,6 +173,12 @@ spec:
                   type: array
                   items:
                     type: string
+                boundReferences:
+                  description: 'For each reference that must keep its resource: the field, the object that it names, and
+                    that object''s ID.'
+                  type: array
+                  items:
+                    type: string
                 account:
                   description: Digest of the API key that creates the resource or last showed it. Another account cannot
                     see it.
@@ -277,22 +283,3 @@ spec:
               default:
                 observedGeneration: -1
               x-kubernetes-map-type: atomic
-          x-kubernetes-validations:
-            - rule: |-
-                !has(oldSelf.status) || !has(oldSelf.status.resourceID) || oldSelf.status.resourceID == ''
-                || (has(self.spec) && has(self.spec.projectReference) && has(oldSelf.spec) && has(oldSelf.spec.projectReference) && self.spec.projectReference == oldSelf.spec.projectReference)
-                || (!(has(self.spec) && has(self.spec.projectReference)) && !(has(oldSelf.spec) && has(oldSelf.spec.projectReference)))
-              message: 'projectReference cannot be changed once the resource exists, not even to a shorter or longer form.
-                Create another KMIP with a new name, and then delete this one. Do not use --force: it deletes the cloud
-                resource and its data, unless deletion-protection is set'
-              reason: FieldValueForbidden
-              fieldPath: .spec.projectReference
-            - rule: |-
-                !has(oldSelf.status) || !has(oldSelf.status.resourceID) || oldSelf.status.resourceID == ''
-                || (has(self.spec) && has(self.spec.kmsReference) && has(oldSelf.spec) && has(oldSelf.spec.kmsReference) && self.spec.kmsReference == oldSelf.spec.kmsReference)
-                || (!(has(self.spec) && has(self.spec.kmsReference)) && !(has(oldSelf.spec) && has(oldSelf.spec.kmsReference)))
-              message: 'kmsReference cannot be changed once the resource exists, not even to a shorter or longer form. Create
-                another KMIP with a new name, and then delete this one. Do not use --force: it deletes the cloud resource
-                and its data, unless deletion-protection is set'
-              reason: FieldValueForbidden
-              fieldPath: .spec.kmsReference

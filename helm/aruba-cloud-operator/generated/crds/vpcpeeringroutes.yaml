@@ -237,6 +237,12 @@ spec:
                   type: array
                   items:
                     type: string
+                boundReferences:
+                  description: 'For each reference that must keep its resource: the field, the object that it names, and
+                    that object''s ID.'
+                  type: array
+                  items:
+                    type: string
                 account:
                   description: Digest of the API key that creates the resource or last showed it. Another account cannot
                     see it.
@@ -360,47 +366,18 @@ spec:
               fieldPath: .spec.region
             - rule: |-
                 !has(oldSelf.status) || !has(oldSelf.status.resourceID) || oldSelf.status.resourceID == ''
-                || (has(self.spec) && has(self.spec.projectReference) && has(oldSelf.spec) && has(oldSelf.spec.projectReference) && self.spec.projectReference == oldSelf.spec.projectReference)
-                || (!(has(self.spec) && has(self.spec.projectReference)) && !(has(oldSelf.spec) && has(oldSelf.spec.projectReference)))
-              message: 'projectReference cannot be changed once the resource exists, not even to a shorter or longer form.
-                Create another VPCPeeringRoute with a new name, and then delete this one. Do not use --force: it deletes
-                the cloud resource and its data, unless deletion-protection is set'
-              reason: FieldValueForbidden
-              fieldPath: .spec.projectReference
-            - rule: |-
-                !has(oldSelf.status) || !has(oldSelf.status.resourceID) || oldSelf.status.resourceID == ''
-                || (has(self.spec) && has(self.spec.peeringReference) && has(oldSelf.spec) && has(oldSelf.spec.peeringReference) && self.spec.peeringReference == oldSelf.spec.peeringReference)
-                || (!(has(self.spec) && has(self.spec.peeringReference)) && !(has(oldSelf.spec) && has(oldSelf.spec.peeringReference)))
-              message: 'peeringReference cannot be changed once the resource exists, not even to a shorter or longer form.
-                Create another VPCPeeringRoute with a new name, and then delete this one. Do not use --force: it deletes
-                the cloud resource and its data, unless deletion-protection is set'
-              reason: FieldValueForbidden
-              fieldPath: .spec.peeringReference
-            - rule: |-
-                !has(oldSelf.status) || !has(oldSelf.status.resourceID) || oldSelf.status.resourceID == ''
-                || (has(self.spec) && has(self.spec.vpcReference) && has(oldSelf.spec) && has(oldSelf.spec.vpcReference) && self.spec.vpcReference == oldSelf.spec.vpcReference)
-                || (!(has(self.spec) && has(self.spec.vpcReference)) && !(has(oldSelf.spec) && has(oldSelf.spec.vpcReference)))
-              message: 'vpcReference cannot be changed once the resource exists, not even to a shorter or longer form. Create
-                another VPCPeeringRoute with a new name, and then delete this one. Do not use --force: it deletes the cloud
-                resource and its data, unless deletion-protection is set'
-              reason: FieldValueForbidden
-              fieldPath: .spec.vpcReference
-            - rule: |-
-                !has(oldSelf.status) || !has(oldSelf.status.resourceID) || oldSelf.status.resourceID == ''
-                || (has(self.spec) && has(self.spec.localSubnetReference) && has(oldSelf.spec) && has(oldSelf.spec.localSubnetReference) && self.spec.localSubnetReference == oldSelf.spec.localSubnetReference)
-                || (!(has(self.spec) && has(self.spec.localSubnetReference)) && !(has(oldSelf.spec) && has(oldSelf.spec.localSubnetReference)))
-              message: 'localSubnetReference cannot be changed once the resource exists, not even to a shorter or longer
-                form. Create another VPCPeeringRoute with a new name, and then delete this one. Do not use --force: it deletes
-                the cloud resource and its data, unless deletion-protection is set'
+                || (has(self.spec) && has(self.spec.localSubnetReference)) == (has(oldSelf.spec) && has(oldSelf.spec.localSubnetReference))
+              message: 'localSubnetReference cannot be added or removed once the resource exists. Create another VPCPeeringRoute
+                with a new name, and then delete this one. Do not use --force: it deletes the cloud resource and its data,
+                unless deletion-protection is set'
               reason: FieldValueForbidden
               fieldPath: .spec.localSubnetReference
             - rule: |-
                 !has(oldSelf.status) || !has(oldSelf.status.resourceID) || oldSelf.status.resourceID == ''
-                || (has(self.spec) && has(self.spec.remoteSubnetReference) && has(oldSelf.spec) && has(oldSelf.spec.remoteSubnetReference) && self.spec.remoteSubnetReference == oldSelf.spec.remoteSubnetReference)
-                || (!(has(self.spec) && has(self.spec.remoteSubnetReference)) && !(has(oldSelf.spec) && has(oldSelf.spec.remoteSubnetReference)))
-              message: 'remoteSubnetReference cannot be changed once the resource exists, not even to a shorter or longer
-                form. Create another VPCPeeringRoute with a new name, and then delete this one. Do not use --force: it deletes
-                the cloud resource and its data, unless deletion-protection is set'
+                || (has(self.spec) && has(self.spec.remoteSubnetReference)) == (has(oldSelf.spec) && has(oldSelf.spec.remoteSubnetReference))
+              message: 'remoteSubnetReference cannot be added or removed once the resource exists. Create another VPCPeeringRoute
+                with a new name, and then delete this one. Do not use --force: it deletes the cloud resource and its data,
+                unless deletion-protection is set'
               reason: FieldValueForbidden
               fieldPath: .spec.remoteSubnetReference
             - rule: |-

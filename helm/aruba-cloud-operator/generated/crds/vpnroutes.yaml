@@ -203,6 +203,12 @@ spec:
                   type: array
                   items:
                     type: string
+                boundReferences:
+                  description: 'For each reference that must keep its resource: the field, the object that it names, and
+                    that object''s ID.'
+                  type: array
+                  items:
+                    type: string
                 account:
                   description: Digest of the API key that creates the resource or last showed it. Another account cannot
                     see it.
@@ -305,29 +311,10 @@ spec:
               fieldPath: .spec.region
             - rule: |-
                 !has(oldSelf.status) || !has(oldSelf.status.resourceID) || oldSelf.status.resourceID == ''
-                || (has(self.spec) && has(self.spec.projectReference) && has(oldSelf.spec) && has(oldSelf.spec.projectReference) && self.spec.projectReference == oldSelf.spec.projectReference)
-                || (!(has(self.spec) && has(self.spec.projectReference)) && !(has(oldSelf.spec) && has(oldSelf.spec.projectReference)))
-              message: 'projectReference cannot be changed once the resource exists, not even to a shorter or longer form.
-                Create another VPNRoute with a new name, and then delete this one. Do not use --force: it deletes the cloud
-                resource and its data, unless deletion-protection is set'
-              reason: FieldValueForbidden
-              fieldPath: .spec.projectReference
-            - rule: |-
-                !has(oldSelf.status) || !has(oldSelf.status.resourceID) || oldSelf.status.resourceID == ''
-                || (has(self.spec) && has(self.spec.tunnelReference) && has(oldSelf.spec) && has(oldSelf.spec.tunnelReference) && self.spec.tunnelReference == oldSelf.spec.tunnelReference)
-                || (!(has(self.spec) && has(self.spec.tunnelReference)) && !(has(oldSelf.spec) && has(oldSelf.spec.tunnelReference)))
-              message: 'tunnelReference cannot be changed once the resource exists, not even to a shorter or longer form.
-                Create another VPNRoute with a new name, and then delete this one. Do not use --force: it deletes the cloud
-                resource and its data, unless deletion-protection is set'
-              reason: FieldValueForbidden
-              fieldPath: .spec.tunnelReference
-            - rule: |-
-                !has(oldSelf.status) || !has(oldSelf.status.resourceID) || oldSelf.status.resourceID == ''
-                || (has(self.spec) && has(self.spec.subnetReference) && has(oldSelf.spec) && has(oldSelf.spec.subnetReference) && self.spec.subnetReference == oldSelf.spec.subnetReference)
-                || (!(has(self.spec) && has(self.spec.subnetReference)) && !(has(oldSelf.spec) && has(oldSelf.spec.subnetReference)))
-              message: 'subnetReference cannot be changed once the resource exists, not even to a shorter or longer form.
-                Create another VPNRoute with a new name, and then delete this one. Do not use --force: it deletes the cloud
-                resource and its data, unless deletion-protection is set'
+                || (has(self.spec) && has(self.spec.subnetReference)) == (has(oldSelf.spec) && has(oldSelf.spec.subnetReference))
+              message: 'subnetReference cannot be added or removed once the resource exists. Create another VPNRoute with
+                a new name, and then delete this one. Do not use --force: it deletes the cloud resource and its data, unless
+                deletion-protection is set'
               reason: FieldValueForbidden
               fieldPath: .spec.subnetReference
             - rule: |-

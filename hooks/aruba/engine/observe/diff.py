@@ -19,6 +19,7 @@ from hooks.aruba.engine.observe.values import (
     digest,
     spec_digest,
 )
+from hooks.aruba.engine.read.bindings import recorded_bindings, redirected
 from hooks.aruba.engine.read.context import Context
 from hooks.aruba.engine.read.others import OtherObject
 from hooks.aruba.engine.read.status import Origin
@@ -107,9 +108,29 @@ class Diff(NamedTuple):
 
 def compare(ctx: Context, live: Live | None) -> Diff:
     """Compares the spec with a resource that is ready. Without a resource or a valid spec there is no difference."""
-    kind, references = ctx.kind, ctx.references
-    if live is None or references.spec is None:
+    if live is None or ctx.references.spec is None:
         return Diff()
+    return _with_redirected(ctx, _compare_values(ctx, live), live)
+
+
+def _with_redirected(ctx: Context, diff: Diff, live: Live) -> Diff:
+    """Refuses references that were edited to lead to another resource, also if no value in the cloud contradicts."""
+    references = redirected(ctx.kind, ctx.references, ctx.previous)
+    if not references:
+        return diff
+    recorded, reported = recorded_bindings(ctx.previous), {field.field for field in diff.immutable}
+    actual = actual_values(ctx.kind, live)
+    refused = (
+        ImmutableField(reference.field, reference.id, recorded[reference.field].id)
+        for reference in references
+        if reference.id and reference.field not in reported and reference.id.lower() != actual.get(reference.field)
+    )
+    waits = (reference.problem for reference in references if not reference.id)
+    return diff._replace(immutable=(*diff.immutable, *refused), waits=(*diff.waits, *waits))
+
+
+def _compare_values(ctx: Context, live: Live) -> Diff:
+    kind, references = ctx.kind, ctx.references
     desired, actual = compared_values(ctx, live)
     foreign = tuple(_foreign_items(kind, live, actual))
     differing = [f for f in kind.fields if f.compared and differs(kind, f, desired[f.name], actual[f.name])]

@@ -11,6 +11,7 @@ from typing import NamedTuple
 
 from msgspec.json import encode
 
+from hooks.aruba.engine.read.bindings import redirected
 from hooks.aruba.engine.read.others import OtherObject
 from hooks.aruba.engine.read.references import References
 from hooks.aruba.engine.read.status import Origin, PreviousStatus
@@ -78,6 +79,8 @@ def ownership_claim(
         annotations[USED_BY] = used_by or None
     labels = _user_labels(kind, parent, references, previous)
     owner = next(iter(references.of(kind.owner.name)), None) if kind.owner is not None else None
+    if owner in redirected(kind, references, previous):  # its deletion must not delete a resource of another owner
+        owner = None
     may_have_resource = previous.resource_id or previous.intent_recorded
     # An owner in deletion gets no new children, but it must find those that have a resource.
     if owner is not None and owner.uid and (may_have_resource or not owner.deleting):

@@ -89,8 +89,8 @@ def _immutable(ctx: Assessment) -> str:
         way_out = f"Set the cloud's value in the spec. Deleting this object deletes the resource, unless {ORPHAN}"
     elif all(ctx.kind.by_name[field.field].to is not None for field in fields):
         way_out = (
-            f"This {ctx.kind} keeps the resource that it was created with. Refer to that one again, or delete this "
-            f"object and create it again to use the new one"
+            f"This {ctx.kind} keeps the resource that it was created with. Refer to the object of that resource "
+            f"again. To use the other resource, create another {ctx.kind}"
         )
     elif ctx.origin is Origin.ADOPTED:
         way_out = "Set the cloud's value in the spec, or delete this object, which keeps the resource"

@@ -17,6 +17,7 @@ from hooks.aruba.engine.observe.observation import OTHERS, ResourceState
 from hooks.aruba.engine.observe.resource_owner import own_tag
 from hooks.aruba.engine.observe.rotation import sent_secret
 from hooks.aruba.engine.observe.values import as_set
+from hooks.aruba.engine.read.bindings import next_bindings, redirected
 from hooks.aruba.engine.read.context import Goal
 from hooks.aruba.engine.read.relatives import is_attached
 from hooks.aruba.engine.read.status import ACCEPTED, ADOPTED, CREATED, REJECTED, TAKEN_OVER, History, Origin
@@ -53,6 +54,7 @@ def compose_status(step: Step, ctx: Assessment, outcome: Outcome, progress: Prog
     status["defaultedFields"] = list(ctx.defaulted_fields)
     status["replaces"] = _replaces(step, ctx, outcome)
     status.update(_resource(step, ctx, outcome, progress, live))
+    status["boundReferences"] = next_bindings(ctx.kind, ctx.references, ctx.previous, status)
     status.update(_secret(step, ctx, outcome))
     status.update(_times(ctx, progress, ended, changed=change is not None))
     status["phase"] = str(progress.phase)
@@ -253,8 +255,9 @@ def _references(ctx: Assessment, live: Live) -> Raw:
     fields: Raw = {}
     live = ctx.kind.translated(live)
     in_path = {ctx.kind.parent_field(name).name for name in ctx.kind.collection.placeholders}
+    refused = {reference.field for reference in redirected(ctx.kind, ctx.references, ctx.previous)}
     for field in ctx.kind.references:
-        if field.name in in_path or field.seed:
+        if field.name in in_path or field.seed or (field.name in refused and field.read(live) is None):
             continue
         desired, actual = ctx.references.ids(field), field.read(live) if field.at or field.seen else None
         recorded = ctx.previous.ids_of(field.id_field)

@@ -1,0 +1,58 @@
+"""Tells a reference that was edited to lead elsewhere from one whose object was renamed or got a new resource.
+
+The API server accepts every new name in a reference, because its rules cannot see what a name leads to. The cloud does
+not show all references, and the source of a copy may get a new resource. So the status records each name with its ID.
+"""
+
+from __future__ import annotations
+
+from typing import NamedTuple
+
+from hooks.aruba.engine.read.others import OtherObject, ids_in
+from hooks.aruba.engine.read.references import References
+from hooks.aruba.engine.read.status import PreviousStatus
+from hooks.aruba.model.kind import Kind
+from hooks.meta.objects import Raw
+
+
+class Binding(NamedTuple):
+    """One entry of `status.boundReferences`."""
+
+    field: str
+    name: str
+    id: str
+
+    @classmethod
+    def of(cls, reference: OtherObject) -> Binding:
+        return cls(reference.field, f"{reference.namespace}/{reference.name}", reference.id.lower())
+
+
+def recorded_bindings(previous: PreviousStatus) -> dict[str, Binding]:
+    """Returns the bindings of the present resource by field."""
+    entries = previous.raw.get("boundReferences") if previous.resource_id else None
+    parts = [str(entry).split() for entry in entries] if isinstance(entries, list) else []
+    return {words[0]: Binding(*words) for words in parts if len(words) == len(Binding._fields)}
+
+
+def redirected(kind: Kind, references: References, previous: PreviousStatus) -> tuple[OtherObject, ...]:
+    """Returns the references with a new name that does not lead to the same resource, or to none yet."""
+    recorded = recorded_bindings(previous)
+
+    def leads_elsewhere(new: Binding) -> bool:
+        old = recorded.get(new.field, new)
+        return new.name != old.name and new.id not in {old.id, *previous.ids_of(kind.by_name[new.field].id_field)}
+
+    return tuple(reference for reference in references.objects if leads_elsewhere(Binding.of(reference)))
+
+
+def next_bindings(kind: Kind, references: References, previous: PreviousStatus, status: Raw) -> list[str]:
+    """Returns the entries for the new `status`. A reference gets its first entry when it is known to be right."""
+    if not status.get("resourceID"):
+        return []
+    bindings, elsewhere = recorded_bindings(previous), redirected(kind, references, previous)
+    for reference in references.objects:
+        field, new = kind.by_name[reference.field], Binding.of(reference)
+        matched = new.id in ids_in(status, field.id_field) or (field.source and previous.applied_spec)
+        if kind.is_bound(field) and new.id and reference not in elsewhere and (matched or field.name in bindings):
+            bindings[field.name] = new
+    return sorted(" ".join(binding) for binding in bindings.values())

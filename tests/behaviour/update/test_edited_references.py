@@ -1,0 +1,82 @@
+"""A reference may get a new name. It must still lead to the resource that the object's own was created with."""
+
+from __future__ import annotations
+
+import asyncio
+from copy import deepcopy
+from typing import Any
+
+import pytest
+
+from tests.support import kinds
+from tests.support.checks import condition
+from tests.support.console import last_call
+from tests.support.edits import edit, up_to_date
+from tests.support.manifests import name_of, ref
+from tests.support.system import System, running_system
+
+Object = dict[str, Any]
+RESTORED = ("VolumeRestore", "volumeReference")
+"""It need not be the volume of the backup."""
+
+
+async def stand_in(system: System, original: Object, name: str, resource_id: str | None) -> None:
+    """Creates a suspended copy of an object, with its status but this ID. Nothing is sent to the cloud for it."""
+    annotations = {"arubacloud.com/suspend": "true"}
+    copy = {key: deepcopy(original[key]) for key in ("apiVersion", "kind", "spec")}
+    await system.apply(copy | {"metadata": {"name": name, "annotations": annotations}})
+    await asyncio.sleep(2)
+    status = {"status": original["status"] | {"resourceID": resource_id}}
+    headers = {"Content-Type": "application/merge-patch+json"}
+    answer = await system.kube.patch(f"{system.path(original)}/{name}/status", json=status, headers=headers)
+    assert answer.status_code == 200, answer.text
+
+
+def bound_references(kind: str) -> list[tuple[str, str]]:
+    """Returns the references of the subject that no request changes, each with the kind that it leads to."""
+    declared, spec = kinds.KINDS[kind], kinds.subject(kind)["spec"]
+    free = {*declared.mutable, *declared.replace.fields}
+    return [(f.name, f.to.kind) for f in declared.references if f.name in spec and f.name not in free and not f.seed]
+
+
+@pytest.mark.every_kind
+@pytest.mark.parametrize("kind", [kind for kind in kinds.ALL if bound_references(kind)])
+async def test_a_reference_follows_a_new_name_but_not_another_resource(kind: str) -> None:
+    async with running_system() as system:
+        await kinds.active(system, kind)
+        since, before = await last_call(system), await kinds.shown(system, kind)
+        for turn, (field, target) in enumerate(bound_references(kind)):
+            named = before["spec"][field]
+            if any(field in item["spec"] for item in kinds.needs(kind)) and (kind, field) != RESTORED:
+                continue  # the other references must agree with it, which the validation checks
+            original = await system.get(target, named["name"]) or {}
+            await stand_in(system, original, f"same-{turn}", original["status"]["resourceID"])
+            await stand_in(system, original, f"other-{turn}", "0123456789abcdef01234567")
+            for name, reason in (("other", "ChangeRefused"), ("missing", "WaitingForReferences"), ("same", "")):
+                await edit(system, kind, field, ref(f"{name}-{turn}"))
+                await asyncio.sleep(15)
+                item = await kinds.shown(system, kind)
+                assert condition(item, "Ready")["reason"] == (reason or "Available"), (field, item["status"]["message"])
+                assert "delete" not in item["status"].get("message", "")
+                id_field = kinds.KINDS[kind].by_name[field].id_field
+                assert item["status"][id_field] == before["status"][id_field]
+            await edit(system, kind, field, named)
+            await system.until(lambda: up_to_date(system, kind))
+        assert await system.writes(since) == []
+
+
+@pytest.mark.quick
+@pytest.mark.kinds("Subnet")
+async def test_a_refused_owner_does_not_take_the_object_along_when_it_is_deleted() -> None:
+    async with running_system() as system:
+        made = await kinds.active(system, "Subnet")
+        other = kinds.subject("VPC")
+        other["metadata"]["name"] = "other"
+        await system.apply(other)
+        await system.until(system.all_active)
+        await edit(system, "Subnet", "vpcReference", ref(name_of(other)))
+        await system.until(lambda: kinds.reason_is(system, "Subnet", "ChangeRefused"))
+        await system.delete("VPC", "other")
+        await asyncio.sleep(120)
+        assert await system.get("VPC", "other") is None
+        assert made in [row["id"] for row in await system.resources("Subnet")]
