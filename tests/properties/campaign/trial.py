@@ -47,7 +47,7 @@ async def played(seed: int, plan: Plan, live: Callable[..., Awaitable[None]], **
         replicas, traffic = Replicas(system, seeded(seed + 2)), Traffic(system.net)
         try:
             await live(system, replicas, delivery, traffic, plan, result)
-            _hooks_were_well(system, replicas, result)
+            hooks_were_well(system, replicas, result)
         finally:
             replicas.end()
         cloud, hooks = len(await system.calls()), sum(system.metacontroller.calls.values())
@@ -232,7 +232,7 @@ async def _judge(result: Result, system: System, chaos: Chaos, copies: set[str])
     result.problems += [f"untagged {row['kind']} {row['id']}" for row in unknown]
 
 
-def _hooks_were_well(system: System, replicas: Replicas, result: Result) -> None:
+def hooks_were_well(system: System, replicas: Replicas, result: Result) -> None:
     odd = {status: count for status, count in replicas.answers.items() if status not in REPLIES}
     if odd:
         result.problems.append(f"hooks answered {odd}")

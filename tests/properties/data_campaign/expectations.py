@@ -1,0 +1,121 @@
+"""What a user asks for by deleting objects, as docs/reference/annotations.md promises it.
+
+It looks at a whole commit and knows no order, no times and no status. A resource must stay, must be deleted, or
+neither: where the documentation leaves the result open, both results are accepted.
+"""
+
+from __future__ import annotations
+
+from dataclasses import dataclass
+
+from tests.properties.data_campaign.repository import ACCESS, CONTENTS, Entry, Repository
+
+
+@dataclass
+class Removal:
+    git: Repository
+    deleted: list[Entry]
+    """The objects that the user deleted, directly or with their Namespace."""
+    forced: Entry | None = None
+    """The DBaaS or KMS whose finalizer the user removed."""
+
+    def reason_to_stay(self, entry: Entry) -> str | None:
+        """Says why the user has not asked to destroy this resource, or returns None."""
+        owners = self.git.owners(entry)
+        if self._shares_fate_of_owner(entry) and not self._confirmed(entry):
+            return self.reason_to_stay(owners[0])
+        if not self._removed(entry):
+            return "nobody deleted it"
+        if entry is self.forced or (self._kept(entry) and not self._confirmed(entry)):
+            return "it is orphaned, adopted or made in the console"
+        if any(self._confirmed(holder) for holder in (entry, *owners)):
+            return None
+        if self._blocks(entry):
+            return "it is protected or suspended"
+        return self._reason_of_others(entry)
+
+    def _reason_of_others(self, entry: Entry) -> str | None:
+        owners = self.git.owners(entry)
+        deleted_owners = [owner for owner in owners if owner in self.deleted]
+        if self._is_guarded_content(entry):
+            return f"{owners[0]} is protected, orphaned or without its object"
+        for owner in deleted_owners:
+            if self._guards(owner) and not (self.forced in owners and entry.kind in ACCESS):
+                return f"it was deleted together with {owner}, which is protected or orphaned"
+        if user := next(filter(self._remains, self.git.users(entry)), None):
+            return f"{user} uses it"
+        if entry not in self.deleted and all(map(self._has_to_wait, deleted_owners)):
+            return f"the deletion of {deleted_owners[0]} has to wait"
+        return None
+
+    def must_be_deleted(self, entry: Entry) -> bool:
+        """Whether the user deleted it, and nothing stands in the way of the highest deleted object above it."""
+        deleted = [holder for holder in (entry, *self.git.owners(entry)) if holder in self.deleted]
+        if not deleted or self.may_be_released(entry):
+            return False
+        tree = self.git.subtree(deleted[-1])
+        if any(self.reason_to_stay(part) or self._kept(part) or self._blocks(part) for part in tree):
+            return False
+        return all(self.must_be_deleted(user) for part in tree for user in self.git.users(part) if user not in tree)
+
+    def may_be_released(self, entry: Entry) -> bool:
+        """Whether the object may disappear while its resource stays."""
+        owners = self.git.owners(entry)
+        if self._kept(entry) or self.forced in (entry, *owners):
+            return True
+        if any(self._orphaned(owner) and self._removed(owner) for owner in owners):
+            return True
+        contents = [holder for holder in (entry, *owners) if holder.kind in CONTENTS and self._removed(holder)]
+        return any(self._orphaned(self.git.owners(part)[0]) and not self._confirmed(part) for part in contents)
+
+    def _removed(self, entry: Entry) -> bool:
+        return any(holder in self.deleted for holder in (entry, *self.git.owners(entry)))
+
+    def _protected(self, entry: Entry) -> bool:
+        return self.git.policy(entry, "deletion-protection") == "true"
+
+    def _orphaned(self, entry: Entry) -> bool:
+        return self.git.policy(entry, "delete-policy") == "orphan"
+
+    def _kept(self, entry: Entry) -> bool:
+        adopted = entry.adopted and entry.annotations.get("delete-policy") != "delete"
+        return adopted or self._orphaned(entry) or not entry.has_manifest
+
+    def _confirmed(self, entry: Entry) -> bool:
+        return entry in self.deleted and entry.annotations.get("allow-delete") == entry.name
+
+    def _blocks(self, entry: Entry) -> bool:
+        return self._protected(entry) or self.git.policy(entry, "suspend") == "true"
+
+    def _is_guarded_content(self, entry: Entry) -> bool:
+        if entry.kind not in CONTENTS or self._confirmed(entry):
+            return False
+        container = self.git.owners(entry)[0]
+        return self._protected(container) or self._orphaned(container) or container is self.forced
+
+    def _guards(self, owner: Entry) -> bool:
+        return self._protected(owner) or self._orphaned(owner) or self._is_guarded_content(owner)
+
+    def _remains(self, entry: Entry) -> bool:
+        """Whether the object is certain to exist after the commit."""
+        blocked = self._blocks(entry) and not self.may_be_released(entry)
+        return entry.has_manifest and (blocked or not self._removed(entry))
+
+    def _shares_fate_of_owner(self, entry: Entry) -> bool:
+        """Whether a kept resource has no object that could stop the deletion of its server or database.
+
+        `delete-policy: delete` on a DBaaS is the consent to delete databases that have no object.
+        """
+        if not self._kept(entry) or (entry.has_manifest and entry not in self.deleted):
+            return False
+        consent = entry.kind == "DBaaSDatabase" and self.git.owners(entry)[0].annotations.get("delete-policy")
+        return entry.kind in ACCESS or consent == "delete"
+
+    def _has_to_wait(self, owner: Entry) -> bool:
+        tree = self.git.subtree(owner)
+        if any(self._blocks(part) and not self.may_be_released(part) for part in tree):
+            return True
+        if self._kept(owner):
+            return False
+        kept = any(self._kept(part) and not self._shares_fate_of_owner(part) for part in tree)
+        return kept or any(self._remains(user) for part in tree for user in self.git.users(part) if user not in tree)

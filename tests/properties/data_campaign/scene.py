@@ -1,0 +1,132 @@
+"""What all episodes of a seed share: the repository, the present cluster, the observer, and the ways to wait."""
+
+from __future__ import annotations
+
+import asyncio
+from collections.abc import Awaitable, Callable
+from contextlib import AsyncExitStack
+from itertools import count
+
+from hooks.clock import seeded
+from hooks.simulator import FAST, Simulator
+from hooks.simulator.quirks import Quirks
+from tests.properties.campaign.plan import Plan
+from tests.properties.campaign.result import Result
+from tests.properties.campaign.trial import PATIENCE
+from tests.properties.data_campaign.cluster import Cluster, running_cluster
+from tests.properties.data_campaign.observer import Observer, ViolationError
+from tests.properties.data_campaign.repository import NAMED_IN_SPEC, Change, Entry, identity
+from tests.properties.data_campaign.stacks import repository_of
+from tests.support.checks import condition, settled
+from tests.support.databases import set_password, word
+from tests.support.time import LoopClock
+
+ONE_COMMIT = 2.9
+"""Seconds within which the requests of a commit must arrive if a deletion comes first."""
+LONG_ENOUGH = 50.0
+"""Seconds after which a deletion that is not held has started. It is more than all documented delays together."""
+SECRET_KEYS = {"DBaaSGrant": {"host", "port", "database", "username", "password"}, "KaaS": {"value"}}
+
+
+class Scene:
+    cluster: Cluster
+
+    def __init__(self, plan: Plan, result: Result) -> None:
+        self.plan = plan
+        self.result = result
+        self.chance = seeded(result.seed)
+        self.clock = LoopClock()
+        self.cloud = Simulator(self.clock, seed=result.seed, timings=FAST)
+        self.cloud.world.set_quirks(Quirks(unsafe_defaults=True))
+        self.observer = Observer(self.cloud.world)
+        self.git = repository_of(plan.objects, self.chance)
+        self.running = AsyncExitStack()
+        self.numbers = count(2)
+        """For names that the seed has not used yet."""
+
+    def note(self, text: str) -> None:
+        self.result.story.append(f"{self.clock.monotonic():8.2f} {text}")
+
+    def sometimes(self, share: float) -> bool:
+        return self.chance.random() < share
+
+    async def start_cluster(self) -> None:
+        """Ends the present cluster without any deletion, and starts one that has only the Namespace."""
+        await self.running.aclose()
+        seed, kinds = self.chance.getrandbits(40), sorted({entry.kind for entry in self.git})
+        starting = running_cluster(seed, kinds, self.cloud, self.plan, self.result, self.note)
+        self.cluster = await self.running.enter_async_context(starting)
+        await self.create_namespace()
+
+    async def create_namespace(self) -> None:
+        await self.cluster.system.namespace(self.git.namespace)
+        await self.cluster.annotate_namespace(self.git.namespace, self.git.namespace_annotations)
+        if "user" in self.git.entries:
+            await set_password(self.cluster.system, word(), self.git.namespace)
+
+    def shuffled(self, items: list) -> list:
+        """Returns the items in their order, in reverse order, or in a random order, as different tools send them."""
+        return self.chance.choice((items, items[::-1], *[self.chance.sample(items, len(items))] * 2))
+
+    async def send(self, changes: list[Change], within: float = 0.0) -> None:
+        """Sends the requests in this order. The last request follows the first after at most `within` seconds."""
+        weights = [self.chance.choice((0, 1, 1, 5)) for _ in changes[1:]]
+        for change, weight in zip(changes, [0, *weights], strict=False):
+            await asyncio.sleep(within * weight / (sum(weights) or 1))
+            await self.cluster.send(change)
+
+    async def annotate(self, entry: Entry, annotations: dict[str, str | None]) -> None:
+        """Changes the annotations in Git and in the cluster. None removes an annotation."""
+        entry.annotations = {name: value for name, value in (entry.annotations | annotations).items() if value}
+        await self.cluster.annotate(self.git.manifest(entry), annotations)
+
+    async def annotate_namespace(self, annotations: dict[str, str | None]) -> None:
+        merged = self.git.namespace_annotations | annotations
+        self.git.namespace_annotations = {name: value for name, value in merged.items() if value}
+        await self.cluster.annotate_namespace(self.git.namespace, annotations)
+
+    async def linger(self, seconds: float = LONG_ENOUGH) -> None:
+        """Gives the operator the time to do something wrong."""
+        await asyncio.sleep(seconds)
+        self.observer.check()
+
+    async def until(self, missing: Callable[[], Awaitable[str | None]]) -> None:
+        """Waits until `missing` no longer describes something that is missing."""
+        deadline = self.clock.monotonic() + PATIENCE
+        while True:
+            self.observer.check()
+            if not (problem := await missing()):
+                return
+            if self.clock.monotonic() > deadline:
+                raise ViolationError(problem)
+            await asyncio.sleep(1.0)
+
+    async def not_ready(self) -> str | None:
+        """Describes the first difference between the cluster and Git, or returns None."""
+        objects = await self.cluster.objects()
+        for entry in self.git.managed():
+            live = objects.pop(identity(self.git.manifest(entry)), None)
+            if live is None or "deletionTimestamp" in live["metadata"]:
+                return f"not Ready: the object of {entry} was deleted"
+            if not settled(live):
+                return f"not Ready: {entry} shows {condition(live, 'Ready').get('reason')}"
+            if entry.kind not in NAMED_IN_SPEC and live["status"]["resourceID"] != self.observer.resource(entry).id:
+                return f"not Ready: {entry} shows another resource, {live['status']['resourceID']}"
+        for old in self.git.unpruned:
+            if condition(objects.pop(identity(old), {}), "Ready").get("reason") not in ("Moved", None):
+                return f"not Ready: the old object {identity(old)} does not show Moved"
+        if objects:
+            return f"not gone: the old objects {sorted(objects)}"
+        return await self._incomplete_secret()
+
+    async def _incomplete_secret(self) -> str | None:
+        for entry in (entry for entry in self.git.managed() if "connectionSecret" in entry.spec):
+            data = await self.cluster.secret_data(self.git.namespace, entry.spec["connectionSecret"]["name"])
+            if not data or not SECRET_KEYS.get(entry.kind, set()) <= data.keys():
+                return f"the connection Secret of {entry} has only {sorted(data)}"
+            if entry.kind == "DBaaSGrant" and not data["password"] == self.password_in_cloud() == word():
+                return f"the connection Secret of {entry}, the password's Secret and the cloud differ in the password"
+        return None
+
+    def password_in_cloud(self) -> str:
+        return self.observer.resource(self.git.entries["user"]).hidden["password"]
