@@ -92,7 +92,7 @@ bench: $(VENV)/.test ## figures, one NAME VALUE UNIT a line: make bench ONLY=lif
 	@$(if $(METACONTROLLER),$(RUN) -m tests.e2e.programs $(REAL))
 	@$(RUN) -m tests.bench --only "$(ONLY)" $(if $(filter 1,$(WRITE)),--write)
 
-campaign: $(VENV)/.test ## fault schedules on all cores: make campaign SEEDS=1000 [FIRST=5000] [OPERATOR=managed|groups|component]
+campaign: $(VENV)/.test ## fault schedules on all cores: make campaign SEEDS=1000 [FIRST=5000] [OPERATOR=managed|groups|data|component]
 	@$(RUN) -m tests.properties.campaign --operator $(OPERATOR) --seeds $(SEEDS) --first $(FIRST)
 
 .PHONY: docs

@@ -116,11 +116,11 @@ class Cluster:
 
 @asynccontextmanager
 async def running_cluster(
-    seed: int, kinds: list[str], cloud: Simulator, plan: Plan, result: Result, note: Callable[[str], None]
+    seed: int, cloud: Simulator, plan: Plan, result: Result, note: Callable[[str], None], **options: Any
 ) -> AsyncIterator[Cluster]:
     """Starts an empty cluster that uses this cloud. At its end, it adds its problems and its trace to the result."""
     delivery = Lagging(seeded(seed + 1))
-    async with running_system(seed=seed, delivery=delivery, kinds=kinds) as system:
+    async with running_system(seed=seed, delivery=delivery, **options) as system:
         system.simulator = cloud
         system.net.hosts |= {CLOUD: cloud.app, BEHIND: cloud.app}
         cluster = Cluster(system, delivery, plan, note)

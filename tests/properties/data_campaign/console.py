@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from tests.properties.data_campaign.repository import Entry
+from tests.properties.data_campaign.repository import TENANT, Entry
 from tests.properties.data_campaign.scene import Scene
 
 MADE_FOR = {"DBaaS": "DBaaSDatabase", "KMS": "KMSKey", "BlockStorage": "Snapshot", "Project": "BlockStorage"}
@@ -19,7 +19,7 @@ async def create_unmanaged(scene: Scene) -> None:
 
 
 async def create_and_adopt_volume(scene: Scene) -> None:
-    spec = {"tenant": scene.git.entries["project"].spec["tenant"], "sizeGB": 10}
+    spec = {"tenant": TENANT, "sizeGB": 10}
     entry = Entry("legacy", "BlockStorage", "legacy", "legacy", "project", spec, {"projectReference": "project"})
     before = scene.git.manifests()
     await _create(scene, entry, {"dataCenter": "ITBG-1"})

@@ -8,7 +8,7 @@ from __future__ import annotations
 
 from dataclasses import dataclass
 
-from tests.properties.data_campaign.repository import ACCESS, CONTENTS, Entry, Repository
+from tests.properties.data_campaign.repository import ACCESS, CONTENTS, OTHER_TENANT, Entry, Repository
 
 
 @dataclass
@@ -31,7 +31,7 @@ class Removal:
         if any(self._confirmed(holder) for holder in (entry, *owners)):
             return None
         if self._blocks(entry):
-            return "it is protected or suspended"
+            return "it is protected or suspended, or its tenant is not allowed"
         return self._reason_of_others(entry)
 
     def _reason_of_others(self, entry: Entry) -> str | None:
@@ -69,7 +69,7 @@ class Removal:
         return any(self._orphaned(self.git.owners(part)[0]) and not self._confirmed(part) for part in contents)
 
     def _removed(self, entry: Entry) -> bool:
-        return any(holder in self.deleted for holder in (entry, *self.git.owners(entry)))
+        return not entry.other_namespace and any(holder in self.deleted for holder in (entry, *self.git.owners(entry)))
 
     def _protected(self, entry: Entry) -> bool:
         return self.git.policy(entry, "deletion-protection") == "true"
@@ -85,7 +85,8 @@ class Removal:
         return entry in self.deleted and entry.annotations.get("allow-delete") == entry.name
 
     def _blocks(self, entry: Entry) -> bool:
-        return self._protected(entry) or self.git.policy(entry, "suspend") == "true"
+        suspended = self.git.policy(entry, "suspend") == "true"
+        return self._protected(entry) or suspended or self.git.policy(entry, "tenants") == OTHER_TENANT
 
     def _is_guarded_content(self, entry: Entry) -> bool:
         if entry.kind not in CONTENTS or self._confirmed(entry):
@@ -117,5 +118,6 @@ class Removal:
             return True
         if self._kept(owner):
             return False
-        kept = any(self._kept(part) and not self._shares_fate_of_owner(part) for part in tree)
-        return kept or any(self._remains(user) for part in tree for user in self.git.users(part) if user not in tree)
+        if any(part.other_namespace or (self._kept(part) and not self._shares_fate_of_owner(part)) for part in tree):
+            return True
+        return any(self._remains(user) for part in tree for user in self.git.users(part) if user not in tree)

@@ -3,18 +3,28 @@
 from __future__ import annotations
 
 import asyncio
+from dataclasses import replace
 
 from tests.properties.data_campaign import console
 from tests.properties.data_campaign.expectations import Removal
 from tests.properties.data_campaign.observer import ViolationError
-from tests.properties.data_campaign.repository import ACCESS, CONTENTS, DATA, Change, Entry, identity
+from tests.properties.data_campaign.repository import (
+    ACCESS,
+    CONTENTS,
+    DATA,
+    OTHER_TENANT,
+    TENANT,
+    Change,
+    Entry,
+    identity,
+)
 from tests.properties.data_campaign.scene import ONE_COMMIT, Scene
 from tests.support.databases import word
 
 PROTECT, ORPHAN, SUSPEND = {"deletion-protection": "true"}, {"delete-policy": "orphan"}, {"suspend": "true"}
 SLOW_PRUNE = 25.0
 """Seconds between the first and the last deletion. What belongs to a guarded owner waits 30 seconds for that owner."""
-GUARD_WEIGHTS = {"DBaaS": 12, "KMS": 8, "Project": 3, "VPC": 1} | dict.fromkeys(ACCESS, 1)
+GUARD_WEIGHTS = {"DBaaS": 4, "KMS": 3, "Project": 3, "VPC": 1} | dict.fromkeys(ACCESS, 1)
 
 
 async def set_guard(scene: Scene, guards: tuple[dict[str, str], ...] = (PROTECT, ORPHAN)) -> None:
@@ -29,18 +39,9 @@ async def set_guard(scene: Scene, guards: tuple[dict[str, str], ...] = (PROTECT,
 
 
 async def remove(scene: Scene) -> None:
-    git = scene.git
-    for _ in range(scene.chance.choice((0, 0, 1, 1, 1, 2))):
-        await set_guard(scene, (PROTECT, PROTECT, ORPHAN, ORPHAN, SUSPEND))
-    if scene.sometimes(0.2):
-        await console.create_unmanaged(scene)
-    with_namespace = scene.sometimes(0.15)
+    git, with_namespace = scene.git, scene.sometimes(0.15)
     removal = Removal(git, git.managed() if with_namespace else _choose_objects(scene))
-    await _annotate_contents(scene, removal)
-    containers = [entry for entry in removal.deleted if entry.kind in ("DBaaS", "KMS")]
-    protected = [entry for entry in containers if git.policy(entry, "deletion-protection")]
-    if protected and scene.sometimes(0.25):
-        removal.forced = protected[0]
+    await _add_obstacles(scene, removal)
     await asyncio.sleep(scene.chance.choice((0.0, 2.0)))
     _tell_observer(scene, removal)
     async with scene.cluster.disturbed(scene.chance.choice((10.0, 40.0))):
@@ -49,10 +50,35 @@ async def remove(scene: Scene) -> None:
             await asyncio.sleep(scene.chance.choice((1.0, 10.0)))
             await scene.cluster.remove_finalizers(git.manifest(removal.forced))
     await _await_result(scene, removal)
+    if git.namespace_annotations.get("tenants") == OTHER_TENANT:
+        git.namespace_annotations["tenants"] = TENANT
+        _tell_observer(scene, removal)
+        await scene.annotate_namespace({"tenants": TENANT})
+        await _await_result(scene, removal)
     if await _lift_guards(scene, removal):
         await _await_result(scene, removal)
-    if scene.sometimes(0.5):
+    if scene.sometimes(0.4):
         await _delete_the_rest(scene, removal)
+
+
+async def _add_obstacles(scene: Scene, removal: Removal) -> None:
+    """Adds policies, and resources of other people. It also decides whether the user will remove a finalizer."""
+    git = scene.git
+    containers = [entry for entry in git if entry.kind in ("DBaaS", "KMS")]
+    if containers and scene.sometimes(0.35):
+        await scene.annotate(scene.chance.choice(containers), scene.chance.choice((PROTECT, ORPHAN)))
+    for _ in range(scene.chance.choice((0, 0, 1, 1, 1, 2))):
+        await set_guard(scene, (PROTECT, PROTECT, ORPHAN, ORPHAN, SUSPEND))
+    await _annotate_contents(scene, removal)
+    if scene.sometimes(0.2):
+        await console.create_unmanaged(scene)
+    if "snapshot" in git.entries and scene.sometimes(0.25):
+        await _let_another_team_copy(scene)
+    if "tenants" in git.namespace_annotations and scene.sometimes(0.3):
+        await scene.annotate_namespace({"tenants": OTHER_TENANT})
+    protected = [entry for entry in containers if entry in removal.deleted and git.policy(entry, "deletion-protection")]
+    if protected and scene.sometimes(0.25):
+        removal.forced = protected[0]
 
 
 def _choose_objects(scene: Scene) -> list[Entry]:
@@ -66,6 +92,19 @@ def _choose_objects(scene: Scene) -> list[Entry]:
     any_objects = [entry for entry in entries if scene.sometimes(0.5)]
     choices = (entries, entries, entries[:1], [subject], [subject], with_users, with_users, tree[1:], any_objects)
     return scene.chance.choice(choices) or [subject]
+
+
+async def _let_another_team_copy(scene: Scene) -> None:
+    """Creates a Snapshot of the volume in another Namespace."""
+    before, name = scene.git.manifests(), "their-snapshot"
+    entry = replace(scene.git.entries["snapshot"], role=name, name=name, cloud_name=name, other_namespace="neighbours")
+    entry.annotations, entry.adopted, entry.former_name = {}, False, None
+    scene.git.entries[name] = entry
+    scene.observer.expect_creation(entry)
+    await scene.cluster.system.namespace(entry.other_namespace)
+    await scene.cluster.annotate_namespace(entry.other_namespace, {"tenants": TENANT})
+    await scene.send(scene.git.changes_since(before))
+    await scene.until(scene.not_ready)
 
 
 async def _annotate_contents(scene: Scene, removal: Removal) -> None:

@@ -17,6 +17,7 @@ DATA = (
     *("BlockStorage", "Snapshot", "Backup", "ElasticIP", "DBaaS", "DBaaSBackup", "KaaS", "ContainerRegistry", "KMS"),
     *CONTENTS,
 )
+TENANT, OTHER_TENANT = "ARU-000001", "ARU-000002"
 NAMED_IN_SPEC = ("DBaaSDatabase", *ACCESS)
 
 
@@ -41,6 +42,9 @@ class Entry:
     adopted: bool = False
     has_manifest: bool = True
     """False for a resource that was made in the console and has no object."""
+
+    other_namespace: str | None = None
+    """Set for the object of another team, which the user cannot delete."""
 
     def __str__(self) -> str:
         return f"{self.kind} {self.name}"
@@ -80,12 +84,14 @@ class Repository:
 
     def policy(self, entry: Entry, name: str) -> str | None:
         """Returns the annotation of the object, or else that of its Namespace."""
-        return entry.annotations.get(name, self.namespace_annotations.get(name)) if entry.has_manifest else None
+        inherits = entry.has_manifest and not entry.other_namespace
+        return entry.annotations.get(name, self.namespace_annotations.get(name) if inherits else None)
 
     def manifest(self, entry: Entry) -> Object:
         targets = {name: self.entries[role] for name, role in entry.references.items()}
         references = {name: ref(target.former_name or target.name, self.namespace) for name, target in targets.items()}
-        return make(entry.kind, entry.name, deepcopy(entry.spec) | references, self.namespace, **entry.annotations)
+        namespace = entry.other_namespace or self.namespace
+        return make(entry.kind, entry.name, deepcopy(entry.spec) | references, namespace, **entry.annotations)
 
     def manifests(self) -> list[Object]:
         return [self.manifest(entry) for entry in self.managed()]

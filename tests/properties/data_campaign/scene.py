@@ -15,7 +15,7 @@ from tests.properties.campaign.result import Result
 from tests.properties.campaign.trial import PATIENCE
 from tests.properties.data_campaign.cluster import Cluster, running_cluster
 from tests.properties.data_campaign.observer import Observer, ViolationError
-from tests.properties.data_campaign.repository import NAMED_IN_SPEC, Change, Entry, identity
+from tests.properties.data_campaign.repository import NAMED_IN_SPEC, TENANT, Change, Entry, identity
 from tests.properties.data_campaign.stacks import repository_of
 from tests.support.checks import condition, settled
 from tests.support.databases import set_password, word
@@ -40,6 +40,8 @@ class Scene:
         self.cloud.world.set_quirks(Quirks(unsafe_defaults=True))
         self.observer = Observer(self.cloud.world)
         self.git = repository_of(plan.objects, self.chance)
+        if self.sometimes(0.1):
+            self.git.namespace_annotations["tenants"] = TENANT
         self.running = AsyncExitStack()
         self.numbers = count(2)
         """For names that the seed has not used yet."""
@@ -54,7 +56,8 @@ class Scene:
         """Ends the present cluster without any deletion, and starts one that has only the Namespace."""
         await self.running.aclose()
         seed, kinds = self.chance.getrandbits(40), sorted({entry.kind for entry in self.git})
-        starting = running_cluster(seed, kinds, self.cloud, self.plan, self.result, self.note)
+        environ = {"ARUBA_TENANT_POLICY": "namespace"} if "tenants" in self.git.namespace_annotations else {}
+        starting = running_cluster(seed, self.cloud, self.plan, self.result, self.note, kinds=kinds, environ=environ)
         self.cluster = await self.running.enter_async_context(starting)
         await self.create_namespace()
 
