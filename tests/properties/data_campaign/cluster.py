@@ -23,6 +23,7 @@ from tests.support.system import BEHIND, CLOUD, System, running_system
 Object = dict[str, Any]
 USERS_API = "behind.kube.test"
 """A second host name of the Kubernetes API. An outage must not stretch the user's commit."""
+OF_USERS = ("moved-from", "resource-name", "resource-id", "delete-policy", "deletion-protection")
 MERGE = {"Content-Type": "application/merge-patch+json"}
 
 
@@ -142,4 +143,5 @@ def _merge_patch(before: Object, after: Object) -> Object:
 
 
 def _short(annotations: Object) -> Object:
-    return {name.removeprefix(PREFIX): value for name, value in annotations.items()}
+    """Leaves out the annotations that the operator has written to a saved object."""
+    return {name: annotations[PREFIX + name] for name in OF_USERS if PREFIX + name in annotations}

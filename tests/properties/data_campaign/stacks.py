@@ -33,7 +33,7 @@ ROLES = {
     "subnet": Role("Subnet", "vpc"),
     "group": Role("SecurityGroup", "vpc"),
     "https": Role("SecurityRule", "group", spec={"direction": "Ingress", "protocol": "TCP", "port": "443"}),
-    "egress": Role("SecurityRule", "group", spec={"direction": "Egress", "protocol": "ANY", "port": None}),
+    "egress": Role("SecurityRule", "group", spec={"direction": "Egress", "protocol": "ALL", "port": None}),
     "address": Role("ElasticIP", "project"),
     "volume": Role("BlockStorage", "project", spec={"bootable": None, "image": None}),
     "snapshot": Role("Snapshot", "project", ("volume",)),
