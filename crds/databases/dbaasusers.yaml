@@ -103,7 +103,8 @@ spec:
                   minLength: 1
                   maxLength: 64
                 passwordFrom:
-                  description: Required for a new user. An adopted one keeps its password until the Secret changes.
+                  description: Required for a new user. An adopted one keeps its password until the value changes, or you
+                    add this field.
                   type: object
                   properties:
                     secretKeyRef:
@@ -224,6 +225,9 @@ spec:
                 sentSecret:
                   description: The same for the value that the cloud has accepted. For an adopted resource, it ends with
                     unsent at first.
+                  type: string
+                secretDigest:
+                  description: Salted scrypt hash of that value. It tells a new value from another change of the Secret.
                   type: string
                 projectReference:
                   description: What follows from spec.dbaasReference, if the spec omits projectReference.

@@ -6,7 +6,6 @@ The client is also a `Clock` that follows the API server's time. Failures are re
 from __future__ import annotations
 
 import asyncio
-from base64 import b64decode
 from collections.abc import Awaitable, Callable, Iterable, Mapping, Sequence
 from datetime import datetime
 from functools import partial
@@ -25,6 +24,7 @@ from hooks.kube.wire import JSON_PATCH, MERGE_PATCH, Observe, Wire, path_of
 from hooks.meta.deadline import Deadline
 from hooks.meta.objects import Raw
 from hooks.meta.outcomes import KubeFailure, Patched, Stale
+from hooks.meta.secrets import SecretValue, value_of
 
 REMEMBERED = 30.0
 """Seconds for which the client remembers a Namespace."""
@@ -188,14 +188,10 @@ class Kube:
 
     async def secret_value(
         self, namespace: str, name: str, key: str, secret_type: str, deadline: Deadline
-    ) -> tuple[bytes, str] | KubeFailure | None:
+    ) -> SecretValue | KubeFailure | None:
         """Returns one value of a Secret, with UID and version; None unless a Secret has this type and key."""
         found = await self._get("/api/v1", ("secrets", namespace, name), deadline)
-        if not isinstance(found, dict):
-            return found
-        value = (found.get("data") or {}).get(key)
-        version = "/".join(found["metadata"].get(part, "") for part in ("uid", "resourceVersion"))
-        return (b64decode(value), version) if value is not None and found.get("type") == secret_type else None
+        return value_of(found, key, secret_type) if isinstance(found, dict) else found
 
     async def cluster_id(self, deadline: Deadline) -> str | KubeFailure:
         """Returns the UID of the Namespace kube-system, the usual ID of a cluster; empty if it may not be read."""

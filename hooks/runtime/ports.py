@@ -9,6 +9,7 @@ from typing import Protocol, TypeVar
 from hooks.meta.deadline import Deadline
 from hooks.meta.objects import Raw
 from hooks.meta.outcomes import KubeFailure, Patched, Stale
+from hooks.meta.secrets import SecretValue
 
 Result = TypeVar("Result")
 
@@ -76,7 +77,7 @@ class KubePort(Protocol):
 
     async def secret_value(
         self, namespace: str, name: str, key: str, secret_type: str, deadline: Deadline
-    ) -> tuple[bytes, str] | KubeFailure | None:
+    ) -> SecretValue | KubeFailure | None:
         """Reads one value of a Secret, with UID and version; None unless a Secret has this type and key."""
 
     async def cluster_id(self, deadline: Deadline) -> str | KubeFailure:

@@ -31,7 +31,7 @@ class DBaaSUserSpec(InDbaasSpec):
     username: Annotated[str, At("username"), Column("User"), Field(min_length=1, max_length=64)]
     """Name of the user, with lower-case letters, digits and underscores."""
     passwordFrom: PasswordFrom | None = None
-    """Required for a new user. An adopted one keeps its password until the Secret changes."""
+    """Required for a new user. An adopted one keeps its password until the value changes, or you add this field."""
 
 
 class DBaaSUserStatus(RotatingStatus):

@@ -65,6 +65,7 @@ UNDELETE = "arubacloud.com/undelete"
 USED_BY = "arubacloud.com/used-by"
 ATTACHMENTS = "arubacloud.com/attachments"
 ITEMS_REQUESTED = "arubacloud.com/items-requested"
+SECRET_REPLACED = "arubacloud.com/secret-replaced"  # noqa: S105 - the name of an annotation
 ALLOW_RESTORE = "arubacloud.com/allow-restore"
 OVERWRITTEN_BY = "arubacloud.com/overwritten-by"
 WRITTEN = (
@@ -82,6 +83,7 @@ WRITTEN = (
     USED_BY,
     ATTACHMENTS,
     ITEMS_REQUESTED,
+    SECRET_REPLACED,
     OVERWRITTEN_BY,
 )
 """The annotations that only the operator writes. `release` removes them."""

@@ -163,9 +163,11 @@ class CommonStatus(Schema):
 
 
 class RotatingStatus(CommonStatus):
-    """The status fields of kinds with a `Rotate`. They have no digest of a value, since that could be guessed."""
+    """The status fields of kinds with a `Rotate`."""
 
     seenSecret: str | None = None
     """UID and resourceVersion of the Secret, as the operator read it last."""
     sentSecret: str | None = None
     """The same for the value that the cloud has accepted. For an adopted resource, it ends with unsent at first."""
+    secretDigest: str | None = None
+    """Salted scrypt hash of that value. It tells a new value from another change of the Secret."""

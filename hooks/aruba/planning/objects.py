@@ -9,6 +9,8 @@ from copy import deepcopy
 
 from hooks.aruba.engine.customize import related
 from hooks.aruba.engine.decide.failures import CREATING
+from hooks.aruba.engine.read.fingerprint import Fingerprint
+from hooks.aruba.engine.read.secrets import rotated_key
 from hooks.aruba.model.annotations import ADOPTION_POLICY, RESOURCE_ID, RESOURCE_NAME
 from hooks.aruba.model.catalog import Catalog
 from hooks.aruba.model.failure import Cause
@@ -21,10 +23,13 @@ from hooks.meta.conditions import by_type
 from hooks.meta.deadline import Deadline
 from hooks.meta.objects import Raw
 from hooks.meta.outcomes import KubeFailure, Patched, Stale
+from hooks.meta.secrets import SecretValue, value_of
 from hooks.runtime.ports import KubePort
 
 Key = tuple[str, str, str]
 """Plural, namespace, name."""
+SecretName = tuple[str, str]
+"""Namespace and name."""
 _Mark = tuple[str, ...]
 """What a rule of `customize` selects by: plural, namespace and name; or plural and `label=value`."""
 LAST_APPLIED = "kubectl.kubernetes.io/last-applied-configuration"
@@ -48,6 +53,7 @@ class Objects(KubePort):
         self.names: dict[str, str] = {}
         """`namespace/name` by the ID of the resource."""
         self._spaces = dict(spaces)
+        self._secrets: dict[SecretName, Raw] = {}
         self._writes = 0
         self.events: list[tuple[str, str]] = []
         self.deleted: dict[Key, None] = {}
@@ -101,6 +107,29 @@ class Objects(KubePort):
             return spec == stored or model.model_validate(spec) == model.model_validate(stored)
         except ValueError:
             return False
+
+    def followed_secrets(self, keys: Iterable[Key] | None = None) -> dict[SecretName, dict[Key, str]]:
+        """Returns the Secrets that these objects follow, or all objects: each with its followers and their keys."""
+        found: dict[SecretName, dict[Key, str]] = defaultdict(dict)
+        for key in self._items if keys is None else keys:
+            item = self._items[key]
+            if named := rotated_key(self._catalog[item["kind"]], item.get("spec") or {}):
+                found[key[1], named[1].name][key] = named[1].key
+        return found
+
+    def can_compare(self, followers: Mapping[Key, str], manifest: Raw) -> bool:
+        """Whether a manifest alone tells what these objects send. A status of an earlier release lacks the digest."""
+        records = (Fingerprint.recorded(self._items[key].get("status") or {}) for key in followers)
+        comparable = all(record.digest or not record.version for record in records)
+        return comparable and set(followers.values()) <= set(manifest["data"])
+
+    def add_secret(self, name: SecretName, secret: Raw, followers: Mapping[Key, str]) -> None:
+        """Makes a Secret known. The cloud may accept it, although it has refused an earlier version."""
+        self._secrets[name] = secret
+        for key, member in followers.items():
+            found, status = value_of(secret, member, secret.get("type", "")), self._items[key].get("status") or {}
+            if found and status.get("seenSecret") != f"{found.version}/{member}":
+                self.refused.pop(key, None)
 
     def stays_refused(self, key: Key) -> bool:
         """Whether the object would repeat a request that the real cloud has refused. Its copy would accept it."""
@@ -244,8 +273,9 @@ class Objects(KubePort):
 
     async def secret_value(
         self, namespace: str, name: str, key: str, secret_type: str, deadline: Deadline
-    ) -> tuple[bytes, str] | KubeFailure | None:
-        return b"unknown", ""  # a plan reads no Secrets
+    ) -> SecretValue | KubeFailure | None:
+        secret = self._secrets.get((namespace, name))
+        return value_of(secret, key, secret_type) if secret else SecretValue(b"unknown", "")
 
     async def cluster_id(self, deadline: Deadline) -> str | KubeFailure:
         return ""
@@ -275,6 +305,21 @@ def applied_before(item: Raw) -> Raw:
     except ValueError:
         return {}
     return found if isinstance(found, dict) else {}
+
+
+def applied_secret(live: Raw | None, manifest: Raw) -> Raw:
+    """Returns a Secret after `kubectl apply`. It keeps its version unless its data or annotations change."""
+    old = live or {"metadata": {"uid": "planned"}}
+    data = _merge(old.get("data"), manifest["data"], applied_before(old).get("data"))
+    before = old["metadata"].get("annotations") or {}
+    annotations = {
+        **before,
+        **{name: str(text) for name, text in (manifest["metadata"].get("annotations") or {}).items()},
+    }
+    if live and (data, annotations) == (live.get("data"), before):
+        return live
+    metadata = {**old["metadata"], "annotations": annotations, "resourceVersion": "planned"}
+    return {"metadata": metadata, "type": old.get("type") or manifest.get("type"), "data": data}
 
 
 def _merge(old: Raw | None, new: Raw | None, before: Raw | None) -> Raw:

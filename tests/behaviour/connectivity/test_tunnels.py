@@ -92,6 +92,18 @@ async def test_an_adopted_tunnel_keeps_its_key_until_its_secret_changes() -> Non
         assert len(await system.writes(since)) == 1
 
 
+@pytest.mark.parametrize("origin", ["created", "adopted"])
+async def test_a_label_changes_no_key_and_a_confirmation_only_that_of_an_adopted_tunnel(origin: str) -> None:
+    async with running_system() as system:
+        await (adopted_subject if origin == "adopted" else kinds.active)(system, TUNNEL)
+        since = await last_call(system)
+        path, merge = "/api/v1/namespaces/default/secrets/password", {"Content-Type": "application/merge-patch+json"}
+        for metadata, writes in (({"labels": {"a": "b"}}, 0), ({"annotations": {"confirmed": "now"}}, 1)):
+            assert (await system.kube.patch(path, json={"metadata": metadata}, headers=merge)).is_success
+            await asyncio.sleep(60)
+            assert len(await system.writes(since)) == (writes if origin == "adopted" else 0)
+
+
 async def test_a_tunnel_without_a_secret_is_not_changed() -> None:
     async with running_system() as system:
         await kinds.active(system, TUNNEL)

@@ -88,7 +88,8 @@ async def test_a_grant_writes_the_login_and_only_passwords_that_the_cloud_has() 
         assert (await values(system))["password"] == word()
         await system.kube.delete(url())
         assert "DBaaSUser default/shop" in await until_reason(system, GRANT, "WaitingForSecret")
-        assert await values(system) == {}
+        await until_value(system, "username", "shop")
+        assert await values(system) == login | public
 
         await set_password(system, word(2))
         await until_value(system, "password", word(2))

@@ -6,11 +6,16 @@ from base64 import b64encode
 
 import pytest
 
+from tests.behaviour.databases.test_connection import MERGE, until_value, values
 from tests.support import kinds
+from tests.support.adoption import with_resource_id
+from tests.support.console import last_call
 from tests.support.databases import (
     FLAT,
     allow_adoption,
     by_hand,
+    database,
+    grant,
     password_in_cloud,
     set_password,
     until_reason,
@@ -22,6 +27,7 @@ from tests.support.running_system import running_system
 from tests.support.system import System
 
 pytestmark = pytest.mark.kinds(*FLAT)
+SECRETS = "/api/v1/namespaces/default/secrets"
 DEBUG = {"ARUBA_LOG_LEVEL": "debug"}
 
 
@@ -107,3 +113,134 @@ async def test_an_adopted_user_keeps_its_password_until_the_secret_changes() -> 
         assert await has(system, word(7))
         await set_password(system, word(2))
         await system.until(lambda: has(system, word(2)), within=25)
+
+
+async def adopted(system: System, *, with_secret: bool = True) -> None:
+    """Adopts a user whose password differs from the one in the Secret, and gives it a grant."""
+    await with_service(system, database())
+    await by_hand(system, "DBaaSUser", password=word(7))
+    await allow_adoption(system)
+    item = user() if with_secret else user(passwordFrom=None)
+    item["metadata"]["annotations"] = {"arubacloud.com/resource-id": "shop"}
+    await system.apply(item, grant(connectionSecret={"name": "out"}))
+    await until_reason(system, "DBaaSGrant", "Available")
+
+
+async def touch(system: System, **metadata: dict[str, str]) -> None:
+    answer = await system.kube.patch(f"{SECRETS}/password", json={"metadata": metadata}, headers=MERGE)
+    assert answer.is_success, answer.text
+    await system.clock.sleep(45)
+
+
+async def set_status(system: System, **status: str | None) -> None:
+    answer = await system.kube.patch(f"{system.path(user())}/shop/status", json={"status": status}, headers=MERGE)
+    assert answer.is_success, answer.text
+
+
+@pytest.mark.quick
+@pytest.mark.parametrize("origin", ["created", "adopted"])
+async def test_only_a_new_value_changes_the_password(origin: str) -> None:
+    async with running_system() as system:
+        await (adopted(system) if origin == "adopted" else with_service(system, user()))
+        since = await last_call(system)
+        await touch(system, labels={"team": "shop"})
+        await touch(system, annotations={"note": "checked"})
+        await system.kube.delete(f"{SECRETS}/password")
+        await until_reason(system, "DBaaSUser", "SecretUnavailable")
+        await set_password(system, word())
+        await until_reason(system, "DBaaSUser", "Available")
+        await system.clock.sleep(60)
+        assert await system.writes(since) == []
+        await set_password(system, word(2))
+        await system.until(lambda: has(system, word(2)), within=25)
+
+
+async def test_a_confirmation_sets_the_password_of_an_adopted_user_once() -> None:
+    async with running_system() as system:
+        await adopted(system)
+        assert "annotate secret password confirmed=" in (await system.status("DBaaSGrant", "shop"))["message"]
+        since = await last_call(system)
+        await touch(system, annotations={"confirmed": "today"})
+        assert (await has(system, word()), (await values(system))["password"]) == (True, word())
+        await touch(system, annotations={"confirmed": "tomorrow"})
+        assert len(await system.writes(since)) == 1
+
+
+async def test_a_confirmation_from_before_the_adoption_does_not_count() -> None:
+    async with running_system() as system:
+        await with_service(system)
+        await touch(system, annotations={"confirmed": "last year"})
+        await by_hand(system, "DBaaSUser", password=word(7))
+        await allow_adoption(system)
+        await system.apply(with_resource_id(user(), "shop"))
+        await until_reason(system, "DBaaSUser", "Available")
+        await touch(system, labels={"team": "shop"})
+        assert await has(system, word(7))
+
+
+@pytest.mark.parametrize("secret_comes_later", [False, True])
+async def test_adding_a_secret_to_an_adopted_user_sets_its_password(secret_comes_later: bool) -> None:
+    async with running_system() as system:
+        await adopted(system, with_secret=False)
+        if secret_comes_later:
+            await system.kube.delete(f"{SECRETS}/password")
+        await system.patch("DBaaSUser", "shop", {"spec": user()["spec"]})
+        if secret_comes_later:
+            await until_reason(system, "DBaaSUser", "SecretUnavailable")
+            await set_password(system, word())
+        await system.until(lambda: has(system, word()), within=25)
+        await until_value(system, "password", word())
+
+
+@pytest.mark.parametrize("origin", ["created", "adopted"])
+async def test_a_status_without_a_digest_sends_nothing_and_gets_one(origin: str) -> None:
+    """An earlier release recorded only the version of the Secret."""
+    async with running_system() as system:
+        await (adopted(system) if origin == "adopted" else with_service(system, user()))
+        since = await last_call(system)
+        await set_status(system, secretDigest=None)
+        await system.clock.sleep(30)
+        await touch(system, labels={"team": "shop"})
+        if origin == "adopted":  # the Secret changed during the upgrade
+            await set_status(system, secretDigest=None, sentSecret="uid/1/password unsent")
+            await system.clock.sleep(30)
+        assert await system.writes(since) == []
+        await set_password(system, word(2))
+        await system.until(lambda: has(system, word(2)), within=25)
+
+
+async def test_the_old_password_is_sent_again_if_the_reply_to_a_new_one_was_lost() -> None:
+    async with running_system() as system:
+        await with_service(system, user())
+        await system.faults({"match": {"method": "PUT"}, "times": 1, "then": {"status": 504, "work": True}})
+        await set_password(system, word(2))
+        await system.until(lambda: has(system, word(2)), within=25, every=0.01)
+        await set_password(system, word())
+        await system.clock.sleep(120)
+        assert (await has(system, word()), len(await system.calls(method="PUT"))) == (True, 2)
+
+
+async def test_taking_back_a_refused_password_leaves_an_adopted_user_alone() -> None:
+    async with running_system() as system:
+        await adopted(system)
+        await set_password(system, "weak")
+        await until_reason(system, "DBaaSUser", "ValidationFailed")
+        await set_password(system, word())
+        await until_reason(system, "DBaaSUser", "Available")
+        assert await has(system, word(7))
+
+
+@pytest.mark.parametrize(("exists", "end"), [(False, "\n"), (True, "\n"), (True, "\r\n")])
+async def test_a_password_with_a_final_line_break_is_not_sent(exists: bool, end: str) -> None:
+    async with running_system() as system:
+        await with_service(system, *[user()] * exists)
+        since = await last_call(system)
+        await set_password(system, word(2) + end)
+        await system.apply(*[user()] * (not exists))
+        await system.clock.sleep(30 if exists else 700)
+        assert await kinds.reason_is(system, "DBaaSUser", "SecretUnavailable"), "a timeout would hide the cause"
+        assert "has a line break at its end" in (await system.status("DBaaSUser", "shop"))["message"]
+        assert await system.writes(since) == []
+        await set_password(system, word(2))
+        await until_reason(system, "DBaaSUser", "Available")
+        assert await has(system, word(2))

@@ -332,6 +332,9 @@ spec:
                   description: The same for the value that the cloud has accepted. For an adopted resource, it ends with
                     unsent at first.
                   type: string
+                secretDigest:
+                  description: Salted scrypt hash of that value. It tells a new value from another change of the Secret.
+                  type: string
                 publicIP:
                   description: The address that the peer connects to.
                   type: string

@@ -7,7 +7,8 @@ from collections.abc import Iterable
 from typing import NamedTuple
 
 from hooks.aruba.engine.read.context import Context
-from hooks.aruba.engine.read.secrets import read_secret
+from hooks.aruba.engine.read.fingerprint import Fingerprint
+from hooks.aruba.engine.read.secrets import Given, read_secret
 from hooks.aruba.model.failure import Cause, Failure
 from hooks.aruba.model.fields import value_at
 from hooks.aruba.model.schema import SecretKey
@@ -21,8 +22,14 @@ QUOTE = 12
 class Values(NamedTuple):
     by_path: dict[str, bytes]
     """By their path in the request."""
-    version: str = ""
-    """Of the Secret whose changes the resource follows."""
+    rotated: Given | None = None
+    """The value of the Secret whose changes the resource follows."""
+
+    def fingerprint(self, ctx: Context) -> Fingerprint | None:
+        """Returns the record of the rotated value. It takes time, so call it only when the cloud has accepted it."""
+        if self.rotated is None:
+            return None
+        return Fingerprint.recorded(ctx.previous.raw).successor(self.rotated.value, self.rotated.present.version)
 
 
 async def read_values(ctx: Context, kube: KubePort, deadline: Deadline) -> Values | Failure:
@@ -34,9 +41,12 @@ async def read_values(ctx: Context, kube: KubePort, deadline: Deadline) -> Value
         if isinstance(given, SecretKey):
             read = await read_secret(field, given, ctx.parent.metadata.namespace or "", kube, deadline)
             if read.fault:
-                return Failure(Cause.NOT_READY, read.fault, title="Secret unavailable", detail=read.fault, sent=False)
+                failure = Failure(
+                    Cause.NOT_READY, read.fault, title="Secret unavailable", detail=read.fault, sent=False
+                )
+                return failure._replace(reason="SecretUnavailable") if ctx.kind.rotation else failure
             found.by_path[field.confidential.path] = read.value
-            found = found._replace(version=read.version) if ctx.kind.rotation else found
+            found = found._replace(rotated=read) if ctx.kind.rotation else found
         elif given:
             found.by_path[field.confidential.path] = given.encode()
     return found

@@ -13,6 +13,7 @@ from hooks.aruba.engine.decide import connection as decide
 from hooks.aruba.engine.decide.assessment import Assessment
 from hooks.aruba.engine.decide.step import Step
 from hooks.aruba.engine.read.context import Goal
+from hooks.aruba.engine.read.fingerprint import Fingerprint
 from hooks.aruba.engine.read.secrets import allow_secrets, read_secret, rotated_key
 from hooks.aruba.model.failure import Cause, Failure
 from hooks.aruba.model.marks import CONNECTION
@@ -116,14 +117,27 @@ class _Writer:
             return new
         if old and new.keeps:
             return Connection(self._before, "", f"{self._secret} keeps its last {key.key}, because {new.text}")
-        return Connection(self._before, WAITING, f"{self._secret} is not up to date, because {new.text}")
+        return await self._without_value(live, values, key, f"{self._secret} is not up to date, because {new.text}")
+
+    async def _without_value(
+        self, live: Raw | None, values: dict[str, bytes], key: Accepted | Download, text: str
+    ) -> Connection | Doubt:
+        """Restores the other keys, and leaves the confidential one alone. The first version is always complete."""
+        if not (values and self._before.version):
+            return Connection(self._before, WAITING, text)
+        present = ((live or {}).get("data") or {}).get(key.key)
+        stored = await self._store(live, values | ({key.key: b64decode(present)} if present else {}), Written())
+        if isinstance(stored, Connection) and not stored.reason:
+            return stored._replace(reason=WAITING, text=text)
+        return stored
 
     async def _accepted(self, key: Accepted) -> dict[str, bytes] | _Missing | KubeFailure:
         other = self._ctx.references.of(key.reference)[0]
         named = rotated_key(other.kind, other.spec)
         if named is not None:
             given = await read_secret(*named, self._namespace, self._kube, self._deadline)
-            if given.failure or (given.value and given.version == decide.source_of(self._ctx, key)):
+            accepted = Fingerprint.recorded(other.status)
+            if given.failure or (given.value and accepted.describes(given.value, given.present.version)):
                 return given.failure or {key.key: given.value}
         return _Missing(f"the cloud has not accepted the present {key.key} of {other}: check that object")
 

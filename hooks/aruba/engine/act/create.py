@@ -115,7 +115,7 @@ async def create(ctx: Assessment, ports: Ports, deadline: Deadline) -> Outcome:
         return Done(Live({}))  # the reply names no resource, or another one: later lookups search for the tag
     # If this patch fails, the status has the ID, and a later pass writes the annotation.
     await patch(ctx, ports, deadline, mark_created(meta, response.id), version=_version(fence))
-    return Done(response, account=account, secret=values.version)
+    return Done(response, account=account, secret=values.fingerprint(ctx))
 
 
 async def _use_consent(ctx: Assessment, ports: Ports, deadline: Deadline) -> Stale | KubeFailure | None:

@@ -6,6 +6,7 @@ from collections.abc import Mapping
 from typing import NamedTuple
 
 from hooks.aruba.engine.decide.assessment import Assessment
+from hooks.aruba.engine.read.fingerprint import Fingerprint
 from hooks.aruba.model.failure import Failure
 from hooks.aruba.model.live import Live
 from hooks.aruba.model.ports import Ports
@@ -29,8 +30,8 @@ class Done(NamedTuple):
     """The resource carries the tag of an object that is not in this cluster."""
     account: str = ""
     """The account with which the resource is about to be created, or was created."""
-    secret: str = ""
-    """The version of the Secret whose value the cloud has accepted."""
+    secret: Fingerprint | None = None
+    """The value of a Secret that the cloud has accepted."""
 
 
 Outcome = Done | Patched | Stale | Failure | KubeFailure

@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+from collections.abc import Mapping
 from datetime import timedelta
 
 from hooks.aruba.engine.act import confidential, requests
@@ -13,13 +14,15 @@ from hooks.aruba.engine.observe.made import announce
 from hooks.aruba.engine.observe.observation import MaxAge, state_of
 from hooks.aruba.engine.observe.preflight import held_by_other
 from hooks.aruba.engine.observe.resource_owner import Whose, claimed_by_other, whose
-from hooks.aruba.engine.observe.rotation import in_every_put
+from hooks.aruba.engine.observe.rotation import in_every_put, settled
 from hooks.aruba.model import keyed
+from hooks.aruba.model.annotations import SECRET_REPLACED
 from hooks.aruba.model.failure import Cause, Failure
 from hooks.aruba.model.kind import Action, Put, Rotate
 from hooks.aruba.model.live import Live
 from hooks.aruba.model.ports import Ports
 from hooks.aruba.model.states import StateClass
+from hooks.aruba.model.wire import Call
 from hooks.meta.deadline import Deadline
 from hooks.meta.outcomes import Patched, Stale
 
@@ -68,14 +71,22 @@ async def _send(ctx: Assessment, pending: PendingChange, live: Live, ports: Port
 async def _with_secret(
     ctx: Assessment, pending: PendingChange, live: Live, ports: Ports, deadline: Deadline
 ) -> Outcome:
+    """Sends a request with the value of a Secret.
+
+    An annotation first says that the recorded value is about to be replaced. Otherwise, after a lost reply, a Secret
+    that returns to the recorded value would look like no change.
+    """
     values = await confidential.read_values(ctx, ports.kube, deadline)
     if isinstance(values, Failure):
         return values
     call = requests.confidential_request(ctx, pending, live, values.by_path)
-    response = await ports.cloud.write(ctx.tenant, call, deadline)
-    if isinstance(response, Failure):
-        return confidential.without_quotes(response, values.by_path.values())
-    return Done(secret=values.version)
+    known, version = settled(ctx), values.rotated.present.version if values.rotated else ""
+    replaces = known.digest and version not in ("", known.version)
+    announced = {SECRET_REPLACED: f"{known.digest} {ctx.parent.metadata.uid}"} if replaces else {}
+    outcome = await _write_announced(ctx, call, announced, ports, deadline)
+    if isinstance(outcome, Failure):
+        return confidential.without_quotes(outcome, values.by_path.values())
+    return Done(secret=values.fingerprint(ctx)) if isinstance(outcome, Done) else outcome
 
 
 async def _slow_put(ctx: Assessment, pending: PendingChange, live: Live, ports: Ports, deadline: Deadline) -> Outcome:
@@ -88,10 +99,17 @@ async def _slow_put(ctx: Assessment, pending: PendingChange, live: Live, ports: 
             text = f"the cloud does not show all of spec.{field.name}, and a request would remove what it hides"
             return Failure(Cause.NOT_READY, text, sent=False)
     announced = announce(ctx, live) if any(field.name in still.fields for field in ctx.kind.keyed) else {}
+    return await _write_announced(ctx, requests.change_request(ctx, still, live), announced, ports, deadline)
+
+
+async def _write_announced(
+    ctx: Assessment, call: Call, announced: Mapping[str, str | None], ports: Ports, deadline: Deadline
+) -> Outcome:
+    """Writes the annotations, then sends the request. A clear refusal restores the annotations."""
     fence = await patch(ctx, ports, deadline, announced) if announced else None
     if fence is not None and not isinstance(fence, Patched):
         return fence
-    response = await ports.cloud.write(ctx.tenant, requests.change_request(ctx, still, live), deadline)
+    response = await ports.cloud.write(ctx.tenant, call, deadline)
     if not isinstance(response, Failure):
         return Done(response)
     if fence is not None and not response.sent and not response.unexplained:

@@ -7,8 +7,9 @@ from datetime import timedelta
 from hooks.aruba.engine.decide.assessment import Assessment
 from hooks.aruba.engine.decide.step import Step
 from hooks.aruba.engine.observe.observation import ResourceState
+from hooks.aruba.engine.read.fingerprint import UNSENT
 from hooks.aruba.engine.read.others import OtherObject
-from hooks.aruba.engine.read.secrets import UNSENT
+from hooks.aruba.engine.read.secrets import confirm_command, rotated_key
 from hooks.aruba.model.fields import raw_at
 from hooks.aruba.model.marks import CONNECTION
 from hooks.aruba.model.output import Accepted, Download, Output, Written
@@ -90,7 +91,12 @@ def withheld(ctx: Assessment, key: Accepted | Download) -> str:
     if other.namespace != ctx.parent.metadata.namespace:
         return f"{other} is in another Namespace"
     unknown = source.endswith(UNSENT) or (not source and other.status.get("origin") == "Adopted")
-    return f"{other} was adopted with a {key.key} that the operator does not know: change it" if unknown else ""
+    if not unknown:
+        return ""
+    step = "name a Secret in its spec, which sets a new one"
+    if named := rotated_key(other.kind, other.spec):
+        step = f"change it in the Secret, or set the Secret's present one: {confirm_command(other.namespace, named[1])}"
+    return f"{other} was adopted with a {key.key} that the operator does not know: {step}"
 
 
 def is_due(ctx: Assessment, key: Accepted | Download) -> bool:

@@ -1,32 +1,75 @@
-"""Finds out whether the value of a Secret must be sent again."""
+"""Finds out whether the value of a Secret must be sent: when it is a new one, or when a person confirms it."""
 
 from __future__ import annotations
 
 from hooks.aruba.engine.observe.diff import Diff, PendingChange
 from hooks.aruba.engine.observe.values import digest
 from hooks.aruba.engine.read.context import Context, Goal
-from hooks.aruba.engine.read.secrets import UNSENT, rotated_key
+from hooks.aruba.engine.read.fingerprint import Fingerprint
+from hooks.aruba.engine.read.secrets import confirm_command, rotated_key
 from hooks.aruba.engine.read.status import Origin
 from hooks.aruba.engine.read.validation import Violation
+from hooks.aruba.model.annotations import SECRET_REPLACED, recorded_value
 from hooks.aruba.model.live import Live
 
-_EXISTED = (Origin.ADOPTED, Origin.GO_OPERATOR)
+NO_SECRET = Fingerprint("none", unsent=True)
+"""The resource was adopted without a Secret. To name one later is a request to send its value."""
+
+
+def keeps_own_value(ctx: Context) -> bool:
+    """Whether the resource is adopted, so that the first value of its Secret is recorded, but not sent."""
+    return ctx.origin in (Origin.ADOPTED, Origin.GO_OPERATOR)
 
 
 def with_rotation(ctx: Context, diff: Diff, ready: Live | None) -> Diff:
-    """Adds the change for a Secret with another version than the cloud has accepted. To repeat it does no harm."""
-    rotation, version = ctx.kind.rotation, ctx.secret.version
-    if rotation is None or ready is None or ctx.goal is not Goal.KEEP or not version:
+    """Adds the change for a value that the cloud does not have. To repeat it does no harm."""
+    rotation = ctx.kind.rotation
+    if rotation is None or ready is None or ctx.goal is not Goal.KEEP or ctx.secret.fault or not _is_due(ctx):
         return diff
-    if sent_secret(ctx).removesuffix(UNSENT) == version:
-        return diff
-    return diff._replace(changes=(*diff.changes, PendingChange(rotation, rotation.fields, digest(version))))
+    change = PendingChange(rotation, rotation.fields, digest(ctx.secret.present.version))
+    return diff._replace(changes=(*diff.changes, change))
 
 
-def sent_secret(ctx: Context) -> str:
-    """Returns `status.sentSecret`. An adopted resource keeps its value until the Secret changes."""
-    recorded, version = ctx.previous.id_of("sentSecret"), ctx.secret.version
-    return recorded or (f"{version}{UNSENT}" if version and ctx.origin in _EXISTED else "")
+def secret_fault(ctx: Context) -> str:
+    """Returns why the resource cannot follow its Secret. The rules for a value apply only if it must be sent."""
+    return ctx.secret.fault if not ctx.secret.present.version or _is_due(ctx) else ""
+
+
+def settled(ctx: Context) -> Fingerprint:
+    """Returns the value that needs no request: the recorded one, with the present version if that still has it."""
+    recorded, present = Fingerprint.recorded(ctx.previous.raw), ctx.secret.present
+    if ctx.kind.rotation and not recorded.version and keeps_own_value(ctx):
+        # An earlier release recorded nothing without a Secret. With one, the object was never Ready without a record.
+        if rotated_key(ctx.kind, ctx.parent.spec) is None or ctx.previous.condition("Ready").get("status") == "True":
+            return NO_SECRET
+        return present._replace(unsent=True) if present.version else recorded
+    if not present.version or recorded == NO_SECRET or _may_be_replaced(ctx, recorded):
+        return recorded
+    return recorded if _asks_for_request(recorded, present) else present._replace(unsent=recorded.unsent)
+
+
+def _asks_for_request(recorded: Fingerprint, present: Fingerprint) -> bool:
+    """Whether the Secret has a new value, or a new confirmation of one that was never sent.
+
+    Without a recorded digest, a new version may have either value. It must not replace that of an adopted resource.
+    """
+    confirmed = recorded.unsent and present.confirmation not in ("", recorded.confirmation)
+    if recorded.digest:
+        return present.digest != recorded.digest or confirmed
+    return present.version != recorded.version and (confirmed or not recorded.unsent)
+
+
+def _may_be_replaced(ctx: Context, recorded: Fingerprint) -> bool:
+    """Whether a request with another value was sent whose result is unknown. Then the old value must be sent too."""
+    return recorded.digest == recorded_value(ctx.parent.metadata, SECRET_REPLACED)
+
+
+def _is_due(ctx: Context) -> bool:
+    """A plan that may not read the Secret has no version. It still knows that a newly named Secret is sent."""
+    known, version = settled(ctx), ctx.secret.present.version
+    if known == NO_SECRET:
+        return rotated_key(ctx.kind, ctx.parent.spec) is not None
+    return bool(version) and (version != known.version or _may_be_replaced(ctx, known))
 
 
 def in_every_put(ctx: Context) -> bool:
@@ -35,14 +78,12 @@ def in_every_put(ctx: Context) -> bool:
 
 def unconfirmed_secret(ctx: Context) -> tuple[Violation, ...]:
     """Forbids a PUT that would replace the value of an adopted resource, which may differ from the Secret's."""
-    named, sent = rotated_key(ctx.kind, ctx.parent.spec), sent_secret(ctx)
-    # Without a version, as in a plan or after a failed read, nothing shows that the Secret has changed.
-    unsent = sent.endswith(f"{ctx.secret.version}{UNSENT}") if sent else ctx.origin in _EXISTED
-    if named is None or not in_every_put(ctx) or not unsent:
+    named, known = rotated_key(ctx.kind, ctx.parent.spec), settled(ctx)
+    unsent = known.unsent if known.version else keeps_own_value(ctx)
+    if named is None or not in_every_put(ctx) or not unsent or _is_due(ctx):
         return ()
     text = (
         f"every change also sends spec.{named[0].name}, which would replace the value of the adopted resource. "
-        f"To allow that, change the Secret: kubectl -n {ctx.parent.metadata.namespace} annotate secret {named[1].name} "
-        'confirmed="$(date)" --overwrite'
+        f"To allow that, confirm the Secret: {confirm_command(ctx.parent.metadata.namespace or '', named[1])}"
     )
     return (Violation("SecretMustBeConfirmed", text),)

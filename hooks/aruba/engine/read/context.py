@@ -237,7 +237,7 @@ def build_context(
     parent = in_long_form(kind, catalog, call.parent, _shown(kind, call.parent, call.related, cluster))
     meta = parent.metadata
     previous, attempt = read_status(parent), create_attempt(meta)
-    requested = reconcile_requested(parent) or cluster.secret.version not in ("", previous.id_of("seenSecret"))
+    requested = reconcile_requested(parent) or cluster.secret.present.version not in ("", previous.id_of("seenSecret"))
     policies = read_policies(meta, namespace_annotations(_namespace(call, cluster)), settings.default_policies)
     origin = origin_of(previous, meta, attempt, kind.names.singular)
     history = history_of(previous, meta, now, requested)

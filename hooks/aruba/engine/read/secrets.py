@@ -5,9 +5,11 @@ from __future__ import annotations
 import re
 from typing import NamedTuple
 
+from hooks.aruba.engine.read.fingerprint import Fingerprint, short_digest
+from hooks.aruba.engine.read.status import read_status
 from hooks.aruba.model.fields import FieldSpec, raw_at
 from hooks.aruba.model.kind import Kind
-from hooks.aruba.model.marks import SECRETS_ROLE, USER_DATA
+from hooks.aruba.model.marks import SECRETS_ROLE, USER_DATA, Confidential
 from hooks.aruba.model.schema import SecretKey
 from hooks.contract.requests import Parent
 from hooks.meta.deadline import Deadline
@@ -17,15 +19,16 @@ from hooks.runtime.ports import KubePort
 
 IN_CHART = "ask an administrator to add it to the chart's rbac.userDataSecrets"
 _ACCOUNT = re.compile(r"system:serviceaccount:([a-z0-9-]+:[a-z0-9.-]+)")
-UNSENT = " unsent"
-"""Ends `status.sentSecret` while the resource keeps the value that it had before its adoption."""
+CONFIRMED = "confirmed"
+"""The annotation of a Secret whose new value lets an adopted resource take the Secret's value."""
 
 
 class Given(NamedTuple):
-    """Either the value and its version, or why there is none."""
+    """The value that a field names, and why it cannot be sent."""
 
     value: bytes = b""
-    version: str = ""
+    present: Fingerprint = Fingerprint()
+    """Empty if there is no value. Only `read_rotating` adds the digest."""
     fault: str = ""
     failure: KubeFailure | None = None
     """Set if a retry may succeed without a person's action."""
@@ -37,18 +40,35 @@ async def read_secret(field: FieldSpec, key: SecretKey, namespace: str, kube: Ku
     secret_type, named = field.confidential.secret_type, f"spec.{field.name} names the Secret {namespace}/{key.name}"
     found = await kube.secret_value(namespace, key.name, key.key, secret_type, deadline)
     if found is None:
-        return Given(fault=f"{named}, but there is none with the type {secret_type} and the key {key.key!r}: create it")
+        return Given(
+            fault=f"{named}, but there is none with the type {secret_type} and the key {key.key!r}: create it, or add "
+            f"the key. The type of a Secret cannot change. If this Secret has another type, replace it by a copy: "
+            f'kubectl -n {namespace} patch secret {key.name} --type=merge -p \'{{"type":"{secret_type}"}}\' '
+            "--dry-run=client -o yaml | kubectl replace --force -f -"
+        )
     if isinstance(found, KubeFailure):
         if not found.permanent:
             return Given(fault=f"{named}, which cannot be read: {found.text}", failure=found)
         right = IN_CHART if secret_type == USER_DATA else allow_secrets(namespace, found)
         return Given(fault=f"{named}, which the operator may not read: {right}")
-    value, version = found
-    if not value.strip():  # a server would start without its user data, which cannot be added later
+    if not found.value.strip():  # a server would start without its user data, which cannot be added later
         return Given(fault=f"{named}, whose key is empty: fill it")
-    if field.confidential.plain and not (value.isascii() and value.decode().isprintable()):
-        return Given(fault=f"{named}, whose key has a line break or a character that is not ASCII: remove that")
-    return Given(value, version and f"{version}/{key.key}")
+    version, unfit = found.version and f"{found.version}/{key.key}", _unfit(field.confidential, found.value)
+    present = Fingerprint(version, confirmation=short_digest(found.annotations.get(CONFIRMED, "")))
+    return Given(found.value, present, unfit and f"{named}, whose key {unfit}")
+
+
+def _unfit(mark: Confidential, value: bytes) -> str:
+    """Returns why a value must not be sent. Editors and `echo` add a line break that nobody types at a login."""
+    if mark.secret_type != USER_DATA and value.endswith((b"\n", b"\r")):
+        return "has a line break at its end: store the value without it, for example with --from-literal or echo -n"
+    if mark.plain and not (value.isascii() and value.decode().isprintable()):
+        return "has a line break or a character that is not ASCII: remove that"
+    return ""
+
+
+def confirm_command(namespace: str, key: SecretKey) -> str:
+    return f'kubectl -n {namespace} annotate secret {key.name} {CONFIRMED}="$(date)" --overwrite'
 
 
 def allow_secrets(namespace: str, refusal: KubeFailure) -> str:
@@ -76,4 +96,7 @@ async def read_rotating(kind: Kind, parent: Parent, kube: KubePort, deadline: De
     if named is None or parent.metadata.deleting:
         return Given()
     given = await read_secret(*named, parent.metadata.namespace or "", kube, deadline)
-    return given._replace(value=b"")
+    status, present = parent.status or {}, given.present
+    if present.version and read_status(parent).resource_id:  # until then, there is nothing to compare it with
+        present = present._replace(digest=Fingerprint.recorded(status).digest_of(given.value, present.version))
+    return given._replace(value=b"", present=present)

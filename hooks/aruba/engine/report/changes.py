@@ -8,6 +8,7 @@ from typing import Any
 from hooks.aruba.engine.act.outcome import Done, Outcome
 from hooks.aruba.engine.decide.assessment import Assessment
 from hooks.aruba.engine.observe.diff import ImmutableField, compared_values
+from hooks.aruba.engine.observe.rotation import secret_fault
 from hooks.aruba.engine.observe.values import value_pairs
 from hooks.aruba.engine.read.policies import keeps_resource
 from hooks.aruba.engine.read.status import Origin
@@ -58,10 +59,8 @@ def up_to_date(ctx: Assessment, outcome: Outcome) -> Progress:
         refused = bool(ctx.diff.immutable)
         stalled = refused or bool(ctx.diff.protected)
         return _active(ctx, ". ".join(parts), "ChangeRefused" if refused else kept, "False", stalled)
-    if ctx.secret.fault:
-        return _active(
-            ctx, sentence(f"{ctx.secret.fault}. The cloud keeps the last value"), "SecretUnavailable", "False", True
-        )
+    if fault := secret_fault(ctx):
+        return _active(ctx, f"The cloud keeps the last value, because {fault}", "SecretUnavailable", "False", True)
     if ctx.waits_to_attach:
         text = ctx.references.waiting_for(ctx.waits_to_attach)
         if ctx.previous.was_active:

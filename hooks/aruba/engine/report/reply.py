@@ -10,6 +10,7 @@ from hooks.aruba.engine.decide.assessment import Assessment
 from hooks.aruba.engine.decide.step import ReferenceState, Step
 from hooks.aruba.engine.observe.dependents import DependentState
 from hooks.aruba.engine.observe.observation import ResourceState
+from hooks.aruba.engine.observe.rotation import secret_fault
 from hooks.aruba.engine.read.context import Goal
 from hooks.aruba.engine.read.status import History
 from hooks.aruba.engine.report.changes import retiring, up_to_date, updating
@@ -63,7 +64,8 @@ def report(
     if ctx.observation.failure is not None:
         status = keep_wording(status, ctx.previous.raw, ctx.now)
     elif ctx.reconcile_requested and step is not Step.SUSPEND and not ctx.listing_wait:
-        handled = {"lastHandledReconcileAt": reconcile_at(ctx.parent.metadata), "seenSecret": ctx.secret.version}
+        seen = ctx.secret.present.version
+        handled = {"lastHandledReconcileAt": reconcile_at(ctx.parent.metadata), "seenSecret": seen}
         status |= {name: value for name, value in handled.items() if value}
     released = step is Step.RELEASE and not isinstance(outcome, KubeFailure)
     after = 0.0 if released else round(max(0.05, _requeue_after(ctx, progress)), 3)
@@ -182,12 +184,12 @@ def _single_line(progress: Progress) -> Progress:
 def _apply_timeout(step: Step, ctx: Assessment, progress: Progress) -> Progress:
     """Reports Failed for a phase that made no progress within the timeout; the operator continues (protocol §12.2).
 
-    A deletion that waits for a person has no timeout.
+    A deletion that waits for a person has no timeout, nor has a create that waits for its Secret.
     """
     start = ctx.previous.phase_start
     phase = progress.phase if progress.unchanged_status is None else ctx.previous.phase
     held = step in (Step.SUSPEND, Step.DRY_RUN) or ctx.situation.dependents in HELD
-    waits_for_person = ctx.goal is not Goal.KEEP and held
+    waits_for_person = held if ctx.goal is not Goal.KEEP else not ctx.previous.resource_id and secret_fault(ctx)
     if phase not in TIMED or progress.restart_clock or waits_for_person or has_progressed(ctx) or start is None:
         return progress
     if ctx.now - start <= ctx.timeout:

@@ -15,10 +15,11 @@ from hooks.aruba.engine.decide.step import PRESENT, Step
 from hooks.aruba.engine.observe.made import records
 from hooks.aruba.engine.observe.observation import OTHERS, ResourceState
 from hooks.aruba.engine.observe.resource_owner import own_tag
-from hooks.aruba.engine.observe.rotation import sent_secret
+from hooks.aruba.engine.observe.rotation import settled
 from hooks.aruba.engine.observe.values import as_set
 from hooks.aruba.engine.read.bindings import next_bindings, redirected
 from hooks.aruba.engine.read.context import Goal
+from hooks.aruba.engine.read.fingerprint import Fingerprint
 from hooks.aruba.engine.read.relatives import is_attached
 from hooks.aruba.engine.read.status import ACCEPTED, ADOPTED, CREATED, REJECTED, TAKEN_OVER, History, Origin
 from hooks.aruba.engine.report.conditions import conditions
@@ -162,11 +163,10 @@ def _resource(step: Step, ctx: Assessment, outcome: Outcome, progress: Progress,
 
 
 def _secret(step: Step, ctx: Assessment, outcome: Outcome) -> Raw:
-    """Returns the version of the Secret whose value the cloud has."""
-    if step is Step.RECORD_INTENT:
-        return {"sentSecret": None}
-    accepted = outcome.secret if isinstance(outcome, Done) else ""
-    return {"sentSecret": accepted or (sent_secret(ctx) if ctx.previous.resource_id else None)}
+    """Returns the fingerprint of the Secret's value that the cloud has."""
+    if isinstance(outcome, Done) and outcome.secret is not None:
+        return outcome.secret.status()
+    return (settled(ctx) if ctx.previous.resource_id and step is not Step.RECORD_INTENT else Fingerprint()).status()
 
 
 def _origin(ctx: Assessment, live: Live) -> str:

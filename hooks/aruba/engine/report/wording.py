@@ -18,6 +18,7 @@ from hooks.meta.times import format_time, parse_time
 REWORD_AFTER = timedelta(minutes=2)
 """How long the message of a failed lookup stays although the response differs: each new status starts another pass."""
 ENDED = "its time has passed, so it does nothing any more: set a later time in the spec, or delete this object"
+SETS_SECRET = "set the present value of spec."  # noqa: S105 - the start of a message
 _SEEN = re.compile(r" \(seen at (\S+Z)\)")
 _TIME = re.compile(r" at \d{4}-\d\d-\d\dT[\d:.]+Z")
 _VARYING = re.compile(r"\S*\d\S*")
@@ -54,14 +55,16 @@ def describe_change(ctx: Assessment, change: PendingChange, live: Live) -> str:
     """Returns what a request does, such as `change spec.sizeGB 50 → 80` or `attach BlockStorage default/data`."""
     if isinstance(change.change, Action):
         return " and ".join(_moves(ctx, change))
+    rotations = [pending.change for pending in ctx.diff.changes if isinstance(pending.change, Rotate)]
     if isinstance(change.change, Rotate):
-        return f"set the present value of spec.{change.change.field}"
+        return f"{SETS_SECRET}{change.change.field}"
     desired, actual = compared_values(ctx, live)
     pairs = (
         pair for name in change.fields for pair in value_pairs(ctx.kind.by_name[name], actual[name], desired[name])
     )
     values = (f"spec.{name} {show_value(old)} → {show_value(new)}" for name, old, new in pairs)
-    return f"change {', '.join(values)}"
+    along = "".join(f" and {SETS_SECRET}{rotation.field}" for rotation in rotations if not rotation.name)
+    return f"change {', '.join(values)}{along}"
 
 
 def _moves(ctx: Assessment, change: PendingChange) -> Iterator[str]:
