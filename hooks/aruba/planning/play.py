@@ -12,6 +12,7 @@ from typing import NamedTuple
 
 from hooks.aruba.engine.read.policies import EngineSettings
 from hooks.aruba.engine.reconcile import reconcile
+from hooks.aruba.engine.report.wording import SETS_SECRET
 from hooks.aruba.model.catalog import Catalog
 from hooks.aruba.model.kind import Kind
 from hooks.aruba.model.long_form import named_references
@@ -177,6 +178,8 @@ class Player:
                 self.planned.append(step(call, Verb.DESTROY, remark=call.path.rpartition("/")[2], irreversible=lost))
             elif self._resources.last_change is not None:
                 fields = tuple(changed_values(kind, *self._resources.last_change, self._objects.names))
+                if kind.rotation and any(SETS_SECRET in message for message in messages.values()):
+                    fields += (Value(kind.rotation.field, "(hidden)", "(the value of the Secret)"),)
                 remark = "drift: somebody changed it in the cloud" if "DriftCorrected" in messages else ""
                 self.planned.append(step(call, Verb.CHANGE, fields, remark))
             else:

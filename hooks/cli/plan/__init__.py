@@ -30,6 +30,7 @@ from hooks.cli.plan.admission import admit
 from hooks.cli.plan.aruba import report
 from hooks.cli.plan.manifests import CannotPlan, checked
 from hooks.cli.plan.output import Report, as_json, as_markdown, as_text, exit_code, fitted
+from hooks.cli.plan.secrets import given_secrets, is_password, load_secrets
 from hooks.cli.shared.cloud import RetryingCloud
 from hooks.cli.shared.cluster import Cluster, add_kubeconfig, at, connection, path_name
 from hooks.cli.shared.inputs import built, named_files
@@ -119,7 +120,7 @@ def _reports(files: dict[str, Content], notes: list[str], args: Namespace) -> di
     if of_components and (lacking := missing("component")):
         raise CannotPlan(lacking)
     reports = {}
-    if GROUP in dict(found):
+    if GROUP in dict(found) or (not of_components and any(is_password(item) for _, item in given)):
         reports["aruba"] = uvloop.run(_run_aruba(given, notes, args))
     if of_components:
         reports["component"] = asyncio.run(components.run(given, [] if reports else notes, args))
@@ -167,7 +168,10 @@ async def plan_aruba(
     if delete:
         keys = objects.delete_all(manifests, namespaces)
     else:
-        keys = objects.concerned([objects.apply(item, format_time(time.now())) for item in manifests])
+        applied = [objects.apply(item, format_time(time.now())) for item in manifests]
+        secrets, followed = given_secrets(others, cluster.namespace), objects.followed_secrets()
+        keys = objects.concerned([*applied, *(key for name in secrets for key in followed.get(name, ()))])
+        notes += await load_secrets(cluster, objects, keys, secrets)
     resources = Resources(catalog, cloud.of, time)
     passed = partial(cluster.progress.count, "Passes simulated")
     planned, outcomes = await play(catalog, objects, resources, time, operator.policy(settings), keys, passed)

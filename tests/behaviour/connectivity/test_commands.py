@@ -70,6 +70,17 @@ async def test_a_plan_foresees_that_an_adopted_tunnel_refuses_a_change() -> None
         assert (codes(made)[0], "SecretMustBeConfirmed" in str(made.lines)) == (1, True), made.lines
 
 
+async def test_a_plan_shows_a_new_key_that_goes_with_another_change() -> None:
+    async with running_system() as system:
+        await kinds.active(system, "VPNTunnel")
+        secret = {"apiVersion": "v1", "kind": "Secret", "metadata": {"name": "password"}}
+        made = await plan(
+            system, kinds.subject("VPNTunnel", tags=["other"]), secret | {"stringData": {"password": "New"}}
+        )
+        [change] = made.data["changes"]
+        assert (list(change["fields"]), len(change["calls"])) == (["tags", "psk.secretFrom.secretKeyRef"], 1)
+
+
 async def test_the_probe_reports_how_a_peering_names_its_mirror(tmp_path: Path) -> None:
     cloud = Cloud(tmp_path)
 

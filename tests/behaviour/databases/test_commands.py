@@ -2,15 +2,32 @@
 
 from __future__ import annotations
 
+from base64 import b64encode
 from itertools import pairwise
+from typing import Any
 
 import pytest
 
 from hooks.aruba.engine.read.tenancy import ADOPTION_GRANTS
+from hooks.aruba.model.marks import PASSWORD
+from hooks.cli.plan.output import Report
 from tests.support import kinds
+from tests.support.adoption import with_resource_id
 from tests.support.daily import annotate
-from tests.support.databases import FLAT, by_hand, database, grant, user, with_service, word
+from tests.support.databases import (
+    FLAT,
+    allow_adoption,
+    by_hand,
+    database,
+    grant,
+    set_password,
+    until_reason,
+    user,
+    with_service,
+    word,
+)
 from tests.support.importing import imported
+from tests.support.kubernetes_faults import BEHIND_KUBE, FaultyKubernetes, refused
 from tests.support.running_system import running_system
 from tests.unit.cli.test_plan_report import codes, plan
 
@@ -52,3 +69,58 @@ async def test_a_plan_foresees_a_life_and_a_database_that_is_in_the_way() -> Non
         made = await plan(system, *items, delete=True)
         shown = " ".join(" ".join(made.lines).split())
         assert (codes(made)[0], "'theirs'" in shown, word() in shown) == (1, True, False)
+
+
+def secret(text: str, **metadata: Any) -> dict[str, Any]:
+    head = {"apiVersion": "v1", "kind": "Secret", "metadata": {"name": "password", **metadata}, "type": PASSWORD}
+    return head | {"stringData": {"password": text}}
+
+
+def password_changes(made: Report) -> list[str]:
+    shown = f"{made.lines} {made.data}"
+    assert "Canary" not in shown
+    assert b64encode(b"Canary").decode() not in shown
+    return [change["name"] for change in made.data["changes"] if "passwordFrom.secretKeyRef" in change["fields"]]
+
+
+async def test_a_plan_shows_the_passwords_that_would_be_sent() -> None:
+    async with running_system() as system:
+        await with_service(system, user(), user("second", username="second"))
+        assert codes(await plan(system, user(), secret(word(), annotations={"team": "shop"}))) == (0, 0)
+        made = await plan(system, secret(word(2)))
+        assert (codes(made), sorted(password_changes(made))) == ((0, 2), ["second", "shop"])
+        made = await plan(system, secret(f"{word(2)}\n"))
+        assert (codes(made)[0], password_changes(made), "line break" in str(made.lines)) == (1, [], True)
+        await set_password(system, word(2))  # the operator has not seen it yet
+        assert password_changes(await plan(system, user())) == ["shop"]
+
+
+async def test_a_plan_knows_that_a_new_password_ends_a_refusal() -> None:
+    async with running_system() as system:
+        await with_service(system, user())
+        await set_password(system, "weak")
+        await until_reason(system, "DBaaSUser", "ValidationFailed")
+        assert codes(await plan(system, user()))[0] == 1
+        assert codes(await plan(system, user(), secret(word(2)))) == (0, 2)
+
+
+async def test_a_plan_without_the_permission_to_read_secrets_says_what_it_cannot_know() -> None:
+    async with running_system() as system:
+        await with_service(system, user())
+        await by_hand(system, "DBaaSUser", "theirs")
+        await allow_adoption(system)
+        await system.apply(with_resource_id(user("theirs", username="theirs", passwordFrom=None), "theirs"))
+        await until_reason(system, "DBaaSUser", "Available", "theirs")
+        FaultyKubernetes(system)
+        api, refuse = system.kubernetes.app, refused(403, "Forbidden")
+
+        async def no_secrets(scope: dict[str, Any], receive: Any, send: Any) -> None:
+            await (refuse(api, scope, receive, send) if "/secrets" in scope["path"] else api(scope, receive, send))
+
+        system.net.hosts[BEHIND_KUBE] = no_secrets
+        made = await plan(system, user(), user("theirs", username="theirs"))
+        assert password_changes(made) == ["theirs"]
+        assert [note for note in made.data["notes"] if "you may not read Secret default/password" in note]
+        made = await plan(system, secret(word(2)))
+        assert (password_changes(made), made.data["notes"]) == (["shop"], [])
+        assert codes(await plan(system, secret(word()))) == (0, 0)
