@@ -114,6 +114,7 @@ def policy(settings: Settings) -> EngineSettings:
     """Returns the settings that the engine needs."""
     return EngineSettings(
         phase_timeout=settings.phase_timeout,
+        deletion_delay=settings.deletion_delay,
         create_window=settings.create_window,
         act_within=min(EngineSettings().act_within, settings.create_window / 5),
         listing_age=settings.listing_age,

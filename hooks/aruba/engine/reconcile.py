@@ -12,8 +12,8 @@ from hooks.aruba.engine.decide.assessment import assess
 from hooks.aruba.engine.decide.standing import asker
 from hooks.aruba.engine.decide.step import Step, apply_mode
 from hooks.aruba.engine.observe.attachments import with_attachments
-from hooks.aruba.engine.observe.deletion_guard import awaited_dependents, find_dependents, just_deleted
-from hooks.aruba.engine.observe.dependents import Dependents
+from hooks.aruba.engine.observe.deletion_facts import Deletion, observe_deletion
+from hooks.aruba.engine.observe.dependents import Dependents, awaited_dependents, just_deleted
 from hooks.aruba.engine.observe.detach_guard import keep_protected
 from hooks.aruba.engine.observe.diff import compare
 from hooks.aruba.engine.observe.replacement import with_replacement
@@ -105,13 +105,13 @@ async def _pass(
     observation = await with_attachments(ctx, await observe(ctx, ports.cloud, lookup), ports.cloud, lookup)
     if observation.failure is not None and observation.failure.cause is Cause.BUSY:
         return retry_cloud(observation.failure, 2)
-    dependents = awaited or await find_dependents(ctx, observation, ports, deadline)
+    deletion = Deletion(awaited) if awaited else await observe_deletion(ctx, observation, ports, deadline)
     owners = await find_owners(ctx, observation, ports.kube, deadline)
 
     diff = with_replacement(ctx, compare(ctx, observation.ready), observation.ready)
     diff = in_turn(ctx, await keep_protected(ctx, with_rotation(ctx, diff, observation.ready), ports.kube, deadline))
 
-    assessment = assess(ctx, observation, diff, dependents, owners)
+    assessment = assess(ctx, observation, diff, deletion, owners)
     step = apply_mode(assessment.decided_step, ctx)
 
     outcome = diff.failure or await act(step, assessment, ports, deadline)
@@ -140,9 +140,10 @@ async def _read(
     awaited = awaited_dependents(ctx, call.related)
     if not call.parent.metadata.deleting or ctx.previous.deletion_sent or (awaited and just_deleted(ctx)):
         return ctx, awaited
-    cluster = await read_deletion(kind, call.parent, cluster, ports.kube, deadline)
+    cluster = await read_deletion(kind, catalog, call.parent, cluster, ports.kube, deadline)
     _, shown = ctx.namespaces_used[0]
     if not (cluster.failure or cluster.crd_deleting) and same_policies(cluster.own_namespace, shown):
+        ctx.ancestors = cluster.owners
         return ctx, awaited
     ctx = build_context(kind, catalog, call, settings, ports.clock.now(), cluster)
     return ctx, awaited and awaited_dependents(ctx, call.related)

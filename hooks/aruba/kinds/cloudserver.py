@@ -162,6 +162,7 @@ CLOUD_SERVER = Kind(
     reference_checks=(ReferenceCheck("bootVolumeReference", boot_volume_must_be_bootable),),
     refusals=(Refusal(r"\bFlavorId:", flavor_of_account),),
     recreate=False,
+    stateless=True,
     cel=(("!has(self.userData) || !has(self.userDataFrom)", "set either userData or userDataFrom", ".userDataFrom"),),
     sample={
         "flavorName": "CSO2A4",

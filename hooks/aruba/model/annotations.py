@@ -68,6 +68,11 @@ ITEMS_REQUESTED = "arubacloud.com/items-requested"
 SECRET_REPLACED = "arubacloud.com/secret-replaced"  # noqa: S105 - the name of an annotation
 ALLOW_RESTORE = "arubacloud.com/allow-restore"
 OVERWRITTEN_BY = "arubacloud.com/overwritten-by"
+ALLOW_DELETE = "arubacloud.com/allow-delete"
+MOVED_FROM = "arubacloud.com/moved-from"
+MOVED_TO = "arubacloud.com/moved-to"
+HANDED_OVER = "arubacloud.com/handed-over"
+RESTORED = "arubacloud.com/restored"
 WRITTEN = (
     OWNER_REFERENCES,
     CREATE_PENDING,
@@ -85,11 +90,13 @@ WRITTEN = (
     ITEMS_REQUESTED,
     SECRET_REPLACED,
     OVERWRITTEN_BY,
+    HANDED_OVER,
+    RESTORED,
 )
 """The annotations that only the operator writes. `release` removes them."""
 KNOWN = (
     *WRITTEN,
-    *(RESOURCE_NAME, RESOURCE_ID, RECONCILE_AT, UNDELETE, ALLOW_RESTORE),
+    *(RESOURCE_NAME, RESOURCE_ID, RECONCILE_AT, UNDELETE, ALLOW_RESTORE, ALLOW_DELETE, MOVED_FROM, MOVED_TO),
     *(ADOPTION_POLICY, DELETE_POLICY, ON_EXTERNAL_DELETE, DRIFT_POLICY, MODE, SUSPEND, PROTECTION, TIMEOUT),
 )
 USER_LABEL = "arubacloud.com/uses-"

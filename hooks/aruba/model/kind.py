@@ -303,12 +303,16 @@ class Kind:
     """Fields with the time after which the resource does nothing. Then it is neither created nor corrected."""
     evidence: str = "OpenAPI"
     """What our knowledge of the kind rests on, for the table of kinds."""
+    stateless: bool = False
+    """The resource holds no data of its own, although `recreate` is False: the data of a server is on its volumes."""
 
     def __post_init__(self) -> None:
         if bool(self.output) != ("connectionSecret.name" in self.by_name and "connection" in self.status.model_fields):
             raise ValueError(f"{self.names.kind}: an Output, spec.connectionSecret and ConnectedStatus go together")
         if self.group and self.group not in GROUPS:
             raise ValueError(f"{self.names.kind}: the group {self.group} is not one of {', '.join(GROUPS)}")
+        if self.replace.fields and self.holds_data:
+            raise ValueError(f"{self.names.kind}: an edit must not replace a resource that holds data")
         self._check_fields()
 
     def _check_fields(self) -> None:
@@ -387,6 +391,16 @@ class Kind:
         if not self.collection.placeholders:
             return None
         return self.parent_field(self.collection.placeholders[-1])
+
+    @property
+    def holds_data(self) -> bool:
+        """Whether a deletion destroys what no manifest brings back: data, a key or an address."""
+        return not (self.recreate or self.stateless or self.inventory or self.overwrites)
+
+    @property
+    def may_contain_data(self) -> bool:
+        """Whether the resource holds data, or is a project, which contains resources that do."""
+        return self.holds_data or bool(self.inventory)
 
     @property
     def needs_own_consent(self) -> bool:

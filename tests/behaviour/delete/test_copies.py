@@ -212,7 +212,7 @@ async def test_a_project_keeps_its_copies_while_their_volume_cannot_go() -> None
         (volume,) = await system.resources("BlockStorage")
         stranger = await in_console(system, "Snapshot", "console", volume={"uri": volume["uri"]})
         await system.delete(*PROJECT)
-        assert f"snapshots/{stranger} without an object" in await told(system, PROJECT, "DeletionBlocked")
+        assert f"Snapshot 'console' ({stranger}) without an object" in await told(system, PROJECT, "DeletionBlocked")
         await asyncio.sleep(60)
         assert await kinds.deletes(system) == []
         await system.admin("DELETE", f"resources/{stranger}")

@@ -99,7 +99,7 @@ PLANTED = {
         "engine.act.stale:before_write", lambda *_: None, "deleted although protected", "regret project"
     ),
     "children are not deleted": Planted(
-        "engine.observe.deletion_guard:find_dependents", lambda *_: Dependents(), "not all gone", "key"
+        "engine.observe.dependents:list_dependents", lambda *_: Dependents(), "not all gone", "key"
     ),
     "users do not hold a deletion": Planted(
         "engine.decide.step:classify",

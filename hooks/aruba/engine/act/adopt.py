@@ -9,18 +9,25 @@ from __future__ import annotations
 
 from collections.abc import Mapping
 
+from hooks.aruba.engine.act.hand_over import inherited_annotations, inherited_tag, mark_predecessor
 from hooks.aruba.engine.act.outcome import Done, Outcome, patch
 from hooks.aruba.engine.decide.assessment import Assessment
+from hooks.aruba.engine.observe.observation import MaxAge
 from hooks.aruba.engine.observe.resource_owner import believed, list_others, others_tag, own_tag, owns, reported_owner
 from hooks.aruba.engine.read.others import OtherObject
+from hooks.aruba.engine.read.references import reference_uri
 from hooks.aruba.model.annotations import (
     ADOPTING,
+    INSTALLATION,
     RESOURCE_NAME,
+    RESTORED,
     Place,
     go_finalizer,
     is_copy,
+    is_owner_tag,
     mark_adopted,
     mark_adopting,
+    owner_tag,
 )
 from hooks.aruba.model.failure import Failure
 from hooks.aruba.model.live import Live
@@ -50,9 +57,48 @@ async def adopt(ctx: Assessment, ports: Ports, deadline: Deadline) -> Outcome:
     account = await ports.cloud.account(ctx.tenant, deadline)
     if isinstance(account, Failure):
         return account
-    place, tag = Place(ctx.tenant, ctx.path or "", account), own_tag(ctx, live)
-    final = withdraw if result.rival else mark_adopted(meta, live.id, place, tag)
-    return await _record(ctx, final, version, ports, deadline) or result
+    if result.rival:
+        return await _record(ctx, withdraw, version, ports, deadline) or result
+    return await _complete(ctx, live, account, version, ports, deadline)
+
+
+async def _complete(
+    ctx: Assessment, live: Live, account: str, version: str, ports: Ports, deadline: Deadline
+) -> Outcome:
+    """Records the resource on the object. In a rename, the old object learns of it first."""
+    meta = ctx.parent.metadata
+    old = ctx.move.predecessor if ctx.move.offered_id else None
+    if old is not None and (doubt := await mark_predecessor(ctx, old, ports.kube, deadline)):
+        return doubt
+    tag = own_tag(ctx, live) if old is None else inherited_tag(old)
+    final = mark_adopted(meta, live.id, Place(ctx.tenant, ctx.path or "", account), tag)
+    if str(ctx.installation):  # a restored status, which may be written at any time, names the old installation
+        final[INSTALLATION] = f"{ctx.installation} {meta.uid}"
+    if old is not None:
+        final |= inherited_annotations(ctx, old, live)
+    elif (restored := await _is_restored_login(ctx, ports, deadline)) is True:
+        final[RESTORED] = f"true {meta.uid}"
+    elif isinstance(restored, Failure):
+        return restored
+    return await _record(ctx, final, version, ports, deadline) or Done(live, created=bool(tag))
+
+
+async def _is_restored_login(ctx: Assessment, ports: Ports, deadline: Deadline) -> bool | Failure:
+    """Whether this is a user that comes back after the loss of a cluster, so that its Secret has the password to set.
+
+    A user has no tags. With the policy `always`, the sign is that an object of another cluster created its server.
+    """
+    if ctx.kind.rotation is None or ctx.kind.collection.by_name is None or ctx.kind.owner is None:
+        return False
+    if ctx.policies.restoring or ctx.policies.adoption != "always" or ctx.named_id:
+        return ctx.policies.restoring
+    [server] = ctx.references.of(ctx.kind.owner.name)
+    path, _, server_id = reference_uri(server).rpartition("/")
+    seen = await ports.cloud.get_resource(ctx.tenant, path, server_id, ctx.now - MaxAge.TO_ADOPT, deadline, proof=True)
+    if isinstance(seen, Failure):
+        return seen._replace(sent=False)
+    tags = seen.live.tags if seen.live is not None else ()
+    return server.moved_from is None and any(is_owner_tag(tag) and tag != owner_tag(server.uid) for tag in tags)
 
 
 async def _record(
@@ -66,7 +112,9 @@ async def _record(
 
 async def _find_rival(ctx: Assessment, live: Live, ports: Ports, deadline: Deadline) -> Done | KubeFailure:
     """Names another object with a better claim: one that has the resource, else the oldest that wants it."""
-    owner, outside = await reported_owner(ctx, live, ports.kube, deadline), _outside_rival(ctx, live)
+    moving = bool(ctx.move.offered_id)
+    owner = None if moving else await reported_owner(ctx, live, ports.kube, deadline)
+    outside = None if moving else _outside_rival(ctx, live)
     if owner:
         return Done(live, rival=owner)
     if outside and owner is not None:
@@ -95,6 +143,8 @@ async def _claimants(ctx: Assessment, live: Live, ports: Ports, deadline: Deadli
     others = await list_others(ctx, ports.kube, deadline)
     if isinstance(others, KubeFailure):
         return others
+    if ctx.move.offered_id and (old := ctx.move.predecessor) is not None:
+        others = [other for other in others if other.uid != old.uid]
     found = [other for other in others if owns(other, live) or _wants(other, live) or _awaits(other, live)]
     return await believed(ctx, found, live, ports.kube, deadline)
 

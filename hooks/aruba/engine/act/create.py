@@ -5,7 +5,7 @@ from __future__ import annotations
 from datetime import datetime, timedelta
 
 from hooks.aruba.engine.act import confidential, requests
-from hooks.aruba.engine.act.outcome import Done, Outcome, patch
+from hooks.aruba.engine.act.outcome import Done, Outcome, patch, patch_other
 from hooks.aruba.engine.act.retire import free_name
 from hooks.aruba.engine.decide.assessment import Assessment
 from hooks.aruba.engine.observe import consent
@@ -130,11 +130,7 @@ async def _use_consent(ctx: Assessment, ports: Ports, deadline: Deadline) -> Sta
     if (live.uid, live.id) != (shown.uid, shown.id) or consent.why_not(ctx, live):
         return Stale(f"{shown} has changed since")
     record = {OVERWRITTEN_BY: ",".join(dict.fromkeys((*consent.entries(live), consent.entry(ctx))))}
-    version = live.metadata["resourceVersion"]
-    patched = await ports.kube.patch_metadata(
-        *where, uid=live.uid, resource_version=version, annotations=record, labels={}, deadline=deadline
-    )
-    return None if isinstance(patched, Patched) else patched
+    return await patch_other(live, record, {}, ports.kube, deadline)
 
 
 async def _held(ctx: Assessment, used: set[str], ports: Ports, deadline: Deadline) -> Failure | Stale | None:

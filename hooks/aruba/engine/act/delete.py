@@ -7,14 +7,16 @@ from datetime import datetime, timedelta
 from functools import partial
 
 from hooks.aruba.engine.act import requests
-from hooks.aruba.engine.act.outcome import Done, Outcome
+from hooks.aruba.engine.act.outcome import Done, Outcome, patch, patch_other
 from hooks.aruba.engine.decide.assessment import Assessment
-from hooks.aruba.engine.observe.deletion_guard import was_found
-from hooks.aruba.engine.observe.names import holds_data, still_the_same
+from hooks.aruba.engine.decide.destruction import objections
+from hooks.aruba.engine.observe.names import still_the_same
 from hooks.aruba.engine.observe.not_found import confirm_not_found
 from hooks.aruba.engine.observe.observation import state_of
+from hooks.aruba.engine.observe.other_policies import was_found
 from hooks.aruba.engine.observe.preflight import blocked_by
 from hooks.aruba.engine.observe.resource_owner import claimed_by_other
+from hooks.aruba.engine.observe.unmanaged import find_unmanaged
 from hooks.aruba.engine.read.context import Goal
 from hooks.aruba.engine.read.others import OtherObject
 from hooks.aruba.model.annotations import DELETE_POLICY, CreateMark, go_finalizer
@@ -26,7 +28,6 @@ from hooks.aruba.model.ports import Ports
 from hooks.aruba.model.states import StateClass, States, classify_state
 from hooks.contract.controller import our_finalizer
 from hooks.meta.deadline import Deadline
-from hooks.meta.objects import Raw
 from hooks.meta.outcomes import KubeFailure, Patched, Stale
 from hooks.meta.text import some_of
 from hooks.runtime.ports import KubePort
@@ -43,6 +44,7 @@ async def delete_children(ctx: Assessment, ports: Ports, deadline: Deadline) -> 
 
     `delete-policy: orphan` is copied to all children before the first one is deleted.
     """
+    assert ctx.deletion_facts is not None, "decide deletes only what `objections` has cleared"
     orphans = ctx.goal is Goal.ORPHAN and ctx.policies.deletion == "orphan"
     unmarked = [child for child in ctx.dependents.children if orphans and child.annotation(DELETE_POLICY) != "orphan"]
     found = [one for one in ctx.dependents.children if was_found(one) and not one.annotation(DELETE_POLICY)]
@@ -69,27 +71,17 @@ async def _delete_child(child: OtherObject, kube: KubePort, deadline: Deadline) 
 async def _set_policy(
     policy: str, child: OtherObject, kube: KubePort, deadline: Deadline
 ) -> Stale | KubeFailure | None:
-    outcome = await kube.patch_metadata(
-        child.kind.names.plural,
-        child.namespace,
-        child.name,
-        uid=child.uid,
-        resource_version=str(child.metadata["resourceVersion"]),
-        annotations={DELETE_POLICY: policy},
-        labels={},
-        deadline=deadline,
-    )
-    return None if isinstance(outcome, Patched) else outcome
+    return await patch_other(child, {DELETE_POLICY: policy}, {}, kube, deadline)
 
 
 async def delete(ctx: Assessment, ports: Ports, deadline: Deadline) -> Outcome:
     """Sends the DELETE, unless another object has the resource or another resource still needs it."""
     assert ctx.observation.live is not None, "decide deletes only a resource that was seen"
     if ctx.observation.live.unremovable:
-        return await _with_its_owner(ctx, ports, deadline)
+        return _with_its_owner(ctx)
     blocked: Outcome | None = await claimed_by_other(ctx, ctx.observation.live, ports.kube, deadline)
     blocked = blocked or await blocked_by(ctx, ctx.resource_path, ports, deadline)
-    blocked = blocked or await holds_data(ctx, ctx.resource_path, ports, deadline)
+    blocked = blocked or await _last_objection(ctx, ports, deadline)
     blocked = blocked or await still_the_same(ctx, ctx.observation.live, ports, deadline)
     if blocked is not None:
         return blocked
@@ -108,18 +100,36 @@ async def delete(ctx: Assessment, ports: Ports, deadline: Deadline) -> Outcome:
     return settled or await _explain_refusal(response, ctx, ports, deadline)
 
 
-async def _owner_object(ctx: Assessment, kube: KubePort, deadline: Deadline) -> Raw | KubeFailure | None:
-    """Reads the object of the resource around this one."""
-    owner = next(iter(ctx.references.of(ctx.kind.owner.name)), None) if ctx.kind.owner else None
-    return await kube.get_object(owner.kind.names.plural, owner.namespace, owner.name, deadline) if owner else None
+async def _last_objection(ctx: Assessment, ports: Ports, deadline: Deadline) -> Failure | None:
+    """Decides once more before the DELETE, with what the resource contains now that its children are gone."""
+    facts = ctx.deletion_facts
+    assert facts is not None, "decide deletes only what `objections` has cleared"
+    if ctx.kind.holds_data:
+        itself = ctx.itself
+        itself.id = ctx.resource_path.rpartition("/")[2]  # the status may not have it yet
+        unmanaged = await find_unmanaged(ctx, [itself], ports.clock.now(), ports.cloud, deadline)
+        facts = facts._replace(unmanaged=unmanaged)
+    for text, _, reason, _, failure in objections(ctx, facts):
+        held = Failure(Cause.HELD, text, title="In the way", detail=text, reason=reason)
+        return (failure or held)._replace(text=text, sent=False)
+    return None
 
 
-async def _with_its_owner(ctx: Assessment, ports: Ports, deadline: Deadline) -> Outcome:
+async def orphan(ctx: Assessment, ports: Ports, deadline: Deadline) -> Outcome:
+    """Writes the policy of the owner on the object, as the owner's own deletion would. It so outlasts the owner."""
+    patched = await patch(ctx, ports, deadline, {DELETE_POLICY: "orphan"})
+    return Done() if isinstance(patched, Patched) else patched
+
+
+def _owner_object(ctx: Assessment) -> OtherObject | None:
+    """Returns the object of the resource around this one."""
+    return next((owner.object for owner in ctx.ancestors[-1:] if owner.object.raw is not None), None)
+
+
+def _with_its_owner(ctx: Assessment) -> Outcome:
     """A preset that the cloud never deletes alone counts as gone as soon as its owner is being deleted."""
-    raw = await _owner_object(ctx, ports.kube, deadline)
-    if isinstance(raw, KubeFailure):
-        return raw
-    if raw is None or raw["metadata"].get("deletionTimestamp"):
+    around = _owner_object(ctx)
+    if around is None or around.deleting:
         return Done(gone=True)
     owner = ctx.kind.owner.to.kind if ctx.kind.owner and ctx.kind.owner.to else "owner"
     text = f"the cloud deletes this preset only together with its {owner}. {KEEP}"
@@ -135,8 +145,8 @@ async def _give_up_default(refusal: Failure, ctx: Assessment, ports: Ports, dead
     if put is None or ctx.kind.owner is None or "default" not in refusal.text.lower():
         return None
     advised = refusal._replace(text=f"{refusal.text}. Make another one the default. {KEEP}")
-    owner = await _owner_object(ctx, ports.kube, deadline)  # without an object, its resource may well stay
-    if not isinstance(owner, dict) or not owner["metadata"].get("deletionTimestamp"):
+    owner = _owner_object(ctx)  # without an object, its resource may well stay
+    if owner is None or not owner.deleting:
         return advised
     path, _, resource_id = ctx.resource_path.rpartition("/")
     seen = await ports.cloud.get_resource(ctx.tenant, path, resource_id, ports.clock.now(), deadline, proof=True)

@@ -7,7 +7,8 @@ from types import MappingProxyType
 
 from hooks.aruba.engine.act.adopt import adopt
 from hooks.aruba.engine.act.create import create, record_intent, restore_lost_mark
-from hooks.aruba.engine.act.delete import already_released, delete, delete_children, has_go_finalizer, release
+from hooks.aruba.engine.act.delete import already_released, delete, delete_children, has_go_finalizer, orphan, release
+from hooks.aruba.engine.act.hand_over import hand_over
 from hooks.aruba.engine.act.outcome import Done, Outcome
 from hooks.aruba.engine.act.retire import retire
 from hooks.aruba.engine.act.stale import before_reply, before_write
@@ -70,6 +71,8 @@ _KUBERNETES_WRITES = MappingProxyType(
         Step.RESTORE_MARK: restore_lost_mark,
         Step.ADOPT: adopt,
         Step.DELETE_CHILDREN: delete_children,
+        Step.ORPHAN: orphan,
+        Step.HAND_OVER: hand_over,
         Step.RELEASE: release,
     }
 )

@@ -7,12 +7,14 @@ from typing import NamedTuple
 
 from hooks.aruba.engine.decide.assessment import Assessment
 from hooks.aruba.engine.read.fingerprint import Fingerprint
+from hooks.aruba.engine.read.others import OtherObject
 from hooks.aruba.model.failure import Failure
 from hooks.aruba.model.live import Live
 from hooks.aruba.model.ports import Ports
 from hooks.meta.deadline import Deadline
 from hooks.meta.outcomes import KubeFailure, Patched, Stale
 from hooks.runtime.live import patch_metadata
+from hooks.runtime.ports import KubePort
 
 
 class Done(NamedTuple):
@@ -21,13 +23,15 @@ class Done(NamedTuple):
     live: Live | None = None
     """The response to a write, or the resource to adopt."""
     gone: bool = False
-    """There was nothing left to delete."""
+    """There was nothing left to delete, or to hand over."""
     rival: str = ""
     """Another object that has, or also wants, the resource to adopt: nothing was adopted."""
     rival_yields: bool = False
     """The rival is younger and will withdraw."""
     rival_unknown: bool = False
     """The resource carries the tag of an object that is not in this cluster."""
+    created: bool = False
+    """The adopted resource counts as created by this object."""
     account: str = ""
     """The account with which the resource is about to be created, or was created."""
     secret: Fingerprint | None = None
@@ -46,3 +50,24 @@ async def patch(
 ) -> Patched | Stale | KubeFailure:
     """Patches the object's metadata, fenced by the version in the hook call or in a later response."""
     return await patch_metadata(ports.kube, ctx.kind.names.plural, ctx.parent, deadline, annotations, {}, version)
+
+
+async def patch_other(
+    other: OtherObject,
+    annotations: Mapping[str, str | None],
+    labels: Mapping[str, str | None],
+    kube: KubePort,
+    deadline: Deadline,
+) -> Stale | KubeFailure | None:
+    """Patches the metadata of another object, fenced by the version that was read."""
+    outcome = await kube.patch_metadata(
+        other.kind.names.plural,
+        other.namespace,
+        other.name,
+        uid=other.uid,
+        resource_version=str(other.metadata["resourceVersion"]),
+        annotations=annotations,
+        labels=labels,
+        deadline=deadline,
+    )
+    return None if isinstance(outcome, Patched) else outcome

@@ -5,7 +5,9 @@ from __future__ import annotations
 from collections.abc import Mapping
 from dataclasses import dataclass, field
 
+from hooks.aruba.engine.decide.destruction import Objection, objections
 from hooks.aruba.engine.decide.step import Situation, Step, classify, decide, find_violations
+from hooks.aruba.engine.observe.deletion_facts import Deletion, DeletionFacts
 from hooks.aruba.engine.observe.dependents import Dependents
 from hooks.aruba.engine.observe.diff import Diff
 from hooks.aruba.engine.observe.observation import Observation
@@ -30,6 +32,10 @@ class Assessment(Context):
     """The step that a suspended or observed object would take."""
     owners: Mapping[str, str] = field(default_factory=dict)
     """Objects of this cluster that own other resources, by the resource's ID in lower case."""
+    deletion_facts: DeletionFacts | None = None
+    """What was read for a deletion. Without it, nothing is deleted."""
+    objections: tuple[Objection, ...] = ()
+    """Why the deletion does not destroy anything now."""
 
     @property
     def owner(self) -> str:
@@ -77,11 +83,13 @@ class Assessment(Context):
 
 
 def assess(
-    ctx: Context, observation: Observation, diff: Diff, dependents: Dependents, owners: Mapping[str, str]
+    ctx: Context, observation: Observation, diff: Diff, deletion: Deletion, owners: Mapping[str, str]
 ) -> Assessment:
     """Decides the next step."""
     violations = find_violations(ctx, observation, diff)
-    situation = classify(ctx, observation, diff, violations, dependents)
+    dependents, facts = deletion
+    objected = objections(ctx, facts) if facts is not None else ()
+    situation = classify(ctx, observation, diff, violations, dependents, objected)
     return Assessment(
         **vars(ctx),
         observation=observation,
@@ -91,4 +99,6 @@ def assess(
         situation=situation,
         decided_step=decide(situation),
         owners=owners,
+        deletion_facts=facts,
+        objections=objected,
     )

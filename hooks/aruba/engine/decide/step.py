@@ -10,6 +10,7 @@ from enum import Enum, auto
 from typing import NamedTuple
 
 from hooks.aruba.engine.decide import failures
+from hooks.aruba.engine.decide.destruction import Effect, Objection
 from hooks.aruba.engine.observe.dependents import Dependents, DependentState
 from hooks.aruba.engine.observe.diff import Diff, DiffKind, PendingChange
 from hooks.aruba.engine.observe.observation import Observation, ResourceState
@@ -62,6 +63,10 @@ class Step(Enum):
     """The cloud has what the spec asks for, or the resource is gone."""
     DELETE_CHILDREN = auto()
     DELETE = auto()
+    ORPHAN = auto()
+    """Set `delete-policy: orphan` on the object, because an owner keeps its contents."""
+    HAND_OVER = auto()
+    """Leave the resource to the object that has taken it over."""
     RELEASE = auto()
     """Let Metacontroller remove its finalizer."""
     BLOCKED = auto()
@@ -168,8 +173,10 @@ def _delete(s: Situation) -> Step:
         return Step.RELEASE
     if s.dependents in (DependentState.UNKNOWN, DependentState.PROTECTED):
         return Step.WAIT
+    if s.dependents is DependentState.ORPHANED:
+        return Step.ORPHAN
     if s.dependents is DependentState.CHILDREN:
-        return Step.DELETE_CHILDREN
+        return Step.WAIT if s.resource is ResourceState.AMBIGUOUS else Step.DELETE_CHILDREN
     if s.replacement is Replacement.LEFT_OVER:
         return Step.RETIRE if s.due else Step.WAIT
     return _delete_resource(s)
@@ -193,6 +200,8 @@ def _orphan(s: Situation) -> Step:
     """Deletes the children in Kubernetes and releases the object. The cloud is not needed."""
     if s.dependents in (DependentState.UNKNOWN, DependentState.PROTECTED):
         return Step.WAIT
+    if s.dependents is DependentState.ORPHANED:
+        return Step.ORPHAN
     return Step.DELETE_CHILDREN if s.dependents is DependentState.CHILDREN else Step.RELEASE
 
 
@@ -225,10 +234,12 @@ REACHES_CLOUD = frozenset(
 
 
 def apply_mode(step: Step, ctx: Context) -> Step:
-    """Replaces a step that another installation, `suspend` or `mode: observe` forbids.
+    """Replaces a step that a hand-over, another installation, `suspend` or `mode: observe` forbids.
 
-    Only `delete-policy: orphan` passes the first two.
+    Only `delete-policy: orphan` passes another installation and `suspend`.
     """
+    if ctx.move.handed_over:
+        return Step.HAND_OVER
     requested = ctx.goal is Goal.ORPHAN and ctx.policies.deletion == "orphan"
     if requested or ctx.goal is Goal.RELEASE:
         return step
@@ -237,7 +248,8 @@ def apply_mode(step: Step, ctx: Context) -> Step:
     if ctx.policies.suspended:
         return Step.SUSPEND
     adopts_by_name = step is Step.ADOPT and not ctx.named_id
-    return Step.DRY_RUN if ctx.policies.observing and (step in REACHES_CLOUD or adopts_by_name) else step
+    held_back = step in REACHES_CLOUD or step is Step.ORPHAN or adopts_by_name
+    return Step.DRY_RUN if ctx.policies.observing and held_back else step
 
 
 def find_violations(ctx: Context, observation: Observation, diff: Diff) -> tuple[Violation, ...]:
@@ -285,7 +297,12 @@ def _still_reported(ctx: Context) -> bool:
 
 
 def classify(
-    ctx: Context, observation: Observation, diff: Diff, violations: tuple[Violation, ...], dependents: Dependents
+    ctx: Context,
+    observation: Observation,
+    diff: Diff,
+    violations: tuple[Violation, ...],
+    dependents: Dependents,
+    objections: tuple[Objection, ...] = (),
 ) -> Situation:
     """Reduces everything that the pass knows to the enums that decide the step."""
     waits = ReferenceState.WAITING if ctx.references.waits else ReferenceState.READY
@@ -296,13 +313,19 @@ def classify(
         resource=observation.state,
         mark=ctx.mark,
         diff=diff.kind,
-        dependents=dependents.state,
+        dependents=_dependent_state(dependents, objections),
         history=ctx.history,
         due=ctx.retry_due if ctx.left_over else _due(ctx, observation, diff.changes),
         overdue=ctx.overdue,
         recreates_lost=ctx.recreates_lost,
         replacement=_replacement(ctx, diff),
     )
+
+
+def _dependent_state(dependents: Dependents, objections: tuple[Objection, ...]) -> DependentState:
+    if not objections:
+        return dependents.state
+    return DependentState.ORPHANED if objections[0].effect is Effect.ORPHAN else DependentState.PROTECTED
 
 
 def _replacement(ctx: Context, diff: Diff) -> Replacement:

@@ -12,7 +12,7 @@ from hooks.aruba.engine.read.context import Context
 from hooks.aruba.engine.read.status import recorded_parents
 from hooks.aruba.engine.read.tenancy import ADOPTION_GRANTS, NOT_PERMITTED
 from hooks.aruba.engine.read.validation import Violation
-from hooks.aruba.model.annotations import CREATED_ID, DELETE_POLICY, RESOURCE_ID, RESOURCE_NAME, owner_tag
+from hooks.aruba.model.annotations import CREATED_ID, DELETE_POLICY, MOVED_FROM, RESOURCE_ID, RESOURCE_NAME, owner_tag
 from hooks.aruba.model.live import Live
 
 
@@ -21,7 +21,12 @@ def within_scope(ctx: Context, found: Observation) -> Observation:
     live = found.live
     if live is None:
         return found
-    if _is_proven(ctx, live) or _is_below_own_parent(ctx, found, live) or may_adopt(ctx, live.id):
+    if (
+        _is_proven(ctx, live)
+        or _is_offered(ctx, live)
+        or _is_below_own_parent(ctx, found, live)
+        or may_adopt(ctx, live.id)
+    ):
         return found._replace(
             candidates=tuple(one for one in found.candidates if one == live.id or may_adopt(ctx, one)),
             namesakes=found.namesakes and tuple(row for row in found.namesakes if may_adopt(ctx, row.id)),
@@ -44,6 +49,12 @@ def _is_proven(ctx: Context, live: Live) -> bool:
     )
 
 
+def _is_offered(ctx: Context, live: Live) -> bool:
+    """Whether the status of the old object of a rename has the resource. Objects of one Namespace trust each other."""
+    old = ctx.move.predecessor
+    return old is not None and old.namespace == ctx.parent.metadata.namespace and old.id.lower() == live.id.lower()
+
+
 def _is_below_own_parent(ctx: Context, found: Observation, live: Live) -> bool:
     """Without tags, the proof is the right to refer to the parent. Only then does the status get the parent's ID."""
     if ctx.kind.collection.by_name is None:
@@ -55,10 +66,12 @@ def _is_below_own_parent(ctx: Context, found: Observation, live: Live) -> bool:
 
 def not_allowed(ctx: Context) -> Observation:
     """Returns the refusal, which says nothing about the resource."""
+    namespace = ctx.parent.metadata.namespace
     if ctx.previous.resource_id not in ("", ctx.previous.id_of("resourceID")):
         what, step = f"the annotation {CREATED_ID} names a resource without this object's tag", "remove the annotation"
-    elif ctx.named_id:
-        what, step = f"the annotation {RESOURCE_ID} asks for an existing resource", "remove the annotation"
+    elif ctx.named_id or ctx.move.offered_id:
+        annotation = MOVED_FROM if ctx.move.offered_id else RESOURCE_ID
+        what, step = f"the annotation {annotation} asks for an existing resource", "remove the annotation"
     elif ctx.kind.collection.cloud_names:
         what = "a resource without tags may be this object's"
         step = f"set {DELETE_POLICY}: orphan and delete the object"
@@ -66,11 +79,18 @@ def not_allowed(ctx: Context) -> Observation:
         what = "a resource with this name already exists"
         step = f"choose another metadata.name or set the annotation {RESOURCE_NAME}"
         step = f"change spec.{by_name.field}" if (by_name := ctx.kind.collection.by_name) else step
-    allow = f"add the ID of the project to the annotation {ADOPTION_GRANTS} of the Namespace"
+    project = ctx.kind.collection.ids(ctx.path or "").get("project", "PROJECT_ID")
+    allow = (
+        f"add the ID of the project to the annotation {ADOPTION_GRANTS} of the Namespace "
+        f"(kubectl annotate namespace {namespace} {ADOPTION_GRANTS}={project})"
+    )
     if ctx.settings.adoption == "none":
         allow = "change the setting adoption-scope"
+    rename = f"If this is the new name of another object, set {MOVED_FROM} to the old name. " * (
+        not ctx.move.predecessor
+    )
     text = (
-        f"{what}, and Namespace {ctx.parent.metadata.namespace} may not adopt it: {step}, or ask a cluster "
-        f"administrator to {allow}"
+        f"{what}, and Namespace {namespace} may not adopt it. {rename}To adopt it, ask a cluster administrator to "
+        f"{allow}. Only for a new, empty resource, {step}"
     )
     return Observation(ResourceState.NOT_OURS, violation=Violation("AdoptionMustBeAllowed", text, "AdoptionNotAllowed"))

@@ -2,10 +2,11 @@
 
 from __future__ import annotations
 
+from collections.abc import Sequence
 from enum import Enum, auto
 from typing import NamedTuple
 
-from hooks.aruba.engine.read.context import Context
+from hooks.aruba.engine.read.context import Context, Goal
 from hooks.aruba.engine.read.others import OtherObject, other_object
 from hooks.aruba.engine.read.users import objects_of
 from hooks.aruba.model.annotations import OWNER_LABEL, user_label
@@ -13,9 +14,15 @@ from hooks.aruba.model.catalog import refers
 from hooks.aruba.model.phases import GROUP
 from hooks.contract.controller import our_finalizer
 from hooks.contract.requests import Related
+from hooks.meta.conditions import condition_of
 from hooks.meta.deadline import Deadline
+from hooks.meta.objects import Raw
 from hooks.meta.outcomes import KubeFailure
 from hooks.runtime.ports import KubePort
+from hooks.runtime.requeue import MAX_WAIT
+
+OWNERS_PER_LIST = 40
+"""How many owners one label selector names, since it is part of a URL."""
 
 
 class DependentState(Enum):
@@ -27,7 +34,9 @@ class DependentState(Enum):
     IN_USE = auto()
     """Other objects refer to it."""
     PROTECTED = auto()
-    """A policy forbids the deletion, of the object or of a dependent."""
+    """The deletion must wait, for a person or for the other changes of the same commit."""
+    ORPHANED = auto()
+    """An owner keeps its resource with all that is in it, so this one stays too."""
     UNKNOWN = auto()
     """The dependents could not be listed."""
 
@@ -39,16 +48,12 @@ class Dependents(NamedTuple):
     users: tuple[OtherObject, ...] = ()
     outside_users: tuple[OtherObject, ...] = ()
     """Users that are not deleted together with this object."""
-    blockers: tuple[str, ...] = ()
-    """One sentence for each policy that forbids the deletion."""
     failure: KubeFailure | None = None
 
     @property
     def state(self) -> DependentState:
         if self.failure is not None:
             return DependentState.UNKNOWN
-        if self.blockers:
-            return DependentState.PROTECTED
         if self.outside_users:
             return DependentState.IN_USE
         if self.children:
@@ -79,7 +84,33 @@ def _has_finalizer(child: OtherObject) -> bool:
     return not child.id or our_finalizer(child.kind.names.plural, GROUP) in finalizers
 
 
-def shown_dependents(ctx: Context, related: Related) -> Dependents:
+def cascade_started(status: Raw) -> bool:
+    """Whether the object with this status has begun to delete its children."""
+    return bool(condition_of(status, "Ready").get("reason") == "ChildrenExist")
+
+
+def just_deleted(ctx: Context) -> bool:
+    """Whether a deletion that only waits may leave it to a later pass to notice that the CRD is being deleted too."""
+    began = ctx.parent.metadata.deletionTimestamp or ctx.now
+    return (ctx.now - began).total_seconds() < MAX_WAIT
+
+
+def awaited_dependents(ctx: Context, related: Related) -> Dependents | None:
+    """Returns the dependents in the hook call if the deletion can only wait for them, so that it needs no live read.
+
+    Each change of a dependent starts another pass. After the timeout the hook call is no longer trusted.
+    """
+    unusual = (
+        ctx.goal_failure or ctx.policies.protected or ctx.tenant_violations or ctx.overdue or ctx.reconcile_requested
+    )
+    if ctx.goal is not Goal.DELETE or ctx.previous.deletion_sent or unusual:
+        return None
+    shown = _shown_dependents(ctx, related)
+    under_way = shown.children and cascade_started(ctx.previous.raw) and not shown.next_children()
+    return shown if shown.outside_users or under_way else None
+
+
+def _shown_dependents(ctx: Context, related: Related) -> Dependents:
     """Returns the dependents in the hook call, which may show an older state."""
     children = [other for child in ctx.catalog.children(ctx.kind) for other in objects_of(child, related)]
     users = [other for user in ctx.catalog.users(ctx.kind) for other in objects_of(user, related)]
@@ -112,3 +143,38 @@ def _confirmed(ctx: Context, children: list[OtherObject], users: list[OtherObjec
     using = sorted(filter(ctx.relatives.is_user, users), key=str)
     outside = tuple(user for user in using if user.kind in ctx.catalog.outside_users(ctx.kind))
     return Dependents(tuple(owned), tuple(using), outside)
+
+
+async def list_descendants(
+    ctx: Context, children: Sequence[OtherObject], kube: KubePort, deadline: Deadline
+) -> list[OtherObject] | KubeFailure:
+    """Lists the whole subtree live, as far as its objects may hold the deletion."""
+    found: list[OtherObject] = []
+    level = list(filter(ctx.relatives.holds, children))
+    while level:
+        found += level
+        below = await _children_of(ctx, level, kube, deadline)
+        if isinstance(below, KubeFailure):
+            return below
+        level = below
+    return found
+
+
+async def _children_of(
+    ctx: Context, level: list[OtherObject], kube: KubePort, deadline: Deadline
+) -> list[OtherObject] | KubeFailure:
+    """Lists the children of these objects that may hold their deletion."""
+    below: list[OtherObject] = []
+    for kind in {other.kind.names.kind: other.kind for other in level}.values():
+        owners = {other.uid: other for other in level if other.kind is kind}
+        for child in ctx.catalog.children(kind):
+            for start in range(0, len(owners), OWNERS_PER_LIST):
+                some = list(owners.values())[start : start + OWNERS_PER_LIST]
+                selector = f"{OWNER_LABEL}{kind.names.singular} in ({','.join(owner.uid for owner in some)})"
+                listed = await kube.list_objects(child.names.plural, selector, deadline)
+                if isinstance(listed, KubeFailure):
+                    return listed
+                found = [other_object(child, raw) for raw in listed]
+                families = [ctx.relatives.of(owner) for owner in some]
+                below += [o for o in found if any(family.is_child(o) and family.holds(o) for family in families)]
+    return below

@@ -2,8 +2,8 @@
 
 from __future__ import annotations
 
-from hooks.aruba.engine.observe.deletion_guard import UNPROTECT, namespaces_of, policies_of
 from hooks.aruba.engine.observe.diff import Diff, PendingChange
+from hooks.aruba.engine.observe.other_policies import UNPROTECT, namespaces_of, policies_of
 from hooks.aruba.engine.observe.values import digest
 from hooks.aruba.engine.read.context import Context
 from hooks.aruba.engine.read.others import OtherObject, other_object

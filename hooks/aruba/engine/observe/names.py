@@ -5,7 +5,7 @@ from __future__ import annotations
 from hooks.aruba.engine.observe.resource_owner import list_others
 from hooks.aruba.engine.read.context import Context
 from hooks.aruba.engine.read.others import OtherObject
-from hooks.aruba.model.annotations import CREATE_PENDING, DELETE_POLICY, REQUESTED
+from hooks.aruba.model.annotations import CREATE_PENDING, REQUESTED
 from hooks.aruba.model.by_name import unstamped
 from hooks.aruba.model.failure import Cause, Failure
 from hooks.aruba.model.fields import raw_at
@@ -14,7 +14,6 @@ from hooks.aruba.model.long_form import long_form
 from hooks.aruba.model.ports import Ports
 from hooks.meta.deadline import Deadline
 from hooks.meta.outcomes import KubeFailure, Stale
-from hooks.meta.text import some_of
 from hooks.meta.times import format_time
 
 
@@ -31,7 +30,7 @@ async def name_taken(ctx: Context, path: str, ports: Ports, deadline: Deadline) 
     seen = await ports.cloud.get_resource(ctx.tenant, path, name, ports.clock.now(), deadline, proof=True)
     if isinstance(seen, Failure):
         return seen._replace(sent=False)
-    return _held(f"{seen.live.name!r} already exists in the cloud: {step}", "AlreadyExists") if seen.live else None
+    return _held(f"{name!r} has just appeared in the cloud", "AlreadyExists") if seen.live else None
 
 
 def _goes_first(other: OtherObject, ctx: Context, path: str, name: str) -> bool:
@@ -57,31 +56,6 @@ async def still_the_same(ctx: Context, live: Live, ports: Ports, deadline: Deadl
     if isinstance(seen, Failure):
         return seen._replace(sent=False)
     return None if seen.live else Stale("the resource has just been deleted")
-
-
-async def holds_data(ctx: Context, item: str, ports: Ports, deadline: Deadline) -> Failure | None:
-    """Before a DELETE, when the children are gone: checks for data that the cloud would delete along, unasked.
-
-    It is said to refuse while keys exist. But that rests on one report, so no policy skips the check for them.
-    """
-    for child in ctx.catalog.children(ctx.kind):
-        way_out = f"set the annotation {DELETE_POLICY}: delete on this object to delete all data in it"
-        if child.collection.tag_in_name:
-            way_out = f"set the annotation {DELETE_POLICY}: orphan on this object to keep them"
-        elif ctx.policies.own_deletion == "delete":
-            continue
-        if child.collection.flat and not child.recreate:
-            word = child.collection.name
-            found = await ports.cloud.list_resources(
-                ctx.tenant, f"{item}/{word}", ports.clock.now(), deadline, proof=True
-            )
-            if isinstance(found, Failure):
-                return found._replace(text=f"cannot list its {word}: {found.text}. Or {way_out}", sent=False)
-            rows = [row for row in found.rows if row.state.lower() != "deleted"]
-            if rows or not found.complete:
-                names = some_of([repr(row.get("name")) for row in rows]) or "the list is incomplete"
-                return _held(f"it has {word} without an object ({names}): {way_out}", f"{word.capitalize()}Exist")
-    return None
 
 
 def _held(text: str, reason: str) -> Failure:

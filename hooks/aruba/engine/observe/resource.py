@@ -13,14 +13,16 @@ from hooks.aruba.engine.observe.adoption_scope import within_scope
 from hooks.aruba.engine.observe.freshness import TOGETHER, fresh_since_by_id, fresh_since_by_tag, may_predate_active
 from hooks.aruba.engine.observe.not_found import confirm_not_found, deletion_accepted
 from hooks.aruba.engine.observe.observation import MaxAge, Observation, ResourceState, state_of
+from hooks.aruba.engine.observe.predecessor import find_offered, missing_predecessor
 from hooks.aruba.engine.observe.preflight import check_neighbours
-from hooks.aruba.engine.observe.resource_owner import Whose, from_lost_request, is_namesake, whose
+from hooks.aruba.engine.observe.resource_owner import Whose, from_lost_request, is_namesake, of_another_source, whose
 from hooks.aruba.engine.read.context import Context, Goal
 from hooks.aruba.engine.read.status import History, Origin
 from hooks.aruba.model.annotations import (
     CREATED_ID,
     RESOURCE_TENANT,
     CreateMark,
+    is_copy,
     is_owner_tag,
     owner_tag,
     recorded_value,
@@ -34,6 +36,7 @@ from hooks.aruba.model.ports import CloudPort
 from hooks.aruba.model.states import StateClass
 from hooks.aruba.model.wire import Listing, Reading
 from hooks.meta.deadline import Deadline
+from hooks.meta.times import parse_time
 
 DELETE_VISIBLE_AFTER = timedelta(seconds=60)
 """How long a resource may look unchanged after the cloud accepted its DELETE. Then the DELETE is sent again."""
@@ -59,6 +62,10 @@ async def _look_up(ctx: Context, cloud: CloudPort, deadline: Deadline) -> Observ
         return Observation(ResourceState.NOT_CHECKED)
     if ctx.tenant_violations:  # only a deletion gets here
         return Observation(ResourceState.NOT_CHECKED if _may_exist(ctx) else ResourceState.GONE)
+    if ctx.move.offered_id:
+        return (
+            await find_offered(ctx, ctx.path, cloud, deadline) if ctx.path else Observation(ResourceState.NOT_CHECKED)
+        )
     never_sent = ctx.mark in NOT_SENT and ctx.history in (History.NEW, History.INTENT_RECORDED)
     if ctx.adopts_id and ctx.path is not None and never_sent and (ctx.goal is Goal.KEEP or _left_by_go_operator(ctx)):
         return await find_named(ctx, ctx.path, ctx.adopts_id, cloud, deadline)
@@ -95,6 +102,8 @@ def _must_wait(ctx: Context) -> bool:
     needs the recorded tenant, because the one in the spec may be wrong.
     """
     if ctx.goal in (Goal.RELEASE, Goal.ORPHAN) or ctx.policies.suspended or ctx.history is History.DELETED:
+        return True
+    if ctx.move.handed_over:
         return True
     if ctx.goal is not Goal.KEEP or ctx.mark is CreateMark.REFUSED:
         return False
@@ -279,19 +288,20 @@ async def _by_tag(ctx: Context, path: str, cloud: CloudPort, deadline: Deadline)
         doubt = await confirm_not_found(ctx, cloud, "", listing.started, deadline)
         if doubt is not None:
             return Observation(ResourceState.UNREACHABLE, failure=doubt)
-    return await check_neighbours(ctx, path, listing.rows, cloud, deadline) or Observation(ResourceState.GONE)
+    obstacle = missing_predecessor(ctx) or await check_neighbours(ctx, path, listing.rows, cloud, deadline)
+    return obstacle or Observation(ResourceState.GONE)
 
 
 def _near(ctx: Context, listing: Listing) -> Sequence[Live]:
     """Returns the rows that `whose` may count as this object's."""
-    words = ctx.previous.resource_id.lower(), ctx.name, ctx.owner_tag
+    words = ctx.previous.resource_id.lower(), *ctx.names, ctx.owner_tag
     return listing.rows if ctx.kind.collection.cloud_names else listing.about(*words)
 
 
 def _from_namesakes(ctx: Context, rows: list[Live]) -> Observation | None:
     """Considers resources of the same name: before the first attempt, or if the Go operator may have created one."""
-    named = (row for row in rows if row.name == ctx.name or _of_earlier_object(ctx, row))
-    namesakes = [row for row in named if not ctx.previous.is_replaced(row.id)]
+    named = (row for row in rows if row.name in ctx.names or _of_earlier_object(ctx, row))
+    namesakes = [row for row in named if not ctx.previous.is_replaced(row.id)] or _of_lost_cluster(ctx, rows)
     if namesakes and from_lost_request(ctx, namesakes[0]):  # the adoption checks that no other object has it
         return Observation(ResourceState.ADOPTABLE, namesakes[0])
     if namesakes and ctx.kind.collection.by_name and ctx.goal is Goal.KEEP:
@@ -308,6 +318,19 @@ def _of_earlier_object(ctx: Context, row: Live) -> bool:
     """Where the cloud chooses the names, a restored manifest knows its resource by the ID or the tag."""
     made = ctx.parent.metadata.annotations.get(CREATED_ID, "").partition(" ")[0]
     return ctx.kind.collection.cloud_names and (made == row.id != "" or owner_tag(ctx.earlier_uid) in row.tags)
+
+
+def _of_lost_cluster(ctx: Context, rows: list[Live]) -> list[Live]:
+    """Where the cloud chooses the names, a manifest from Git has only its source to find its copy by.
+
+    In a restore, it considers the copies that are older than the object of the source.
+    """
+    sources = ctx.references.of(ctx.kind.source.name) if ctx.kind.source and ctx.kind.collection.cloud_names else ()
+    since = parse_time(sources[0].metadata.get("creationTimestamp")) if sources else None
+    if since is None or ctx.policies.adoption != "always" or is_copy(ctx.parent.metadata) or ctx.earlier_uid:
+        return []
+    older = (row for row in rows if (parse_time(row.meta("creationDate")) or since) < since)
+    return [row for row in older if not of_another_source(ctx, row)]
 
 
 def _from_tagged(ctx: Context, rows: list[Live]) -> Observation | None:

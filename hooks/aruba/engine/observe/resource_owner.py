@@ -14,9 +14,10 @@ from enum import Enum, auto
 from hooks.aruba.engine.observe.observation import Observation, ResourceState
 from hooks.aruba.engine.read.context import Context, Goal
 from hooks.aruba.engine.read.others import OtherObject, other_object
-from hooks.aruba.engine.read.status import Origin
+from hooks.aruba.engine.read.status import CREATED, Origin
 from hooks.aruba.engine.read.tenancy import Namespace
 from hooks.aruba.model.annotations import (
+    CREATED_ID,
     DELETE_POLICY,
     OWNER_TAG,
     RESOURCE_ID,
@@ -101,9 +102,17 @@ def from_lost_request(ctx: Context, live: Live) -> bool:
 
 def own_tag(ctx: Context, live: Live) -> str:
     """Returns the tag under which an adoption counts as a creation. Data that a person may have made never does."""
-    if from_lost_request(ctx, live) and ctx.kind.recreate:
-        return ctx.owner_tag
-    return proven_tag(ctx.parent.metadata, live.tags)
+    meta = ctx.parent.metadata
+    restored = ctx.policies.restoring and not ctx.named_id
+    if ctx.kind.collection.by_name is None:
+        return proven_tag(meta, live.tags) or (others_tag(ctx, live) if restored else "")
+    if from_lost_request(ctx, live):
+        return ctx.owner_tag if ctx.kind.recreate else ""
+    # There is no tag. The ID in a saved object has the time of the creation; Git has only the manifest.
+    saved = meta.annotations.get(CREATED_ID, "").partition(" ")[0] == live.id
+    owners = ctx.references.of(ctx.kind.owner.name) if ctx.kind.owner is not None else ()
+    in_own_server = all(owner.status.get("origin") == CREATED for owner in owners)
+    return ctx.owner_tag if saved or (restored and (in_own_server or not ctx.kind.holds_data)) else ""
 
 
 def _made_during_attempt(ctx: Context, live: Live) -> bool:
@@ -263,8 +272,10 @@ def owns(other: OtherObject, live: Live) -> bool:
 
     After the loss of a status, the annotation resource-id counts if the operator itself completed the adoption.
     """
+    if other.handed_over:
+        return False
     adopted = other.annotation(RESOURCE_ID).strip() if other.recorded(RESOURCE_PATH) is not None else ""
     tag = other.recorded(OWNER_TAG) or owner_tag(other.uid)
     if other.kind.collection.by_name and other.id == live.name:  # it has just created a resource with this name
         return True
-    return tag in live.tags or (other.id or adopted).lower() == live.id.lower()
+    return tag in live.tags or (other.id or other.recorded(CREATED_ID) or adopted).lower() == live.id.lower()

@@ -10,6 +10,8 @@ from collections.abc import Iterator, Mapping
 from types import MappingProxyType
 from typing import Any, NamedTuple
 
+from hooks.aruba.engine.read.moves import Move, follow_references, merged, read_move
+from hooks.aruba.engine.read.owners import Owner, read_owners
 from hooks.aruba.engine.read.policies import EngineSettings, own_deletion_policy
 from hooks.aruba.engine.read.references import in_long_form, spec_tenant
 from hooks.aruba.engine.read.secrets import Given, read_rotating
@@ -49,6 +51,11 @@ class Cluster(NamedTuple):
     """Why the policies of a deletion are unknown: nothing may be deleted yet."""
     secret: Given = Given()
     """The version of the Secret whose changes the resource follows."""
+    move: Move = Move()
+    successors: Mapping[str, Mapping[str, Raw]] = NOTHING
+    """The new objects of referenced ones that were renamed, under their old names."""
+    owners: tuple[Owner, ...] = ()
+    """The objects above this one, if it is being deleted."""
 
 
 NOT_READ = Cluster()
@@ -69,22 +76,49 @@ async def read_cluster(
     secret = await read_rotating(kind, call.parent, kube, deadline)
     if secret.failure:
         return secret.failure
-    known = Cluster(namespaces, installation=Installation(settings.cluster_name, cluster), secret=secret)
-    fields, deleting = omitted(kind, call.parent.spec), call.finalizing and call.parent.metadata.deleting
-    needed = set(_needed(kind, catalog, call.parent, settings)) if deleting else set()
-    if not (needed if deleting else fields):
+    move = await read_move(kind, call.parent, settings, kube, deadline)
+    if isinstance(move, KubeFailure):
+        return move
+    known = Cluster(namespaces, installation=Installation(settings.cluster_name, cluster), secret=secret, move=move)
+    if not (call.finalizing and call.parent.metadata.deleting):
+        return await _read_references(kind, catalog, call, settings, known, kube, deadline)
+    needed = set(_needed(kind, catalog, call.parent, settings))
+    if not needed:
         return known
     parent = in_long_form(kind, catalog, call.parent, permitted_objects(kind, call.parent, call.related, namespaces))
-    if deleting:
-        return known._replace(references=await _lost_references(kind, catalog, parent, needed, kube, deadline))
+    return known._replace(references=await _lost_references(kind, catalog, parent, needed, kube, deadline))
+
+
+async def _read_references(
+    kind: Kind,
+    catalog: Catalog,
+    call: SyncCall,
+    settings: EngineSettings,
+    known: Cluster,
+    kube: KubePort,
+    deadline: Deadline,
+) -> Cluster | KubeFailure:
+    """Adds the referenced objects that the hook call lacks: those that were renamed, and the inherited ones."""
+    renamed = await follow_references(kind, catalog, call.parent, kind.by_name, call.related, kube, deadline)
+    if isinstance(renamed, KubeFailure):
+        return renamed
+    fields = omitted(kind, call.parent.spec)
+    if not fields:
+        return known._replace(successors=renamed)
+    shown = permitted_objects(kind, call.parent, merged(call.related, renamed), known.namespaces)
+    parent = in_long_form(kind, catalog, call.parent, shown)
     inherited = await _inherited(kind, catalog, parent, fields, kube, deadline)
     if isinstance(inherited, KubeFailure):
         return inherited
-    if inherited and settings.requires_grants:  # they may be in yet another Namespace
-        namespaces = await read_namespaces(kind, call.model_copy(update={"parent": parent}), settings, kube, deadline)
-    if isinstance(namespaces, KubeFailure):
-        return namespaces
-    return known._replace(namespaces=namespaces, inherited=inherited)
+    more = await follow_references(kind, catalog, parent, [field.name for field in fields], inherited, kube, deadline)
+    if isinstance(more, KubeFailure):
+        return more
+    known = known._replace(inherited=inherited, successors=merged(renamed, more))
+    if not (inherited and settings.requires_grants):
+        return known
+    # Inherited references may lead to yet another Namespace.
+    namespaces = await read_namespaces(kind, call.model_copy(update={"parent": parent}), settings, kube, deadline)
+    return namespaces if isinstance(namespaces, KubeFailure) else known._replace(namespaces=namespaces)
 
 
 async def _inherited(
@@ -100,11 +134,23 @@ async def _inherited(
     return found
 
 
-async def read_deletion(kind: Kind, parent: Parent, known: Cluster, kube: KubePort, deadline: Deadline) -> Cluster:
-    """Reads whether the CRD is being deleted too, and the policies of the Namespace.
+async def read_deletion(
+    kind: Kind, catalog: Catalog, parent: Parent, known: Cluster, kube: KubePort, deadline: Deadline
+) -> Cluster:
+    """Reads whether the CRD is being deleted too, and the policies of the Namespace and of the owners.
 
     `delete-policy: orphan` on the object is the way out of every failure, so it depends on as few reads as possible.
     """
+    known = await _read_policies(kind, parent, known, kube, deadline)
+    if known.failure or known.crd_deleting or known.move.handed_over:
+        return known
+    owners = await read_owners(kind, catalog, parent, known.own_namespace, kube, deadline)
+    if not isinstance(owners, KubeFailure):
+        return known._replace(owners=owners)
+    return known if own_deletion_policy(parent.metadata) == "orphan" else known._replace(failure=owners)
+
+
+async def _read_policies(kind: Kind, parent: Parent, known: Cluster, kube: KubePort, deadline: Deadline) -> Cluster:
     own = own_deletion_policy(parent.metadata)
     if own != "delete":
         deleting = await kube.crd_deleting(kind.names.plural, deadline)

@@ -10,7 +10,9 @@ from hooks.aruba.engine.read import tenancy
 from hooks.aruba.engine.read.cluster import NOT_READ, Cluster
 from hooks.aruba.engine.read.location import collection_path, resource_tenant
 from hooks.aruba.engine.read.metadata import Claim, ownership_claim
+from hooks.aruba.engine.read.moves import Move, merged
 from hooks.aruba.engine.read.others import OtherObject
+from hooks.aruba.engine.read.owners import Owner
 from hooks.aruba.engine.read.policies import (
     EngineSettings,
     Policies,
@@ -39,6 +41,7 @@ from hooks.aruba.model.annotations import (
     NOTHING_PENDING,
     ON_EXTERNAL_DELETE,
     REQUESTED,
+    RESOURCE_NAME,
     CreateAttempt,
     CreateMark,
     create_attempt,
@@ -52,6 +55,7 @@ from hooks.aruba.model.catalog import Catalog
 from hooks.aruba.model.fields import value_at
 from hooks.aruba.model.installation import Installation
 from hooks.aruba.model.kind import Kind
+from hooks.aruba.model.moves import moved_from
 from hooks.aruba.model.replaced import Replaced
 from hooks.contract.requests import Parent, Related, SyncCall
 from hooks.meta.objects import Raw
@@ -118,6 +122,9 @@ class Context:
     _: KW_ONLY
     secret: Given = Given()  # noqa: RUF009 - a tuple cannot change
     """The version of the Secret whose changes the resource follows."""
+    move: Move = Move()  # noqa: RUF009 - a tuple cannot change
+    ancestors: tuple[Owner, ...] = ()
+    """The owners of an object that is being deleted, the outermost one first."""
     shows_last_reply: bool = False
     """Whether the status is known to be the current one, without a live read."""
     keeps_changing: bool = False
@@ -220,6 +227,20 @@ class Context:
         return unstamped(self.previous.resource_id) or sent or self.references.name(self.kind)
 
     @property
+    def names(self) -> tuple[str, ...]:
+        """The names under which the resource may exist already. A rename does not change the name in the cloud."""
+        meta, collection = self.parent.metadata, self.kind.collection
+        earlier = None if collection.by_name or meta.annotations.get(RESOURCE_NAME) else moved_from(meta)
+        return (self.name, earlier.name) if earlier else (self.name,)
+
+    @property
+    def itself(self) -> OtherObject:
+        """This object, in the form that other objects have."""
+        meta = self.parent.metadata
+        raw = {"metadata": meta.model_dump(mode="json"), "spec": self.parent.spec, "status": self.previous.raw}
+        return OtherObject(self.kind, meta.namespace or "", meta.name, raw)
+
+    @property
     def owner_tag(self) -> str:
         """The tag of this object's resource."""
         return tag_of(self.parent.metadata)
@@ -248,11 +269,14 @@ def build_context(
     shown = _shown(kind, parent, call.related, cluster)
     references = resolve_references(kind, catalog, parent, shown, cluster.installation)
     tenant = resource_tenant(parent, previous, mark, tenancy.named_tenant(parent, references))
-    itself = OtherObject(kind, meta.namespace or "", meta.name, {"status": parent.status})
+    itself = OtherObject(
+        kind, meta.namespace or "", meta.name, {"metadata": {"annotations": meta.annotations}, "status": parent.status}
+    )
     relatives = Relatives(itself, tenant, settings, tenancy.Namespace(_namespace(call, cluster)).grants)
     users = shown_users(relatives, catalog, call.related)
     broken = tenancy.check_tenancy(kind, parent, references, tenant, settings, cluster.namespaces)
-    exists = previous.resource_id or (named_resource_id(meta) and not previous.is_replaced(named_resource_id(meta)))
+    named = named_resource_id(meta) and not previous.is_replaced(named_resource_id(meta))
+    exists = previous.resource_id or named or cluster.move.offered_id
     # With the policy same-tenant, `check_tenancy` already reports a reference to another tenant.
     shared = [name for name in SAME_VALUES if name != "tenant" or settings.references != tenancy.SAME_TENANT]
     return Context(
@@ -261,7 +285,7 @@ def build_context(
         parent=call.parent,
         settings=settings,
         now=now,
-        goal=decide_goal(call, policies, origin, cluster.crd_deleting),
+        goal=decide_goal(call, policies, origin, cluster.crd_deleting, cluster.move.handed_over),
         goal_failure=cluster.failure,
         policies=policies,
         previous=previous,
@@ -285,6 +309,8 @@ def build_context(
         create_violations=() if exists else check_create(kind, parent, references) + passed(kind, references, now),
         reconcile_requested=requested,
         secret=cluster.secret,
+        move=cluster.move,
+        ancestors=cluster.owners,
         timeout=policies.timeout or settings.phase_timeout,
         namespaces_used=(
             (meta.namespace or "", _namespace(call, cluster)),
@@ -293,7 +319,9 @@ def build_context(
     )
 
 
-def decide_goal(call: SyncCall, policies: Policies, origin: Origin, crd_deleting: bool) -> Goal:
+def decide_goal(
+    call: SyncCall, policies: Policies, origin: Origin, crd_deleting: bool, handed_over: bool = False
+) -> Goal:
     """Decides what should happen to the resource.
 
     `finalize` without a deletionTimestamp means that the object's labels no longer match the controller.
@@ -301,7 +329,7 @@ def decide_goal(call: SyncCall, policies: Policies, origin: Origin, crd_deleting
     """
     if not call.finalizing:
         return Goal.KEEP
-    if not call.parent.metadata.deleting or (crd_deleting and policies.own_deletion != "delete"):
+    if not call.parent.metadata.deleting or handed_over or (crd_deleting and policies.own_deletion != "delete"):
         return Goal.RELEASE
     return Goal.ORPHAN if keeps_resource(policies, origin) else Goal.DELETE
 
@@ -314,9 +342,8 @@ def _namespace(call: SyncCall, cluster: Cluster) -> Raw | None:
 
 def _shown(kind: Kind, parent: Parent, related: Related, cluster: Cluster) -> Related:
     """Returns the other objects that this one may refer to."""
-    if not (cluster.inherited or cluster.namespaces or cluster.references):
+    if not (cluster.inherited or cluster.namespaces or cluster.references or cluster.successors):
         return related
     inherited = {group: dict(objects) for group, objects in cluster.inherited.items()}
-    shown = tenancy.permitted_objects(kind, parent, related | inherited, cluster.namespaces)
-    read = {group: {**shown.get(group, {}), **objects} for group, objects in cluster.references.items()}
-    return {**shown, **read}
+    shown = tenancy.permitted_objects(kind, parent, merged(related | inherited, cluster.successors), cluster.namespaces)
+    return merged(shown, cluster.references)

@@ -17,6 +17,7 @@ from hooks.aruba.engine.read.references import References
 from hooks.aruba.engine.read.status import Origin, PreviousStatus
 from hooks.aruba.model.annotations import (
     INSTALLATION,
+    MOVED_FROM,
     OWNER_LABEL,
     OWNER_REFERENCES,
     RESOURCE_ID,
@@ -31,6 +32,7 @@ from hooks.aruba.model.annotations import (
 )
 from hooks.aruba.model.installation import Installation
 from hooks.aruba.model.kind import Kind
+from hooks.aruba.model.moves import MOVE_LABEL, move_digest, moved_from
 from hooks.aruba.model.phases import API_VERSION
 from hooks.contract.requests import Parent
 from hooks.meta.text import some_of
@@ -77,8 +79,10 @@ def ownership_claim(
     used_by = some_of([str(user) for user in users if not user.deleting])
     if parent.metadata.annotations.get(USED_BY, "") != used_by:
         annotations[USED_BY] = used_by or None
-    labels = _user_labels(kind, parent, references, previous)
+    labels = _user_labels(kind, parent, references, previous) | _move_label(parent)
     owner = next(iter(references.of(kind.owner.name)), None) if kind.owner is not None else None
+    if owner is not None and _belongs_to_another(kind, parent, previous, owner):
+        owner = None
     if owner in redirected(kind, references, previous):  # its deletion must not delete a resource of another owner
         owner = None
     may_have_resource = previous.resource_id or previous.intent_recorded
@@ -91,6 +95,23 @@ def ownership_claim(
         if parent.metadata.labels.get(label) != owner.uid:
             labels[label] = owner.uid
     return Claim(annotations, labels)
+
+
+def _move_label(parent: Parent) -> dict[str, str | None]:
+    earlier = moved_from(parent.metadata) if MOVED_FROM in parent.metadata.annotations else None
+    digest = move_digest(earlier) if earlier else None
+    return {} if parent.metadata.labels.get(MOVE_LABEL) == digest else {MOVE_LABEL: digest}
+
+
+def _belongs_to_another(kind: Kind, parent: Parent, previous: PreviousStatus, named: OtherObject) -> bool:
+    """Whether the spec was edited to name an owner that does not have the resource around this one, or not yet.
+
+    The deletion of that object must not delete this one.
+    """
+    assert kind.owner is not None, "the caller has found its object"
+    labelled = parent.metadata.labels.get(f"{OWNER_LABEL}{named.kind.names.singular}", named.uid)
+    contains = named.id.lower() in previous.ids_of(kind.owner.id_field)
+    return bool(previous.resource_id) and labelled != named.uid and not contains
 
 
 def _user_labels(kind: Kind, parent: Parent, references: References, previous: PreviousStatus) -> dict[str, str | None]:

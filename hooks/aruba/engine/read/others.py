@@ -4,12 +4,14 @@ from __future__ import annotations
 
 from datetime import datetime
 
+from hooks.aruba.model.annotations import ALLOW_DELETE, HANDED_OVER, MOVED_FROM
 from hooks.aruba.model.fields import FieldSpec, raw_at
 from hooks.aruba.model.kind import Kind
-from hooks.aruba.model.long_form import long_form
+from hooks.aruba.model.long_form import Named, long_form
+from hooks.aruba.model.moves import parse_name
 from hooks.aruba.model.phases import Phase, Reason
 from hooks.meta.conditions import by_type
-from hooks.meta.objects import Raw
+from hooks.meta.objects import ObjectMeta, Raw
 from hooks.meta.times import parse_time
 
 
@@ -96,6 +98,31 @@ class OtherObject:
         """The value of an annotation that ends in the object's own UID; None if it is missing or was copied."""
         value, found, uid = self.annotation(name).rpartition(" ")
         return value if found and uid == self.uid else None
+
+    @property
+    def named(self) -> Named:
+        return Named(self.namespace, self.name)
+
+    @property
+    def meta(self) -> ObjectMeta:
+        """The metadata of an object that exists."""
+        return ObjectMeta.model_validate(self.metadata)
+
+    @property
+    def moved_from(self) -> Named | None:
+        """The earlier object that its annotation moved-from names."""
+        named = parse_name(self.annotation(MOVED_FROM), self.namespace)
+        return None if named == self.named else named
+
+    @property
+    def handed_over(self) -> bool:
+        """Whether it has given its resource to another object."""
+        return self.recorded(HANDED_OVER) is not None
+
+    @property
+    def allows_deletion(self) -> bool:
+        """Whether its annotation allow-delete names it, so that its data may be destroyed on purpose."""
+        return self.annotation(ALLOW_DELETE).strip() == self.name
 
     def refers_to(self, field: str, namespace: str | None, name: str | None) -> bool:
         """Whether this field of its spec refers to the object of that name."""

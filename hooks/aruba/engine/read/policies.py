@@ -50,6 +50,8 @@ class EngineSettings(NamedTuple):
     privileged: bool = False
     all_events: bool = False
     """Also records the Normal Events that only repeat the status."""
+    deletion_delay: timedelta = timedelta(seconds=5)
+    """How long a deletion waits for the other changes of the same commit."""
 
     @property
     def restricts_tenants(self) -> bool:
@@ -68,7 +70,7 @@ class EngineSettings(NamedTuple):
 
 ALLOWED_VALUES = MappingProxyType(
     {
-        ADOPTION_POLICY: ("always", "if-unowned", "never"),
+        ADOPTION_POLICY: ("restore", "always", "if-unowned", "never"),
         DELETE_POLICY: ("delete", "orphan"),
         ON_EXTERNAL_DELETE: ("recreate", "report"),
         DRIFT_POLICY: ("correct", "report"),
@@ -97,6 +99,8 @@ class Policies(NamedTuple):
     timeout: timedelta | None = None
     invalid: tuple[str, ...] = ()
     """One clause per invalid value."""
+    restoring: bool = False
+    """`adoption-policy: restore`: like `always`, and what an operator has created counts as created."""
 
     def fault_of(self, annotation: str) -> str:
         """Returns a remark in brackets for each invalid value of this annotation."""
@@ -112,7 +116,8 @@ def read_policies(meta: ObjectMeta, namespace: Mapping[str, str], defaults: Mapp
         found[ADOPTION_POLICY] = _nearest(ADOPTION_POLICY, namespace, defaults)
     timeout = meta.annotations.get(TIMEOUT) or namespace.get(TIMEOUT) or ""
     return Policies(
-        adoption=found[ADOPTION_POLICY],
+        adoption="always" if found[ADOPTION_POLICY] == "restore" else found[ADOPTION_POLICY],
+        restoring=found[ADOPTION_POLICY] == "restore",
         deletion=found[DELETE_POLICY],
         own_deletion=own_deletion_policy(meta),
         external_delete=found[ON_EXTERNAL_DELETE],

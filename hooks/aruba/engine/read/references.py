@@ -179,7 +179,8 @@ def _read_spec(kind: Kind, raw: Raw) -> tuple[BaseSpec | None, str]:
 
 def _find(kind: Kind, field: FieldSpec, ref: Named, shown: Related, installation: Installation) -> OtherObject:
     raw = shown.get(f"{kind}.{GROUP}/{VERSION}", {}).get(f"{ref.namespace}/{ref.name}")
-    found = OtherObject(kind, ref.namespace, ref.name, raw, field.name)
+    meta = (raw or {}).get("metadata") or {}  # after a rename, the object has another name than the reference
+    found = OtherObject(kind, meta.get("namespace") or ref.namespace, meta.get("name") or ref.name, raw, field.name)
     recorded = str(found.status.get("installation") or "")
     found.managed_by = installation.other_manager(found.annotation(INSTALLATION), found.uid, recorded)
     return found

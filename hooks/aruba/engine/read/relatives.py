@@ -51,7 +51,8 @@ class Relatives(NamedTuple):
         """Whether the reference is permitted, or took effect in the cloud before a grant or the spec changed."""
         if field.inherited is not None and not other.spec.get(field.name):
             return self._permitted(other)  # until the status records it, the label by which it was found is the claim
-        named = other.refers_to(field.name, self.target.namespace, self.target.name)
+        names = filter(None, (self.target.named, self.target.moved_from))
+        named = any(other.refers_to(field.name, *name) for name in names)
         if other.id and self.target.id.lower() in other.recorded_ids(field):
             # The IDs of parents in a status follow the annotation resource-path, so they prove nothing alone.
             return named or field not in map(other.kind.parent_field, other.kind.collection.placeholders)

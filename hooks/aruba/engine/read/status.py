@@ -12,12 +12,16 @@ from typing import Any, NamedTuple
 
 from hooks.aruba.engine.read.others import ids_in
 from hooks.aruba.model.annotations import (
+    INSTALLATION,
     CreateAttempt,
     CreateMark,
+    create_attempt,
     created_id,
     go_finalizer,
+    is_copy,
     named_resource_id,
     reconcile_at,
+    recorded_value,
 )
 from hooks.aruba.model.by_name import unstamped
 from hooks.aruba.model.kind import Kind
@@ -166,7 +170,7 @@ class PreviousStatus(NamedTuple):
 
 def read_status(parent: Parent) -> PreviousStatus:
     """Reads a status. A value that is missing or has the wrong type counts as empty."""
-    raw = parent.status or {}
+    raw = {} if _is_from_backup(parent) else parent.status or {}
     replaced = read_replaced(parent.metadata, raw)
     if replaced and any(one.id == str(raw.get("resourceID")).lower() for one in replaced):
         raw = _before_the_intent(raw)
@@ -191,6 +195,23 @@ def read_status(parent: Parent) -> PreviousStatus:
         conditions=by_type(raw.get("conditions")),
         replaced=replaced,
     )
+
+
+def _is_from_backup(parent: Parent) -> bool:
+    """Whether the status is that of an earlier object, which a tool such as Velero has restored with the manifest.
+
+    Such a status proves nothing, so the object adopts its resource as it does without one. The annotations alone do not
+    tell, because a saved manifest can also be applied to the object that has the resource now.
+    """
+    meta, status = parent.metadata, parent.status or {}
+    if not status.get("resourceID") or meta.creationTimestamp is None or not is_copy(meta):
+        return False
+    needs_tag = status.get("origin") == CREATED and unstamped(str(status["resourceID"])) == status["resourceID"]
+    if recorded_value(meta, INSTALLATION) is not None and not create_attempt(meta).present and not needs_tag:
+        return False  # an earlier release has accepted this status, and the object works with it
+    conditions = by_type(status.get("conditions")).values()
+    times = filter(None, (parse_time(condition.get("lastTransitionTime")) for condition in conditions))
+    return any(time < meta.creationTimestamp - timedelta(seconds=1) for time in times)  # both have whole seconds
 
 
 def _before_the_intent(raw: Raw) -> Raw:

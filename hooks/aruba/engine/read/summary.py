@@ -18,12 +18,14 @@ IDENTITY = ("name", "namespace", "uid", "resourceVersion", "generation", "creati
 
 
 def summary(catalog: Catalog, plural: str, raw: Raw) -> Raw:
-    """Returns the object with its status, its tenant and references, and the operator's annotations and finalizers."""
+    """Returns the object with its status, the operator's annotations and finalizers, and a few fields of its spec."""
     kind = next(kind for kind in catalog if kind.names.plural == plural)
     meta, spec, status = raw["metadata"], raw.get("spec") or {}, raw.get("status") or {}
     annotations, finalizers = meta.get("annotations") or {}, meta.get("finalizers") or ()
     ours = (our_finalizer(plural, GROUP), go_finalizer(kind.names.singular))
-    fields = ("tenant", *(field.name.partition(".")[0] for field in kind.references))
+    named = kind.collection.by_name.field if kind.collection.by_name else ""
+    read = (field for field in kind.fields if field.to or field.on_delete or field.name == named)
+    fields = ("tenant", *(field.name.partition(".")[0] for field in read))
     return {
         "metadata": {
             **{name: meta[name] for name in IDENTITY if name in meta},

@@ -8,10 +8,11 @@ from typing import Any, NamedTuple
 
 from hooks.aruba.engine.read.others import OtherObject
 from hooks.aruba.engine.read.references import References
-from hooks.aruba.model.annotations import is_owner_tag, resource_name
+from hooks.aruba.model.annotations import MOVED_FROM, is_owner_tag, resource_name
 from hooks.aruba.model.fields import FieldSpec, value_at
 from hooks.aruba.model.kind import Kind, rule
 from hooks.aruba.model.long_form import omitted
+from hooks.aruba.model.moves import moved_from
 from hooks.aruba.model.naming import NAME_PATTERN, NAME_RULE, TAG_PATTERN, TAG_RULE
 from hooks.contract.requests import Parent
 from hooks.meta.objects import Raw
@@ -44,10 +45,18 @@ def validate(kind: Kind, parent: Parent, references: References, shared: Collect
     if references.spec is None:
         return (Violation("SpecUnreadable", references.fault),)
     return (
+        *_invalid_move(parent),
         *_missing_references(kind, parent.spec, references),
         *_contradictions(kind, parent.spec, references, shared),
         *_misplaced(kind, references),
     )
+
+
+def _invalid_move(parent: Parent) -> Iterator[Violation]:
+    value = parent.metadata.annotations.get(MOVED_FROM)
+    if value is not None and moved_from(parent.metadata) is None:
+        text = f"the annotation {MOVED_FROM} is {value[:80]!r}: set it to NAME or NAMESPACE/NAME of the old object"
+        yield Violation("MovedFromNamesAnObject", text)
 
 
 def _stem(field: FieldSpec) -> str:
@@ -88,6 +97,7 @@ def _contradictions(kind: Kind, spec: Raw, references: References, shared: Colle
             continue
         near = (o for o in others if not (kind.by_name[o.field].remote or kind.by_name[o.field].within))
         differing = [o for o in near if o.field != field.name and _leads_elsewhere(own, o.spec.get(field.name))]
+        differing = [o for o in differing if not any(_means(o, field, named) for named in references.of(field.name))]
         if differing:
             yield Violation(_rule(kind, _stem(field), differing), _text(field.name, _path(own), differing))
             others = [other for other in others if other not in differing]
@@ -101,6 +111,12 @@ def _contradictions(kind: Kind, spec: Raw, references: References, shared: Colle
             yield Violation(_rule(kind, name, differing), _text(name, str(own), differing), *reason)
 
 
+def _means(other: OtherObject, field: FieldSpec, named: OtherObject) -> bool:
+    """Whether the same field of another object leads to the `named` one, under the name before or after a rename."""
+    names = filter(None, (named.named, named.moved_from))
+    return named.id.lower() in other.recorded_ids(field) or any(other.refers_to(field.name, *name) for name in names)
+
+
 def _misplaced(kind: Kind, references: References) -> Iterator[Violation]:
     for one in references.objects:
         field, owner = kind.by_name[one.field], one.kind.owner
@@ -108,7 +124,8 @@ def _misplaced(kind: Kind, references: References) -> Iterator[Violation]:
             continue
         for other in references.of(field.within.reference):
             wanted, has = other.spec.get(field.within.field), one.spec.get(owner.name)
-            if isinstance(wanted, dict) and _leads_elsewhere(wanted, has):
+            same_resource = one.recorded_ids(owner) & other.recorded_ids(other.kind.by_name[field.within.field])
+            if isinstance(wanted, dict) and _leads_elsewhere(wanted, has) and not same_resource:
                 text = f"spec.{field.name} names {one}, but {other} needs one of {_stem(owner)} {_path(wanted)!r}"
                 yield Violation(f"{_stem(field)}MustBeIn{_stem(owner)}", text)
 

@@ -12,7 +12,7 @@ from hooks.aruba.engine.observe.consent import NO_RECORD
 from hooks.aruba.engine.observe.observation import ResourceState
 from hooks.aruba.engine.read.references import UNTIL
 from hooks.aruba.engine.report.progress import QUIET, Progress, earlier_message, next_poll
-from hooks.aruba.engine.report.wording import named_objects, source_word
+from hooks.aruba.engine.report.wording import RESTORE_ADVICE, move_advice, named_objects, source_word
 from hooks.aruba.model.annotations import ADOPTION_POLICY, RESOURCE_ID, RESOURCE_NAME, is_copy
 from hooks.aruba.model.live import Live
 from hooks.aruba.model.phases import Phase, Reason
@@ -114,7 +114,7 @@ def adopted(ctx: Assessment, outcome: Outcome) -> Progress | RetryLater:
         text = f"{outcome.rival} also wants the resource {live.id}, but is younger and withdraws. No action is needed"
         return Progress(phase, Reason.SYNCHRONIZED, text, "NameTaken", requeue_after=2.0)
     if isinstance(outcome, Done) and outcome.rival:
-        text = f"The resource {live.id} belongs to {outcome.rival}, so nothing was changed: {_way_out(ctx, outcome)}"
+        text = f"The resource {live.id} belongs to {outcome.rival}, so nothing was changed. {_way_out(ctx, outcome)}"
         return Progress(Phase.FAILED, Reason.INTENTION_FAILED, text, "AlreadyExists", stalled=True, error=text)
     text = f"Adopted {live.id}; comparing it with the spec"
     reason = Reason.SYNCHRONIZING if started else Reason.SYNCHRONIZED
@@ -122,16 +122,15 @@ def adopted(ctx: Assessment, outcome: Outcome) -> Progress | RetryLater:
 
 
 def _way_out(ctx: Assessment, outcome: Done) -> str:
+    """Names the way that keeps the resource first."""
     if outcome.rival_unknown and is_copy(ctx.parent.metadata):
-        return (
-            f"if that object no longer exists, as after a restore, set the annotation {ADOPTION_POLICY}: always on the "
-            f"Namespace until all objects are Active; to create a new resource, remove the annotation {RESOURCE_ID}"
-        )
+        return f"{RESTORE_ADVICE}. Only for a new, empty resource, remove the annotation {RESOURCE_ID}"
     if outcome.rival_unknown:
-        return f"if nobody manages it any more, set the annotation {ADOPTION_POLICY}: always"
+        return f"If nobody manages it any more, set the annotation {ADOPTION_POLICY}: always"
+    lead = f"{move_advice(ctx, outcome.rival)}Only for a new, empty resource,"
     if not ctx.named_id:
-        return f"set the annotation {RESOURCE_NAME} to another name, or {ADOPTION_POLICY}: never"
-    way_out = f"remove the annotation {RESOURCE_ID} from one of the two"
+        return f"{lead} set the annotation {RESOURCE_NAME} to another name, or {ADOPTION_POLICY}: never"
+    way_out = f"{lead} remove the annotation {RESOURCE_ID} from one of the two"
     if ctx.policies.adoption in ("if-unowned", "always"):  # it would be found by its name again
         way_out += f", and set another {RESOURCE_NAME} there"
     return way_out

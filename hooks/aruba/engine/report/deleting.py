@@ -5,6 +5,7 @@ from __future__ import annotations
 from hooks.aruba.engine.act.outcome import Done, Outcome
 from hooks.aruba.engine.decide import failures
 from hooks.aruba.engine.decide.assessment import Assessment
+from hooks.aruba.engine.decide.destruction import Effect
 from hooks.aruba.engine.decide.step import LONGEST_BACKOFF, Step
 from hooks.aruba.engine.observe.dependents import DependentState
 from hooks.aruba.engine.observe.observation import ResourceState
@@ -21,7 +22,7 @@ from hooks.aruba.engine.report.progress import (
     retry_status_write,
     unchanged,
 )
-from hooks.aruba.engine.report.wording import named_objects
+from hooks.aruba.engine.report.wording import STAYS, named_objects
 from hooks.aruba.model.annotations import DELETE_POLICY
 from hooks.aruba.model.failure import Cause, Failure
 from hooks.aruba.model.phases import Phase, Reason
@@ -29,6 +30,7 @@ from hooks.aruba.model.states import StateClass, States, classify_state
 from hooks.contract.replies import RetryLater
 from hooks.meta.outcomes import KubeFailure
 from hooks.meta.text import some_of
+from hooks.meta.times import format_time
 from hooks.runtime import requeue
 from hooks.runtime.requeue import retry_kubernetes
 
@@ -86,8 +88,8 @@ def _waiting(ctx: Assessment) -> Progress | RetryLater:
     """Reports what the deletion waits for."""
     if ctx.dependents.failure is not None:
         return _dependents_unknown(ctx, ctx.dependents.failure)
-    if ctx.situation.dependents is DependentState.PROTECTED:
-        return _protected(ctx)
+    if ctx.objections:
+        return _objected(ctx)
     if ctx.situation.dependents is DependentState.IN_USE:
         users = ctx.dependents.outside_users or ctx.dependents.users
         used = _blocked(ctx, "Still used by ", users, "InUse")
@@ -172,10 +174,20 @@ def _deleting(
     return Progress(Phase.DELETING, reason, text, ready_reason, restart_clock=restart, requeue_after=after)
 
 
-def _protected(ctx: Assessment) -> Progress:
+def _objected(ctx: Assessment) -> Progress:
+    """Reports why nothing is deleted. No event tells of a change of an owner, so the first checks follow quickly."""
+    first, causes = ctx.objections[0], "; ".join(objection.text for objection in ctx.objections)
+    if first.effect is Effect.ORPHAN:
+        return _deleting(ctx, Reason.SHALL_SYNCHRONIZE, f"{STAYS}{first.text}", "Deleting", after=0.05)
+    if first.effect is Effect.DELAY:
+        until = max(objection.until or ctx.now for objection in ctx.objections)
+        text = f"The deletion waits until {format_time(until)}, because {causes}. No action is needed"
+        return _deleting(
+            ctx, Reason.SHALL_SYNCHRONIZE, text, first.reason, after=(until - ctx.now).total_seconds() + 0.01
+        )
     way_out = f"To remove the object and keep the resources, set {DELETE_POLICY}: orphan on it"
-    text = f"The deletion waits: {'; '.join(ctx.dependents.blockers)}. {way_out}"
-    waits = _deleting(ctx, Reason.SHALL_SYNCHRONIZE, text, "DeletionBlocked", after=requeue.MAX_WAIT)
+    text = f"The deletion waits: {causes}. {way_out}"
+    waits = _deleting(ctx, Reason.SHALL_SYNCHRONIZE, text, first.reason, after=retry_status_write(ctx))
     return waits._replace(stalled=True)
 
 

@@ -10,13 +10,14 @@ from hooks.aruba.engine.decide.assessment import Assessment
 from hooks.aruba.engine.decide.step import PRESENT
 from hooks.aruba.engine.observe.consent import MAY_HAVE_RUN, NO_CONSENT, may_have_run
 from hooks.aruba.engine.observe.observation import ResourceState
+from hooks.aruba.engine.observe.predecessor import CANNOT_MOVE
 from hooks.aruba.engine.observe.resource_owner import of_another_source
 from hooks.aruba.engine.observe.values import desired_values, spec_digest
 from hooks.aruba.engine.read.status import History
 from hooks.aruba.engine.read.validation import validation_message
 from hooks.aruba.engine.report.creating import CREATE_FAILED, cause_of_doubt, in_progress, repeated_later
 from hooks.aruba.engine.report.progress import Progress, next_poll, retry_cloud, unchanged
-from hooks.aruba.engine.report.wording import ENDED, seen_at, show_value, source_word
+from hooks.aruba.engine.report.wording import ENDED, RESTORE_ADVICE, move_advice, seen_at, show_value, source_word
 from hooks.aruba.model import published
 from hooks.aruba.model.annotations import (
     ADOPTION_POLICY,
@@ -37,7 +38,7 @@ from hooks.meta.outcomes import KubeFailure
 from hooks.meta.text import NAMED, sentence
 from hooks.runtime import requeue
 
-_NOT_ABOUT_THE_SPEC = ("ExternallyDeleted", NO_CONSENT, MAY_HAVE_RUN)
+_NOT_ABOUT_THE_SPEC = ("ExternallyDeleted", NO_CONSENT, MAY_HAVE_RUN, CANNOT_MOVE)
 _ABOUT_TAGS = re.compile(r"\btags?(\[\d+\])?:", re.IGNORECASE)
 """A fault that the cloud reports for the field of the tags."""
 
@@ -303,21 +304,25 @@ def which_resource(ctx: Assessment, live: Live) -> str:
 
 
 def _already_exists(ctx: Assessment, live: Live) -> str:
-    """Says who has the name, and which annotation adopts the resource if it may be adopted."""
+    """Says who has the name. The way that keeps the resource comes first, because another name makes an empty one."""
     exists = f"{live.name!r} already exists in the cloud with ID {live.id}"
     rename = f"choose another metadata.name, or set the annotation {RESOURCE_NAME}"
     rename = f"change spec.{by_name.field}" if (by_name := ctx.kind.collection.by_name) else rename
+    otherwise = f"Only for a new, empty resource, {rename}"
     if ctx.owner:
-        return f"{exists} and belongs to {ctx.owner}. Nothing was changed: {rename}"
+        return f"{exists} and belongs to {ctx.owner}. Nothing was changed. {move_advice(ctx, ctx.owner)}{otherwise}"
     if of_another_source(ctx, live):
-        return f"{exists}, but is not known to be a copy of this {source_word(ctx)}. Nothing was changed: {rename}"
-    if is_copy(ctx.parent.metadata):
         return (
-            f"{exists}. Nothing was changed. This manifest comes from another object, for example from a backup: if "
-            f"that object no longer exists, set {ADOPTION_POLICY}: always on the Namespace until all objects are "
-            f"Active; otherwise {rename}"
+            f"{exists}, but is not known to be a copy of this {source_word(ctx)}. Nothing was changed. To keep "
+            f"that copy, refer to its {source_word(ctx)}. For a new copy, {rename}"
         )
-    tagged = any(map(is_owner_tag, live.tags))
-    whose = "has the tag of an object outside this cluster" if tagged else "was not created for this object"
-    adopt = f"{RESOURCE_ID}: {live.id}" + (f" and {ADOPTION_POLICY}: always" if tagged else "")
-    return f"{exists} and {whose}. Nothing was changed. To adopt it, set {adopt}; otherwise {rename}"
+    if is_copy(ctx.parent.metadata):
+        return f"{exists}. Nothing was changed. This manifest comes from another object. {RESTORE_ADVICE}. {otherwise}"
+    if any(map(is_owner_tag, live.tags)):
+        return (
+            f"{exists} and has the tag of an object that is not in this cluster. Nothing was changed. "
+            f"{RESTORE_ADVICE}. To adopt only this resource, set {RESOURCE_ID}: {live.id} and {ADOPTION_POLICY}: "
+            f"always. {otherwise}"
+        )
+    adopt = f"To adopt it, set {RESOURCE_ID}: {live.id}"
+    return f"{exists} and was not created for this object. Nothing was changed. {adopt}. {otherwise}"

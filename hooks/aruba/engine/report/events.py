@@ -10,7 +10,8 @@ from hooks.aruba.engine.decide.assessment import Assessment
 from hooks.aruba.engine.decide.step import Step
 from hooks.aruba.engine.observe.observation import ResourceState
 from hooks.aruba.engine.read.context import Goal
-from hooks.aruba.engine.report.wording import describe_change, without_times
+from hooks.aruba.engine.report.wording import STAYS, describe_change, without_times
+from hooks.aruba.model.moves import MOVED
 from hooks.aruba.model.phases import Phase
 from hooks.contract.replies import Reply, SyncReply
 from hooks.meta.conditions import by_type
@@ -57,7 +58,7 @@ def _done(step: Step, ctx: Assessment, outcome: Outcome) -> Iterator[Event]:
         new = outcome.live.id if outcome.live is not None else ""
         yield Event(False, "Created", f"Sent the request to create this {ctx.kind}{f': {new}' if new else ''}")
     elif step is Step.ADOPT and not outcome.rival and ctx.observation.live is not None:
-        yield Event(False, "Adopted", f"Adopted the resource {ctx.observation.live.id}; nothing was sent to the cloud")
+        yield _adopted(ctx, ctx.observation.live.id)
     elif step is Step.UPDATE and ctx.observation.live is not None:
         change = ctx.diff.changes[0]
         sent = describe_change(ctx, change, ctx.observation.live)
@@ -66,6 +67,20 @@ def _done(step: Step, ctx: Assessment, outcome: Outcome) -> Iterator[Event]:
             yield Event(True, "DriftCorrected", f"Somebody changed {fields} in the cloud; correcting it: {sent}")
         else:
             yield Event(False, "Changing", f"Sent the request to {sent}")
+    else:
+        yield from _deleted(step, ctx, outcome)
+
+
+def _adopted(ctx: Assessment, resource_id: str) -> Event:
+    if ctx.move.offered_id:
+        text = f"Took over the resource {resource_id} from {ctx.move.predecessor}; nothing was sent to the cloud"
+        return Event(False, MOVED, text)
+    return Event(False, "Adopted", f"Adopted the resource {resource_id}; nothing was sent to the cloud")
+
+
+def _deleted(step: Step, ctx: Assessment, outcome: Done) -> Iterator[Event]:
+    if step is Step.ORPHAN:
+        yield Event(True, "Orphaned", f"{STAYS}{ctx.objections[0].text}")
     elif step is Step.RETIRE and outcome.live is not None:
         yield Event(False, "Replaced", f"Sent the request to delete the replaced resource {outcome.live.id}")
     elif step is Step.DELETE:

@@ -85,8 +85,11 @@ def describe_step(ctx: Assessment) -> str:
         return f"Would send {requests.change_request(ctx, change, live).target} to change {fields}"
     if step is Step.DELETE:
         return f"Would send {requests.delete_request(ctx.kind, ctx.resource_path, ctx.references.spec).target}"
+    if step is Step.ORPHAN:
+        return "Would release this object and keep the resource, as the policy of an owner says"
     if step is Step.ADOPT and live is not None:
-        return f"Would adopt {live.id}, which has the same name"
+        source = f"which {ctx.move.predecessor} has" if ctx.move.offered_id else "which has the same name"
+        return f"Would adopt {live.id}, {source}"
     if step in (Step.RECORD_INTENT, Step.RETIRE):
         return _describe_succession(ctx)
     if step is Step.DELETE_CHILDREN:

@@ -3,9 +3,10 @@
 from __future__ import annotations
 
 from datetime import datetime
+from types import MappingProxyType
 
 from hooks.aruba.engine.act.connection import Connection
-from hooks.aruba.engine.act.outcome import Outcome
+from hooks.aruba.engine.act.outcome import Done, Outcome
 from hooks.aruba.engine.decide.assessment import Assessment
 from hooks.aruba.engine.decide.step import ReferenceState, Step
 from hooks.aruba.engine.observe.dependents import DependentState
@@ -27,6 +28,7 @@ from hooks.aruba.engine.report.creating import (
 )
 from hooks.aruba.engine.report.deleting import report_deleting
 from hooks.aruba.engine.report.errors import blocked, cloud_unreachable, refused_by_kubernetes, request_failed
+from hooks.aruba.engine.report.moved import moved
 from hooks.aruba.engine.report.paused import dry_run, suspended
 from hooks.aruba.engine.report.progress import Progress, has_progressed, next_attempt, unchanged
 from hooks.aruba.engine.report.status import compose_status, keep_wording
@@ -46,6 +48,7 @@ SECRET_POLL = 20.0
 CLAIMED = RetryLater(30, "the ownership metadata was updated; the next pass continues")
 HELD = (DependentState.PROTECTED, DependentState.IN_USE)
 """Why a deletion can wait for ever: a policy forbids it, or another object uses the resource."""
+_HELD_BACK = MappingProxyType({Step.HAND_OVER: moved, Step.SUSPEND: suspended, Step.DRY_RUN: dry_run})
 
 
 def report(
@@ -67,7 +70,8 @@ def report(
         seen = ctx.secret.present.version
         handled = {"lastHandledReconcileAt": reconcile_at(ctx.parent.metadata), "seenSecret": seen}
         status |= {name: value for name, value in handled.items() if value}
-    released = step is Step.RELEASE and not isinstance(outcome, KubeFailure)
+    handed_over = step is Step.HAND_OVER and isinstance(outcome, Done) and outcome.gone
+    released = handed_over or (step is Step.RELEASE and not isinstance(outcome, KubeFailure))
     after = 0.0 if released else round(max(0.05, _requeue_after(ctx, progress)), 3)
     if ctx.goal is Goal.KEEP:
         return SyncReply(status=status, resyncAfterSeconds=after)
@@ -88,10 +92,8 @@ def _progress(step: Step, ctx: Assessment, outcome: Outcome) -> Progress | Retry
         if outcome.permanent:
             return refused_by_kubernetes(ctx, outcome)
         return retry_kubernetes(ctx.parent, outcome, ctx.now)
-    if step is Step.SUSPEND:
-        return suspended(ctx)
-    if step is Step.DRY_RUN:
-        return dry_run(ctx)
+    if step in _HELD_BACK:
+        return _HELD_BACK[step](ctx)
     if step is Step.RESTORE_MARK:
         return RetryLater(2, "the annotation create-pending was lost: an earlier create request may still succeed")
     if step is Step.WAIT and _just_started(ctx):
@@ -188,7 +190,7 @@ def _apply_timeout(step: Step, ctx: Assessment, progress: Progress) -> Progress:
     """
     start = ctx.previous.phase_start
     phase = progress.phase if progress.unchanged_status is None else ctx.previous.phase
-    held = step in (Step.SUSPEND, Step.DRY_RUN) or ctx.situation.dependents in HELD
+    held = step in _HELD_BACK or ctx.situation.dependents in HELD
     waits_for_person = held if ctx.goal is not Goal.KEEP else not ctx.previous.resource_id and secret_fault(ctx)
     if phase not in TIMED or progress.restart_clock or waits_for_person or has_progressed(ctx) or start is None:
         return progress

@@ -14,7 +14,6 @@ from hooks.aruba.engine.decide.assessment import Assessment
 from hooks.aruba.engine.decide.step import PRESENT, Step
 from hooks.aruba.engine.observe.made import records
 from hooks.aruba.engine.observe.observation import OTHERS, ResourceState
-from hooks.aruba.engine.observe.resource_owner import own_tag
 from hooks.aruba.engine.observe.rotation import settled
 from hooks.aruba.engine.observe.values import as_set
 from hooks.aruba.engine.read.bindings import next_bindings, redirected
@@ -23,6 +22,7 @@ from hooks.aruba.engine.read.fingerprint import Fingerprint
 from hooks.aruba.engine.read.relatives import is_attached
 from hooks.aruba.engine.read.status import ACCEPTED, ADOPTED, CREATED, REJECTED, TAKEN_OVER, History, Origin
 from hooks.aruba.engine.report.conditions import conditions
+from hooks.aruba.engine.report.moved import inherited_status
 from hooks.aruba.engine.report.progress import Progress, has_progressed, next_attempt
 from hooks.aruba.engine.report.wording import same_failure
 from hooks.aruba.model.annotations import NOTHING_PENDING
@@ -57,6 +57,8 @@ def compose_status(step: Step, ctx: Assessment, outcome: Outcome, progress: Prog
     status.update(_resource(step, ctx, outcome, progress, live))
     status["boundReferences"] = next_bindings(ctx.kind, ctx.references, ctx.previous, status)
     status.update(_secret(step, ctx, outcome))
+    if step is Step.ADOPT and isinstance(outcome, Done) and not outcome.rival:
+        status.update(inherited_status(ctx))
     status.update(_times(ctx, progress, ended, changed=change is not None))
     status["phase"] = str(progress.phase)
     status["message"] = progress.message
@@ -158,7 +160,7 @@ def _resource(step: Step, ctx: Assessment, outcome: Outcome, progress: Progress,
             fields |= {"origin": CREATED, "account": account}
         elif ctx.situation.resource is ResourceState.ADOPTABLE:
             existed = TAKEN_OVER if ctx.origin is Origin.GO_OPERATOR else ADOPTED
-            fields["origin"] = CREATED if own_tag(ctx, new) else existed
+            fields["origin"] = CREATED if isinstance(outcome, Done) and outcome.created else existed
     return fields
 
 

@@ -10,6 +10,7 @@ from typing import Any
 from hooks.aruba.engine.decide.assessment import Assessment
 from hooks.aruba.engine.observe.diff import PendingChange, compared_values
 from hooks.aruba.engine.observe.values import value_pairs
+from hooks.aruba.model.annotations import ADOPTION_POLICY, MOVED_FROM
 from hooks.aruba.model.kind import Action, Rotate
 from hooks.aruba.model.live import Live
 from hooks.meta.text import one_line
@@ -19,6 +20,11 @@ REWORD_AFTER = timedelta(minutes=2)
 """How long the message of a failed lookup stays although the response differs: each new status starts another pass."""
 ENDED = "its time has passed, so it does nothing any more: set a later time in the spec, or delete this object"
 SETS_SECRET = "set the present value of spec."  # noqa: S105 - the start of a message
+STAYS = "The resource stays in the cloud, because "
+RESTORE_ADVICE = (
+    f"If that object no longer exists, as after the loss of a cluster, set {ADOPTION_POLICY}: restore on the Namespace "
+    "until all objects are Ready"
+)
 _SEEN = re.compile(r" \(seen at (\S+Z)\)")
 _TIME = re.compile(r" at \d{4}-\d\d-\d\dT[\d:.]+Z")
 _VARYING = re.compile(r"\S*\d\S*")
@@ -84,3 +90,10 @@ def named_objects(message: str) -> set[str]:
 def source_word(ctx: Assessment) -> str:
     """Returns what a copy is made of: `volumeReference` -> `volume`."""
     return ctx.kind.source.stem if ctx.kind.source else ""
+
+
+def move_advice(ctx: Assessment, owner: str) -> str:
+    """Returns the sentence on how to take over the resource of another object; empty if that object is unknown."""
+    names = (text.partition(" ")[2] for text in named_objects(owner))
+    old = next((name.removeprefix(f"{ctx.parent.metadata.namespace}/") for name in names), "")
+    return f"If this is the new name of that object, set the annotation {MOVED_FROM}: {old}. " if old else ""

@@ -23,7 +23,7 @@ _WORDS = MappingProxyType(
         "reference-policy": ["any", "same-tenant", "granted"],
         "adoption-scope": ["any", "namespace", "none"],
         "mode": ["manage", "observe"],
-        "adoption-policy": ["never", "if-unowned", "always"],
+        "adoption-policy": ["never", "if-unowned", "always", "restore"],
         "delete-policy": ["delete", "orphan"],
         "on-external-delete": ["recreate", "report"],
         "drift-policy": ["correct", "report"],

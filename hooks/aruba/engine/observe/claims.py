@@ -1,0 +1,135 @@
+"""Finds the objects that ask for a resource whose own object is being deleted, as after a rename (protocol §9.2)."""
+
+from __future__ import annotations
+
+from collections.abc import Sequence
+from enum import Enum, auto
+from typing import NamedTuple
+
+from hooks.aruba.engine.read.context import Context
+from hooks.aruba.engine.read.others import OtherObject
+from hooks.aruba.engine.read.tenancy import Namespace
+from hooks.aruba.model.annotations import CREATED_ID, MOVED_FROM, RESOURCE_ID, RESOURCE_NAME
+from hooks.aruba.model.by_name import unstamped
+from hooks.aruba.model.fields import raw_at
+from hooks.aruba.model.phases import Phase
+from hooks.meta.conditions import by_type
+from hooks.meta.deadline import Deadline
+from hooks.meta.outcomes import KubeFailure
+from hooks.runtime.ports import KubePort
+
+
+class Basis(Enum):
+    """How an object asks for a resource."""
+
+    MOVE = auto()
+    """Its annotation moved-from names the object, and it has not taken the resource yet."""
+    LATE_MOVE = auto()
+    """The same, but it got a resource of its own before it had the annotation."""
+    UNRESOLVED_MOVE = auto()
+    """Its annotation moved-from names no object, so it may be a mistyped name of this one."""
+    SHARED = auto()
+    """It has recorded the same resource."""
+    ID = auto()
+    NAME = auto()
+
+
+class ResourceClaim(NamedTuple):
+    """The object `claimant` asks for the resource of the object `target`."""
+
+    target: OtherObject
+    claimant: OtherObject
+    basis: Basis
+
+
+async def find_claims(
+    ctx: Context,
+    targets: Sequence[OtherObject],
+    all_of_kind: Sequence[OtherObject],
+    name: str,
+    kube: KubePort,
+    deadline: Deadline,
+) -> list[ResourceClaim] | KubeFailure:
+    """Returns the claims to the resources of these objects of one kind. `name` is the cloud's name of this object's."""
+    existing = {other.named for other in all_of_kind}
+    staying = [other for other in all_of_kind if not other.deleting]
+    asking = [other for other in staying if not other.id or other.moved_from is not None]
+    by_id: dict[str, list[OtherObject]] = {}
+    for other in staying:
+        by_id.setdefault(other.id.lower(), []).append(other)
+    claims = []
+    for target in (target for target in targets if target.id):
+        names = {*_cloud_names(target), *([name] if target.uid == ctx.parent.metadata.uid else [])}
+        for other in dict.fromkeys((*by_id.get(target.id.lower(), ()), *asking)):
+            basis = _basis(target, other, names, other.moved_from in existing) if other.uid != target.uid else None
+            allowed = basis is not None and await _may_ask(ctx, target, other, kube, deadline)
+            if isinstance(allowed, KubeFailure):
+                return allowed
+            if basis is not None and allowed:
+                claims.append(ResourceClaim(target, other, basis))
+    return claims
+
+
+def _basis(target: OtherObject, other: OtherObject, names: set[str], predecessor_exists: bool) -> Basis | None:
+    if other.id.lower() == target.id.lower():
+        return Basis.SHARED
+    if other.moved_from == target.named:
+        if not other.id:
+            return Basis.MOVE
+        # An object that is older than the target names an earlier object of the same name.
+        return Basis.LATE_MOVE if _created(target) <= _created(other) else None
+    if other.id:
+        return None
+    named_ids = {other.annotation(RESOURCE_ID).strip().lower()}
+    if target.kind.collection.cloud_names:
+        named_ids.add(other.annotation(CREATED_ID).partition(" ")[0].lower())
+    if target.id.lower() in named_ids:
+        return Basis.ID
+    if not _may_have_same_parent(target, other):
+        return None
+    if not names.isdisjoint(_cloud_names(other)) or unstamped(target.id).lower() in named_ids:
+        return Basis.NAME
+    never_active = Phase.ACTIVE not in by_type(other.status.get("conditions"))
+    unresolved = bool(other.annotation(MOVED_FROM)) and not predecessor_exists and never_active
+    return Basis.UNRESOLVED_MOVE if unresolved and other.namespace == target.namespace else None
+
+
+def _created(other: OtherObject) -> str:
+    return str(other.metadata.get("creationTimestamp"))
+
+
+def _cloud_names(other: OtherObject) -> set[str]:
+    """Returns the names that the object's resource has, or would be looked for under."""
+    collection = other.kind.collection
+    if collection.by_name is not None:
+        given = unstamped(other.id) or raw_at(other.spec, collection.by_name.field)
+        return {given} if isinstance(given, str) else set()
+    if given := other.annotation(RESOURCE_NAME):
+        return {given}
+    return {other.name, *([other.moved_from.name] if other.moved_from and not other.id else [])}
+
+
+def _may_have_same_parent(target: OtherObject, other: OtherObject) -> bool:
+    """Whether the other object asks in the same collection. Within one Namespace, an unknown parent may be the same."""
+    owner = target.kind.owner
+    if owner is None:
+        return target.spec.get("tenant") == other.spec.get("tenant")
+    if wanted := other.recorded_ids(owner):
+        return wanted == target.recorded_ids(owner)
+    unseen = not other.phase and other.spec.get(owner.name) == target.spec.get(owner.name)
+    return unseen or other.namespace == target.namespace
+
+
+async def _may_ask(
+    ctx: Context, target: OtherObject, other: OtherObject, kube: KubePort, deadline: Deadline
+) -> bool | KubeFailure:
+    """Whether the claim counts. An object in another Namespace must have the resource, or be allowed to adopt it."""
+    scope = ctx.settings.of(target.kind).adoption
+    if other.namespace == target.namespace or other.id.lower() == target.id.lower() or scope == "any":
+        return True
+    if scope != "namespace":
+        return False
+    namespace = await kube.get_namespace(other.namespace, deadline)
+    if isinstance(namespace, KubeFailure):
+        return namespace
+    return str(target.status.get("projectID") or target.id).lower() in Namespace(namespace).adoptable

@@ -1,0 +1,50 @@
+"""Reads the policies that are in force for other objects."""
+
+from __future__ import annotations
+
+from collections.abc import Mapping, Sequence
+
+from hooks.aruba.engine.read.context import Context
+from hooks.aruba.engine.read.others import OtherObject
+from hooks.aruba.engine.read.policies import Policies, namespace_annotations, read_policies
+from hooks.aruba.engine.read.status import ADOPTED
+from hooks.aruba.model.annotations import PROTECTION, REQUESTED, create_attempt
+from hooks.aruba.model.by_name import unstamped
+from hooks.aruba.model.phases import API_VERSION
+from hooks.contract.requests import Parent
+from hooks.meta.deadline import Deadline
+from hooks.meta.outcomes import KubeFailure
+from hooks.runtime.ports import KubePort
+
+UNPROTECT = f"remove {PROTECTION} from it, its Namespace or the settings"
+
+
+async def namespaces_of(
+    found: Sequence[OtherObject], kube: KubePort, deadline: Deadline
+) -> dict[str, Mapping[str, str]] | KubeFailure:
+    """Returns the annotations of the Namespaces that these objects are in."""
+    annotations: dict[str, Mapping[str, str]] = {}
+    for name in sorted({other.namespace for other in found}):
+        raw = await kube.get_namespace(name, deadline)
+        if isinstance(raw, KubeFailure):
+            return raw
+        annotations[name] = namespace_annotations(raw)
+    return annotations
+
+
+def policies_of(ctx: Context, other: OtherObject, namespaces: Mapping[str, Mapping[str, str]]) -> Policies:
+    """Returns the policies in force for another object."""
+    return read_policies(other.meta, namespaces.get(other.namespace, {}), ctx.settings.default_policies)
+
+
+def as_parent(other: OtherObject) -> Parent:
+    """Returns the object in the form of a hook call."""
+    named = {"apiVersion": API_VERSION, "kind": other.kind.names.kind}  # objects in a list may lack both
+    return Parent.model_validate((other.raw or {}) | named)
+
+
+def was_found(other: OtherObject) -> bool:
+    """Whether it was adopted after its own request, whose answer was lost. Its resource goes with its owner's."""
+    attempt = create_attempt(other.meta)
+    requested = attempt.at is not None and not attempt.refused and other.recorded(REQUESTED) == unstamped(other.id)
+    return bool(other.kind.collection.by_name) and requested and other.status.get("origin") == ADOPTED

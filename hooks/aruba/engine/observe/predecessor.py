@@ -1,0 +1,53 @@
+"""Finds the resource that an object takes over from the one that its annotation moved-from names (protocol §20)."""
+
+from __future__ import annotations
+
+from hooks.aruba.engine.observe.adoption import find_named
+from hooks.aruba.engine.observe.adoption_scope import may_adopt, not_allowed
+from hooks.aruba.engine.observe.observation import Observation, ResourceState
+from hooks.aruba.engine.read.context import Context
+from hooks.aruba.engine.read.validation import Violation
+from hooks.aruba.model.annotations import INSTALLATION, MOVED_FROM, MOVED_TO
+from hooks.aruba.model.ports import CloudPort
+from hooks.meta.deadline import Deadline
+
+CANNOT_MOVE = "CannotMove"
+
+
+async def find_offered(ctx: Context, path: str, cloud: CloudPort, deadline: Deadline) -> Observation:
+    """Looks up the old object's resource, at the place that this object's references lead to."""
+    old = ctx.move.predecessor
+    assert old is not None, "only a predecessor offers a resource"
+    if old.namespace != ctx.parent.metadata.namespace and not may_adopt(ctx, old.id):
+        return not_allowed(ctx)
+    if ctx.installation.other_manager(old.annotation(INSTALLATION), old.uid, str(old.status.get("installation") or "")):
+        return _refusal(f"Another installation manages {old}: follow the message of that object first")
+    found = await find_named(ctx, path, old.id, cloud, deadline)
+    if found.violation is None:
+        return found
+    return _refusal(
+        f"The cloud does not have the resource {old.id} of {old} at {path}, because a resource cannot change its "
+        f"parent: correct the references in the spec. If the resource is lost, remove the annotation {MOVED_FROM}"
+    )
+
+
+def missing_predecessor(ctx: Context) -> Observation | None:
+    """Before a create: refuses to make an empty resource for an object that was meant to take over another one.
+
+    The text is the same whether an object in another Namespace is missing or has not agreed.
+    """
+    old, meta = ctx.move.predecessor, ctx.parent.metadata
+    if old is None or not ctx.may_create or (old.raw is None and not ctx.kind.may_contain_data):
+        return None
+    if old.namespace != meta.namespace:
+        cause = f"does not exist, or has not agreed: delete that object, or set {MOVED_TO}: {meta.path} on it"
+    else:
+        cause = "does not exist: correct the name" if old.raw is None else "has no resource yet: check that object"
+    return _refusal(
+        f"The annotation {MOVED_FROM} names {old}, which {cause}. Nothing was created. If you want a new, empty "
+        "resource, remove the annotation"
+    )
+
+
+def _refusal(text: str) -> Observation:
+    return Observation(ResourceState.NOT_OURS, violation=Violation(CANNOT_MOVE, text, CANNOT_MOVE))

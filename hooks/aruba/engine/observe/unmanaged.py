@@ -1,0 +1,144 @@
+"""Finds cloud resources without an object inside the resources that a deletion is about to delete (protocol §9.2).
+
+The cloud refuses to delete most resources that contain others. It deletes a database server with its databases.
+"""
+
+from __future__ import annotations
+
+from collections.abc import Iterator, Sequence
+from contextlib import suppress
+from datetime import datetime
+from typing import NamedTuple
+
+from hooks.aruba.engine.read.context import Context
+from hooks.aruba.engine.read.others import OtherObject
+from hooks.aruba.engine.read.references import reference_uri
+from hooks.aruba.model.annotations import REQUESTED, tag_of
+from hooks.aruba.model.by_name import unstamped
+from hooks.aruba.model.failure import Cause, Failure
+from hooks.aruba.model.fields import raw_at
+from hooks.aruba.model.kind import Kind
+from hooks.aruba.model.live import Live, last_segment
+from hooks.aruba.model.paths import is_id
+from hooks.aruba.model.ports import CloudPort
+from hooks.aruba.model.states import StateClass, States, classify_state
+from hooks.meta.deadline import Deadline
+
+_SLASHES_OF_A_CHILD = "/projects/ID/providers/Aruba.Network/vpcs/ID".count("/")
+
+
+class Unmanaged(NamedTuple):
+    """What one collection inside the resource of `container` has without an object."""
+
+    container: OtherObject
+    kind: Kind | None
+    """The kind of the collection; None for the inventory of a project, which has all kinds."""
+    rows: tuple[Live, ...] = ()
+    failure: Failure | None = None
+    """Why the collection is unknown. An incomplete list is unknown too."""
+
+
+async def find_unmanaged(
+    ctx: Context, tree: Sequence[OtherObject], since: datetime, cloud: CloudPort, deadline: Deadline
+) -> tuple[Unmanaged, ...]:
+    """Lists the contents of each resource of the tree, which has the object itself first and then its descendants."""
+    search = _Search(ctx, tree, since, cloud, deadline)
+    found = [
+        failed
+        for kind in {other.kind.names.kind: other.kind for other in tree if other.kind.parts}.values()
+        for failed in await search.learn_parts(kind)
+    ]
+    for container in (other for other in tree if other.id):
+        found += await search.inside(container)
+    return tuple(item for item in found if item.rows or item.failure)
+
+
+class _Search:
+    def __init__(
+        self, ctx: Context, tree: Sequence[OtherObject], since: datetime, cloud: CloudPort, deadline: Deadline
+    ) -> None:
+        self._ctx, self._tree, self._since, self._cloud, self._deadline = ctx, tree, since, cloud, deadline
+        self._ids = {other.id.lower() for other in tree if other.id}
+        # An object has no ID yet while its create is under way, and a replaced resource keeps the tag.
+        self._tags = {tag_of(other.meta) for other in tree}
+        self._requested = {other.recorded(REQUESTED) for other in tree if unstamped(other.id) == other.id}
+        self._with_addresses = any(raw_at(o.spec, f.name) for o in tree for f in o.kind.fields if f.on_delete)
+
+    async def learn_parts(self, kind: Kind) -> list[Unmanaged]:
+        """Counts what the cloud has made for the resources of this kind as managed, such as the subnet of a cluster."""
+        if kind is self._ctx.kind:
+            return []
+        listed = await self._list(self._tree[0], kind, f"{_path_of(self._ctx, self._tree[0])}/{_below_project(kind)}")
+        for row in listed.rows:
+            if self._is_managed(row, kind):
+                self._ids |= kind.part_ids(row)
+        return [listed._replace(rows=())]
+
+    async def inside(self, container: OtherObject) -> list[Unmanaged]:
+        path, kinds = _path_of(self._ctx, container), self._ctx.catalog.children(container.kind)
+        if not path:
+            return []
+        found = []
+        if container.kind.inventory:
+            inventory = await self._list(container, None, f"{path}/{container.kind.inventory}")
+            if inventory.failure is None:
+                # The deletion of a volume depends on the list of snapshots itself, whatever the inventory shows.
+                holders = {holder.collection for other in self._tree for holder in other.kind.held_by}
+                kinds = tuple(kind for kind in kinds if _below_project(kind).removeprefix("providers/") in holders)
+                rows = self._of_project(inventory.rows, skipped={kind.collection.name.lower() for kind in kinds})
+                found.append(self._without_managed(inventory._replace(rows=tuple(rows))))
+        for kind in filter(_outlasts_or_holds_data, kinds):
+            below = _below_project(kind) if container.kind.inventory else kind.collection.name
+            found.append(self._without_managed(await self._list(container, kind, f"{path}/{below}")))
+        return found
+
+    def _of_project(self, rows: Sequence[Live], skipped: set[str]) -> Iterator[Live]:
+        """Yields the direct contents of a project. Deeper ones are found with the resource that contains them."""
+        if self._with_addresses:  # a cluster deletes the addresses of its load balancers
+            skipped = {*skipped, "elasticips"}
+        for row in rows:
+            uri = str(row.meta("uri") or "").rstrip("/")
+            if uri.count("/") <= _SLASHES_OF_A_CHILD and last_segment(uri.rpartition("/")[0]) not in skipped:
+                yield row
+
+    async def _list(self, container: OtherObject, kind: Kind | None, path: str) -> Unmanaged:
+        listing = await self._cloud.list_resources(self._ctx.tenant, path, self._since, self._deadline, proof=True)
+        if isinstance(listing, Failure):
+            # A descendant that is gone has no contents. For the object's own resource, its lookup decides that.
+            gone = listing.cause is Cause.GONE and container is not self._tree[0]
+            return Unmanaged(container, kind, failure=None if gone else listing)
+        incomplete = Failure(Cause.TECHNICAL, f"the list at {path} is incomplete", sent=False)
+        return Unmanaged(container, kind, listing.rows, None if listing.complete else incomplete)
+
+    def _without_managed(self, found: Unmanaged) -> Unmanaged:
+        staying = (row for row in found.rows if _stays(row, found.kind))
+        return found._replace(rows=tuple(row for row in staying if not self._is_managed(row, found.kind)))
+
+    def _is_managed(self, row: Live, kind: Kind | None) -> bool:
+        by_name = kind is not None and kind.collection.by_name is not None and row.name in self._requested
+        return by_name or row.id.lower() in self._ids or not self._tags.isdisjoint(row.tags)
+
+
+def _outlasts_or_holds_data(kind: Kind) -> bool:
+    """Whether a resource of this kind matters. The cloud deletes users, grants and records along."""
+    return kind.holds_data or not (kind.collection.by_name or kind.overwrites)
+
+
+def _stays(row: Live, kind: Kind | None) -> bool:
+    """Whether the resource will still be there. A key that is being deleted is not gone yet, and may come back."""
+    state = classify_state(States.SHOWN, row.state)
+    leaving = state is StateClass.DELETING and not (kind is not None and kind.collection.flat)
+    return not (state is StateClass.GONE or leaving or row.unremovable or row.is_mirror)
+
+
+def _path_of(ctx: Context, other: OtherObject) -> str:
+    """Returns the cloud path of the resource; empty if the status lacks the ID of a parent."""
+    if other.uid == ctx.parent.metadata.uid:
+        return f"{ctx.path}/{other.id}" if is_id(other.id) else ""
+    with suppress(ValueError):
+        return reference_uri(other)
+    return ""
+
+
+def _below_project(kind: Kind) -> str:
+    return kind.collection.path.removeprefix("/projects/{project}/")

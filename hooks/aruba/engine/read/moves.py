@@ -1,0 +1,169 @@
+"""Reads the objects that take part in a rename: the old one, the new one, and those of references (protocol §20)."""
+
+from __future__ import annotations
+
+from collections.abc import Collection, Mapping
+from typing import NamedTuple
+
+from hooks.aruba.engine.read.others import OtherObject, ids_in, other_object
+from hooks.aruba.engine.read.policies import EngineSettings, namespace_annotations, read_policies
+from hooks.aruba.engine.read.status import read_status
+from hooks.aruba.model.annotations import HANDED_OVER, MOVED_FROM, MOVED_TO, create_attempt, recorded_value
+from hooks.aruba.model.catalog import Catalog
+from hooks.aruba.model.kind import Kind
+from hooks.aruba.model.long_form import Named, named_references
+from hooks.aruba.model.moves import MOVE_LABEL, MOVED, move_digest, moved_from, parse_name
+from hooks.aruba.model.phases import API_VERSION
+from hooks.contract.requests import Parent, Related
+from hooks.meta.conditions import condition_of
+from hooks.meta.deadline import Deadline
+from hooks.meta.objects import Raw
+from hooks.meta.outcomes import KubeFailure
+from hooks.runtime.ports import KubePort
+
+LONGEST_CHAIN = 4
+"""How many renames in a row a reference follows, while the objects in between still exist."""
+
+
+class Move(NamedTuple):
+    """The part that this object has in a rename."""
+
+    predecessor: OtherObject | None = None
+    """The object that `moved-from` names, until this one has a resource. It may not exist."""
+    consented: bool = False
+    """Whether the predecessor lets this object take its resource."""
+    handed_over: bool = False
+    """Whether this object has given its resource away, so that it neither changes nor deletes it."""
+    successor: OtherObject | None = None
+    """The object that has the resource now, or is about to record it."""
+
+    @property
+    def offered_id(self) -> str:
+        """The ID of the resource that this object takes over; empty if there is none."""
+        return self.predecessor.id if self.predecessor is not None and self.consented else ""
+
+
+async def read_move(
+    kind: Kind, parent: Parent, settings: EngineSettings, kube: KubePort, deadline: Deadline
+) -> Move | KubeFailure:
+    """Reads the predecessor or the successor. An object that takes no part in a rename needs no request."""
+    meta = parent.metadata
+    if recorded_value(meta, HANDED_OVER) is not None or condition_of(parent.status, "Ready").get("reason") == MOVED:
+        return await _read_successor(kind, parent, kube, deadline)
+    named = moved_from(meta) if MOVED_FROM in meta.annotations and not meta.deleting else None
+    if named is None or (previous := read_status(parent)).id_of("resourceID") or previous.was_active:
+        return Move()
+    if (attempt := create_attempt(meta)).at is not None and not attempt.refused:
+        return Move()  # it has asked for a resource of its own before it got the annotation
+    raw = await kube.get_object(kind.names.plural, *named, deadline)
+    if isinstance(raw, KubeFailure):
+        return raw
+    predecessor = OtherObject(kind, *named, raw)
+    consented = await _has_consented(predecessor, Named(meta.namespace or "", meta.name), settings, kube, deadline)
+    return consented if isinstance(consented, KubeFailure) else Move(predecessor, consented)
+
+
+async def _has_consented(
+    old: OtherObject, new: Named, settings: EngineSettings, kube: KubePort, deadline: Deadline
+) -> bool | KubeFailure:
+    """Checks the old object's side. Without this, anybody who may adopt could take a resource from another team."""
+    if old.namespace == new.namespace or parse_name(old.annotation(MOVED_TO), old.namespace) == new:
+        return True
+    if not old.deleting:
+        return False
+    namespace = await kube.get_namespace(old.namespace, deadline)
+    if isinstance(namespace, KubeFailure):
+        return namespace
+    return not read_policies(old.meta, namespace_annotations(namespace), settings.default_policies).protected
+
+
+async def _read_successor(kind: Kind, parent: Parent, kube: KubePort, deadline: Deadline) -> Move | KubeFailure:
+    """Finds the object that has the same resource. It counts even if `kubectl replace` has removed the record."""
+    meta, resource_id = parent.metadata, read_status(parent).resource_id
+    listed = await kube.list_objects(kind.names.plural, "", deadline)
+    if isinstance(listed, KubeFailure):
+        return listed
+    others = [other_object(kind, raw) for raw in listed if raw["metadata"].get("uid") != meta.uid]
+    record = recorded_value(meta, HANDED_OVER)
+    holders = (other for other in others if other.id and other.id == resource_id and not other.handed_over)
+    named = (other for other in others if str(other.named) == record and not other.id and not other.deleting)
+    taking = (other for other in named if other.moved_from == (meta.namespace, meta.name))
+    successor = next(holders, None) or next(taking, None)
+    return Move(handed_over=record is not None or successor is not None, successor=successor)
+
+
+async def follow(
+    named: OtherObject, recorded_ids: Collection[str], kube: KubePort, deadline: Deadline
+) -> OtherObject | KubeFailure:
+    """Returns the object that a name stands for: its successor if it was renamed, else the named object.
+
+    Anybody can write `moved-from`. So an object in another Namespace counts only if it has one of the `recorded_ids`.
+    """
+    for _ in range(LONGEST_CHAIN):
+        if named.raw is not None and not named.handed_over:
+            break
+        selector = f"{MOVE_LABEL}={move_digest(named.named)}"
+        listed = await kube.list_objects(named.kind.names.plural, selector, deadline)
+        if isinstance(listed, KubeFailure):
+            return listed
+        found = (other_object(named.kind, raw) for raw in listed)
+        successor = next((other for other in found if _succeeds(other, named, recorded_ids)), None)
+        if successor is None:
+            break
+        # A list has only summaries, and the name may be in use again without the hook call showing it yet.
+        before, after = await kube.together(_read_again(other, kube, deadline) for other in (named, successor))
+        if isinstance(before, KubeFailure) or (before.raw is not None and not before.handed_over):
+            return before
+        if isinstance(after, KubeFailure):
+            return after
+        named = after
+    return named
+
+
+def _succeeds(other: OtherObject, old: OtherObject, recorded_ids: Collection[str]) -> bool:
+    if other.moved_from != old.named or not other.id or old.id not in ("", other.id):
+        return False
+    return other.namespace == old.namespace or other.id.lower() in recorded_ids
+
+
+async def _read_again(other: OtherObject, kube: KubePort, deadline: Deadline) -> OtherObject | KubeFailure:
+    raw = await kube.get_shared(other.kind.names.plural, other.namespace, other.name, deadline)
+    return raw if isinstance(raw, KubeFailure) else OtherObject(other.kind, other.namespace, other.name, raw)
+
+
+async def follow_references(
+    kind: Kind,
+    catalog: Catalog,
+    parent: Parent,
+    fields: Collection[str],
+    shown: Related,
+    kube: KubePort,
+    deadline: Deadline,
+) -> Related | KubeFailure:
+    """Returns the successors of the objects in these fields, each under the name that the spec uses.
+
+    The first pass of an object does not look, because most of what it lacks is just being applied too.
+    """
+    found: Related = {}
+    status = parent.status or {}
+    references = named_references(kind, parent.spec, parent.metadata.namespace) if status.get("phase") else ()
+    for field, named in references:
+        if field.to is None or field.name not in fields:
+            continue
+        group = f"{field.to.kind}.{API_VERSION}"
+        other = OtherObject(catalog[field.to.kind], *named, shown.get(group, {}).get(str(named)))
+        successor = await follow(other, ids_in(status, field.id_field), kube, deadline)
+        if isinstance(successor, KubeFailure):
+            return successor
+        if successor.named != named and successor.raw is not None:
+            found.setdefault(group, {})[str(named)] = successor.raw
+    return found
+
+
+def merged(*parts: Mapping[str, Mapping[str, Raw]]) -> Related:
+    """Returns all objects of these parts. Of two under one name, the later one counts."""
+    found: Related = {}
+    for part in parts:
+        for group, objects in part.items():
+            found[group] = {**found.get(group, {}), **objects}
+    return found

@@ -1,0 +1,98 @@
+"""Reads the objects above one that is being deleted, with the policies that reach down to it (protocol §9.2)."""
+
+from __future__ import annotations
+
+from datetime import datetime
+from typing import NamedTuple
+
+from hooks.aruba.engine.read.moves import follow
+from hooks.aruba.engine.read.others import OtherObject
+from hooks.aruba.engine.read.policies import NO_ANNOTATIONS, Policies, namespace_annotations, read_policies
+from hooks.aruba.engine.read.status import read_status, recorded_parents
+from hooks.aruba.model.annotations import recorded_path
+from hooks.aruba.model.catalog import Catalog
+from hooks.aruba.model.fields import raw_at
+from hooks.aruba.model.kind import Kind
+from hooks.aruba.model.long_form import named_references
+from hooks.contract.requests import Parent
+from hooks.meta.deadline import Deadline
+from hooks.meta.objects import Raw
+from hooks.meta.outcomes import KubeFailure
+from hooks.meta.times import parse_time
+from hooks.runtime.ports import KubePort
+
+
+class Owner(NamedTuple):
+    """The object of a resource that contains this one, such as the Project or the DBaaS of a database."""
+
+    object: OtherObject
+    known: bool = False
+    """Whether the object exists and has that resource. Otherwise the policies of the real owner are unknown."""
+    policies: Policies = Policies()
+    """Without the defaults that apply to the inner object too, because that object may override them."""
+    deleted_at: datetime | None = None
+    """When the deletion of the object or of its Namespace was requested."""
+
+    @property
+    def orphans(self) -> bool:
+        return self.policies.deletion == "orphan"
+
+    @property
+    def keeps_resource(self) -> bool:
+        """Whether a person has said that the resource must not be deleted."""
+        return self.orphans or self.policies.protected
+
+
+async def read_owners(
+    kind: Kind, catalog: Catalog, parent: Parent, own_namespace: Raw | None, kube: KubePort, deadline: Deadline
+) -> tuple[Owner, ...] | KubeFailure:
+    """Reads the owners live, the outermost one first. An object that never asked for a resource needs none."""
+    meta, previous = parent.metadata, read_status(parent)
+    if not (previous.resource_id or previous.intent_recorded):
+        return ()
+    ids = kind.collection.ids(recorded_path(meta, kind.collection)) or recorded_parents(kind, previous) or {}
+    references = {
+        field.name: named for field, named in named_references(kind, parent.spec, meta.namespace, parent.status)
+    }
+    owners: list[Owner] = []
+    for placeholder in reversed(kind.collection.placeholders):
+        field = kind.parent_field(placeholder)
+        assert field.to is not None, "a placeholder is filled by a reference"
+        inner = owners[-1].object if owners else None
+        named = references.get(field.name) or _reference_of(inner, field.name)
+        other = OtherObject(catalog[field.to.kind], *(named or ("", "")), None)
+        owner = await _read_owner(other, ids.get(placeholder, ""), meta.namespace or "", own_namespace, kube, deadline)
+        if isinstance(owner, KubeFailure):
+            return owner
+        owners.append(owner)
+    return tuple(reversed(owners))
+
+
+def _reference_of(inner: OtherObject | None, name: str) -> tuple[str, str] | None:
+    """Returns an inherited reference that the status has not recorded, from the owner below."""
+    references = named_references(inner.kind, inner.spec, inner.namespace) if inner is not None else ()
+    return next((named for field, named in references if field.name == name), None)
+
+
+async def _read_owner(
+    named: OtherObject, resource_id: str, home: str, own_namespace: Raw | None, kube: KubePort, deadline: Deadline
+) -> Owner | KubeFailure:
+    if not named.name:
+        return Owner(named)
+    raw = await kube.get_shared(named.kind.names.plural, named.namespace, named.name, deadline)
+    if isinstance(raw, KubeFailure):
+        return raw
+    other = await follow(OtherObject(named.kind, *named.named, raw), {resource_id.lower()}, kube, deadline)
+    if isinstance(other, KubeFailure):
+        return other
+    known = bool(other.id) and resource_id.lower() in ("", other.id.lower())
+    if other.raw is None or not (known or other.namespace == home):
+        return Owner(named)
+    namespace = own_namespace if other.namespace == home else await kube.get_namespace(other.namespace, deadline)
+    if isinstance(namespace, KubeFailure):
+        return namespace
+    defaults = NO_ANNOTATIONS if other.namespace == home else namespace_annotations(namespace)
+    times = (parse_time(raw_at(item, "metadata.deletionTimestamp")) for item in (other.raw, namespace))
+    return Owner(
+        other, known, read_policies(other.meta, defaults, NO_ANNOTATIONS), min(filter(None, times), default=None)
+    )

@@ -1,0 +1,46 @@
+"""Reports on the old object of a rename, and what the status of the new one takes over from it."""
+
+from __future__ import annotations
+
+from hooks.aruba.engine.decide.assessment import Assessment
+from hooks.aruba.engine.report.errors import current_phase, current_reason
+from hooks.aruba.engine.report.progress import Progress, retry_status_write
+from hooks.aruba.model.annotations import HANDED_OVER
+from hooks.aruba.model.moves import MOVED
+from hooks.aruba.model.phases import Phase, Reason
+from hooks.aruba.model.schema import CommonStatus
+from hooks.meta.objects import Raw
+
+_ABOUT_THE_RESOURCE = ("origin", "appliedSpec", "defaultedFields", "replaces")
+"""The common fields that describe the resource, and not the progress of one object."""
+
+
+def moved(ctx: Assessment) -> Progress:
+    """The object has handed its resource over."""
+    successor, resource, deleting = ctx.move.successor, ctx.previous.resource_id, ctx.parent.metadata.deleting
+    step = "No action is needed" if deleting else "Delete this object, which has no effect in the cloud"
+    if successor is None:
+        text = (
+            f"The resource {resource} was handed over to an object that no longer has it. To manage it from here "
+            f"again, remove the annotation {HANDED_OVER}. Or delete this object, which has no effect in the cloud"
+        )
+    else:
+        text = f"{successor} {'has taken' if successor.id else 'is taking'} over the resource {resource}. {step}"
+    under_way = deleting or (successor is not None and successor.phase != Phase.ACTIVE)
+    phase = Phase.DELETING if deleting else current_phase(ctx)
+    return Progress(
+        phase,
+        Reason.SHALL_SYNCHRONIZE if deleting else current_reason(ctx, phase),
+        text,
+        MOVED,
+        restart_clock=deleting and ctx.previous.phase != Phase.DELETING,
+        requeue_after=retry_status_write(ctx) if under_way else None,
+    )
+
+
+def inherited_status(ctx: Assessment) -> Raw:
+    """Returns what only the old object's status knows, such as the accepted password and the node pools it made."""
+    old = ctx.move.predecessor
+    own = {*CommonStatus.model_fields, "connection", *(field.name for field in ctx.kind.references)}
+    known = old.status if old is not None and ctx.move.offered_id else {}
+    return {name: value for name, value in known.items() if name in _ABOUT_THE_RESOURCE or name not in own}
