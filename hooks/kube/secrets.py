@@ -31,6 +31,11 @@ class Secrets:
         patch = {"metadata": _fence(seen), "data": dict.fromkeys(seen.get("data") or ()) | data}
         return await self._write("PATCH", _path(seen), deadline, query=self._query, content=patch, media=MERGE_PATCH)
 
+    async def set_owners(self, seen: Raw, owners: list[Raw], deadline: Deadline) -> Raw | Stale | KubeFailure:
+        """Replaces the owner references."""
+        patch = {"metadata": _fence(seen) | {"ownerReferences": owners}}
+        return await self._write("PATCH", _path(seen), deadline, query=self._query, content=patch, media=MERGE_PATCH)
+
     async def delete(self, seen: Raw, deadline: Deadline) -> Raw | Stale | KubeFailure:
         options = {"apiVersion": "v1", "kind": "DeleteOptions", "preconditions": _fence(seen)}
         return await self._write("DELETE", _path(seen), deadline, content=options)

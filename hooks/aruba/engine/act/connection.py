@@ -87,6 +87,8 @@ class _Writer:
 
     async def write(self) -> Connection | Doubt:
         live = await self._secrets.get(self._namespace, self._name, self._deadline)
+        if isinstance(live, dict) and not decide.is_ours(self._ctx, live) and decide.may_take(self._ctx, live):
+            return await self._take(live)
         if isinstance(live, KubeFailure):
             return self._refused(live)
         if live is not None and not decide.is_ours(self._ctx, live):
@@ -99,6 +101,15 @@ class _Writer:
         if why := decide.withheld(self._ctx, key):
             return await self._store(live, values, Written(), f"{self._secret} has no {key.key}, because {why}")
         return await self._complete(live, values, key)
+
+    async def _take(self, live: Raw) -> Connection | Doubt:
+        """Becomes the owner of the Secret, so that it is not deleted with the earlier object, and then writes it."""
+        if doubt := await self._check():
+            return doubt
+        taken = await self._secrets.set_owners(live, self._new({})["metadata"]["ownerReferences"], self._deadline)
+        if isinstance(taken, KubeFailure):
+            return self._refused(taken, written=True)
+        return taken if isinstance(taken, Stale) else await self.write()
 
     async def _complete(
         self, live: Raw | None, values: dict[str, bytes], key: Accepted | Download

@@ -12,6 +12,7 @@ from hooks.aruba.engine.read.others import OtherObject
 from hooks.aruba.engine.read.secrets import confirm_command, rotated_key
 from hooks.aruba.model.fields import raw_at
 from hooks.aruba.model.marks import CONNECTION
+from hooks.aruba.model.moves import moved_from
 from hooks.aruba.model.output import Accepted, Download, Output, Written
 from hooks.meta.objects import Raw
 
@@ -44,6 +45,18 @@ def is_ours(ctx: Assessment, secret: Raw) -> bool:
     """Kubernetes never changes the type of a Secret, so nobody can point the operator at one with another purpose."""
     owners = secret["metadata"].get("ownerReferences") or ()
     return secret.get("type") == CONNECTION and any(owner.get("uid") == ctx.parent.metadata.uid for owner in owners)
+
+
+def may_take(ctx: Assessment, secret: Raw) -> bool:
+    """Whether this is the connection Secret of the object that this one continues, after a rename or a restore.
+
+    A backup tool may drop the owner. Such a Secret counts only for an object that did not request its resource itself.
+    """
+    meta, owners = ctx.parent.metadata, secret["metadata"].get("ownerReferences") or ()
+    earlier = moved_from(meta)
+    names = {meta.name, *([earlier.name] if earlier and earlier.namespace == meta.namespace else [])}
+    continued = all(owner.get("kind") == str(ctx.kind) and owner.get("name") in names for owner in owners)
+    return secret.get("type") == CONNECTION and continued and ctx.attempt.at is None
 
 
 def version_of(secret: Raw) -> str:

@@ -9,9 +9,10 @@ from typing import NamedTuple
 from hooks.aruba.engine.read.context import Context
 from hooks.aruba.engine.read.others import OtherObject
 from hooks.aruba.engine.read.tenancy import Namespace
-from hooks.aruba.model.annotations import CREATED_ID, MOVED_FROM, RESOURCE_ID, RESOURCE_NAME
+from hooks.aruba.model.annotations import CREATED_ID, MOVED_FROM, MOVED_TO, RESOURCE_ID, RESOURCE_NAME
 from hooks.aruba.model.by_name import unstamped
 from hooks.aruba.model.fields import raw_at
+from hooks.aruba.model.moves import parse_name
 from hooks.aruba.model.phases import Phase
 from hooks.meta.conditions import by_type
 from hooks.meta.deadline import Deadline
@@ -123,9 +124,11 @@ def _may_have_same_parent(target: OtherObject, other: OtherObject) -> bool:
 async def _may_ask(
     ctx: Context, target: OtherObject, other: OtherObject, kube: KubePort, deadline: Deadline
 ) -> bool | KubeFailure:
-    """Whether the claim counts. An object in another Namespace must have the resource, or be allowed to adopt it."""
+    """Whether the claim counts. An object in another Namespace must have the resource, a consent or a grant."""
     scope = ctx.settings.of(target.kind).adoption
     if other.namespace == target.namespace or other.id.lower() == target.id.lower() or scope == "any":
+        return True
+    if parse_name(target.annotation(MOVED_TO), target.namespace) == other.named:
         return True
     if scope != "namespace":
         return False

@@ -81,8 +81,6 @@ def ownership_claim(
         annotations[USED_BY] = used_by or None
     labels = _user_labels(kind, parent, references, previous) | _move_label(parent)
     owner = next(iter(references.of(kind.owner.name)), None) if kind.owner is not None else None
-    if owner is not None and _belongs_to_another(kind, parent, previous, owner):
-        owner = None
     if owner in redirected(kind, references, previous):  # its deletion must not delete a resource of another owner
         owner = None
     may_have_resource = previous.resource_id or previous.intent_recorded
@@ -101,17 +99,6 @@ def _move_label(parent: Parent) -> dict[str, str | None]:
     earlier = moved_from(parent.metadata) if MOVED_FROM in parent.metadata.annotations else None
     digest = move_digest(earlier) if earlier else None
     return {} if parent.metadata.labels.get(MOVE_LABEL) == digest else {MOVE_LABEL: digest}
-
-
-def _belongs_to_another(kind: Kind, parent: Parent, previous: PreviousStatus, named: OtherObject) -> bool:
-    """Whether the spec was edited to name an owner that does not have the resource around this one, or not yet.
-
-    The deletion of that object must not delete this one.
-    """
-    assert kind.owner is not None, "the caller has found its object"
-    labelled = parent.metadata.labels.get(f"{OWNER_LABEL}{named.kind.names.singular}", named.uid)
-    contains = named.id.lower() in previous.ids_of(kind.owner.id_field)
-    return bool(previous.resource_id) and labelled != named.uid and not contains
 
 
 def _user_labels(kind: Kind, parent: Parent, references: References, previous: PreviousStatus) -> dict[str, str | None]:

@@ -1,0 +1,207 @@
+"""The protection or `orphan` of an owner covers what is inside it, in any order of deletion (protocol §9.2)."""
+
+from __future__ import annotations
+
+import asyncio
+
+import pytest
+
+from tests.support.console import last_call
+from tests.support.databases import database, until_reason
+from tests.support.running_system import running_system
+from tests.support.shop import (
+    KINDS,
+    ORPHAN,
+    PROTECTED,
+    annotate,
+    network,
+    prune,
+    renamed,
+    resource_ids,
+    server,
+    shop,
+    start,
+    until_gone,
+    vault,
+    volume,
+)
+from tests.support.system import System
+
+pytestmark = pytest.mark.kinds(*KINDS)
+ORDERS = ("owner first", "owner last", "everything")
+
+
+async def delete_in_order(system: System, items: list[dict], order: str) -> None:
+    if order == "everything":
+        await prune(system, network())
+    await prune(system, items[::-1] if order == "owner last" else items, pause=5 if order == "owner last" else 0)
+
+
+@pytest.mark.parametrize("order", [ORDERS[0], pytest.param(ORDERS[1], marks=pytest.mark.quick), ORDERS[2]])
+@pytest.mark.parametrize("owner", [server, vault])
+async def test_a_protected_owner_keeps_all_its_contents(owner, order):
+    async with running_system() as system:
+        items = owner(**PROTECTED)
+        await start(system, *network(), *items)
+        since = await last_call(system)
+        await delete_in_order(system, items, order)
+        message = await until_reason(system, items[1]["kind"], "DeletionBlocked")
+        await asyncio.sleep(120)
+        assert await system.writes(since) == []
+        assert f"inside {items[0]['kind']} default/shop, which is protected" in message
+        await annotate(system, items[0]["kind"], "shop", deletion_protection=None)
+        await until_gone(system, items[0]["kind"])
+        assert await resource_ids(system, *(item["kind"] for item in items)) == set()
+
+
+@pytest.mark.parametrize("order", [ORDERS[0], pytest.param(ORDERS[1], marks=pytest.mark.quick), ORDERS[2]])
+@pytest.mark.parametrize("owner", [server, vault])
+async def test_an_orphaned_owner_keeps_its_data_and_the_access_to_it(owner, order):
+    async with running_system() as system:
+        items = owner(**ORPHAN)
+        await start(system, *network(), *items)
+        kept = await resource_ids(system, *(item["kind"] for item in items))
+        await delete_in_order(system, items, order)
+        await until_gone(system, items[0]["kind"])
+        assert kept <= await resource_ids(system)
+
+
+@pytest.mark.parametrize("policy", [PROTECTED, ORPHAN], ids=["protected", "orphan"])
+async def test_a_deleted_namespace_leaves_a_project_with_such_a_policy_whole(policy):
+    async with running_system() as system:
+        await system.namespace("team")
+        items = [*network(), *vault(), *volume()]
+        for item in items:
+            item["metadata"]["namespace"] = "team"
+            item["spec"] = {
+                name: {"name": "shop"} if name.endswith("Reference") else value for name, value in item["spec"].items()
+            }
+        await start(system, *items)
+        await annotate(system, "Project", "shop", "team", **policy)
+        since = await last_call(system)
+        (await system.kube.delete("/api/v1/namespaces/team")).raise_for_status()
+        await (system.until(system.all_gone) if policy is ORPHAN else asyncio.sleep(120))
+        assert await system.writes(since) == []
+
+
+async def test_the_policy_delete_on_a_database_does_not_outweigh_its_server():
+    async with running_system() as system:
+        await start(system, *network(), *server(**ORPHAN)[:2])
+        await annotate(system, "DBaaSDatabase", "shop", delete_policy="delete", deletion_protection="false")
+        await system.delete("DBaaSDatabase", "shop")
+        await until_gone(system, "DBaaSDatabase")
+        assert len(await system.resources("DBaaSDatabase")) == 1
+        [event] = [event for event in await system.events() if event["reason"] == "Orphaned"]
+        assert "arubacloud.com/allow-delete: shop" in event["message"]
+
+
+@pytest.mark.quick
+async def test_the_command_in_the_status_drops_one_database():
+    async with running_system() as system:
+        await start(
+            system,
+            *network(),
+            *server(**PROTECTED),
+            renamed(database(), "other") | {"spec": database()["spec"] | {"name": "other"}},
+        )
+        await prune(system, [database(), database("other")])
+        message = await until_reason(system, "DBaaSDatabase", "DeletionBlocked")
+        assert "kubectl annotate --overwrite arudb shop -n default arubacloud.com/allow-delete=shop" in message
+        for name in ("shop", "other"):  # the value names one object, so a common annotation allows nothing else
+            await annotate(system, "DBaaSDatabase", name, allow_delete="shop")
+        await until_gone(system, "DBaaSDatabase")
+        await asyncio.sleep(60)
+        assert [row["name"] for row in await system.resources("DBaaSDatabase")] == ["other"]
+
+
+@pytest.mark.parametrize("policy", [PROTECTED, ORPHAN], ids=["protected", "orphan"])
+async def test_removing_only_a_grant_and_a_user_revokes_the_access(policy):
+    async with running_system() as system:
+        items = server(**policy)
+        await start(system, *network(), *items)
+        await prune(system, items[2:])
+        await until_gone(system, "DBaaSUser")
+        assert await resource_ids(system, "DBaaSUser", "DBaaSGrant") == set()
+        assert len(await system.resources("DBaaSDatabase")) == 1
+
+
+async def test_a_grant_waits_with_its_database_if_the_deletion_of_the_server_was_refused():
+    """The chart's admission policy refuses to delete the protected server, but not the other objects of its file."""
+    async with running_system() as system:
+        items = server(**PROTECTED)
+        await start(system, *network(), *items)
+        since = await last_call(system)
+        await prune(system, items[1:])
+        await until_reason(system, "DBaaSGrant", "DeletionBlocked")
+        await asyncio.sleep(120)
+        assert await system.writes(since) == []
+
+
+async def test_a_volume_that_is_deleted_alone_does_not_need_the_consent_of_a_protected_project():
+    async with running_system() as system:
+        await start(system, network()[0], volume()[0])
+        await annotate(system, "Project", "shop", **PROTECTED)
+        await system.delete("BlockStorage", "shop")
+        await until_gone(system, "BlockStorage")
+        assert await system.resources("BlockStorage") == []
+
+
+async def test_an_object_still_overrides_the_default_of_its_namespace():
+    async with running_system() as system:
+        await start(system, *network(), *server()[:2])
+        await annotate(system, "Namespace", "default", **PROTECTED)
+        await annotate(system, "DBaaSDatabase", "shop", deletion_protection="false")
+        await system.delete("DBaaSDatabase", "shop")
+        await until_gone(system, "DBaaSDatabase")
+        assert await system.resources("DBaaSDatabase") == []
+
+
+async def test_removing_the_finalizer_of_a_protected_server_does_not_release_its_databases():
+    async with running_system() as system:
+        items = server(**PROTECTED)[:2]
+        await start(system, *network(), *items)
+        await prune(system, items)
+        await until_reason(system, "DBaaSDatabase", "DeletionBlocked")
+        await system.patch("DBaaS", "shop", {"metadata": {"finalizers": None}})
+        await asyncio.sleep(120)
+        assert "no object has the DBaaS" in await until_reason(system, "DBaaSDatabase", "DeletionBlocked")
+        assert len(await system.resources("DBaaSDatabase")) == 1
+
+
+@pytest.mark.parametrize(
+    ("kind", "made", "inside"),
+    [
+        pytest.param("DBaaS", "DBaaSDatabase", "DBaaS", marks=pytest.mark.quick),
+        ("KMS", "KMSKey", "KMS"),
+        ("Project", "DBaaSDatabase", "DBaaS"),
+        ("Project", "KMSKey", "KMS"),
+        ("Project", "BlockStorage", "Project"),
+        ("Project", "SecurityGroup", "VPC"),
+    ],
+)
+async def test_a_resource_without_an_object_stops_the_deletion_before_it_begins(kind, made, inside):
+    async with running_system() as system:
+        await start(system, *shop())
+        [project], [parent] = await system.resources("Project"), await system.resources(inside)
+        place = {"projectId": project["id"]} | ({} if inside == "Project" else {"parentId": parent["id"]})
+        row = await system.admin("POST", "resources", {"kind": made, "name": "console", **place})
+        since = await last_call(system)
+        await system.delete(kind, "shop")
+        await asyncio.sleep(120)
+        assert "'console" in (await system.status(kind, "shop"))["message"]
+        assert await system.writes(since) == []
+        await system.admin("DELETE", f"resources/{row['id']}")
+        await until_gone(system, kind)
+        assert await system.resources(kind) == []
+
+
+@pytest.mark.parametrize("annotations", [{"suspend": "true"}, {"mode": "observe"}], ids=["suspend", "observe"])
+async def test_a_descendant_that_would_wait_stops_the_deletion_before_it_begins(annotations):
+    async with running_system() as system:
+        await start(system, *shop())
+        await annotate(system, "KMSKey", "shop", **annotations)
+        since = await last_call(system)
+        await system.delete("Project", "shop")
+        assert "KMSKey default/shop is" in await until_reason(system, "Project", "DeletionBlocked")
+        await asyncio.sleep(60)
+        assert await system.writes(since) == []

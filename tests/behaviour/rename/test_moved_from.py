@@ -1,0 +1,287 @@
+"""A rename with the annotation moved-from keeps the resource, and one without it destroys nothing that is wanted."""
+
+from __future__ import annotations
+
+import asyncio
+
+import pytest
+
+from tests.support import kinds
+from tests.support.apply_and_delete import all_settled
+from tests.support.console import last_call
+from tests.support.databases import database, until_reason
+from tests.support.running_system import running_system
+from tests.support.samples import all_samples, their_secrets
+from tests.support.shop import (
+    KINDS,
+    ORPHAN,
+    PROTECTED,
+    annotate,
+    can_log_in,
+    network,
+    prune,
+    renamed,
+    resource_ids,
+    server,
+    shop,
+    start,
+    until_gone,
+    until_ready,
+    vault,
+    volume,
+    with_references,
+)
+
+pytestmark = pytest.mark.kinds(*KINDS)
+
+
+@pytest.mark.kinds(*kinds.KINDS)
+@pytest.mark.parametrize("prune_first", [False, True])
+async def test_one_commit_renames_objects_of_all_kinds_without_a_write(prune_first):
+    old = all_samples()
+    names = {(item["kind"], item["metadata"]["name"]): f"{item['metadata']['name']}-new" for item in old}
+    new = [renamed(item, f"{item['metadata']['name']}-new", moved_from=item["metadata"]["name"]) for item in old]
+    async with running_system() as system:
+        await system.namespace("default")
+        for secret in their_secrets():
+            (await system.kube.post("/api/v1/namespaces/default/secrets", json=secret)).raise_for_status()
+        await system.apply(*old)
+        await system.until(lambda: all_settled(system), within=7200, every=1)
+        since, ids = await last_call(system), await resource_ids(system)
+        await prune(system, old if prune_first else [])
+        await asyncio.sleep(3)
+        await system.apply(*(item | {"spec": with_references(item["spec"], names)} for item in new))
+        await prune(system, [] if prune_first else old)
+        await until_ready(system)
+        await asyncio.sleep(30)
+        assert await system.writes(since) == []
+        assert (await resource_ids(system), len(await system.objects())) == (ids, len(new))
+        await prune(system, [item for item in new if item["kind"] == "Project"])
+        await system.until(system.all_gone, within=7200, every=1)
+        assert await system.resources() == []
+
+
+@pytest.mark.parametrize("edit_references", [False, True])
+@pytest.mark.parametrize(
+    "kind", ["Project", "VPC", "DBaaSDatabase", "DBaaSUser", "DBaaSGrant", "KMS", "BlockStorage", "DBaaS"]
+)
+async def test_children_and_references_follow(kind, edit_references):
+    async with running_system() as system:
+        items = shop()
+        await start(system, *items)
+        [old], since = [item for item in items if item["kind"] == kind], await last_call(system)
+        secret = (await system.kube.get("/api/v1/namespaces/default/secrets/conn")).json()["metadata"]["uid"]
+        await system.apply(renamed(old, "store", moved_from="shop"))
+        for item in items if edit_references else ():
+            if (spec := with_references(item["spec"], {(kind, "shop"): "store"})) != item["spec"]:
+                await system.patch(item["kind"], "shop", {"spec": spec})
+        await prune(system, [old])
+        await until_ready(system)
+        await asyncio.sleep(400)
+        await until_ready(system, within=0)
+        assert await system.writes(since) == []
+        assert await can_log_in(system)
+        assert (await system.kube.get("/api/v1/namespaces/default/secrets/conn")).json()["metadata"]["uid"] == secret
+        await system.delete("Project", "store" if kind == "Project" else "shop")
+        await system.until(system.all_gone, within=600, every=1)
+        assert await system.resources() == []
+
+
+@pytest.mark.quick
+async def test_a_backup_still_holds_its_renamed_volume():
+    async with running_system() as system:
+        await start(system, network()[0], *volume())
+        await system.apply(renamed(volume()[0], "files", moved_from="shop"))
+        assert "BlockStorage default/files" in await until_reason(system, "BlockStorage", "Moved")
+        await system.delete("BlockStorage", "shop")
+        await until_gone(system, "BlockStorage")
+        await system.delete("BlockStorage", "files")
+        assert "Backup default/shop" in await until_reason(system, "BlockStorage", "InUse", "files")
+        assert len(await system.resources("BlockStorage")) == 1
+
+
+@pytest.mark.parametrize("by", ["name", "ID"])
+@pytest.mark.parametrize(
+    "kind", [pytest.param("BlockStorage", marks=pytest.mark.quick), "Backup", "KMSKey", "KMS", "DBaaS", "Project"]
+)
+async def test_data_is_not_deleted_while_another_object_asks_for_it(kind, by):
+    async with running_system() as system:
+        items = [item for item in shop() if (kind, item["kind"]) != ("BlockStorage", "Backup")]
+        await start(system, *items)
+        [old], since = [item for item in items if item["kind"] == kind], await last_call(system)
+        resource = (await system.status(kind, "shop"))["resourceID"]
+        asking = {"resource_name": "shop"} if by == "name" else {"resource_id": resource}
+        await system.apply(renamed(old, "store", **asking))
+        await prune(system, [old])
+        message = await until_reason(system, kind, "DeletionBlocked")
+        assert f"set the annotation arubacloud.com/moved-from: shop on {kind} default/store" in message
+        advice = (await system.status(kind, "store"))["message"]
+        assert advice.index("moved-from") < advice.index("empty resource")
+        await annotate(system, kind, "store", moved_from="shop")
+        await until_ready(system)
+        assert (await system.status(kind, "store"))["resourceID"] == resource
+        assert await system.writes(since) == []
+
+
+async def test_a_renamed_database_object_drops_neither_database_nor_grant():
+    async with running_system() as system:
+        await start(system, *network(), *server())
+        since = await last_call(system)
+        await system.apply(database("shop-db"))
+        await system.delete("DBaaSDatabase", "shop")
+        assert "DBaaSDatabase default/shop-db asks" in await until_reason(system, "DBaaSDatabase", "DeletionBlocked")
+        await asyncio.sleep(120)
+        assert await system.writes(since) == []
+
+
+async def test_the_contents_of_a_server_that_is_asked_for_stay_too():
+    async with running_system() as system:
+        old = server()
+        await start(system, *network(), *old)
+        since = await last_call(system)
+        await system.apply(renamed(old[0], "store", resource_name="shop"))
+        await prune(system, old[::-1])
+        assert "DBaaS default/store asks" in await until_reason(system, "DBaaSDatabase", "DeletionBlocked")
+        await asyncio.sleep(120)
+        assert await system.writes(since) == []
+
+
+async def test_an_empty_successor_of_the_same_name_needs_consent():
+    async with running_system() as system:
+        await start(system, network()[0], volume()[0])
+        before = await resource_ids(system, "BlockStorage")
+        await system.apply(renamed(volume()[0], "files", resource_name="shop"))
+        await system.delete("BlockStorage", "shop")
+        await until_reason(system, "BlockStorage", "DeletionBlocked")
+        await annotate(system, "BlockStorage", "shop", allow_delete="shop")
+        await until_ready(system)
+        assert await resource_ids(system, "BlockStorage") not in (before, set())
+
+
+@pytest.mark.parametrize("value", ["shpo", "Not A Name", "files"])
+async def test_a_wrong_old_name_creates_nothing_and_deletes_nothing(value):
+    async with running_system() as system:
+        await start(system, network()[0], volume()[0])
+        since = await last_call(system)
+        await system.apply(renamed(volume()[0], "files", moved_from=value))
+        await system.delete("BlockStorage", "shop")
+        assert "names no object" in await until_reason(system, "BlockStorage", "DeletionBlocked")
+        assert "moved-from" in (await system.status("BlockStorage", "files"))["message"]
+        await annotate(system, "BlockStorage", "files", moved_from="shop")
+        await until_ready(system)
+        assert await system.writes(since) == []
+
+
+async def test_an_annotation_that_comes_too_late_still_keeps_the_old_data():
+    async with running_system() as system:
+        await start(system, network()[0], volume()[0])
+        await start(system, renamed(volume()[0], "files"))
+        await annotate(system, "BlockStorage", "files", moved_from="shop")
+        await system.delete("BlockStorage", "shop")
+        assert "a resource of its own" in await until_reason(system, "BlockStorage", "DeletionBlocked")
+        assert len(await system.resources("BlockStorage")) == 2
+
+
+async def test_the_old_object_never_deletes_what_the_new_one_has_orphaned():
+    async with running_system() as system:
+        await start(system, network()[0], volume()[0])
+        await system.apply(renamed(volume()[0], "files", moved_from="shop", **ORPHAN))
+        await until_reason(system, "BlockStorage", "Available", "files")
+        await system.delete("BlockStorage", "files")
+        await until_gone(system, "BlockStorage", "files")
+        await system.delete("BlockStorage", "shop")
+        await until_gone(system, "BlockStorage")
+        assert len(await system.resources("BlockStorage")) == 1
+
+
+async def test_a_replace_of_the_old_object_does_not_give_it_the_resource_back():
+    async with running_system() as system:
+        await start(system, network()[0], volume()[0])
+        await system.apply(renamed(volume()[0], "files", moved_from="shop"))
+        await until_reason(system, "BlockStorage", "Available", "files")
+        await until_reason(system, "BlockStorage", "Moved")
+        assert await system.replace(volume()[0]) == 200
+        await asyncio.sleep(10)
+        await system.delete("BlockStorage", "shop")
+        await until_ready(system)
+        assert len(await system.resources("BlockStorage")) == 1
+
+
+async def test_a_reverted_rename_keeps_the_data():
+    async with running_system() as system:
+        await start(system, network()[0], volume()[0])
+        since = await last_call(system)
+        await system.apply(renamed(volume()[0], "files", moved_from="shop"))
+        await system.delete("BlockStorage", "shop")
+        await until_ready(system)
+        await system.apply(volume()[0])
+        await system.delete("BlockStorage", "files")
+        assert "moved-from: files" in await until_reason(system, "BlockStorage", "DeletionBlocked", "files")
+        await annotate(system, "BlockStorage", "shop", moved_from="files")
+        await until_ready(system)
+        assert await system.writes(since) == []
+
+
+@pytest.mark.parametrize("annotations", [ORPHAN, PROTECTED], ids=["orphan", "protected"])
+async def test_the_policy_of_the_old_object_does_not_take_its_children_along(annotations):
+    async with running_system() as system:
+        old = vault(**annotations)
+        await start(system, network()[0], *old)
+        await prune(system, old[:1])
+        await asyncio.sleep(2)
+        await system.apply(renamed(old[0], "store", moved_from="shop"))
+        await until_ready(system)
+        assert sorted(item["kind"] for item in await system.objects()) == ["KMS", "KMSKey", "Project"]
+
+
+async def test_an_adopted_resource_stays_adopted():
+    async with running_system() as system:
+        await start(system, network()[0])
+        [project] = await system.resources("Project")
+        row = await system.admin(
+            "POST", "resources", {"kind": "BlockStorage", "name": "shop", "projectId": project["id"]}
+        )
+        await start(system, renamed(volume()[0], "shop", resource_id=row["id"]))
+        await system.apply(renamed(volume()[0], "files", moved_from="shop"))
+        await system.delete("BlockStorage", "shop")
+        await until_ready(system)
+        await system.delete("BlockStorage", "files")
+        await until_gone(system, "BlockStorage", "files")
+        assert await resource_ids(system, "BlockStorage") == {row["id"]}
+
+
+@pytest.mark.parametrize("consent", ["deleted", "moved-to"])
+async def test_another_namespace_needs_the_consent_of_the_old_object(consent):
+    async with running_system() as system:
+        await start(system, network()[0], volume()[0])
+        await system.apply(renamed(volume()[0], "files", "team", moved_from="default/shop"))
+        assert "has not agreed" in await until_reason(system, "BlockStorage", "CannotMove", "files", "team")
+        assert await until_reason(system, "BlockStorage", "Available") == ""
+        if consent == "moved-to":
+            await annotate(system, "BlockStorage", "shop", moved_to="team/files")
+            await until_reason(system, "BlockStorage", "Moved")
+        await system.delete("BlockStorage", "shop")
+        await until_ready(system)
+        assert [row["method"] for row in await system.writes()] == ["POST", "POST"]
+
+
+async def test_another_namespace_needs_the_permission_to_adopt():
+    async with running_system(environ={"ARUBA_ADOPTION_SCOPE": "namespace"}) as system:
+        await start(system, network()[0], volume()[0])
+        await annotate(system, "BlockStorage", "shop", moved_to="team/files")
+        await system.apply(renamed(volume()[0], "files", "team", moved_from="default/shop"))
+        await until_reason(system, "BlockStorage", "AdoptionNotAllowed", "files", "team")
+        await system.delete("BlockStorage", "shop")
+        await until_reason(system, "BlockStorage", "DeletionBlocked")
+        await annotate(system, "Namespace", "team", allow_adoption_in="*")
+        await until_ready(system)
+        assert [row["method"] for row in await system.writes()] == ["POST", "POST"]
+
+
+async def test_a_protected_object_is_not_taken_by_another_namespace_while_its_deletion_waits():
+    async with running_system() as system:
+        await start(system, network()[0], renamed(volume()[0], "shop", **PROTECTED))
+        await system.delete("BlockStorage", "shop")
+        await system.apply(renamed(volume()[0], "files", "team", moved_from="default/shop"))
+        await asyncio.sleep(90)
+        assert "has not agreed" in await until_reason(system, "BlockStorage", "CannotMove", "files", "team")

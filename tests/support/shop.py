@@ -1,0 +1,120 @@
+"""A project with a database server, a key and a volume, and what a person does with it."""
+
+from __future__ import annotations
+
+import asyncio
+from base64 import b64decode
+from copy import deepcopy
+from typing import Any
+
+from tests.support.checks import condition
+from tests.support.databases import database, grant, password_in_cloud, set_password, user, word
+from tests.support.manifests import TARGETS, make, ref
+from tests.support.system import GROUP, System
+
+Object = dict[str, Any]
+KINDS = ("DBaaSGrant", "KMSKey", "Backup", "Snapshot")
+"""With the kinds that these refer to, all that `shop` has."""
+DATA = ("DBaaS", "DBaaSDatabase", "KMS", "KMSKey", "BlockStorage", "Backup")
+MERGE = {"Content-Type": "application/merge-patch+json"}
+PROTECTED, ORPHAN = {"deletion_protection": "true"}, {"delete_policy": "orphan"}
+
+
+def network() -> list[Object]:
+    return [
+        make("Project", "shop", {}),
+        make("VPC", "shop", {"projectReference": ref("shop")}),
+        make("Subnet", "shop", {"vpcReference": ref("shop"), "cidr": "10.1.0.0/24"}),
+        make("SecurityGroup", "shop", {"vpcReference": ref("shop")}),
+    ]
+
+
+def server(**annotations: str) -> list[Object]:
+    """Returns a DBaaS with these annotations, and its database, user and grant."""
+    used = {f"{name}Reference": ref("shop") for name in ("vpc", "subnet", "securityGroup")}
+    own = make("DBaaS", "shop", {"engine": "mysql-8.0", "flavorName": "DBO2A4", **used}, **annotations)
+    return [own, database(), user(), grant(connectionSecret={"name": "conn"})]
+
+
+def vault(**annotations: str) -> list[Object]:
+    own = make("KMS", "shop", {"projectReference": ref("shop")}, **annotations)
+    return [own, make("KMSKey", "shop", {"kmsReference": ref("shop"), "algorithm": "Aes"})]
+
+
+def volume() -> list[Object]:
+    own = make("BlockStorage", "shop", {"projectReference": ref("shop")})
+    return [own, make("Backup", "shop", {"volumeReference": ref("shop")})]
+
+
+def shop() -> list[Object]:
+    return [*network(), *server(), *vault(), *volume()]
+
+
+async def start(system: System, *items: Object) -> None:
+    await system.namespace("default")
+    await set_password(system, word())
+    await system.apply(*deepcopy(items))
+    await until_ready(system)
+
+
+async def until_ready(system: System, within: float = 600) -> None:
+    async def ready() -> bool:
+        shown = ((item["metadata"], condition(item, "Ready")) for item in await system.objects())
+        return all(
+            (ready.get("status"), ready.get("observedGeneration")) == ("True", meta["generation"])
+            and "deletionTimestamp" not in meta
+            for meta, ready in shown
+        )
+
+    await system.until(ready, within, every=1)
+
+
+async def until_gone(system: System, kind: str, name: str = "shop", namespace: str = "default") -> None:
+    async def gone() -> bool:
+        return await system.get(kind, name, namespace) is None
+
+    await system.until(gone, within=600, every=1)
+
+
+async def prune(system: System, items: list[Object], pause: float = 0.0) -> None:
+    """Deletes the objects in this order, without waiting for their end."""
+    for item in items:
+        await system.kube.delete(f"{system.path(item)}/{item['metadata']['name']}")
+        await asyncio.sleep(pause)
+
+
+async def annotate(system: System, kind: str, name: str, namespace: str = "default", **values: str | None) -> None:
+    change = {"metadata": {"annotations": {f"{GROUP}/{key.replace('_', '-')}": text for key, text in values.items()}}}
+    if kind == "Namespace":
+        await system.namespace(name)
+        (await system.kube.patch(f"/api/v1/namespaces/{name}", json=change, headers=MERGE)).raise_for_status()
+    else:
+        await system.patch(kind, name, change, namespace)
+
+
+async def resource_ids(system: System, *kinds: str) -> set[str]:
+    return {row["id"] for row in await system.resources() if not kinds or row["kind"] in kinds}
+
+
+async def can_log_in(system: System, cloud: System | None = None, name: str = "conn") -> bool:
+    """Whether the connection Secret is complete, and has the password that the cloud has."""
+    data = (await system.kube.get(f"/api/v1/namespaces/default/secrets/{name}")).json().get("data") or {}
+    password = b64decode(data.get("password", "")).decode()
+    return {"host", "database", "username"} <= data.keys() and password == await password_in_cloud(cloud or system)
+
+
+def renamed(item: Object, name: str, namespace: str = "", **annotations: str) -> Object:
+    """Returns the manifest under another name, with these annotations."""
+    return make(item["kind"], name, deepcopy(item["spec"]), namespace or item["metadata"]["namespace"], **annotations)
+
+
+def with_references(spec: Any, names: dict[tuple[str, str], str], field: str = "") -> Any:
+    """Returns a spec whose references have the new `names`, by kind and old name."""
+    if isinstance(spec, list):
+        return [with_references(entry, names, field) for entry in spec]
+    if not isinstance(spec, dict):
+        return spec
+    kind = next((kind for path, kind in TARGETS.items() if path.rpartition(".")[2] == field), None)
+    if kind is not None:
+        return spec | {"name": names.get((kind, spec["name"]), spec["name"])}
+    return {name: with_references(value, names, name) for name, value in spec.items()}
