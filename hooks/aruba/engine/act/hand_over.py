@@ -22,6 +22,8 @@ from hooks.aruba.model.annotations import (
     REPLACED,
     REQUESTED,
     RESOURCE_NAME,
+    RESTORED,
+    SECRET_REPLACED,
     recorded_value,
     tag_of,
     user_label,
@@ -36,7 +38,7 @@ from hooks.runtime.ports import KubePort
 
 SETTLES_WITHIN = timedelta(seconds=60)
 """How long the old object waits for the first complete pass of the new one."""
-_RECORDS = (ATTACHMENTS, ITEMS_REQUESTED, REQUESTED, REPLACED)
+_RECORDS = (ATTACHMENTS, ITEMS_REQUESTED, REQUESTED, REPLACED, RESTORED, SECRET_REPLACED)
 
 
 async def mark_predecessor(

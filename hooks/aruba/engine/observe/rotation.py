@@ -9,7 +9,7 @@ from hooks.aruba.engine.read.fingerprint import Fingerprint
 from hooks.aruba.engine.read.secrets import confirm_command, rotated_key
 from hooks.aruba.engine.read.status import Origin
 from hooks.aruba.engine.read.validation import Violation
-from hooks.aruba.model.annotations import SECRET_REPLACED, recorded_value
+from hooks.aruba.model.annotations import RESTORED, SECRET_REPLACED, recorded_value
 from hooks.aruba.model.live import Live
 
 NO_SECRET = Fingerprint("none", unsent=True)
@@ -17,8 +17,11 @@ NO_SECRET = Fingerprint("none", unsent=True)
 
 
 def keeps_own_value(ctx: Context) -> bool:
-    """Whether the resource is adopted, so that the first value of its Secret is recorded, but not sent."""
-    return ctx.origin in (Origin.ADOPTED, Origin.GO_OPERATOR)
+    """Whether the resource is adopted, so that the first value of its Secret is recorded, but not sent.
+
+    A restored user is the exception, because its connection Secret needs a password that is known to work.
+    """
+    return ctx.origin in (Origin.ADOPTED, Origin.GO_OPERATOR) and recorded_value(ctx.parent.metadata, RESTORED) is None
 
 
 def with_rotation(ctx: Context, diff: Diff, ready: Live | None) -> Diff:
