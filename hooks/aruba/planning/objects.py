@@ -4,7 +4,7 @@ from __future__ import annotations
 
 import json
 from collections import defaultdict
-from collections.abc import Collection, Iterable, Iterator, Mapping
+from collections.abc import Collection, Iterable, Iterator, Mapping, Sequence
 from copy import deepcopy
 
 from hooks.aruba.engine.customize import related
@@ -21,6 +21,7 @@ from hooks.contract.replies import RelatedRule
 from hooks.contract.requests import Parent, Related
 from hooks.meta.conditions import by_type
 from hooks.meta.deadline import Deadline
+from hooks.meta.labels import selects
 from hooks.meta.objects import Raw
 from hooks.meta.outcomes import KubeFailure, Patched, Stale
 from hooks.meta.secrets import SecretValue, value_of
@@ -135,6 +136,13 @@ class Objects(KubePort):
         """Whether the object would repeat a request that the real cloud has refused. Its copy would accept it."""
         meta = self._items[key]["metadata"]
         return key in self.refused and key not in self.deleted and self.refused[key] == meta.get("generation")
+
+    def not_among(self, manifests: Sequence[Raw], selector: str = "") -> list[Raw]:
+        """Returns the other objects in the Namespaces of these manifests, which a prune with this selector deletes."""
+        keys = set(map(self.key, manifests))
+        namespaces = {namespace for _, namespace, _ in keys}
+        others = (item for key, item in self._items.items() if key not in keys and key[1] in namespaces)
+        return [item for item in others if selects(selector, item)]
 
     def delete_all(self, manifests: Iterable[Raw], namespaces: Collection[str]) -> list[Key]:
         """Asks for deletions like `kubectl delete`. Dependents that are being deleted already take part."""

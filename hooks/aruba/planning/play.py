@@ -16,6 +16,7 @@ from hooks.aruba.engine.report.wording import SETS_SECRET
 from hooks.aruba.model.catalog import Catalog
 from hooks.aruba.model.kind import Kind
 from hooks.aruba.model.long_form import named_references
+from hooks.aruba.model.moves import MOVED
 from hooks.aruba.model.ports import Ports
 from hooks.aruba.model.wire import Call
 from hooks.aruba.planning.objects import Key, Objects
@@ -55,6 +56,7 @@ class Verb(StrEnum):
     DESTROY = "destroy"
     ADOPT = "adopt"
     RELEASE = "release"
+    MOVE = "move"
 
 
 class Planned(NamedTuple):
@@ -188,6 +190,9 @@ class Player:
         if "Adopted" in messages:
             remark = messages["Adopted"].partition(";")[0].replace("Adopted", "adopts")
             self.planned.append(step(None, Verb.ADOPT, remark=remark))
+        if MOVED in messages:
+            remark = messages[MOVED].partition(";")[0].replace("Took", "takes")
+            self.planned.append(step(None, Verb.MOVE, remark=remark))
         if "Released" in messages:
             self.planned.append(step(None, Verb.RELEASE, remark=messages["Released"].partition("; ")[2]))
 
@@ -206,7 +211,9 @@ async def play(
     player = Player(catalog, objects, resources, clock, policy)
     await player.run(applied, passed)
     kinds = {kind.names.plural: kind.names.kind for kind in catalog}
-    return player.planned, [_outcome(kinds[key[0]], key, objects) for key in objects.deleted or applied]
+    return player.planned, [
+        _outcome(kinds[key[0]], key, objects) for key in dict.fromkeys((*applied, *objects.deleted))
+    ]
 
 
 def _overwritten(kind: Kind, item: Raw) -> str:

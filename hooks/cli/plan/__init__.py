@@ -7,6 +7,7 @@ from __future__ import annotations
 
 import asyncio
 import os
+import re
 import sys
 from argparse import ArgumentParser, Namespace
 from collections.abc import Iterator, Sequence
@@ -30,6 +31,7 @@ from hooks.cli.plan.admission import admit
 from hooks.cli.plan.aruba import report
 from hooks.cli.plan.manifests import CannotPlan, checked
 from hooks.cli.plan.output import Report, as_json, as_markdown, as_text, exit_code, fitted
+from hooks.cli.plan.renames import lost_in_renames
 from hooks.cli.plan.secrets import given_secrets, is_password, load_secrets
 from hooks.cli.shared.cloud import RetryingCloud
 from hooks.cli.shared.cluster import Cluster, add_kubeconfig, at, connection, path_name
@@ -54,6 +56,7 @@ USAGE_ERROR = 1
 EXAMPLES = """
 %(prog)s -f shop.yaml
 %(prog)s -f shop.yaml --delete           # what would go with these objects?
+%(prog)s -f shop/ --prune                # and what would a prune delete?
 %(prog)s -f shop/ -o markdown            # a comment for a pull request
 %(prog)s -f shop/ --detailed-exitcode    # 0: no changes, 1: error, 2: changes
 %(prog)s -k overlays/prod --context prod
@@ -72,7 +75,14 @@ def add_arguments(parser: ArgumentParser) -> None:
     parser.add_argument("-R", "--recursive", action="store_true", help="also read the directories below those of -f")
     parser.add_argument("-k", "--kustomize", metavar="DIR", help="a directory with a kustomization")
     parser.add_argument("-n", "--namespace", default="", help="for objects without one (default: the context's)")
-    parser.add_argument("--delete", action="store_true", help="plan `kubectl delete` instead of `kubectl apply`")
+    what = parser.add_mutually_exclusive_group()
+    what.add_argument("--delete", action="store_true", help="plan `kubectl delete` instead of `kubectl apply`")
+    what.add_argument(
+        "--prune",
+        action="store_true",
+        help="also plan the deletion of cloud objects that are in the files' Namespaces, but not in the files",
+    )
+    parser.add_argument("-l", "--selector", default="", metavar="KEY=VALUE", help="prune only objects with this label")
     parser.add_argument("-o", "--output", choices=("text", "json", "markdown"), default="text", help="default: text")
     parser.add_argument("--detailed-exitcode", action="store_true", help="exit with 2 if the plan has changes")
     parser.add_argument("--files", type=Path, metavar="DIR", help="a folder to use as the source of the Components")
@@ -107,6 +117,8 @@ def run(args: Namespace) -> int:
 def _reports(files: dict[str, Content], notes: list[str], args: Namespace) -> dict[str, Report]:
     if not args.filename and not args.kustomize:
         raise CannotPlan("name the manifests with -f or -k")
+    if args.selector and not (args.prune and re.fullmatch(r"[\w./-]+=[\w.-]*", args.selector)):
+        raise CannotPlan("--selector needs --prune, and one label as KEY=VALUE")
     doubts: list[str] = []
     with Progress(f"Files to read: {len(files):,}").shown():
         given = read_objects(files, doubts.append)
@@ -138,7 +150,15 @@ async def _run_aruba(given: list[tuple[str, Raw]], notes: list[str], args: Names
     async with client, stack.pool() as http, RetryingCloud(settings.current, http, clock, "", _log) as cloud:
         cluster = Cluster(client, clock, args.namespace or namespace)
         with cluster.progress.shown():
-            return await plan_aruba(given, cluster, cloud, settings.current, notes, delete=args.delete)
+            return await plan_aruba(
+                given,
+                cluster,
+                cloud,
+                settings.current,
+                notes,
+                delete=args.delete,
+                prune=args.selector if args.prune else None,
+            )
 
 
 async def plan_aruba(
@@ -149,8 +169,12 @@ async def plan_aruba(
     noted: Sequence[str] = (),
     *,
     delete: bool,
+    prune: str | None = None,
 ) -> Report:
-    """Returns the plan for objects, each with the name of its file. Raises `CannotPlan`."""
+    """Returns the plan for objects, each with the name of its file. Raises `CannotPlan`.
+
+    `prune` is the label selector of the other objects that are deleted; an empty one selects all.
+    """
     known = discover()
     manifests = checked(known, given, cluster.namespace)
     served = await cluster.served(known)
@@ -164,7 +188,7 @@ async def plan_aruba(
     notes += [f"the cluster has no kind {kind}: {needs(known[kind].group)}" for kind in unserved]
     if alike := [f"{one.get('apiVersion')} {one['kind']}" for one in others if catalog.get(str(one.get("kind")))]:
         notes.append(f"left out, because the apiVersion is not {API_VERSION}: {some_of(alike)}")
-    time = ShadowClock(cluster.now())
+    time, absent = ShadowClock(cluster.now()), [] if delete else objects.not_among(manifests, prune or "")
     if delete:
         keys = objects.delete_all(manifests, namespaces)
     else:
@@ -172,12 +196,16 @@ async def plan_aruba(
         secrets, followed = given_secrets(others, cluster.namespace), objects.followed_secrets()
         keys = objects.concerned([*applied, *(key for name in secrets for key in followed.get(name, ()))])
         notes += await load_secrets(cluster, objects, keys, secrets)
+    if prune is not None:
+        notes += await admit(cluster, objects, absent, namespaces, delete=True)
+        keys += objects.delete_all(absent, ())
     resources = Resources(catalog, cloud.of, time)
     passed = partial(cluster.progress.count, "Passes simulated")
     planned, outcomes = await play(catalog, objects, resources, time, operator.policy(settings), keys, passed)
     if failures := resources.unreadable():
         raise CannotPlan(f"cannot read the cloud: {failures[0].text}")
-    return report(planned, outcomes, [*notes, *_doubts(manifests, planned, objects)])
+    notes += [*_doubts(manifests, planned, objects), *lost_in_renames(catalog, planned, manifests, absent)]
+    return report(planned, outcomes, notes)
 
 
 def _doubts(manifests: list[Raw], planned: list[Planned], objects: Objects) -> Iterator[str]:

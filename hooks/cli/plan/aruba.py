@@ -29,7 +29,8 @@ def report(planned: Sequence[Planned], outcomes: Sequence[Outcome], notes: Seque
     totals = ", ".join(f"{counts[verb]} to {verb}" for verb in Verb if counts[verb] or verb in SIGNS)
     summary = f"Plan: {totals}." if entries else "No changes."
     if outcomes:
-        summary += f" {len(outcomes) - len(stuck)} of {len(outcomes)} objects would be {outcomes[0].goal}."
+        goals = " or ".join(sorted({outcome.goal for outcome in outcomes}))
+        summary += f" {len(outcomes) - len(stuck)} of {len(outcomes)} objects would be {goals}."
     data = {
         "changes": entries,
         "problems": [{**_identity(one), "phase": one.phase, "message": one.message} for one in stuck],

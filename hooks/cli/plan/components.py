@@ -11,14 +11,18 @@ from functools import partial
 from itertools import groupby
 
 from hooks import stack
+from hooks.aruba.model.annotations import MOVED_FROM
+from hooks.aruba.model.phases import GROUP
 from hooks.cli.doctor.component_settings import installed_settings
 from hooks.cli.plan.manifests import CannotPlan
 from hooks.cli.plan.output import Report
+from hooks.cli.plan.renames import rename_warning
 from hooks.cli.render import Folder
-from hooks.cli.shared.cluster import Cluster, connection
+from hooks.cli.shared.cluster import Cluster, at, connection
 from hooks.cli.shared.progress import Progress
 from hooks.clock import SystemClock
 from hooks.component.model.hiding import Hider
+from hooks.component.model.kinds import WITH_DATA
 from hooks.component.model.names import NAME
 from hooks.component.planning.changes import Change, Verb
 from hooks.component.planning.diff import diff
@@ -61,7 +65,20 @@ async def run(given: Sequence[tuple[str, Raw]], noted: Sequence[str], args: Name
                     )
             except (BadInput, Impossible) as fault:
                 raise CannotPlan(planner.hider.message(str(fault))) from None
-    return report(plans, [*noted, *notes, *planner.notes], planner.hider)
+    renames = (warning for planned in plans for warning in _lost_in_renames(planned))
+    return report(plans, [*noted, *notes, *planner.notes, *renames], planner.hider)
+
+
+def _lost_in_renames(planned: Planned) -> Iterator[str]:
+    """Warns if a Component deletes a cloud object with data, and creates one of that kind that does not take over."""
+    for kind in sorted(kind for group, kind in WITH_DATA if group == GROUP):
+        changes = [change for change in planned.changes if change.key[:2] == (GROUP, kind)]
+        created = [change for change in changes if change.verb is Verb.CREATE]
+        new = [change for change in created if MOVED_FROM not in (at(change.after, "metadata", "annotations") or {})]
+        old = [change for change in changes if change.verb is Verb.DELETE]
+        if new and len(old) > len(created) - len(new):
+            names = ([f"{change.key.namespace}/{change.key.name}" for change in some] for some in (old, new))
+            yield rename_warning(kind, next(names), next(names), "this plan deletes")
 
 
 def report(plans: Sequence[Planned], notes: Sequence[str], hider: Hider) -> Report:

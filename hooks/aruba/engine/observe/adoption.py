@@ -11,13 +11,15 @@ from hooks.aruba.engine.observe.observation import MaxAge, Observation, Resource
 from hooks.aruba.engine.observe.resource_owner import of_another_source, others_tag
 from hooks.aruba.engine.read.context import Context, Goal
 from hooks.aruba.engine.read.validation import Violation
-from hooks.aruba.model.annotations import RESOURCE_ID, is_owner_tag
+from hooks.aruba.model.annotations import ADOPTION_POLICY, RESOURCE_ID, RESOURCE_NAME, is_owner_tag
 from hooks.aruba.model.failure import Failure
 from hooks.aruba.model.live import Live
 from hooks.aruba.model.paths import is_id
 from hooks.aruba.model.ports import CloudPort
 from hooks.aruba.model.states import StateClass
 from hooks.meta.deadline import Deadline
+
+NOT_RESTORED = "NotRestored"
 
 
 def _may_have_owner(live: Live) -> bool:
@@ -82,3 +84,16 @@ def judge_namesakes(ctx: Context, rows: list[Live], by_go_operator: bool = False
         several = ResourceState.AMBIGUOUS if ctx.goal is Goal.KEEP else ResourceState.NOT_OURS
         return Observation(several, staying[0], candidates=tuple(row.id for row in staying))
     return Observation(ResourceState.ADOPTABLE, staying[0])
+
+
+def missing_in_restore(ctx: Context) -> Observation | None:
+    """Before a create: refuses to make an empty resource during a restore. It would hide that the data is elsewhere."""
+    if not ctx.policies.restoring or not ctx.kind.may_contain_data:
+        return None
+    other_name = "" if ctx.kind.collection.by_name else f"{RESOURCE_NAME} to its name in the cloud, or "
+    text = (
+        f"The cloud has no {ctx.kind} for this object, and {ADOPTION_POLICY}: restore creates no empty one. If it "
+        f"exists, set the annotation {other_name}{RESOURCE_ID} to its ID. A new one is created as soon as "
+        "the policy is removed"
+    )
+    return Observation(ResourceState.NOT_OURS, violation=Violation(NOT_RESTORED, text, NOT_RESTORED))

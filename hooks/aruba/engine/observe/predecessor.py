@@ -6,6 +6,7 @@ from hooks.aruba.engine.observe.adoption import find_named
 from hooks.aruba.engine.observe.adoption_scope import may_adopt, not_allowed
 from hooks.aruba.engine.observe.observation import Observation, ResourceState
 from hooks.aruba.engine.read.context import Context
+from hooks.aruba.engine.read.others import OtherObject
 from hooks.aruba.engine.read.validation import Violation
 from hooks.aruba.model.annotations import INSTALLATION, MOVED_FROM, MOVED_TO
 from hooks.aruba.model.ports import CloudPort
@@ -14,10 +15,14 @@ from hooks.meta.deadline import Deadline
 CANNOT_MOVE = "CannotMove"
 
 
-async def find_offered(ctx: Context, path: str, cloud: CloudPort, deadline: Deadline) -> Observation:
+async def find_offered(ctx: Context, cloud: CloudPort, deadline: Deadline) -> Observation:
     """Looks up the old object's resource, at the place that this object's references lead to."""
-    old = ctx.move.predecessor
+    old, path = ctx.move.predecessor, ctx.path
     assert old is not None, "only a predecessor offers a resource"
+    if not ctx.move.consented:
+        return _unavailable(ctx, old)
+    if path is None:
+        return Observation(ResourceState.NOT_CHECKED)
     if old.namespace != ctx.parent.metadata.namespace and not may_adopt(ctx, old.id):
         return not_allowed(ctx)
     if ctx.installation.other_manager(old.annotation(INSTALLATION), old.uid, str(old.status.get("installation") or "")):
@@ -32,13 +37,14 @@ async def find_offered(ctx: Context, path: str, cloud: CloudPort, deadline: Dead
 
 
 def missing_predecessor(ctx: Context) -> Observation | None:
-    """Before a create: refuses to make an empty resource for an object that was meant to take over another one.
+    """Before a create: refuses to make an empty resource for an object that was meant to take over another one."""
+    old = ctx.move.predecessor
+    return None if old is None or (old.raw is None and not ctx.kind.may_contain_data) else _unavailable(ctx, old)
 
-    The text is the same whether an object in another Namespace is missing or has not agreed.
-    """
-    old, meta = ctx.move.predecessor, ctx.parent.metadata
-    if old is None or not ctx.may_create or (old.raw is None and not ctx.kind.may_contain_data):
-        return None
+
+def _unavailable(ctx: Context, old: OtherObject) -> Observation:
+    """The text is the same whether an object in another Namespace is missing or has not agreed."""
+    meta = ctx.parent.metadata
     if old.namespace != meta.namespace:
         cause = f"does not exist, or has not agreed: delete that object, or set {MOVED_TO}: {meta.path} on it"
     else:

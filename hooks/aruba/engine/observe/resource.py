@@ -8,7 +8,7 @@ from __future__ import annotations
 from collections.abc import Sequence
 from datetime import datetime, timedelta
 
-from hooks.aruba.engine.observe.adoption import find_named, judge_namesakes
+from hooks.aruba.engine.observe.adoption import find_named, judge_namesakes, missing_in_restore
 from hooks.aruba.engine.observe.adoption_scope import within_scope
 from hooks.aruba.engine.observe.freshness import TOGETHER, fresh_since_by_id, fresh_since_by_tag, may_predate_active
 from hooks.aruba.engine.observe.not_found import confirm_not_found, deletion_accepted
@@ -62,10 +62,8 @@ async def _look_up(ctx: Context, cloud: CloudPort, deadline: Deadline) -> Observ
         return Observation(ResourceState.NOT_CHECKED)
     if ctx.tenant_violations:  # only a deletion gets here
         return Observation(ResourceState.NOT_CHECKED if _may_exist(ctx) else ResourceState.GONE)
-    if ctx.move.offered_id:
-        return (
-            await find_offered(ctx, ctx.path, cloud, deadline) if ctx.path else Observation(ResourceState.NOT_CHECKED)
-        )
+    if ctx.move.predecessor is not None and ctx.move.predecessor.id:
+        return await find_offered(ctx, cloud, deadline)
     never_sent = ctx.mark in NOT_SENT and ctx.history in (History.NEW, History.INTENT_RECORDED)
     if ctx.adopts_id and ctx.path is not None and never_sent and (ctx.goal is Goal.KEEP or _left_by_go_operator(ctx)):
         return await find_named(ctx, ctx.path, ctx.adopts_id, cloud, deadline)
@@ -288,7 +286,8 @@ async def _by_tag(ctx: Context, path: str, cloud: CloudPort, deadline: Deadline)
         doubt = await confirm_not_found(ctx, cloud, "", listing.started, deadline)
         if doubt is not None:
             return Observation(ResourceState.UNREACHABLE, failure=doubt)
-    obstacle = missing_predecessor(ctx) or await check_neighbours(ctx, path, listing.rows, cloud, deadline)
+    obstacle = (missing_predecessor(ctx) or missing_in_restore(ctx)) if ctx.may_create else None
+    obstacle = obstacle or await check_neighbours(ctx, path, listing.rows, cloud, deadline)
     return obstacle or Observation(ResourceState.GONE)
 
 

@@ -16,6 +16,7 @@ from hooks.aruba.engine.report.progress import Progress, next_poll
 from hooks.aruba.engine.report.wording import ENDED, show_value
 from hooks.aruba.model.annotations import DELETE_POLICY, DRIFT_POLICY, RESOURCE_ID, RESOURCE_NAME, CreateMark
 from hooks.aruba.model.by_name import unstamped
+from hooks.aruba.model.long_form import named_references
 from hooks.aruba.model.phases import Phase, Reason
 from hooks.aruba.model.sent import read_sent
 from hooks.meta.text import one_line, sentence
@@ -73,6 +74,7 @@ def up_to_date(ctx: Assessment, outcome: Outcome) -> Progress:
         *_unmanaged(ctx),
         *_assumed(ctx),
         *_misnamed(ctx),
+        *_outdated_names(ctx),
         *_namesakes(ctx),
     ]
     return _active(ctx, sentence("; ".join(notes)), "Available", "True")
@@ -182,6 +184,15 @@ def _misnamed(ctx: Assessment) -> Iterator[str]:
         yield f"the annotation {RESOURCE_ID} is {named[:64]}, but the resource is {resource_id}: correct or remove it"
     if name and live is not None and live.name and name != live.name:
         yield f"the annotation {RESOURCE_NAME} is {name[:64]!r}, but a name cannot change: it stays {live.name!r}"
+
+
+def _outdated_names(ctx: Assessment) -> Iterator[str]:
+    """Reports references that follow a rename only as long as the new object has the annotation moved-from."""
+    references = named_references(ctx.kind, ctx.parent.spec, ctx.parent.metadata.namespace)
+    written = {(field.name, named) for field, named in references}
+    for other in (other for other in ctx.references.objects if other.moved_from is not None):
+        if (other.field, other.moved_from) in written and (other.field, other.named) not in written:
+            yield f"spec.{other.field} has the old name of {other}: set it to {other.name}"
 
 
 def _namesakes(ctx: Assessment) -> Iterator[str]:

@@ -8,6 +8,7 @@ from hooks.aruba.engine.act.attach import ABOUT_THE_REQUEST
 from hooks.aruba.engine.decide import failures
 from hooks.aruba.engine.decide.assessment import Assessment
 from hooks.aruba.engine.decide.step import PRESENT
+from hooks.aruba.engine.observe.adoption import NOT_RESTORED
 from hooks.aruba.engine.observe.consent import MAY_HAVE_RUN, NO_CONSENT, may_have_run
 from hooks.aruba.engine.observe.observation import ResourceState
 from hooks.aruba.engine.observe.predecessor import CANNOT_MOVE
@@ -38,7 +39,7 @@ from hooks.meta.outcomes import KubeFailure
 from hooks.meta.text import NAMED, sentence
 from hooks.runtime import requeue
 
-_NOT_ABOUT_THE_SPEC = ("ExternallyDeleted", NO_CONSENT, MAY_HAVE_RUN, CANNOT_MOVE)
+_NOT_ABOUT_THE_SPEC = ("ExternallyDeleted", NO_CONSENT, MAY_HAVE_RUN, CANNOT_MOVE, NOT_RESTORED)
 _ABOUT_TAGS = re.compile(r"\btags?(\[\d+\])?:", re.IGNORECASE)
 """A fault that the cloud reports for the field of the tags."""
 
@@ -278,7 +279,10 @@ def _not_ours(ctx: Assessment, live: Live) -> Progress:
         text = f"{which_resource(ctx, live)}. If not, {other}"
     elif ctx.previous.resource_id:
         whose = f"belongs to {ctx.owner}" if ctx.owner else "has the tag of another object"
-        text = f"The recorded resource {live.id} {whose}, so the operator does not change it. Delete this object"
+        text = (
+            f"The recorded resource {live.id} {whose}, so the operator does not change it. "
+            "Delete this object, which keeps the resource"
+        )
     else:
         text = _already_exists(ctx, live)
     reason = "Ambiguous" if ambiguous else "AlreadyExists"

@@ -1,0 +1,58 @@
+"""Warns about plans that look like a rename without `moved-from`, which replaces data by an empty resource."""
+
+from __future__ import annotations
+
+from collections.abc import Iterator, Sequence
+
+from hooks.aruba.model.annotations import MOVED_FROM
+from hooks.aruba.model.catalog import Catalog
+from hooks.aruba.model.kind import Kind
+from hooks.aruba.model.long_form import long_form
+from hooks.aruba.planning import Planned
+from hooks.aruba.planning.play import Verb
+from hooks.cli.shared.cluster import path_name
+from hooks.meta.objects import Raw
+from hooks.meta.text import some_of
+
+
+def lost_in_renames(
+    catalog: Catalog, planned: Sequence[Planned], manifests: Sequence[Raw], absent: Sequence[Raw]
+) -> Iterator[str]:
+    """Yields a warning for each kind with data that the plan creates, if it also deletes one or a prune would.
+
+    `absent` are the objects that the files lack. Without a prune, only one with the spec of a new object counts,
+    because the files may be just a part of the Namespace.
+    """
+    for kind in (kind for kind in catalog if kind.may_contain_data):
+        added, destroyed = (_paths(planned, kind, verb) for verb in (Verb.ADD, Verb.DESTROY))
+        if added and destroyed:
+            yield rename_warning(str(kind), destroyed, added, "this plan deletes")
+        elif added:
+            new = [
+                _comparable(kind, item) for item in manifests if item["kind"] == str(kind) and path_name(item) in added
+            ]
+            alike = [path_name(item) for item in absent if item["kind"] == str(kind) and _comparable(kind, item) in new]
+            if alike:
+                yield rename_warning(str(kind), alike, added, "a prune would delete")
+
+
+def rename_warning(kind: str, deleted: Sequence[str], created: Sequence[str], deletion: str) -> str:
+    """Returns the warning for these objects, each as `namespace/name`."""
+    old = deleted[0].rpartition("/")[2] if len(deleted) == 1 else "OLD_NAME"
+    return (
+        f"{deletion} {kind} {some_of(deleted)} with its data, and {kind} {some_of(created)} starts empty. "
+        f"If this is a rename, set the annotation {MOVED_FROM}: {old} on the new object"
+    )
+
+
+def _paths(planned: Sequence[Planned], kind: Kind, verb: Verb) -> list[str]:
+    return list(dict.fromkeys(step.path for step in planned if (step.kind, step.verb) == (str(kind), verb)))
+
+
+def _comparable(kind: Kind, item: Raw) -> object:
+    """Returns the spec with its defaults and complete references."""
+    spec = long_form(kind, item.get("spec") or {}, item["metadata"].get("namespace"))
+    try:
+        return kind.spec.model_validate(spec)
+    except ValueError:
+        return spec
