@@ -229,6 +229,10 @@ spec:
                 secretDigest:
                   description: Salted scrypt hash of that value. It tells a new value from another change of the Secret.
                   type: string
+                pendingSecret:
+                  description: Like seenSecret, while the value must still be sent. The operator then does not compute its
+                    hash again.
+                  type: string
                 projectReference:
                   description: What follows from spec.dbaasReference, if the spec omits projectReference.
                   type: object

@@ -171,3 +171,5 @@ class RotatingStatus(CommonStatus):
     """The same for the value that the cloud has accepted. For an adopted resource, it ends with unsent at first."""
     secretDigest: str | None = None
     """Salted scrypt hash of that value. It tells a new value from another change of the Secret."""
+    pendingSecret: str | None = None
+    """Like seenSecret, while the value must still be sent. The operator then does not compute its hash again."""

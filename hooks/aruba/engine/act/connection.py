@@ -147,8 +147,9 @@ class _Writer:
         named = rotated_key(other.kind, other.spec)
         if named is not None:
             given = await read_secret(*named, self._namespace, self._kube, self._deadline)
-            accepted = Fingerprint.recorded(other.status)
-            if given.failure or (given.value and accepted.describes(given.value, given.present.version)):
+            accepted, version = Fingerprint.recorded(other.status), given.present.version
+            usable = given.value and version != other.status.get("pendingSecret")
+            if given.failure or (usable and accepted.describes(given.value, version)):
                 return given.failure or {key.key: given.value}
         return _Missing(f"the cloud has not accepted the present {key.key} of {other}: check that object")
 

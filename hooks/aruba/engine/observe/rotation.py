@@ -11,6 +11,7 @@ from hooks.aruba.engine.read.status import Origin
 from hooks.aruba.engine.read.validation import Violation
 from hooks.aruba.model.annotations import RESTORED, SECRET_REPLACED, recorded_value
 from hooks.aruba.model.live import Live
+from hooks.meta.objects import Raw
 
 NO_SECRET = Fingerprint("none", unsent=True)
 """The resource was adopted without a Secret. To name one later is a request to send its value."""
@@ -73,6 +74,11 @@ def _is_due(ctx: Context) -> bool:
     if known == NO_SECRET:
         return rotated_key(ctx.kind, ctx.parent.spec) is not None
     return bool(version) and (version != known.version or _may_be_replaced(ctx, known))
+
+
+def secret_status(ctx: Context) -> Raw:
+    """Returns the status fields of a resource for which this pass has sent no value."""
+    return settled(ctx).status() | {"pendingSecret": ctx.secret.present.version if _is_due(ctx) else ""}
 
 
 def in_every_put(ctx: Context) -> bool:

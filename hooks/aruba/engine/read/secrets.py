@@ -28,7 +28,7 @@ class Given(NamedTuple):
 
     value: bytes = b""
     present: Fingerprint = Fingerprint()
-    """Empty if there is no value. Only `read_rotating` adds the digest."""
+    """Empty if there is no value. Only `read_rotating` adds the digest, if there is a value to compare."""
     fault: str = ""
     failure: KubeFailure | None = None
     """Set if a retry may succeed without a person's action."""
@@ -97,6 +97,6 @@ async def read_rotating(kind: Kind, parent: Parent, kube: KubePort, deadline: De
         return Given()
     given = await read_secret(*named, parent.metadata.namespace or "", kube, deadline)
     status, present = parent.status or {}, given.present
-    if present.version and read_status(parent).resource_id:  # until then, there is nothing to compare it with
+    if present.version not in ("", status.get("pendingSecret")) and read_status(parent).resource_id:
         present = present._replace(digest=Fingerprint.recorded(status).digest_of(given.value, present.version))
     return given._replace(value=b"", present=present)

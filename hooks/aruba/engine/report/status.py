@@ -14,7 +14,7 @@ from hooks.aruba.engine.decide.assessment import Assessment
 from hooks.aruba.engine.decide.step import PRESENT, Step
 from hooks.aruba.engine.observe.made import records
 from hooks.aruba.engine.observe.observation import OTHERS, ResourceState
-from hooks.aruba.engine.observe.rotation import settled
+from hooks.aruba.engine.observe.rotation import secret_status
 from hooks.aruba.engine.observe.values import as_set
 from hooks.aruba.engine.read.bindings import next_bindings, redirected
 from hooks.aruba.engine.read.context import Goal
@@ -166,9 +166,10 @@ def _resource(step: Step, ctx: Assessment, outcome: Outcome, progress: Progress,
 
 def _secret(step: Step, ctx: Assessment, outcome: Outcome) -> Raw:
     """Returns the fingerprint of the Secret's value that the cloud has."""
-    if isinstance(outcome, Done) and outcome.secret is not None:
-        return outcome.secret.status()
-    return (settled(ctx) if ctx.previous.resource_id and step is not Step.RECORD_INTENT else Fingerprint()).status()
+    sent = outcome.secret if isinstance(outcome, Done) else None
+    if sent is None and ctx.previous.resource_id and step is not Step.RECORD_INTENT:
+        return secret_status(ctx)
+    return (sent or Fingerprint()).status() | {"pendingSecret": None}
 
 
 def _origin(ctx: Assessment, live: Live) -> str:
