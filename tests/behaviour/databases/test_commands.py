@@ -110,6 +110,7 @@ async def test_a_plan_without_the_permission_to_read_secrets_says_what_it_cannot
         await by_hand(system, "DBaaSUser", "theirs")
         await allow_adoption(system)
         await system.apply(with_resource_id(user("theirs", username="theirs", passwordFrom=None), "theirs"))
+        await by_hand(system, "DBaaSUser", "third")
         await until_reason(system, "DBaaSUser", "Available", "theirs")
         FaultyKubernetes(system)
         api, refuse = system.kubernetes.app, refused(403, "Forbidden")
@@ -118,7 +119,8 @@ async def test_a_plan_without_the_permission_to_read_secrets_says_what_it_cannot
             await (refuse(api, scope, receive, send) if "/secrets" in scope["path"] else api(scope, receive, send))
 
         system.net.hosts[BEHIND_KUBE] = no_secrets
-        made = await plan(system, user(), user("theirs", username="theirs"))
+        adopting = with_resource_id(user("third", username="third"), "third")
+        made = await plan(system, user(), user("theirs", username="theirs"), adopting)
         assert password_changes(made) == ["theirs"]
         assert [note for note in made.data["notes"] if "you may not read Secret default/password" in note]
         made = await plan(system, secret(word(2)))

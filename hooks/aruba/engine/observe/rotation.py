@@ -5,7 +5,7 @@ from __future__ import annotations
 from hooks.aruba.engine.observe.diff import Diff, PendingChange
 from hooks.aruba.engine.observe.values import digest
 from hooks.aruba.engine.read.context import Context, Goal
-from hooks.aruba.engine.read.fingerprint import Fingerprint
+from hooks.aruba.engine.read.fingerprint import UNKNOWN, Fingerprint
 from hooks.aruba.engine.read.secrets import confirm_command, rotated_key
 from hooks.aruba.engine.read.status import Origin
 from hooks.aruba.engine.read.validation import Violation
@@ -15,6 +15,8 @@ from hooks.meta.objects import Raw
 
 NO_SECRET = Fingerprint("none", unsent=True)
 """The resource was adopted without a Secret. To name one later is a request to send its value."""
+NOT_SEEN = Fingerprint(UNKNOWN, unsent=True)
+"""The resource was adopted with a Secret that could not be read yet."""
 
 
 def keeps_own_value(ctx: Context) -> bool:
@@ -42,11 +44,12 @@ def secret_fault(ctx: Context) -> str:
 def settled(ctx: Context) -> Fingerprint:
     """Returns the value that needs no request: the recorded one, with the present version if that still has it."""
     recorded, present = Fingerprint.recorded(ctx.previous.raw), ctx.secret.present
-    if ctx.kind.rotation and not recorded.version and keeps_own_value(ctx):
+    if ctx.kind.rotation and recorded in (Fingerprint(), NOT_SEEN) and keeps_own_value(ctx):
         # An earlier release recorded nothing without a Secret. With one, the object was never Ready without a record.
-        if rotated_key(ctx.kind, ctx.parent.spec) is None or ctx.previous.condition("Ready").get("status") == "True":
+        had_none = not recorded.version and ctx.previous.condition("Ready").get("status") == "True"
+        if had_none or rotated_key(ctx.kind, ctx.parent.spec) is None:
             return NO_SECRET
-        return present._replace(unsent=True) if present.version else recorded
+        return present._replace(unsent=True) if present.version else NOT_SEEN
     if not present.version or recorded == NO_SECRET or _may_be_replaced(ctx, recorded):
         return recorded
     return recorded if _asks_for_request(recorded, present) else present._replace(unsent=recorded.unsent)
@@ -88,8 +91,7 @@ def in_every_put(ctx: Context) -> bool:
 def unconfirmed_secret(ctx: Context) -> tuple[Violation, ...]:
     """Forbids a PUT that would replace the value of an adopted resource, which may differ from the Secret's."""
     named, known = rotated_key(ctx.kind, ctx.parent.spec), settled(ctx)
-    unsent = known.unsent if known.version else keeps_own_value(ctx)
-    if named is None or not in_every_put(ctx) or not unsent or _is_due(ctx):
+    if named is None or not in_every_put(ctx) or not known.unsent or _is_due(ctx):
         return ()
     text = (
         f"every change also sends spec.{named[0].name}, which would replace the value of the adopted resource. "

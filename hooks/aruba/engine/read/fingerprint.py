@@ -13,6 +13,8 @@ from hooks.meta.objects import Raw
 
 UNSENT = " unsent"
 """Ends `status.sentSecret` while the resource keeps the value that it had before its adoption."""
+UNKNOWN = "unknown"
+"""Stands for the version of a Secret that could not be read."""
 
 
 class Fingerprint(NamedTuple):
@@ -50,7 +52,9 @@ class Fingerprint(NamedTuple):
 
     def successor(self, value: bytes, version: str) -> Fingerprint:
         """Returns the record of a value that replaces this one. Its salt is new, but the same in all replicas."""
-        return Fingerprint(version, _digest(value, short_digest(version + self.digest)) if version else "")
+        if not version:
+            return Fingerprint(UNKNOWN)
+        return Fingerprint(version, _digest(value, short_digest(version + self.digest)))
 
 
 def short_digest(text: str) -> str:
