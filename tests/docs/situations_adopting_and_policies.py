@@ -13,6 +13,7 @@ from tests.support import kinds
 from tests.support.adoption import adopted_subject, annotations_patch, key, orphaned_resources, with_resource_id
 from tests.support.console import row
 from tests.support.go_operator import post_of
+from tests.support.shop import renamed
 from tests.support.system import HOOKS, System
 
 Object = dict[str, Any]
@@ -28,6 +29,36 @@ def said_of(kind: str, **words: str) -> Object:
 
 
 # Adoption
+
+
+def moves(old: str, shown: str) -> Play:
+    async def play(system: System) -> Subject:
+        await kinds.active(system, "BlockStorage")
+        await system.apply(renamed(kinds.subject("BlockStorage"), "files", moved_from=old))
+        return Subject("BlockStorage", shown)
+
+    return play
+
+
+async def asked_for(system: System) -> str:
+    await kinds.active(system, "BlockStorage")
+    await system.apply(renamed(kinds.subject("BlockStorage"), "files", resource_name="shop"))
+    await system.delete("BlockStorage", "shop")
+    return "BlockStorage"
+
+
+async def nothing_to_restore(system: System) -> str:
+    await kinds.active(system, "Project")
+    await system.apply(renamed(kinds.subject("BlockStorage"), "shop", adoption_policy="restore"))
+    return "BlockStorage"
+
+
+async def owner_is_protected(system: System) -> str:
+    await kinds.active(system, "Subnet")
+    await system.patch("VPC", "shop", annotations_patch(**PROTECTED))
+    await system.delete("Subnet", "shop")
+    await system.delete("VPC", "shop")
+    return "Subnet"
 
 
 async def another_has_it(system: System) -> Subject:
@@ -157,6 +188,9 @@ ADOPTION = [
     Situation(
         "The response to the create request was lost, and later the tags", "Ambiguous", tags_and_answer_lost, "<id>"
     ),
+    Situation("A new object has taken over the resource", "Moved", moves("shop", "shop"), "default/files", "has taken"),
+    Situation("The old object of a rename does not exist", "CannotMove", moves("shpo", "files"), "default/shpo"),
+    Situation("A restore finds no resource", "NotRestored", nothing_to_restore, "resource-id"),
     Situation("The object was restored from a backup", "AlreadyExists", restored, "on the Namespace"),
     Situation("The named resource is being deleted", "NameTaken", adoptee_leaves),
     Situation(
@@ -289,6 +323,9 @@ async def protected_address(system: System) -> str:
 
 SUBNET = "Subnet default/shop"
 KEPT = [
+    Situation("The deletion has just been requested", "DeletionDelayed", deleted()),
+    Situation("An owner is protected", "DeletionBlocked", owner_is_protected, "VPC default/shop"),
+    Situation("Another object asks for its data", "DeletionBlocked", asked_for, "BlockStorage default/files"),
     Situation("The object is protected", "DeletionBlocked", deleted(**PROTECTED), "deletion-protection"),
     Situation("A dependent is protected", "DeletionBlocked", child_says(**PROTECTED), SUBNET),
     Situation("A dependent has the policy orphan", "DeletionBlocked", child_says(delete_policy="orphan"), SUBNET),

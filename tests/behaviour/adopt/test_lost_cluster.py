@@ -161,3 +161,17 @@ async def test_each_message_names_the_way_that_keeps_the_data_first(way):
             [project] = await first.resources("Project")
             command = f"kubectl annotate namespace default arubacloud.com/allow-adoption-in={project['id']}"
             assert message.index(command) < message.index("another metadata.name")
+
+
+async def test_a_restore_creates_no_empty_volume_for_a_manifest_that_has_lost_the_cloud_name():
+    async with running_system() as first:
+        await start(first, network()[0], volume()[0])
+        await lose(first)
+        since = await last_call(first)
+        async with second_cluster(first) as second:
+            await annotate(second, "Namespace", "default", adoption_policy="restore")
+            await second.apply(network()[0], renamed(volume()[0], "files"))
+            assert "resource-name" in await until_reason(second, "BlockStorage", "NotRestored", "files")
+            await annotate(second, "BlockStorage", "files", resource_name="shop")
+            await until_ready(second)
+        assert await first.writes(since) == []

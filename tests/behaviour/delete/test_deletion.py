@@ -222,6 +222,7 @@ async def test_case_11_finalize_with_a_deletion_timestamp_deletes_the_resource(k
     """The same call with a deletionTimestamp sends the DELETE."""
     async with manual_calls(kind, settled=True) as hand:
         await hand.system.delete(kind, kinds.name(kind))
+        await asyncio.sleep(5)  # the setting deletion-delay
         answer = await hand.call("finalize", await hand.parent())
         assert (answer.code, answer.body["finalized"]) == (200, False)
         assert len(await kinds.deletes(hand.system, kind)) == 1

@@ -1,4 +1,4 @@
-"""The protection or `orphan` of an owner covers what is inside it, in any order of deletion (protocol §9.2)."""
+"""The protection or `orphan` of an owner covers what is inside it, in any order of deletion (protocol §9.4)."""
 
 from __future__ import annotations
 

@@ -12,8 +12,10 @@ import pytest
 from tests.support import kinds
 from tests.support.checks import condition
 from tests.support.console import last_call
+from tests.support.databases import until_reason
 from tests.support.kinds import absent, shown
 from tests.support.running_system import running_system
+from tests.support.shop import annotate
 from tests.support.system import STACK, System
 
 pytestmark = pytest.mark.every_kind
@@ -66,7 +68,7 @@ async def test_case_28_resources_without_an_object_are_named(kind: str) -> None:
         left = {(one, name): await by_somebody(system, kind, one, name) for one, name in PARENTS[kind]}
         since = await last_call(system)
         await system.delete(kind, kinds.name(kind))
-        await system.until(lambda: refused(system, kind), within=5)
+        await system.until(lambda: refused(system, kind), within=10)
         item = await shown(system, kind)
         named = item["status"]["message"].partition(INSIDE)[2]
         assert sorted(named.partition(". ")[0].split(", ")) == sorted(
@@ -85,11 +87,15 @@ async def test_case_28_resources_without_an_object_are_named(kind: str) -> None:
 
 
 async def test_case_28_at_most_five_resources_are_named() -> None:
-    """Resources that have an object are deleted with their parent and not named."""
+    """Resources that have an object are not named. They are deleted first only on request."""
     async with running_system() as system:
         await kinds.active(system, "Subnet")
         left = [await by_somebody(system, "VPC", "SecurityGroup", f"left-{number}") for number in range(7)]
+        since = await last_call(system)
         await system.delete("VPC", "shop")
+        message = await until_reason(system, "VPC", "DeletionBlocked")
+        assert (sum(resource in message for resource in left), await system.writes(since)) == (5, [])
+        await annotate(system, "VPC", "shop", allow_delete="shop")
         await system.until(lambda: refused(system, "VPC"), within=30)
         message = (await system.status("VPC", "shop"))["message"]
         assert sum(resource in message for resource in left) == 5

@@ -10,6 +10,7 @@ import pytest
 from tests.support import kinds
 from tests.support.checks import condition
 from tests.support.console import last_call
+from tests.support.databases import until_reason
 from tests.support.manifests import make
 from tests.support.running_system import running_system
 from tests.support.system import System
@@ -78,7 +79,7 @@ async def test_case_31_snapshots_on_the_second_page() -> None:
         await system.quirks(pageLimit=2)
         since = await last_call(system)
         await system.delete("BlockStorage", "shop")
-        await system.until(lambda: reason_is(system, "SnapshotsExist"), within=2)
+        await system.until(lambda: reason_is(system, "SnapshotsExist"), within=7)
         first = await system.status("BlockStorage", "shop")
         await asyncio.sleep(400)
         shown = await system.get("BlockStorage", "shop") or {}
@@ -151,15 +152,12 @@ async def test_case_31_a_404_for_an_empty_list_of_snapshots() -> None:
 
 @pytest.mark.quick
 async def test_case_31_a_project_waits_for_a_volume_with_snapshots() -> None:
-    """The project names the volume and is deleted when the snapshot is gone."""
+    """The project names the snapshot and is deleted when that is gone."""
     async with running_system() as system:
         await up(system)
         made = await snapshot(system, "kept-for-audit")
         await system.delete("Project", "shop")
-        await system.until(lambda: reason_is(system, "SnapshotsExist"), within=60)
-        project = await system.get("Project", "shop") or {}
-        assert condition(project, "Ready")["reason"] == "ChildrenExist"
-        assert "BlockStorage default/shop" in project["status"]["message"]
+        assert f"Snapshot 'kept-for-audit' ({made})" in await until_reason(system, "Project", "DeletionBlocked")
         assert await kinds.deletes(system) == []
         await system.admin("DELETE", f"resources/{made}")
         await system.until(system.all_gone, within=400)

@@ -66,7 +66,7 @@ def test_the_server_of_the_readme_survives_a_restore_and_a_move(newcomer: Newcom
     for block in commands("explanation/faq") + commands("how-to/install", "OpenShift"):
         assert "Active" in newcomer.run(block)
 
-    save, restore, _, hand_over, *move = commands("how-to/backup")
+    save, restore, hand_over, *move = commands("how-to/backup")
     for block in (save, LOSE_THE_OBJECTS, restore, TWO_CONTEXTS, *move, hand_over):
         newcomer.run(block)
     assert newcomer.run(IDS).split() == before
@@ -77,13 +77,25 @@ def test_the_server_of_the_readme_survives_a_restore_and_a_move(newcomer: Newcom
 
 
 def test_a_project_is_restored_from_git(newcomer: Newcomer, cloud: str) -> None:
-    _, restore, own_again, *_ = commands("how-to/backup")
+    save, restore, *_ = commands("how-to/backup")
     project = "{apiVersion: arubacloud.com/v1alpha1, kind: Project, metadata: {name: shop}, spec: {tenant: mine}}"
-    newcomer.run(f"printf -- '---\\n{project}' > backup.yaml\n{restore}")
+    newcomer.run(f"{save}\nprintf -- '---\\n{project}' > backup.yaml\nkubectl create -f backup.yaml")
+    newcomer.run("kubectl wait --for=condition=Ready aruba --all --timeout=2m")
     created = newcomer.run(IDS)
-    for block in (LOSE_THE_OBJECTS, restore, own_again, DELETE):
+    for block in (LOSE_THE_OBJECTS, restore, DELETE):
         newcomer.run(block)
     assert created not in resources(cloud)
+
+
+def test_a_volume_is_renamed(newcomer: Newcomer, cloud: str) -> None:
+    before_file, create, after_file, plan, apply = steps("docs/how-to/rename.md")
+    for step in (before_file, create, after_file):
+        newcomer.follow(step)
+    before = resources(cloud)
+    shown = newcomer.run(f"source {STATE}/env\n{plan.text}")
+    assert "0 to destroy, 1 to move. 4 of 4 objects would be Ready or gone" in shown
+    newcomer.follow(apply)
+    assert set(newcomer.run(IDS).split()) == resources(cloud) == before
 
 
 def test_a_project_comes_from_terraform(newcomer: Newcomer, cloud: str) -> None:

@@ -37,11 +37,13 @@ def project(tenant="ARU-1", **metadata):
     return {**head, "metadata": {"name": "shop", **metadata}, "spec": {"tenant": tenant}}
 
 
-async def plan(system, *items, delete=False, namespace="default", **environ):
+async def plan(system, *items, delete=False, prune=None, namespace="default", **environ):
     settings = Settings.load({}, {}, system.environ | environ).settings
     given = read_objects({"a.yaml": json.dumps({"kind": "List", "items": items})})
     async with RetryingCloud(settings, AsyncClient(transport=system.net), system.clock, "", lambda text: None) as cloud:
-        return await plan_aruba(given, Cluster(system.kube, system.clock, namespace), cloud, settings, delete=delete)
+        return await plan_aruba(
+            given, Cluster(system.kube, system.clock, namespace), cloud, settings, delete=delete, prune=prune
+        )
 
 
 def codes(made):

@@ -1,4 +1,4 @@
-"""Finds the objects that ask for a resource whose own object is being deleted, as after a rename (protocol §9.2)."""
+"""Finds the objects that ask for a resource whose own object is being deleted, as after a rename (protocol §9.4)."""
 
 from __future__ import annotations
 

@@ -1,4 +1,4 @@
-"""Reads what `decide.destruction` must know before anything is deleted: the whole tree, live (protocol §9.2)."""
+"""Reads what `decide.destruction` must know before anything is deleted: the whole tree, live (protocol §9.4)."""
 
 from __future__ import annotations
 

@@ -1,4 +1,4 @@
-"""Finds cloud resources without an object inside the resources that a deletion is about to delete (protocol §9.2).
+"""Finds cloud resources without an object inside the resources that a deletion is about to delete (protocol §9.4).
 
 The cloud refuses to delete most resources that contain others. It deletes a database server with its databases.
 """

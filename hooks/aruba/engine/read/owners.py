@@ -1,4 +1,4 @@
-"""Reads the objects above one that is being deleted, with the policies that reach down to it (protocol §9.2)."""
+"""Reads the objects above one that is being deleted, with the policies that reach down to it (protocol §9.4)."""
 
 from __future__ import annotations
 

@@ -1,0 +1,53 @@
+"""What `plan` says about a rename."""
+
+from __future__ import annotations
+
+import pytest
+
+from tests.support.running_system import running_system
+from tests.support.shop import KINDS, network, renamed, server, start, volume, with_references
+from tests.unit.cli.test_plan_report import codes, plan
+
+pytestmark = pytest.mark.kinds(*KINDS)
+PROJECT, VOLUME = network()[0], volume()[0]
+
+
+@pytest.mark.parametrize("prune", [None, ""])
+async def test_a_move_is_shown_and_destroys_nothing(prune):
+    async with running_system() as system:
+        old, *contents = server()
+        await start(system, *network(), old, *contents)
+        contents = [item | {"spec": with_references(item["spec"], {("DBaaS", "shop"): "store"})} for item in contents]
+        made = await plan(system, *network(), renamed(old, "store", moved_from="shop"), *contents, prune=prune)
+        [change] = made.data["changes"]
+        assert (change["action"], change["name"], change["calls"]) == ("move", "store", [])
+        assert "from DBaaS default/shop" in change["remark"]
+        assert (made.data["notes"], codes(made)) == ([], (0, 2))
+
+
+@pytest.mark.parametrize(("prune", "deletion"), [(None, "a prune would delete"), ("", "this plan deletes")])
+async def test_a_plain_rename_gets_a_warning(prune, deletion):
+    async with running_system() as system:
+        await start(system, PROJECT, VOLUME)
+        made = await plan(system, PROJECT, renamed(VOLUME, "files"), prune=prune)
+        [note] = made.data["notes"]
+        assert note.startswith(f"{deletion} BlockStorage default/shop with its data")
+        assert "arubacloud.com/moved-from: shop" in note
+        assert made.data["summary"]["destroy"] == (prune is not None)
+
+
+async def test_another_volume_or_a_selector_that_spares_the_old_one_gets_no_warning():
+    async with running_system() as system:
+        await start(system, PROJECT, VOLUME)
+        larger = renamed(VOLUME | {"spec": VOLUME["spec"] | {"sizeGB": 50}}, "files")
+        assert (await plan(system, PROJECT, larger)).data["notes"] == []
+        spared = await plan(system, PROJECT, larger, prune="app=other")
+        assert (spared.data["notes"], spared.data["summary"]["destroy"]) == ([], 0)
+
+
+async def test_a_rename_that_keeps_the_cloud_name_would_wait():
+    async with running_system() as system:
+        await start(system, PROJECT, VOLUME)
+        made = await plan(system, PROJECT, renamed(VOLUME, "files", resource_name="shop"), prune="")
+        assert (made.data["changes"], codes(made)) == ([], (1, 1))
+        assert all("moved-from: shop" in problem["message"] for problem in made.data["problems"])
