@@ -323,7 +323,7 @@ async def test_protection_during_a_deletion_is_reported() -> None:
         await system.until(system.all_active)
         await system.quirks(neverSettle="VPC")
         await system.delete("Project", "shop")
-        await asyncio.sleep(5)
+        await system.until(lambda: kinds.deletes(system, "VPC"))
         await system.patch("Project", "shop", annotations_patch(deletion_protection="true"))
         await asyncio.sleep(60)
         assert await kinds.deletes(system, "VPC")
@@ -336,7 +336,8 @@ async def test_released_after_the_delete_was_sent() -> None:
         await kinds.active(system, "VPC")
         await system.quirks(neverSettle="VPC")
         await system.delete("VPC", kinds.name("VPC"))
-        await asyncio.sleep(5)
+        await system.until(lambda: kinds.deletes(system, "VPC"))
+        await asyncio.sleep(1)
         await system.patch("VPC", kinds.name("VPC"), annotations_patch(delete_policy="orphan"))
         await system.until(lambda: absent(system, "VPC"))
         told = [event["message"] for event in await system.events() if event["reason"] == "Released"]

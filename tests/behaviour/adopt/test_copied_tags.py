@@ -86,6 +86,7 @@ async def test_a_copy_with_the_same_name_is_a_question(kind: str) -> None:
         await system.patch(kind, kinds.name(kind), annotations_patch(reconcile_at="1"))
         await system.until(lambda: reason_is(system, kind, "Ambiguous"), within=60)
         await system.delete(kind, kinds.name(kind))
+        await asyncio.sleep(6)  # the setting deletion-delay
         await system.until(lambda: _waits(system, kind), within=60)
         assert await system.writes(since) == []
         message = (await shown(system, kind))["status"]["message"]

@@ -102,7 +102,7 @@ async def test_a_project_keeps_its_backups_while_their_service_cannot_go(way_out
         await system.delete("Project", "shop")
         await asyncio.sleep(20)
         told = (await system.status("Project", "shop"))["message"]
-        assert "DBaaS default/shop cannot go while the cloud has databases/blog without an object" in told
+        assert "DBaaS default/shop has databases without an object ('blog')" in told
         assert await kinds.deletes(system) == []
         if way_out == "drop":
             await system.admin("DELETE", f"resources/{blog['id']}")

@@ -74,7 +74,8 @@ async def test_of_two_objects_with_one_name_the_older_gets_it() -> None:
         await system.apply(database("a-younger"), *kinds.needs("DBaaS"), kinds.subject("DBaaS"))
         await until_reason(system, "DBaaSDatabase", "Available", "older")
         message = await until_reason(system, "DBaaSDatabase", "AlreadyExists", "a-younger")
-        assert "belongs to DBaaSDatabase default/older. Nothing was changed: change spec.name" in message
+        assert "belongs to DBaaSDatabase default/older. Nothing was changed" in message
+        assert message.index("moved-from: older") < message.index("change spec.name")
         await gone(system, "DBaaSDatabase", "a-younger")
         assert await names(system) == ["shop"]
 

@@ -88,7 +88,7 @@ async def test_a_key_without_an_object_holds_its_kms_whatever_the_policy() -> No
         theirs = await by_hand(system, "KMSKey", "theirs")
         await annotate(system, "KMS", "shop", "delete-policy", "delete")
         await system.delete("Project", "shop")
-        assert "'theirs'" in await until_reason(system, "KMS", "KeysExist")
+        assert "'theirs'" in await until_reason(system, "Project", "KeysExist")
         await system.admin("DELETE", f"resources/{theirs['id']}")
         await ended(system)
         await no_refusals(system)

@@ -39,7 +39,7 @@ async def test_a_registry_without_an_object_keeps_the_copies_of_its_volume() -> 
         await system.delete(REGISTRY, "shop")
         await system.until(system.all_active)
         await system.delete("Project", "shop")
-        assert f"registries/{made}" in await until_reason(system, "Project", "DeletionBlocked")
+        assert f"ContainerRegistry 'shop' ({made})" in await until_reason(system, "Project", "DeletionBlocked")
         assert await kinds.deletes(system) == []
 
 

@@ -285,3 +285,31 @@ async def test_a_protected_object_is_not_taken_by_another_namespace_while_its_de
         await system.apply(renamed(volume()[0], "files", "team", moved_from="default/shop"))
         await asyncio.sleep(90)
         assert "has not agreed" in await until_reason(system, "BlockStorage", "CannotMove", "files", "team")
+
+
+async def test_a_rename_that_is_reverted_before_its_prune_keeps_the_data():
+    async with running_system() as system:
+        await start(system, network()[0], volume()[0])
+        since = await last_call(system)
+        await system.apply(renamed(volume()[0], "files", moved_from="shop"))
+        await until_reason(system, "BlockStorage", "Available", "files")
+        await system.delete("BlockStorage", "files")
+        assert "still exists" in await until_reason(system, "BlockStorage", "DeletionBlocked", "files")
+        await annotate(system, "BlockStorage", "files", **ORPHAN)
+        await until_gone(system, "BlockStorage", "files")
+        await asyncio.sleep(60)
+        assert "remove the annotation arubacloud.com/handed-over" in await until_reason(system, "BlockStorage", "Moved")
+        await annotate(system, "BlockStorage", "shop", handed_over=None)
+        await until_ready(system)
+        assert await system.writes(since) == []
+
+
+async def test_an_object_in_another_namespace_cannot_capture_a_reference():
+    async with running_system() as system:
+        await start(system, network()[0], renamed(volume()[0], "bait", "team"))
+        await annotate(system, "BlockStorage", "bait", "team", moved_from="default/shop")
+        await system.apply(volume()[1])
+        await asyncio.sleep(90)
+        assert "BlockStorage default/shop does not exist" in await until_reason(
+            system, "Backup", "WaitingForReferences"
+        )

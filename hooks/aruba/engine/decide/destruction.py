@@ -167,8 +167,11 @@ def asked_for_by_another(ctx: Context, facts: DeletionFacts) -> Iterator[Objecti
 def _explain_claim(claim: ResourceClaim) -> str:
     target, other = claim.target, claim.claimant
     move = f"{MOVED_FROM}: {target.name if other.namespace == target.namespace else target.named}"
-    if claim.basis is Basis.SHARED:
-        return f"{other} also has the resource of {target}: delete that object first, with {DELETE_POLICY}: orphan"
+    if claim.basis is Basis.PREDECESSOR:
+        return (
+            f"{other}, from which {target} took the resource, still exists: to give the resource back, set "
+            f"{DELETE_POLICY}: orphan on {target}, and then follow the message of the old object"
+        )
     if claim.basis is Basis.LATE_MOVE:
         return (
             f"{other} names {target} in {MOVED_FROM}, but had created a resource of its own before: "

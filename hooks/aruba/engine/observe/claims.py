@@ -29,8 +29,8 @@ class Basis(Enum):
     """The same, but it got a resource of its own before it had the annotation."""
     UNRESOLVED_MOVE = auto()
     """Its annotation moved-from names no object, so it may be a mistyped name of this one."""
-    SHARED = auto()
-    """It has recorded the same resource."""
+    PREDECESSOR = auto()
+    """It has handed the resource over and still exists, as when the commit with the rename is reverted."""
     ID = auto()
     NAME = auto()
 
@@ -73,7 +73,7 @@ async def find_claims(
 
 def _basis(target: OtherObject, other: OtherObject, names: set[str], predecessor_exists: bool) -> Basis | None:
     if other.id.lower() == target.id.lower():
-        return Basis.SHARED
+        return Basis.PREDECESSOR if other.handed_over else None  # `claimed_by_other` decides other duplicates
     if other.moved_from == target.named:
         if not other.id:
             return Basis.MOVE

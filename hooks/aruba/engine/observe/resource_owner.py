@@ -278,4 +278,5 @@ def owns(other: OtherObject, live: Live) -> bool:
     tag = other.recorded(OWNER_TAG) or owner_tag(other.uid)
     if other.kind.collection.by_name and other.id == live.name:  # it has just created a resource with this name
         return True
-    return tag in live.tags or (other.id or other.recorded(CREATED_ID) or adopted).lower() == live.id.lower()
+    untagged = other.recorded(CREATED_ID) if other.kind.collection.by_name else ""  # after a hand-over or a restore
+    return tag in live.tags or (other.id or untagged or adopted).lower() == live.id.lower()

@@ -11,12 +11,13 @@ from types import MappingProxyType
 from typing import Any, NamedTuple
 
 from hooks.aruba.engine.read.moves import Move, follow_references, merged, read_move
+from hooks.aruba.engine.read.others import OtherObject
 from hooks.aruba.engine.read.owners import Owner, read_owners
 from hooks.aruba.engine.read.policies import EngineSettings, own_deletion_policy
 from hooks.aruba.engine.read.references import in_long_form, spec_tenant
 from hooks.aruba.engine.read.secrets import Given, read_rotating
 from hooks.aruba.engine.read.status import PreviousStatus, read_status, recorded_parents
-from hooks.aruba.engine.read.tenancy import Namespace, permitted_objects, read_namespaces
+from hooks.aruba.engine.read.tenancy import Namespace, denied_references, permitted_objects, read_namespaces
 from hooks.aruba.model.annotations import RESOURCE_TENANT, create_attempt, recorded_path, recorded_value
 from hooks.aruba.model.catalog import Catalog
 from hooks.aruba.model.fields import FieldSpec
@@ -99,7 +100,10 @@ async def _read_references(
     deadline: Deadline,
 ) -> Cluster | KubeFailure:
     """Adds the referenced objects that the hook call lacks: those that were renamed, and the inherited ones."""
-    renamed = await follow_references(kind, catalog, call.parent, kind.by_name, call.related, kube, deadline)
+    status = call.parent.status or {}
+    renamed = await follow_references(
+        _permitted(kind, catalog, call.parent, call.related, known), status, kube, deadline
+    )
     if isinstance(renamed, KubeFailure):
         return renamed
     fields = omitted(kind, call.parent.spec)
@@ -110,7 +114,10 @@ async def _read_references(
     inherited = await _inherited(kind, catalog, parent, fields, kube, deadline)
     if isinstance(inherited, KubeFailure):
         return inherited
-    more = await follow_references(kind, catalog, parent, [field.name for field in fields], inherited, kube, deadline)
+    others = [
+        other for other in _permitted(kind, catalog, parent, inherited, known) if kind.by_name[other.field] in fields
+    ]
+    more = await follow_references(others, status, kube, deadline)
     if isinstance(more, KubeFailure):
         return more
     known = known._replace(inherited=inherited, successors=merged(renamed, more))
@@ -119,6 +126,18 @@ async def _read_references(
     # Inherited references may lead to yet another Namespace.
     namespaces = await read_namespaces(kind, call.model_copy(update={"parent": parent}), settings, kube, deadline)
     return namespaces if isinstance(namespaces, KubeFailure) else known._replace(namespaces=namespaces)
+
+
+def _permitted(kind: Kind, catalog: Catalog, parent: Parent, shown: Related, known: Cluster) -> list[OtherObject]:
+    """Returns the objects that the spec names and may refer to, also those that are missing."""
+    denied = set(denied_references(kind, parent, known.namespaces))
+    return [
+        OtherObject(
+            catalog[field.to.kind], *ref, shown.get(f"{field.to.kind}.{GROUP}/{VERSION}", {}).get(str(ref)), field.name
+        )
+        for field, ref in named_references(kind, parent.spec, parent.metadata.namespace)
+        if field.to is not None and (field.to.kind, *ref) not in denied
+    ]
 
 
 async def _inherited(

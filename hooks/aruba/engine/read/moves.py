@@ -2,16 +2,15 @@
 
 from __future__ import annotations
 
-from collections.abc import Collection, Mapping
+from collections.abc import Collection, Mapping, Sequence
 from typing import NamedTuple
 
 from hooks.aruba.engine.read.others import OtherObject, ids_in, other_object
 from hooks.aruba.engine.read.policies import EngineSettings, namespace_annotations, read_policies
 from hooks.aruba.engine.read.status import read_status
 from hooks.aruba.model.annotations import HANDED_OVER, MOVED_FROM, MOVED_TO, create_attempt, recorded_value
-from hooks.aruba.model.catalog import Catalog
 from hooks.aruba.model.kind import Kind
-from hooks.aruba.model.long_form import Named, named_references
+from hooks.aruba.model.long_form import Named
 from hooks.aruba.model.moves import MOVE_LABEL, MOVED, move_digest, moved_from, parse_name
 from hooks.aruba.model.phases import API_VERSION
 from hooks.contract.requests import Parent, Related
@@ -132,31 +131,30 @@ async def _read_again(other: OtherObject, kube: KubePort, deadline: Deadline) ->
 
 
 async def follow_references(
-    kind: Kind,
-    catalog: Catalog,
-    parent: Parent,
-    fields: Collection[str],
-    shown: Related,
-    kube: KubePort,
-    deadline: Deadline,
+    references: Sequence[OtherObject], status: Raw, kube: KubePort, deadline: Deadline
 ) -> Related | KubeFailure:
-    """Returns the successors of the objects in these fields, each under the name that the spec uses.
+    """Returns the successors of these referenced objects, each under the name that the spec uses.
 
     The first pass of an object does not look, because most of what it lacks is just being applied too.
     """
     found: Related = {}
-    status = parent.status or {}
-    references = named_references(kind, parent.spec, parent.metadata.namespace) if status.get("phase") else ()
-    for field, named in references:
-        if field.to is None or field.name not in fields:
-            continue
-        group = f"{field.to.kind}.{API_VERSION}"
-        other = OtherObject(catalog[field.to.kind], *named, shown.get(group, {}).get(str(named)))
-        successor = await follow(other, ids_in(status, field.id_field), kube, deadline)
-        if isinstance(successor, KubeFailure):
-            return successor
-        if successor.named != named and successor.raw is not None:
-            found.setdefault(group, {})[str(named)] = successor.raw
+    gone = [other for other in references if other.raw is None or other.handed_over] if status.get("phase") else []
+    for kind in {str(other.kind): other.kind for other in gone}.values():
+        of_kind = [other for other in gone if other.kind is kind]
+        digests = ",".join(sorted({move_digest(other.named) for other in of_kind}))
+        listed = await kube.list_objects(kind.names.plural, f"{MOVE_LABEL} in ({digests})", deadline)
+        if isinstance(listed, KubeFailure):
+            return listed
+        renamed = {other_object(kind, raw).moved_from for raw in listed}
+        recorded_ids = {
+            resource_id for name in status if name.endswith(("ID", "IDs")) for resource_id in ids_in(status, name)
+        }
+        for other in (other for other in of_kind if other.named in renamed):
+            successor = await follow(other, recorded_ids, kube, deadline)
+            if isinstance(successor, KubeFailure):
+                return successor
+            if successor.named != other.named and successor.raw is not None:
+                found.setdefault(f"{kind}.{API_VERSION}", {})[str(other.named)] = successor.raw
     return found
 
 

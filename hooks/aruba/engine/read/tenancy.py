@@ -140,7 +140,9 @@ def permitted_objects(kind: Kind, parent: Parent, shown: Related, namespaces: Ma
     """Removes the objects that this one may not refer to from those of the hook call."""
     if not namespaces:
         return shown
-    hidden = {(f"{k}.{GROUP}/{VERSION}", f"{space}/{name}") for k, space, name in _denied(kind, parent, namespaces)}
+    hidden = {
+        (f"{k}.{GROUP}/{VERSION}", f"{space}/{name}") for k, space, name in denied_references(kind, parent, namespaces)
+    }
     if not hidden:
         return shown
     return {group: {k: v for k, v in items.items() if (group, k) not in hidden} for group, items in shown.items()}
@@ -197,7 +199,9 @@ def _not_allowed(tenant: str, meta: ObjectMeta, home: Namespace) -> Violation:
     return Violation("TenantMustBeAllowed", text, NOT_ALLOWED)
 
 
-def _denied(kind: Kind, parent: Parent, namespaces: Mapping[str, Namespace]) -> Iterator[tuple[str, str, str]]:
+def denied_references(
+    kind: Kind, parent: Parent, namespaces: Mapping[str, Namespace]
+) -> Iterator[tuple[str, str, str]]:
     """Yields kind, namespace and name of each reference into a Namespace that does not permit it."""
     own = parent.metadata.namespace or ""
     for field, ref in named_references(kind, parent.spec, own) if namespaces else ():
@@ -216,7 +220,7 @@ def _not_granted(kind: Kind, parent: Parent, namespaces: Mapping[str, Namespace]
             f"the annotation {REFERENCE_GRANTS}{namespaces[namespace].remark}",
             NOT_PERMITTED,
         )
-        for what, namespace, name in dict.fromkeys(_denied(kind, parent, namespaces))
+        for what, namespace, name in dict.fromkeys(denied_references(kind, parent, namespaces))
     ]
 
 

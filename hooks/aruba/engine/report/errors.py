@@ -322,11 +322,10 @@ def _already_exists(ctx: Assessment, live: Live) -> str:
         )
     if is_copy(ctx.parent.metadata):
         return f"{exists}. Nothing was changed. This manifest comes from another object. {RESTORE_ADVICE}. {otherwise}"
+    adopt, new = f"set {RESOURCE_ID}: {live.id}", f"only for a new, empty resource, {rename}"
     if any(map(is_owner_tag, live.tags)):
         return (
-            f"{exists} and has the tag of an object that is not in this cluster. Nothing was changed. "
-            f"{RESTORE_ADVICE}. To adopt only this resource, set {RESOURCE_ID}: {live.id} and {ADOPTION_POLICY}: "
-            f"always. {otherwise}"
+            f"{exists} and has the tag of an object outside this cluster. Nothing was changed. {RESTORE_ADVICE}. "
+            f"To adopt only this resource, {adopt} and {ADOPTION_POLICY}: always; {new}"
         )
-    adopt = f"To adopt it, set {RESOURCE_ID}: {live.id}"
-    return f"{exists} and was not created for this object. Nothing was changed. {adopt}. {otherwise}"
+    return f"{exists} and was not created for this object. Nothing was changed. To adopt it, {adopt}; {new}"
