@@ -141,7 +141,8 @@ spec:
                   required:
                     - name
                 securityGroupReference:
-                  description: Its security group, which must allow TCP port 443 in, and traffic out.
+                  description: Its security group. The create waits until the group has rules for TCP port 443 in and for
+                    traffic out.
                   type: object
                   properties:
                     name:
@@ -277,7 +278,8 @@ spec:
                   description: Public URL of the registry.
                   type: string
                 passwordState:
-                  description: Set, or Missing while the administrator has no password.
+                  description: 'Set, or Missing while the administrator has no password. The operator cannot set it: use
+                    Aruba''s console.'
                   type: string
                 projectReference:
                   description: What follows from spec.vpcReference, if the spec omits projectReference.

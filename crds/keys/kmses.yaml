@@ -90,7 +90,8 @@ spec:
                   required:
                     - name
                 billingPeriod:
-                  description: Billing period of the service.
+                  description: Billing period of the service. The published API has only Hour, so the cloud may refuse the
+                    others.
                   type: string
                   enum:
                     - Hour

@@ -1,4 +1,4 @@
-"""What the real cloud may do instead of the default. All quirks are off at first.
+"""What the real cloud may do instead of the default. All quirks but `uniqueNames` are off at first.
 
 The default is what live runs report, or else the most likely reading of the API. Each doubt is a quirk.
 
@@ -79,8 +79,8 @@ class Quirks(BaseModel):
 
     lists_omit_tags: bool = False
     """The items of a list have no tags; a GET shows them."""
-    unique_names: bool = False
-    """A create returns 400 if the collection has a resource with that name."""
+    unique_names: bool = True
+    """A create returns 400 if the collection has a resource with that name. Off: it makes a second resource."""
     deleted_read: Literal[400, 403, "Deleted"] | None = None
     """The response to a GET of a deleted resource: an error, or 200 with the state `Deleted`. Off: 404."""
     deleted_listed: bool = False
@@ -98,6 +98,8 @@ class Quirks(BaseModel):
     """A PUT of a subnet is accepted, but does not change `dhcp`, which the published request lacks (api §8.3)."""
     portless_rules: Literal["null", "*"] | None = None
     """The `port` of rules for ANY and ICMP in responses. Off: `*` for ANY, and null for ICMP (api §8.5)."""
+    one_rule_per_port: bool = False
+    """A second rule with the same direction, protocol and port in a group returns 400, whatever its target is."""
 
     server_takes_volumes: Literal["boot", "all"] | None = None
     """The volumes that are deleted with their server, whatever the DELETE asks for. Off: none (api §8.10)."""
@@ -122,13 +124,17 @@ class Quirks(BaseModel):
     hidden_networking: bool = False
     """A DBaaS shows neither `networking` nor linked resources."""
     same_size_refused: bool = False
-    """A PUT of a DBaaS with its present size returns 400 with an error about the catalog."""
+    """Has no effect. It is accepted so that existing scripts can still set it."""
+    size_optional: bool = False
+    """A PUT of a DBaaS without `storage` keeps the size. Off: it returns 400."""
     flavor_change: Literal["works", "ignored"] | None = None
     """What a PUT of a DBaaS does with another flavor. Off: 400."""
     put_resets_omitted: bool = False
     """A PUT of a DBaaS, KaaS or tunnel resets the optional settings that it omits. Off: they stay."""
     users_lag: Seconds = Field(0.0, ge=0)
     """Seconds in which a new DBaaS is `Active`, but calls every password too weak. Off: the timing `warmUp`."""
+    longest_password: int = Field(20, ge=8)
+    """The most characters of a password. The live cloud has accepted 17 and refused 24 (api §14)."""
     plain_passwords: bool = False
     """A password is taken as it was sent. Off: it must be in base64."""
     refusal_quotes_password: bool = False
@@ -157,12 +163,17 @@ class Quirks(BaseModel):
     # Keys and registries (api §8.20, §8.21).
     kms_order_fails: bool = False
     """A new KMS ends in the state `Failed`, with the reason `Ecommerce`."""
+    kms_hourly_only: bool = False
+    """A KMS with another billing period than `Hour` returns 400, as the published API says."""
     kms_ignores_deletes: int = Field(0, ge=0)
     """So many DELETEs of a KMS are accepted, but end in the state `Active`."""
     kmip_delete_errs: bool = False
     """The DELETE of a KMIP works, but returns 500."""
     registry_fails: bool = False
-    """A new registry ends in the state `Failed`. A failed one stays, although its DELETE is accepted."""
+    """A new registry ends in the state `Failed`, even with the rules that it needs. A failed one stays, although its
+    DELETE is accepted."""
+    registry_needs_password: bool = False
+    """The create of a registry without `adminUser.password` returns 400."""
 
     # Clusters (api §8.15).
     thin_cluster: bool = False
@@ -171,6 +182,8 @@ class Quirks(BaseModel):
     """Responses have the pools in `nodesPool`, where Aruba's SDK reads them. Off: in `nodePools`."""
     put_keeps_pools: bool = False
     """A pool that a PUT omits stays. Off: it is removed."""
+    upgrade_date_ignored: bool = False
+    """A PUT with `upgradeDate` upgrades the cluster at once. Off: it schedules the upgrade."""
     kubeconfig_form: Literal["plain", "exec"] | None = None
     """The kubeconfig is not in base64, or names a program for the login. Off: base64, with a token."""
     cluster_leaves_volume: bool = False

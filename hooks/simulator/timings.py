@@ -99,8 +99,8 @@ REALISTIC = _table(
     KMIP={"create": 2100.0, "delete": 60.0},
     ContainerRegistry={"create": 1800.0, "update": 60.0, "delete": 300.0},
     ScheduledJob={"create": 2.0, "update": 1.0, "delete": 2.0},
-    DBaaSBackup={"create": 60.0, "delete": 5.0, "warmUp": 1500.0},
-    DBaaS={"create": 840.0, "update": 60.0, "delete": 120.0, "warmUp": 30.0},
+    DBaaSBackup={"create": 60.0, "delete": 5.0},
+    DBaaS={"create": 840.0, "update": 60.0, "delete": 120.0},
     KaaS={"create": 1200.0, "update": 300.0, "delete": 720.0},
 )
 

@@ -29,5 +29,4 @@ async def test_in_any_order_they_become_ready_and_go_with_their_project(seed, ti
             await system.delete("Project", project["metadata"]["name"])
         await system.until(system.all_gone, within=7200, every=1 if timings is FAST else 60)
         await ended(system)
-        if timings is FAST:  # a new DBaaS refuses users for some time, and only a request tells that
-            await no_refusals(system)
+        await no_refusals(system)

@@ -72,9 +72,8 @@ async def right_call(system: System, kind: str, field: str, before: Any, call: O
     if field not in ACTIONS:
         assert (call["method"], call["path"].rsplit("/", 1)[1], call["status"] < 300) == ("PUT", made, True)
         created = (await kinds.posts(system, kind))[-1]["requestBody"]["properties"]
-        more = {name: created[name] for name in data(kind).put_repeats}
-        more |= data(kind).put_if_changed[field](item["spec"][field]) if field in data(kind).put_if_changed else {}
-        assert without_owner_tag(call["requestBody"]) == put_body(kind, item["spec"], more)
+        repeated = {name: created[name] for name in data(kind).put_repeats}
+        assert without_owner_tag(call["requestBody"]) == put_body(kind, item["spec"], repeated)
         return
     action = ACTIONS[field]
     assert (call["method"], call["path"].rsplit("/", 2)[1:], call["status"]) == ("POST", [made, action.name], 202)

@@ -16,8 +16,8 @@ FLAT = ("DBaaSDatabase", "DBaaSUser", "DBaaSGrant")
 
 
 def word(number: int = 1) -> str:
-    """Returns a password that the cloud accepts."""
-    return f"Canary-{number}-canary"
+    """Returns a password that the cloud accepts: 13 to 16 characters of all four classes."""
+    return f"Canary-{number}-word"
 
 
 def database(name: str = "shop", namespace: str = "default", service: str = "shop", **spec: Any) -> Object:

@@ -50,6 +50,7 @@ def needs(kind: str) -> list[Object]:
 
 
 def _referenced(item: Object) -> Iterator[Object]:
+    yield from deepcopy(data(item["kind"]).beside)
     for field in KINDS[item["kind"]].references:
         value = item["spec"].get(field.name)
         for one in value if isinstance(value, list) else [value]:

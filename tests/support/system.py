@@ -74,7 +74,8 @@ class System:
         self.vault = vault
         self.seed = seed
         self.simulator = Simulator(self.clock, seed=seed, timings=timings)
-        self.simulator.world.set_quirks(Quirks(unsafe_defaults=True))
+        # A cloud that refuses a second resource with the same name would hide a create that was sent twice.
+        self.simulator.world.set_quirks(Quirks(unsafe_defaults=True, unique_names=False))
         self.kubernetes = kubernetes or KubernetesApi(self.clock, seeded(seed))
         self.net = Loopback({CLOUD: self.simulator.app, BEHIND: self.simulator.app, KUBE: self.kubernetes.app})
         self.kube = LeanClient(transport=self.net, base_url=f"http://{KUBE}", timeout=30)
@@ -269,9 +270,10 @@ async def _at_once(read: Callable[[str], Any], tenant: str) -> Any:
 
 
 def with_referenced(kinds: Iterable[str]) -> frozenset[str]:
-    """Returns these kinds and all that they refer to, directly or not."""
+    """Returns these kinds and all that they refer to or need, directly or not."""
     found = frozenset(kinds)
     more = found | {field.to.kind for name in found for field in _ALL[name].references if field.to is not None}
+    more |= {needed.kind for name in found for needed in _ALL[name].prerequisites}
     return found if more == found else with_referenced(more)
 
 

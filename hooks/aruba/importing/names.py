@@ -1,4 +1,4 @@
-"""Derives names for Kubernetes objects from the names in the cloud, which may be duplicate or invalid here (api §1)."""
+"""Derives names for Kubernetes objects from the names in the cloud, which may be duplicate or invalid here."""
 
 from __future__ import annotations
 

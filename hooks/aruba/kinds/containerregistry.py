@@ -9,8 +9,9 @@ from typing import Annotated, Any, Literal
 from pydantic import Field
 
 from hooks.aruba.kinds.elasticip import Period, billing_period
+from hooks.aruba.kinds.securityrule import allows_tcp
 from hooks.aruba.model.impossible import matches
-from hooks.aruba.model.kind import Check, Collection, Impossible, Kind, Names, Put, ReferenceCheck
+from hooks.aruba.model.kind import Check, Collection, Impossible, Kind, Names, Prerequisite, Put, ReferenceCheck
 from hooks.aruba.model.live import Live, dig
 from hooks.aruba.model.marks import At, Column, Exclusive, Seen, To
 from hooks.aruba.model.schema import CommonStatus, InVpcSpec, Ref
@@ -30,7 +31,7 @@ class ContainerRegistrySpec(InVpcSpec):
     subnetReference: Annotated[Ref, To("Subnet"), At("subnet")]
     """The subnet that the registry is connected to."""
     securityGroupReference: Annotated[Ref, To("SecurityGroup"), At("securityGroup")]
-    """Its security group, which must allow TCP port 443 in, and traffic out."""
+    """Its security group. The create waits until the group has rules for TCP port 443 in and for traffic out."""
     elasticIPReference: Annotated[Ref, To("ElasticIP"), At("publicIp"), Exclusive()]
     """The public address of the registry."""
     volumeReference: Annotated[Ref, To("BlockStorage"), At("blockStorage"), Exclusive()]
@@ -52,7 +53,7 @@ class ContainerRegistryStatus(CommonStatus):
     url: Annotated[str | None, Seen(public_url), Column("URL")] = None
     """Public URL of the registry."""
     passwordState: Annotated[str | None, Seen(password_state)] = None
-    """Set, or Missing while the administrator has no password."""
+    """Set, or Missing while the administrator has no password. The operator cannot set it: use Aruba's console."""
 
 
 RESERVED = "spec.adminUsername must not be admin, which the cloud reserves: choose another name"
@@ -66,6 +67,31 @@ def volume_must_not_be_bootable(volume: Mapping[str, Any]) -> str | None:
     return "is bootable: set spec.volumeReference to an empty volume" if volume.get("bootable") else None
 
 
+def https_in(rule: Live) -> bool:
+    return allows_tcp(rule, "Ingress", 443)
+
+
+def traffic_out(rule: Live) -> bool:
+    return allows_tcp(rule, "Egress")
+
+
+# Without these rules, the cloud works for half an hour and then fails the registry without a reason (api §14).
+_RULES = (
+    Prerequisite(
+        "securityGroupReference",
+        "SecurityRule",
+        https_in,
+        "for HTTPS in (direction Ingress, protocol TCP, port 443)",
+        {"direction": "Ingress", "protocol": "TCP", "port": "443"},
+    ),
+    Prerequisite(
+        "securityGroupReference",
+        "SecurityRule",
+        traffic_out,
+        "for traffic out (direction Egress, protocol ALL)",
+        {"direction": "Egress", "protocol": "ALL", "port": "ALL"},
+    ),
+)
 _SAMPLE = {
     "adminUsername": "keeper",
     "vpcReference": {"name": "shop-net", "namespace": "default"},
@@ -88,6 +114,7 @@ CONTAINER_REGISTRY = Kind(
     checks=(Check(("adminUsername",), username_is_free),),
     impossible=(Impossible(matches("self.adminUsername", "[Aa][Dd][Mm][Ii][Nn]"), RESERVED),),
     reference_checks=(ReferenceCheck("volumeReference", volume_must_not_be_bootable),),
+    prerequisites=_RULES,
     recreate=False,
     precious=True,
     privileged=True,

@@ -136,8 +136,7 @@ DBAAS = Kind(
     changes=(
         Put(
             ("tags", "sizeGB", *_AUTOSCALING),
-            body=("engine", "flavor", "dataCenter", "billingPlan", "networking", "autoscaling"),
-            if_changed=("sizeGB",),  # the present size may be refused (api §14)
+            body=("engine", "flavor", "dataCenter", "storage", "billingPlan", "networking", "autoscaling"),
             translated=True,
         ),
     ),

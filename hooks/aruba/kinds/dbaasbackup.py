@@ -46,7 +46,10 @@ def write(properties: Raw) -> Raw:
 
 
 def unknown_database(spec: DBaaSBackupSpec) -> str:
-    return "The backup service can take 30 minutes to learn of a new database. After that, check spec.databaseReference"
+    return (
+        "The backup service does not find the database of spec.databaseReference: check that it exists in the cloud. "
+        "An unconfirmed report says that the service can take 30 minutes to find a new database"
+    )
 
 
 DBAAS_BACKUP = Kind(

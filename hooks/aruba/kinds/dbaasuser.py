@@ -47,12 +47,13 @@ def password_required(spec: DBaaSUserSpec) -> str | None:
     return None if spec.passwordFrom else f"a new user needs spec.passwordFrom: name a Secret of the type {PASSWORD}"
 
 
-def stronger_password(spec: DBaaSUserSpec) -> str | None:
+def acceptable_password(spec: DBaaSUserSpec) -> str | None:
     if spec.passwordFrom is None:
         return None
     return (
         f"Put another password into the Secret {spec.passwordFrom.secretKeyRef.name} of spec.passwordFrom: "
-        "a long one, with letters in both cases, digits and a sign, and without a line break at its end"
+        "12 to 16 characters, with an upper-case letter, a lower-case letter, a digit and a sign such as '!'. "
+        "The cloud also refuses a password that is too long"
     )
 
 
@@ -70,8 +71,8 @@ DBAAS_USER = Kind(
     group="databases",
     changes=(Rotate("passwordFrom.secretKeyRef", "password"),),
     checks=(Check(("username",), username_fits), Check(("username",), password_required)),
-    # A DBaaS that has just become Active calls every password too weak.
-    refusals=(Refusal("password|confidential", stronger_password, early=timedelta(minutes=10)),),
+    # One unconfirmed report says that a DBaaS that has just become Active refuses good passwords too (api §14).
+    refusals=(Refusal("password|confidential", acceptable_password, retry_for=timedelta(minutes=10)),),
     impossible=(Impossible(f"!self.username.matches('^{SQL_NAME}$')", f"spec.username {SQL_NAME_RULE}"),),
     sample={
         "dbaasReference": {"name": "shop-dbaas", "namespace": "default"},

@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 from datetime import timedelta
-from typing import Annotated
+from typing import Annotated, Any
 
 from pydantic import Field
 
@@ -88,13 +88,38 @@ class KaaSStatus(ConnectedStatus):
 
 
 def write(properties: Raw) -> Raw:
-    return {**properties, "nodePools": [nodepool.write(pool) for pool in properties["nodePools"]]}
+    """Converts the pools, and repeats a scheduled upgrade unless the request asks for another version.
+
+    A PUT with only the running version may cancel that upgrade (api §8.15).
+    """
+    version = properties["kubernetesVersion"]
+    scheduled = version.get("scheduled")
+    keeps_version = scheduled is not None and scheduled["from"] == version["value"]
+    return {
+        **properties,
+        "kubernetesVersion": scheduled["request"] if keeps_version else {"value": version["value"]},
+        "nodePools": [nodepool.write(pool) for pool in properties["nodePools"]],
+    }
+
+
+def running_version(live: Live) -> Any:
+    """Returns None for a plan's resource after a PUT that repeats a scheduled upgrade, which has the later version."""
+    return None if live.get("kubernetesVersion.upgradeDate") else live.get("kubernetesVersion.value")
+
+
+def _version(live: Live) -> Raw:
+    """Returns the running version, and what `write` needs to repeat a scheduled upgrade."""
+    running = running_version(live)
+    target, date = (live.get(f"kubernetesVersion.upgradeTo.{name}") for name in ("value", "scheduledAt"))
+    if not (running and target and date) or version_numbers(target) <= version_numbers(running):
+        return {"value": running}
+    return {"value": running, "scheduled": {"from": running, "request": {"value": target, "upgradeDate": date}}}
 
 
 def read(live: Live) -> Live:
     """Returns the resource in the shape of a request. A plan's resource has that shape already."""
     properties = {
-        "kubernetesVersion": {"value": live.get("kubernetesVersion.value")},
+        "kubernetesVersion": _version(live),
         "nodeCidr": {"address": live.get("nodecidr.address") or live.get("nodeCidr.address")},
         "podCidr": live.get("podcidr.address") or live.get("podCidr"),
         "nodePools": nodepool.read(live),
@@ -105,7 +130,7 @@ def read(live: Live) -> Live:
 
 def newer_version(spec: KaaSSpec, live: Live) -> str | None:
     """The platform upgrades a cluster whose version has lost its support."""
-    runs = str(live.get("kubernetesVersion.value") or "")
+    runs = str(running_version(live) or "")
     if version_numbers(runs) <= version_numbers(spec.kubernetesVersion):
         return None
     return (

@@ -16,7 +16,7 @@ class KMSSpec(RegionalSpec):
     """A key management service. A Project deletes it last, because anything that stays may need its keys."""
 
     billingPeriod: Annotated[Period, At("billingPeriod"), Seen(billing_period)] = "Hour"
-    """Billing period of the service."""
+    """Billing period of the service. The published API has only Hour, so the cloud may refuse the others."""
 
 
 class KMSStatus(CommonStatus):

@@ -133,6 +133,15 @@ def plain(values: dict[str, Any]) -> dict[str, Any]:
     return {**values, "protocol": protocol, "port": _port(values.get("port"), protocol), "target.value": target}
 
 
+def allows_tcp(rule: Live, direction: str, port: int | None = None) -> bool:
+    """Whether a rule in the cloud lets TCP pass in this direction: on `port`, or on any port if that is None."""
+    rule = read(rule)
+    if str(rule.get("direction")).lower() != direction.lower() or rule.get("protocol") not in ("TCP", "ANY"):
+        return False
+    ports = PORTS.fullmatch(rule.get("port") or "*")
+    return port is None or ports is None or int(ports[1]) <= port <= int(ports[2] or ports[1])
+
+
 def _target(kind: Any, value: Any) -> Any:
     """Reduces a group to its ID and removes host bits from a range, because the API changes their spelling."""
     if str(kind).lower() == "securitygroup" and value is not None:

@@ -30,6 +30,9 @@ def stack(catalog: Catalog, kind: Kind) -> dict[str, dict[str, Any]]:
     consents: dict[str, dict[str, Any]] = {}
     own: dict[str, Mapping[str, Any]] = {}
     for user in catalog:
+        for needed in user.prerequisites:
+            if needed.kind == str(kind):
+                own[f"shop-{needed.test.__name__.replace('_', '-')}"] = {**kind.sample, **needed.sample}
         refused = {check.reference for check in user.reference_checks if check.test(kind.sample)}
         for field, ref in named_references(user, user.full_sample or user.sample, "default"):
             if field.to is None or field.to.kind != str(kind):

@@ -55,6 +55,8 @@ class Failure(NamedTuple):
     unexplained: bool = False
     reason: str = ""
     """Replaces the default `Ready.reason` of the class."""
+    advice: str = ""
+    """Replaces the default advice of the class."""
 
     @property
     def category(self) -> str:

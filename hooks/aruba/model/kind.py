@@ -174,6 +174,7 @@ class Refusal(NamedTuple):
 
     `advice` receives the spec, and returns None if it does not apply. `temporary`: the same spec may succeed soon.
     With `early`, that holds only so long after the source of a copy, or else the owner, has become Active.
+    `retry_for` counts from the same time: the refusal is reported as usual, but the request is repeated every minute.
     """
 
     pattern: str
@@ -181,6 +182,7 @@ class Refusal(NamedTuple):
     temporary: bool = False
     early: timedelta = timedelta()
     also_changes: bool = False
+    retry_for: timedelta = timedelta()
 
 
 class ReferenceCheck(NamedTuple):
@@ -211,6 +213,20 @@ class Pointer(NamedTuple):
     path: Callable[[Any], str | None]
     within: str
     field: str
+
+
+class Prerequisite(NamedTuple):
+    """A resource that must be ready inside a referenced one before a create, such as a rule in a security group.
+
+    `test` receives each resource of `kind` there, whether or not it has an object. `text` describes the resource for
+    messages. `sample` has the changes to the minimal sample of `kind` that make it pass the test.
+    """
+
+    reference: str
+    kind: str
+    test: Callable[[Live], bool]
+    text: str
+    sample: Mapping[str, Any]
 
 
 class Holder(NamedTuple):
@@ -305,6 +321,7 @@ class Kind:
     """What our knowledge of the kind rests on, for the table of kinds."""
     stateless: bool = False
     """The resource holds no data of its own, although `recreate` is False: the data of a server is on its volumes."""
+    prerequisites: tuple[Prerequisite, ...] = ()
 
     def __post_init__(self) -> None:
         if bool(self.output) != ("connectionSecret.name" in self.by_name and "connection" in self.status.model_fields):

@@ -48,7 +48,7 @@ def changed_values(kind: Kind, before: Live, after: Live, names: Mapping[str, st
             pair = pair if field.many else [", ".join(value) or None for value in pair]
         if field.keyed is not None:
             yield from map(Value._make, value_pairs(field, *pair))
-        elif name in kind.mutable and pair[0] != pair[1]:
+        elif name in kind.mutable and pair[0] != pair[1] and not (field.at_least and pair[1] is None):
             yield Value(name, *(sorted(value) if isinstance(value, frozenset) else value for value in pair))
 
 

@@ -138,7 +138,7 @@ async def _check_password(kubectl: Kubectl, there: Kubectl, endpoints: Endpoints
 
 async def _change_password(kubectl: Kubectl, there: Kubectl, folder: Path, clock: Clock, within: float) -> float:
     """Returns the seconds until the new cluster has the password. A file keeps it out of the list of processes."""
-    password, patch = f"{secrets.token_hex(7)}aA1!", folder / "password.json"
+    password, patch = f"{secrets.token_hex(6)}aA1!", folder / "password.json"
     patch.write_text(json.dumps({"stringData": {"password": password}}), encoding="utf-8")
     began = clock.monotonic()
     await kubectl("patch", "secret", "shop-password", "--type=merge", f"--patch-file={patch}")

@@ -107,7 +107,7 @@ spec:
       kind: Secret
       metadata: {name: {{ .Release.Name }}-password}
       type: arubacloud.com/password
-      stringData: {password: "{{ randAlphaNum 14 }}aA1!"}
+      stringData: {password: "{{ randAlphaNum 12 }}aA1!"}
       ---
       apiVersion: arubacloud.com/v1alpha1
       kind: DBaaS

@@ -62,6 +62,8 @@ def add_arguments(parser: ArgumentParser) -> None:
     limit = "limit for the trial, and again for the cleanup (default: 45m; with --managed or --trial, 3h)"
     parser.add_argument("--timeout", type=parse_duration, help=limit)
     parser.add_argument("--kubernetes-version", default="1.33.2", help="for --managed (default: %(default)s)")
+    upgrade = "for --managed: a later version, to which an upgrade is scheduled (default: %(default)s)"
+    parser.add_argument("--upgrade-version", default="1.34.1", help=upgrade)
     parser.add_argument("--tenant", default="", help="whose API key to read from Vault")
     parser.add_argument("--config-dir", type=Path, help="directory with the ConfigMap's settings, one file per key")
     parser.add_argument("--secret-dir", type=Path, help="directory with the Secret's settings, one file per key")
@@ -170,7 +172,8 @@ async def _try(
                 service = await databases.service(shop, network)
                 await examine(account, network.project.found, findings)
                 await databases.take_apart(shop, service)
-                await clusters.cluster(shop, network, service, args.kubernetes_version, connect)
+                versions = args.kubernetes_version, args.upgrade_version
+                await clusters.cluster(shop, network, service, versions, connect)
             for trial in _trials(args):
                 await trial.run(shop, network)
             finished = True

@@ -19,6 +19,7 @@ from hooks.http import AsyncClient, HTTPError
 from hooks.kube.config import client_for
 from hooks.kube.kubeconfig import Access, Unusable, read_foreign
 from hooks.meta.objects import Raw
+from hooks.meta.times import format_time
 
 Connect = Callable[[Access], AsyncClient]
 connect: Connect = partial(client_for, user_agent="aruba-hooks-probe")
@@ -33,7 +34,9 @@ UNREACHED = 7
 """The exit code of the Pod if nothing answers. Any other failure says nothing about the network."""
 
 
-async def cluster(shop: Workshop, net: Network, service: Made, version: str, connect: Connect) -> None:
+async def cluster(shop: Workshop, net: Network, service: Made, versions: tuple[str, str], connect: Connect) -> None:
+    """`versions` has the version of the cluster, and a later one for which an upgrade is scheduled."""
+    version, later_version = versions
     rule = {"protocol": "TCP", "port": PORT, "direction": "Ingress", "target": {"type": "Ip", "value": NODES}}
     await shop.create("SecurityRule", "probe-nodes", rule, *net)
     before = await _contents(shop, net)
@@ -49,6 +52,7 @@ async def cluster(shop: Workshop, net: Network, service: Made, version: str, con
         except (HTTPError, Unusable, ValueError) as fault:
             shop.log(f"nothing more is tried inside the cluster: {str(fault) or type(fault).__name__}")
     await _pools(shop, made)
+    await _scheduled_upgrade(shop, made, later_version)
     await shop.delete(made, deleteOnCascade="true")
     end = shop.account.clock.monotonic() + GONE_WITHIN
     while (left := await _contents(shop, net) - before) and shop.account.clock.monotonic() < end:
@@ -72,6 +76,24 @@ async def _pools(shop: Workshop, made: Made) -> None:
     if not refusal(await shop.send_put(made, usual, {"nodePools": usual["properties"]["nodePools"][:1]})):
         live = made.found.kind.translated((await shop.settled(made.found)).live)
         shop.findings.note("put-pools", "kept" if len(live.get("nodePools") or ()) > 1 else "")
+
+
+async def _scheduled_upgrade(shop: Workshop, made: Made, version: str) -> None:
+    """Schedules an upgrade for a day on which the cluster no longer exists, and then sends the operator's PUT."""
+    usual = await shop.put(made, {}, "tags")
+    upgrade = {"value": version, "upgradeDate": format_time(shop.account.clock.now() + timedelta(days=7))}
+    if refusal(await shop.send_put(made, usual, {"kubernetesVersion": upgrade})):
+        shop.log(f"the cloud refuses an upgrade to {version}: --upgrade-version names another version")
+    elif not await _is_scheduled(shop, made):
+        shop.findings.note("upgrade-date", "not scheduled")
+    elif refused := refusal(await shop.send_put(made, await shop.put(made, {}, "tags"), {})):
+        shop.findings.note("upgrade-date", f"{refused} for the next PUT")
+    else:
+        shop.findings.note("upgrade-date", "" if await _is_scheduled(shop, made) else "not kept")
+
+
+async def _is_scheduled(shop: Workshop, made: Made) -> bool:
+    return bool((await shop.settled(made.found)).live.get("kubernetesVersion.upgradeTo.scheduledAt"))
 
 
 async def _kubeconfig(shop: Workshop, made: Made) -> str:

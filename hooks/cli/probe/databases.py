@@ -20,9 +20,10 @@ from hooks.meta.times import parse_time
 NAME = "probe"
 SERVICE = {"engine": "mysql-8.0", "flavorName": "DBO1A2", "autoscaling": {"freeGB": 2, "stepGB": 5}}
 LARGER = "DBO1A4"
-EARLY = 600.0
-"""Seconds for which the operator takes the refusal of a password for a DBaaS that is not ready."""
+USER_WITHIN = 1800.0
+"""Seconds for which the probe repeats the create of the first user."""
 USER_POLL = 30.0
+LENGTHS = (16, 18, 20, 22, 24, 32)
 CLOCKS_DIFFER = 300.0
 """Seconds by which this machine's clock may be wrong. Time zones are at least 15 minutes apart."""
 
@@ -56,9 +57,9 @@ async def take_apart(shop: Workshop, made: Made) -> None:
 
 
 def _password() -> str:
-    """Its base64 has only letters, so a cloud that does not decode it finds it too weak."""
+    """Returns 15 characters whose base64 has only letters, so that a cloud that does not decode them refuses them."""
     while True:
-        password = f"{secrets.token_hex(7)}aA1!"
+        password = f"{secrets.token_hex(6)[:11]}aA1!"
         if b64encode(password.encode()).isalpha():
             return password
 
@@ -75,11 +76,11 @@ async def _login(shop: Workshop, made: Made, project: Made) -> Login:
         user = await shop.try_create("DBaaSUser", NAME, {"username": NAME}, made, project, secret=secret)
         if not refusal(user) or not refusal(plain):
             break
-        if waited > 3 * EARLY and isinstance(user, Failure):
+        if waited > USER_WITHIN and isinstance(user, Failure):
             shop.findings.note("users-lag", "no user was accepted")
             raise Stop(user.text)
         await clock.sleep(USER_POLL)
-    shop.findings.note("users-lag", f"after {waited:.0f} s" if waited > EARLY else "")
+    shop.findings.note("users-lag", f"after {waited:.0f} s" if waited >= USER_POLL else "")
     shop.findings.note("password-form", "only as plain text" if isinstance(user, Failure) else "")
     if not isinstance(user, Failure):
         return Login(user, in_base64=True)
@@ -93,12 +94,27 @@ async def _passwords(shop: Workshop, login: Login) -> None:
     if isinstance(answer, Failure) and answer.status not in range(400, 500):
         raise Stop(answer.text)
     note("password-call", f"HTTP {answer.status}" if isinstance(answer, Failure) else "")
+    await _password_rules(shop, login)
     weak = f"{secrets.randbelow(10**6):06}"
     body = login.body(weak)
     answer = await shop.send(Call("POST", found.path, {"username": "weak", **body}))
     if isinstance(answer, Failure) and refusal(answer):
         told = f"{answer.text} {answer.detail}".replace(answer.trace, "")
         note("password-quoted", "quoted" if weak in told or body["password"] in told else "")
+
+
+async def _password_rules(shop: Workshop, login: Login) -> None:
+    """Finds the longest of some lengths that the cloud accepts, and whether a password needs a sign."""
+
+    async def accepted(username: str, password: str) -> bool:
+        body = {"username": username, **login.body(password)}
+        return not refusal(await shop.send(Call("POST", login.user.found.path, body)))
+
+    lengths = [length for length in LENGTHS if await accepted(f"long{length}", f"aA1!{secrets.token_hex(16)}"[:length])]
+    longest = f"at most {max(lengths)} of the tried lengths" if lengths else "16 characters are refused"
+    shop.log(f"of passwords with {', '.join(map(str, LENGTHS))} characters, the cloud accepts {lengths or 'none'}")
+    shop.findings.note("password-length", "" if 16 in lengths and 24 not in lengths else longest)
+    shop.findings.note("password-sign", "accepted" if await accepted("nosign", f"aA1{secrets.token_hex(6)}") else "")
 
 
 def _note_clock(shop: Workshop, live: Live, began: datetime) -> None:
@@ -123,8 +139,8 @@ async def _changes(shop: Workshop, made: Made) -> Made:
     note = shop.findings.note
     await retag(shop, made)
     usual = await shop.put(made, {}, "tags")
-    size = {"storage": {"sizeGb": made.found.live.get("storage.sizeGb")}}
-    note("same-size", refusal(await shop.send_put(made, usual, size)))
+    note("same-size", refusal(await shop.send_put(made, usual, {})))
+    note("put-size", "" if refusal(await shop.send_put(made, usual, {"storage": None})) else "accepted")
     if not refusal(await shop.send_put(made, usual, {"autoscaling": None})):
         live = made.found.kind.translated((await shop.settled(made.found)).live)
         note("put-omits", "" if live.get("autoscaling.enabled") else "autoscaling is off")

@@ -11,10 +11,12 @@ from typing import NamedTuple
 from hooks.aruba.engine.act.requests import delete_request
 from hooks.aruba.engine.observe.values import actual_values, desired_values, differs
 from hooks.aruba.importing import Found
+from hooks.aruba.kinds.containerregistry import password_state
 from hooks.aruba.kinds.ipsec import CLIENT
 from hooks.aruba.kinds.kmip import pem
 from hooks.aruba.model.failure import Failure
 from hooks.aruba.model.fields import set_at
+from hooks.aruba.model.wire import Call
 from hooks.cli.probe.account import POLL, Stop, must
 from hooks.cli.probe.databases import NAME, SERVICE
 from hooks.cli.probe.reading import examine
@@ -130,9 +132,34 @@ async def _registry(shop: Workshop, net: Network) -> None:
     await shop.create("SecurityRule", "probe-out", out, *net)
     address = await shop.create("ElasticIP", "probe-registry", {}, net.project)
     volume = await shop.create("BlockStorage", "probe-images", {}, net.project)
-    made = await shop.create("ContainerRegistry", "probe-registry", {"adminUsername": NAME}, *net, address, volume)
+    made = await shop.try_create("ContainerRegistry", "probe-registry", {"adminUsername": NAME}, *net, address, volume)
+    if isinstance(made, Failure):
+        if refusal(made) and "password" in made.text.lower():
+            return shop.findings.note("registry-create", refusal(made))
+        raise Stop(made.text)
+    shop.findings.note("registry-create")
     await _look_at(shop, net, made)
     await retag(shop, made)
+    return await _reset_password(shop, made)
+
+
+async def _reset_password(shop: Workshop, registry: Made) -> None:
+    """The published request has only metadata. The report shows whether the response has a member for a password."""
+    metadata = (await shop.put(registry, {}, "tags"))["metadata"]
+    answer = await shop.send(Call("PUT", f"{registry.found.item}/resetAdminPassword", {"metadata": metadata}))
+    if isinstance(answer, Failure):
+        return shop.findings.note("registry-reset", _status(answer))
+    shop.findings.response("reset", registry.found._replace(live=answer))
+    found = await shop.settled(registry.found, lambda live: password_state(live) == "Set", ATTEMPTS)
+    return shop.findings.note("registry-reset", "" if password_state(found.live) == "Set" else "no password")
+
+
+async def _monthly_kms(shop: Workshop, net: Network) -> None:
+    service = await shop.try_create("KMS", "probe-monthly", {"billingPeriod": "Month"}, net.project)
+    if isinstance(service, Failure):
+        shop.findings.note("kms-month", refusal(service))
+    else:
+        shop.findings.note("kms-month", "" if service.found.live.get("billingPeriod") == "Month" else "another period")
 
 
 async def _database_backup(shop: Workshop, net: Network) -> None:
@@ -141,12 +168,13 @@ async def _database_backup(shop: Workshop, net: Network) -> None:
     clock, (too_early,) = shop.account.clock, shop.account.catalog["DBaaSBackup"].refusals
     began, needs = clock.now(), (database, service, net.project)
     while True:
-        late = clock.now() - began > too_early.early
+        waited = clock.now() - began
         backup = await shop.try_create("DBaaSBackup", "probe-dump", {"zone": "ITBG-1"}, *needs)
-        if late or not refusal(backup):
+        if waited > too_early.early or not refusal(backup):
             break
         await clock.sleep(BACKUP_POLL)
-    shop.findings.note("database-lag", "later, or never" if late else "")
+    lag = f"after {waited.total_seconds():.0f} s" if waited.total_seconds() >= BACKUP_POLL else ""
+    shop.findings.note("database-lag", "later, or never" if refusal(backup) else lag)
     shop.findings.note("database-backup-tags", "" if must(backup).found.owner_tags else "no tags")
     await _look_at(shop, net, must(backup))
 
@@ -188,6 +216,7 @@ TRIALS = MappingProxyType(
         "job": Trial("a CSO1A2 server with its volume, and two scheduled jobs", _job),
         "restore": Trial("a volume, its backup and a restore", _restore),
         "keys": Trial("a KMS with a key and a KMIP", _keys),
+        "kms-month": Trial("a KMS with the billing period of a WHOLE MONTH", _monthly_kms),
         "registry": Trial("an address, a volume and a registry (undeletable if it fails)", _registry),
         "database-backup": Trial("a DBO1A2 database server, a database and its backup", _database_backup),
     }

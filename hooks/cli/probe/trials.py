@@ -11,7 +11,7 @@ from hooks.aruba.model.wire import Call
 from hooks.cli.probe.account import POLL, Stop, must
 from hooks.cli.probe.workshop import Made, Workshop
 
-NETWORK = "a project with a VPC, two subnets, a security group, two rules and two key pairs"
+NETWORK = "a project with a VPC, two subnets, a security group, four rules and two key pairs"
 BILLABLE = "a CSO1A2 server, two volumes of 20 GB, an address, a snapshot and a backup, all BILLED by the hour"
 MANAGED = (
     "a DBO1A2 database server and a cluster of two K2A4 nodes with a volume and a load balancer, all BILLED by the hour"
@@ -50,12 +50,21 @@ async def network(shop: Workshop) -> Network:
     rule = await shop.create("SecurityRule", "probe-any", {"protocol": "ALL", **EGRESS}, group, vpc, project)
     key = await shop.create("KeyPair", "probe-key", {"value": KEY}, project)
     twin = await shop.try_create("KeyPair", "probe-key", {"value": KEY}, project)
-    note("same-name", refusal(twin))
+    note("same-name", "" if refusal(twin) else "accepted")
+    await _same_port(shop, group, vpc, project)
     await retag(shop, project, vpc, subnet, group, rule)
     for enabled in (False, True):  # a server needs it again
         note("put-dhcp", await shop.change(subnet, {"dhcp": {"enabled": enabled}}, "dhcp.enabled", _has_dhcp(enabled)))
     await shop.delete(basic)
     return Network(project, vpc, subnet, group, key)
+
+
+async def _same_port(shop: Workshop, *needs: Made) -> None:
+    """Creates two rules that differ only in their range. Both ranges are private and have no servers."""
+    rule = {"protocol": "TCP", "port": "8443", "direction": "Ingress"}
+    first, second = (rule | {"target": {"type": "Ip", "value": f"10.20.{part}.0/24"}} for part in (201, 202))
+    await shop.create("SecurityRule", "probe-port", first, *needs)
+    shop.findings.note("same-port", refusal(await shop.try_create("SecurityRule", "probe-port-again", second, *needs)))
 
 
 class Machine(NamedTuple):

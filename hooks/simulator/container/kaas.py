@@ -83,7 +83,10 @@ class KaaSRules(Rules):
         resource.properties["managementIp"] = world.ids.public_address()
 
     def replace(self, world: World, resource: Resource, metadata: Reader, properties: Reader) -> None:
-        """The pools of the request replace all pools. A new version shows in `upgradeTo` until the update ends."""
+        """The pools of the request replace all pools. A new version shows in `upgradeTo` until the update ends.
+
+        With `upgradeDate`, it stays there: the simulator never starts a scheduled upgrade. Any other PUT cancels it.
+        """
         stored, quirks = resource.properties, world.quirks
         if not properties.items("nodePools"):
             raise ApiError(500, "Internal Server Error")
@@ -94,17 +97,19 @@ class KaaSRules(Rules):
         if stored["ha"] and properties.flag("ha") is False:
             properties.note("Ha", "high availability cannot be disabled")
         settings, ha = _settings(properties), properties.flag("ha")
+        date = None if quirks.upgrade_date_ignored else properties.inner("kubernetesVersion").text("upgradeDate")
         properties.check()
         stored |= {name: value for name, value in settings.items() if name in properties or quirks.put_resets_omitted}
         names = {pool["name"] for pool in wanted}
         kept = [pool for pool in stored["nodePools"] if quirks.put_keeps_pools and pool["name"] not in names]
         stored |= {"nodePools": wanted + kept, "ha": stored["ha"] or bool(ha)}
+        stored["kubernetesVersion"] = {"value": running}
         if version != running:
-            stored["kubernetesVersion"] = stored["kubernetesVersion"] | {"upgradeTo": {"value": version}}
+            stored["kubernetesVersion"]["upgradeTo"] = {"value": version} | ({"scheduledAt": date} if date else {})
 
     def updated(self, world: World, resource: Resource, when: datetime) -> None:
         version = resource.properties["kubernetesVersion"]
-        if version.get("upgradeTo"):
+        if version.get("upgradeTo") and not version["upgradeTo"].get("scheduledAt"):
             resource.properties["kubernetesVersion"] = version["upgradeTo"]
             kubeconfig.rotate(world, resource, resource.hidden["kubeconfig"])
 

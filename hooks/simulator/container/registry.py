@@ -5,9 +5,10 @@ from __future__ import annotations
 from datetime import datetime
 
 from starlette.responses import Response
+from starlette.routing import Route
 
 from hooks.simulator import lifecycle, wire
-from hooks.simulator.api import ApiRequest, locate
+from hooks.simulator.api import ApiRequest, endpoint, locate
 from hooks.simulator.collection import Collection
 from hooks.simulator.compute.errors import OTHER_VPC
 from hooks.simulator.compute.references import check_free, required_resource
@@ -41,6 +42,7 @@ class RegistryRules(Rules):
         user = sent.inner("adminUser").text("username", required=True)
         if (user or "").lower() == "admin":
             sent.note("AdminUser.Username", "admin is reserved")
+        sent.inner("adminUser").text("password", required=world.quirks.registry_needs_password)
         stored = {
             "preset": bool(sent.flag("preset")),
             "billingPlan": read_plan(sent),
@@ -64,7 +66,12 @@ class RegistryRules(Rules):
         resource.hidden["info"] = {"version": "2.12.2", "fqdn": name, **urls}
 
     def failure(self, world: World, resource: Resource) -> str | None:
-        return "" if world.quirks.registry_fails else None
+        """A registry fails without a reason unless its group lets HTTPS in and traffic out."""
+        rules = world.store.children(resource.hidden["uses"]["securityGroup"], "SecurityRule")
+        tcp = [rule.properties for rule in rules if rule.settled and rule.properties["protocol"] in ("TCP", "ANY")]
+        https_in = any(rule["direction"] == "Ingress" and _covers(rule["port"], 443) for rule in tcp)
+        traffic_out = any(rule["direction"] == "Egress" for rule in tcp)
+        return None if https_in and traffic_out and not world.quirks.registry_fails else ""
 
     def replace(self, world: World, resource: Resource, metadata: Reader, properties: Reader) -> None:
         uses, uri = resource.hidden["uses"], properties.uri("publicIp")
@@ -85,14 +92,31 @@ class RegistryRules(Rules):
         return {"linkedResources": wire.linked(world, list(uses.values())), **references} | resource.properties
 
     def extras(self, resource: Resource) -> Json:
-        return {"data": {"private": {"passwordSet": False}, "info": resource.hidden.get("info", {})}}
+        private = {"passwordSet": resource.hidden.get("passwordSet", False)}
+        return {"data": {"private": private, "info": resource.hidden.get("info", {})}}
 
 
 class Registries(Collection):
+    def routes(self) -> list[Route]:
+        reset = f"{self.kind.pattern}/{{containerregistry}}/resetadminpassword"
+        return [*super().routes(), endpoint(self.world, reset, {"PUT": self.reset_password})]
+
+    def reset_password(self, request: ApiRequest) -> Response:
+        """Neither the published request nor its response has the password."""
+        self.find(request).hidden["passwordSet"] = True
+        return Response(status_code=200)
+
     def remove(self, request: ApiRequest) -> Response:
         if self.world.quirks.registry_fails and locate(self.world, request, self.kind).state == "Failed":
             return Response(status_code=202)
         return super().remove(request)
+
+
+def _covers(ports: str | None, port: int) -> bool:
+    if ports in (None, "*"):
+        return True
+    first, _, last = str(ports).partition("-")
+    return int(first) <= port <= int(last or first)
 
 
 def _used(world: World, draft: Draft) -> dict[str, Resource]:

@@ -26,7 +26,7 @@ GRANT = Kind("DBaaSGrant", "grants", "grant", DATABASE, DBAAS.provider, flat=Tru
 
 ROLES = ("liteadmin", "readwrite", "readonly")
 _NAME = re.compile(r"[A-Za-z][A-Za-z0-9_]{0,63}")
-_PASSWORD = re.compile(r"[!-~]{8,64}")
+_PASSWORD = re.compile(r"[!-~]{8,}")
 _CLASSES = ("[a-z]", "[A-Z]", "[0-9]", "[^A-Za-z0-9]")
 _WEAK = "does not meet the minimum requirements"
 
@@ -159,8 +159,8 @@ class Users(Contents):
             password = given if self.world.quirks.plain_passwords else b64decode(given, validate=True).decode()
         except ValueError:
             password = ""
-        # Three classes are enough: the cloud accepts the passwords of Aruba's Terraform provider, which encodes twice.
-        if not _PASSWORD.fullmatch(password) or sum(bool(re.search(one, password)) for one in _CLASSES) < 3:
+        fits = _PASSWORD.fullmatch(password) and len(password) <= self.world.quirks.longest_password
+        if not fits or not all(re.search(characters, password) for characters in _CLASSES):
             quoted = f" '{password}' ({given})" if self.world.quirks.refusal_quotes_password else ""
             sent.note("password", f"Password{quoted} {_WEAK}")
         return password

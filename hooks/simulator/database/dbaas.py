@@ -62,7 +62,7 @@ class DBaaSRules(Rules):
         resource.hidden["ready"] = when
 
     def replace(self, world: World, resource: Resource, metadata: Reader, properties: Reader) -> None:
-        """The engine and the data center cannot change, and must be repeated."""
+        """The engine and the data center cannot change. A request must repeat them, and must have the size."""
         stored, quirks = resource.properties, world.quirks
         if properties.inner("engine").text("id") != stored["engine"]["id"]:
             properties.note("Engine", NO_FLAVOR)
@@ -71,9 +71,7 @@ class DBaaSRules(Rules):
         flavor = _product(properties, "flavor", "name", FLAVORS) if "flavor" in properties else stored["flavor"]["name"]
         if flavor != stored["flavor"]["name"] and quirks.flavor_change is None:
             properties.note("Flavor", "Flavor cannot be modified")
-        size = _size(properties, least=stored["storage"]["sizeGb"], required=False)
-        if size == stored["storage"]["sizeGb"] and quirks.same_size_refused:
-            properties.note("Flavor", NO_FLAVOR)
+        size = _size(properties, least=stored["storage"]["sizeGb"], required=not quirks.size_optional)
         changed = {"billingPlan": read_plan(properties), "autoscaling": _autoscaling(properties)}
         properties.check()
         stored |= {name: value for name, value in changed.items() if name in properties or quirks.put_resets_omitted}

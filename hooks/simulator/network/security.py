@@ -80,12 +80,16 @@ class SecurityRuleRules(Rules):
     def draft(self, world: World, draft: Draft) -> Json:
         properties = draft.properties
         protocol = properties.choice("protocol", ("ANY", "TCP", "UDP", "ICMP"))
-        return {
+        traffic = {
             "direction": properties.choice("direction", ("Ingress", "Egress")),
             "protocol": protocol,
             "port": _read_port(properties, protocol),
-            "target": _read_target(world, draft),
         }
+        if world.quirks.one_rule_per_port and traffic["port"] and draft.parent is not None:
+            others = world.store.children(draft.parent, "SecurityRule")
+            if any(traffic.items() <= other.properties.items() for other in others):
+                properties.note("port", "a rule for this port already exists")
+        return traffic | {"target": _read_target(world, draft)}
 
     def replace(self, world: World, resource: Resource, metadata: Reader, properties: Reader) -> None:
         """Only name and tags can change. A location in the request is an error, even an empty one (api §8.5)."""

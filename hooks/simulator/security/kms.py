@@ -26,15 +26,19 @@ class KMSRules(Rules):
     parts = ("KMSKey", "KMIP")
 
     def draft(self, world: World, draft: Draft) -> Json:
-        return {"billingPeriod": draft.properties.choice("billingPeriod", PERIODS, "Hour")}
+        return {"billingPeriod": draft.properties.choice("billingPeriod", _periods(world), "Hour")}
 
     def failure(self, world: World, resource: Resource) -> str | None:
         return "Ecommerce" if world.quirks.kms_order_fails else None
 
     def replace(self, world: World, resource: Resource, metadata: Reader, properties: Reader) -> None:
-        period = properties.choice("billingPeriod", PERIODS, resource.properties["billingPeriod"])
+        period = properties.choice("billingPeriod", _periods(world), resource.properties["billingPeriod"])
         properties.check()
         resource.properties["billingPeriod"] = period
+
+
+def _periods(world: World) -> frozenset[str]:
+    return frozenset({"Hour"}) if world.quirks.kms_hourly_only else PERIODS
 
 
 class Services(Collection):

@@ -46,7 +46,8 @@ QUIRKS = [
     ("default-subnet", {"firstSubnetDefault": True}),
     ("default-securitygroup", {"firstGroupDefault": True}),
     ("basic-range", {"basicKeepsRange": True}),
-    ("same-name", {"uniqueNames": True}),
+    ("same-name", {"uniqueNames": False}),
+    ("same-port", {"oneRulePerPort": True}),
     ("put-dhcp", {"putIgnoresDhcp": True}),
     *(("deleted-read", {"deletedRead": code}) for code in (400, 403)),
     ("deleted-list", {"deletedListed": True}),
@@ -69,7 +70,7 @@ MANAGED_QUIRKS = [
     ("hyphens", {"hyphensAllowed": True}),
     ("name-case", {"namesIgnoreCase": True}),
     ("grants-hold", {"grantsGoAlong": True}),
-    ("same-size", {"sameSizeRefused": True}),
+    ("put-size", {"sizeOptional": True}),
     ("put-omits", {"putResetsOmitted": True}),
     *(("flavor-fixed", {"flavorChange": word}) for word in ("works", "ignored")),
     ("cluster-details", {"thinCluster": True}),
@@ -78,13 +79,18 @@ MANAGED_QUIRKS = [
     ("kubeconfig-form", {"kubeconfigForm": "plain"}),
     ("kubeconfig-login", {"kubeconfigForm": "exec"}),
     ("cluster-leftovers", {"clusterLeavesVolume": True}),
+    ("password-length", {"longestPassword": 32}),
+    ("upgrade-date", {"upgradeDateIgnored": True}),
 ]
 MANAGED = {key for key, _ in MANAGED_QUIRKS} | {"date-zone", "date-stable", "kubeconfig-life", "pods-reach"}
+MANAGED |= {"same-size", "password-sign"}
 """The assumptions about databases and clusters."""
 TRIAL_QUIRKS = [
     ("peering", "mirror-tags", {"mirrorsHaveTags": True}),
     *(("job", "job-goes", {"deletedJob": word}) for word in ("Deleted", "Deleting")),
     ("keys", "kmip-delete", {"kmipDeleteErrs": True}),
+    ("kms-month", "kms-month", {"kmsHourlyOnly": True}),
+    ("registry", "registry-create", {"registryNeedsPassword": True}),
     ("database-backup", "database-lag", {"databaseLag": 3000.0}),
     ("database-backup", "database-backup-tags", {"databaseBackupDropsTags": True}),
 ]
@@ -228,7 +234,7 @@ async def test_the_simulator_can_replay_a_report(tmp_path):
     """With PROBE_REPORT, this is the report of a real account. A failure shows where the simulator lacks a quirk."""
     if not (file := os.environ.get("PROBE_REPORT")):
         cloud = Cloud(tmp_path)
-        await cloud.quirks({"serverLinks": "noVolumes", "uniqueNames": True, "deletedRead": 403})
+        await cloud.quirks({"serverLinks": "noVolumes", "uniqueNames": False, "deletedRead": 403})
         await cloud.probe("--billable")
     report = json.loads((Path(file) if file else cloud.report).read_text())
     seen = having(report, "contradicted")

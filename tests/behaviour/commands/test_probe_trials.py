@@ -69,6 +69,7 @@ class Respelling(Cloud):
         ("job", "Stopped", "Active", {"job-runs": "the server did not stop"}),
         ("keys", "(probe-key)-k8s-[a-z2-7]+", r"\1", {"key-name": "another name"}),
         ("keys", "-----BEGIN SIMULATED", "", {"kmip-form": "no PEM in key"}),
+        ("registry", '"passwordSet":true', '"passwordSet":false', {"registry-reset": "no password"}),
     ],
     ids=str,
 )

@@ -244,3 +244,25 @@ async def test_a_password_with_a_final_line_break_is_not_sent(exists: bool, end:
         await set_password(system, word(2))
         await until_reason(system, "DBaaSUser", "Available")
         assert await has(system, word(2))
+
+
+@pytest.mark.parametrize("password", ["aaaa", "Zz9#" * 6, "Zz9#" * 8, "Zz9z" * 3])
+async def test_a_bad_password_is_reported_at_once_on_a_new_server(password: str) -> None:
+    async with running_system() as system:
+        await with_service(system)
+        await set_password(system, password)
+        await system.apply(user())
+        await system.until(lambda: kinds.reason_is(system, "DBaaSUser", "ValidationFailed"), within=10)
+        assert "12 to 16 characters" in (await system.status("DBaaSUser", "shop"))["message"]
+        await system.clock.sleep(700)
+        attempts = len(await system.calls(method="POST", path="/users"))
+        await system.clock.sleep(1800)
+        assert len(await system.calls(method="POST", path="/users")) == attempts <= 12
+
+
+async def test_a_good_password_gets_through_soon_if_a_new_server_refuses_it_at_first() -> None:
+    async with running_system() as system:
+        await system.quirks(usersLag=200.0)
+        await with_service(system)
+        await system.apply(user())
+        await system.until(system.all_active, within=300, every=1)

@@ -4,12 +4,14 @@ from __future__ import annotations
 
 import pytest
 
+from hooks.simulator import REALISTIC
 from tests.support import kinds
 from tests.support.apply_and_delete import ended
 from tests.support.daily import annotate
-from tests.support.databases import until_reason
+from tests.support.databases import by_hand, until_reason
 from tests.support.manifests import ref
 from tests.support.system import running_system
+from tests.unit.cli.test_plan_report import codes, plan
 
 REGISTRY = "ContainerRegistry"
 pytestmark = pytest.mark.kinds(REGISTRY)
@@ -56,3 +58,72 @@ async def test_a_failed_one_that_survives_its_deletion_is_told() -> None:
         await system.quirks(registryFails=False)
         await system.until(system.all_gone, within=600, every=1)
         await ended(system)
+
+
+def needs_without_rules() -> list[kinds.Object]:
+    return [item for item in kinds.needs(REGISTRY) if item["kind"] != "SecurityRule"]
+
+
+@pytest.mark.quick
+async def test_it_waits_for_the_rules_of_its_group_however_long_they_take() -> None:
+    async with running_system(timings=REALISTIC) as system:
+        https_in, traffic_out = (item for item in kinds.needs(REGISTRY) if item["kind"] == "SecurityRule")
+        other_ports = kinds.subject("SecurityRule", direction="Ingress", port="8000-8100")
+        await system.apply(*needs_without_rules(), other_ports, kinds.subject(REGISTRY))
+        message = await until_reason(system, REGISTRY, "DependencyNotReady")
+        assert "SecurityGroup default/shop of spec.securityGroupReference has no SecurityRule for HTTPS in" in message
+        assert ("traffic out" in message, "Detach" in message) == (True, False)
+        await system.apply(https_in)
+        await system.clock.sleep(4000)
+        message = (await system.status(REGISTRY, "shop"))["message"]
+        assert ("HTTPS in" in message, "traffic out" in message) == (False, True)
+        assert await kinds.posts(system, REGISTRY) == []
+        await system.apply(traffic_out)
+        await system.until(lambda: kinds.posted(system, REGISTRY), within=60)
+        await system.clock.sleep(1500)
+        assert (await system.status(REGISTRY, "shop"))["phase"] == "Provisioning"
+        await system.until(system.all_active, within=600, every=10)
+
+
+@pytest.mark.parametrize(
+    ("rule", "state", "enough"),
+    [
+        ({"protocol": "ANY"}, "Active", True),
+        ({"protocol": "TCP", "port": "*"}, "Active", True),
+        ({"protocol": "TCP", "port": "400-443"}, "Active", True),
+        ({"protocol": "TCP", "port": "4430"}, "Active", False),
+        ({"protocol": "UDP", "port": "443"}, "Active", False),
+        ({"protocol": "ICMP"}, "Active", False),
+        ({"protocol": "TCP", "port": "443"}, "Deleting", False),
+    ],
+    ids=str,
+)
+async def test_rules_from_the_console_count_too(rule: dict[str, str], state: str, enough: bool) -> None:
+    async with running_system() as system:
+        await system.apply(*needs_without_rules())
+        await system.until(system.all_active)
+        await by_hand(system, "SecurityRule", "rule-out", direction="Egress")
+        made = await by_hand(system, "SecurityRule", "rule-in", **rule)
+        await system.admin("POST", f"resources/{made['id']}", {"state": state})
+        await system.apply(kinds.subject(REGISTRY))
+        await until_reason(system, REGISTRY, "Available" if enough else "DependencyNotReady")
+        assert await kinds.posted(system, REGISTRY) is enough
+
+
+async def test_the_simulator_fails_a_registry_without_the_rules() -> None:
+    async with running_system() as system:
+        await system.apply(*needs_without_rules())
+        await system.until(system.all_active)
+        uris = {row["kind"]: {"uri": row["uri"]} for row in await system.resources()}
+        uses = {"subnet": "Subnet", "securityGroup": "SecurityGroup", "publicIp": "ElasticIP"}
+        properties = {member: uris[kind] for member, kind in (uses | {"blockStorage": "BlockStorage"}).items()}
+        made = await by_hand(system, REGISTRY, adminUser={"username": "keeper"}, **properties)
+        assert made["state"] == "Failed"
+
+
+async def test_a_plan_foresees_the_wait() -> None:
+    async with running_system() as system:
+        made = await plan(system, *needs_without_rules(), kinds.subject(REGISTRY))
+        assert (codes(made)[0], "has no SecurityRule for HTTPS in" in " ".join(made.lines)) == (1, True), made.lines
+        made = await plan(system, kinds.subject(REGISTRY), *kinds.needs(REGISTRY))
+        assert codes(made) == (0, 2), made.lines

@@ -19,7 +19,7 @@ RECREATE = {"metadata": {"annotations": {"arubacloud.com/on-external-delete": "r
 async def test_storage_that_grew_by_itself_stays() -> None:
     """The operator's last reading is older than the growth."""
     async with running_system() as system:
-        await system.quirks(sameSizeRefused=True, putResetsOmitted=True)
+        await system.quirks(putResetsOmitted=True)
         made = await up(system, DBAAS)
         await system.admin("POST", f"resources/{made}", {"properties": {"storage": {"sizeGb": 55}}})
         for field, value, size, puts in (("sizeGB", 50, 55, 0), ("tags", ["other-tag"], 55, 1), ("sizeGB", 60, 60, 2)):
@@ -28,6 +28,8 @@ async def test_storage_that_grew_by_itself_stays() -> None:
             assert (await system.status(DBAAS, "shop"))["sizeGB"] == size
             assert [call["status"] for call in await system.calls(method="PUT")] == [200] * puts
         assert cloud_has(system, DBAAS, made, "autoscaling.stepGB") == 5
+        sent = [call["requestBody"]["properties"]["storage"] for call in await system.calls(method="PUT")]
+        assert sent == [{"sizeGb": 55}, {"sizeGb": 60}]
 
 
 async def test_the_numbers_turn_autoscaling_on() -> None:

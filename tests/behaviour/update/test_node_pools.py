@@ -14,6 +14,7 @@ from tests.support.console import last_call
 from tests.support.edits import attempt, edit, ready, up, up_to_date
 from tests.support.running_system import running_system
 from tests.support.system import HOOKS, System
+from tests.unit.cli.test_plan_report import plan
 
 pytestmark = pytest.mark.kinds("KaaS")
 
@@ -247,3 +248,18 @@ async def test_the_addresses_of_load_balancers_go_only_on_request(asked: bool) -
         await system.delete(KAAS, "shop")
         await system.until(lambda: kinds.absent(system, KAAS))
         assert (len(await system.resources("ElasticIP")), await system.calls(method="PUT")) == (0 if asked else 1, [])
+
+
+async def test_an_edit_keeps_an_upgrade_that_was_scheduled_in_the_console() -> None:
+    async with running_system() as system:
+        made = await up(system, KAAS)
+        running = (await system.status(KAAS, "shop"))["kubernetesVersion"]
+        scheduled = {"value": running, "upgradeTo": {"value": "1.34.1", "scheduledAt": "2040-01-01T03:00:00Z"}}
+        await system.admin("POST", f"resources/{made}", {"properties": {"kubernetesVersion": scheduled}})
+        planned = "\n".join((await plan(system, kinds.subject(KAAS, tags=["other-tag"]))).lines)
+        assert ("other-tag" in planned, "kubernetesVersion" in planned) == (True, False), planned
+        await change(system, "tags", ["other-tag"])
+        in_cloud = system.simulator.world.store.find(made).properties
+        assert (in_cloud["kubernetesVersion"], len(await system.calls(method="PUT"))) == (scheduled, 1)
+        await change(system, "kubernetesVersion", "1.34.1")
+        assert in_cloud["kubernetesVersion"] == {"value": "1.34.1"}

@@ -26,6 +26,7 @@ async def play() -> Session:
 
 
 async def build(session: Session) -> dict[str, str]:
+    await session.admin("POST", "/quirks", {"uniqueNames": False})  # the cases reuse names
     project = await session.make("/projects", "demo", {"description": "d", "default": True}, placed=False)
     network, compute = f"{project}/providers/Aruba.Network", f"{project}/providers/Aruba.Compute"
     storage = f"{project}/providers/Aruba.Storage"
@@ -116,6 +117,7 @@ async def add_keys_and_registry(session: Session, made: dict[str, str]) -> dict[
     }
     properties = {name: {"uri": uri} for name, uri in uses.items()} | {"adminUser": {"username": "keeper"}}
     shown = await session.make(f"{providers}/Aruba.Container/registries", "images", properties)
+    await session.admin("POST", f"/resources/{shown[-24:]}", {"state": "Active"})  # its group lacks the rules
     assert (await session.call("GET", shown)).status_code == 404
     session.seen.pop()
     return added | {"registry": shown.replace("/containerRegistries/", "/registries/")}

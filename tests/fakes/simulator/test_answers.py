@@ -124,8 +124,12 @@ async def test_routing_ignores_case_and_knows_what_it_does_not_have() -> None:
     assert (await session.call("GET", stranger)).status_code == 404
 
 
-async def test_names_are_not_unique() -> None:
+async def test_names_are_unique_unless_the_quirk_is_off() -> None:
     session = await opened()
+    await session.make("/projects", "taken", {}, placed=False)
+    refusal = await session.call("POST", "/projects", {"metadata": {"name": "taken"}, "properties": {}})
+    assert refusal.json()["errors"] == [{"field": "Name", "message": "already exists"}]
+    await session.admin("POST", "/quirks", {"uniqueNames": False})
     one, other = [await session.make("/projects", "same", {}, placed=False) for _ in range(2)]
     assert one != other
     assert names(await session.get("/projects", filter='name:eq("same")')) == ["same", "same"]
@@ -258,7 +262,7 @@ async def test_the_first_vpc_may_become_the_default_one() -> None:
     session = await opened()
     await session.admin("POST", "/quirks", {"firstVpcDefault": True})
     site = await disks(session, 0)
-    vpcs = [await session.make(f"{site.network}/vpcs", "vpc-x", {"default": False}) for _ in range(2)]
+    vpcs = [await session.make(f"{site.network}/vpcs", name, {"default": False}) for name in ("vpc-x", "vpc-y")]
     assert [(await session.get(one))["properties"]["default"] for one in vpcs] == [True, False]
 
 

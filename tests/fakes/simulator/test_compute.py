@@ -108,6 +108,7 @@ async def test_every_dependency_must_be_settled(name: str, detail: str) -> None:
 async def test_a_boot_disk_must_be_free_and_bootable() -> None:
     session = await opened()
     site = await with_server(session)
+    await session.admin("POST", "/quirks", {"uniqueNames": False})
     assert (await create(session, site)).json()["detail"] == "BootVolume in use"
     refused = await create(session, site, bootVolume=site.ref("data"), elasticIp=None)
     assert refused.json()["errors"] == [{"field": "BootVolume", "message": "volume is not bootable"}]
@@ -252,5 +253,5 @@ async def test_a_key_pair_is_there_at_once_and_shows_its_value() -> None:
     answer = await session.call("POST", f"{site.compute}/keyPairs", body)
     assert (state(answer.json()), answer.json()["properties"]["value"]) == ("Active", "ssh-rsa AAAA you")
     assert "ownerId" not in answer.json()["metadata"]
-    body["properties"]["value"] = "my key"
+    body["metadata"]["name"], body["properties"]["value"] = "key-3", "my key"
     assert (await session.call("POST", f"{site.compute}/keyPairs", body)).json()["errors"][0]["field"] == "Value"

@@ -77,7 +77,7 @@ async def test_the_platform_chooses_the_range_of_a_basic_subnet(keeps: bool, exp
 async def test_the_port_of_rules_that_have_none(quirk: str | None, expected: Any) -> None:
     site = await furnished(session := await under(portlessRules=quirk))
     path = f"{site['group']}/securityRules"
-    answers = [await post(session, path, ANYWHERE | {"protocol": protocol}) for protocol in ("ANY", "ICMP")]
+    answers = [await post(session, path, ANYWHERE | {"protocol": name}, f"for-{name}") for name in ("ANY", "ICMP")]
     assert [answer.json()["properties"]["port"] for answer in answers] == expected
 
 
@@ -119,7 +119,7 @@ async def test_a_new_server_may_look_active_and_cloud_init_can_stop_it(plain: bo
 
 
 async def test_refusals_that_some_accounts_may_get() -> None:
-    site = await with_server(session := await under(uniqueNames=True, refuseSecondAssociate=True))
+    site = await with_server(session := await under(refuseSecondAssociate=True))
     assert (await post(session, f"{site.network}/elasticIps", {}, "face")).status_code == 400
     again = {"subnetsToAssociate": [site.ref("subnet")]}
     assert (await session.call("POST", f"{site['server']}/associateDisassociateSubnets", again)).status_code == 400

@@ -32,7 +32,7 @@ async def test_a_foreign_answer_comes_instead_of_the_work() -> None:
     answer = await session.call("POST", "/projects", PROJECT)
     assert (answer.status_code, answer.json(), answer.headers["retry-after"]) == (429, {"slow": "down"}, "7")
     assert await made(session) == 1
-    assert (await session.call("POST", "/projects", PROJECT)).status_code == 201
+    assert (await session.call("POST", "/projects", PROJECT | {"metadata": {"name": "other"}})).status_code == 201
     assert (await session.admin("GET", "/faults"))[0]["struck"] == 1
 
 

@@ -100,7 +100,7 @@ async def test_the_platform_completes_a_basic_subnet() -> None:
     session = await opened()
     site = await furnished(session)
     for network in ("192.168.0", "192.168.1"):
-        uri = await session.make(f"{site['vpc']}/subnets", "back", {"type": "Basic"}, placed=False)
+        uri = await session.make(f"{site['vpc']}/subnets", f"back-{network[-1]}", {"type": "Basic"}, placed=False)
         shown = (await session.get(uri))["properties"]
         assert shown["network"] == {"address": f"{network}.0/24", "gateway": f"{network}.1"}
         span = {"start": f"{network}.10", "count": 245, "last": f"{network}.254"}

@@ -71,8 +71,6 @@ class KindData:
     put_has_region: bool = False
     put_repeats: tuple[str, ...] = ()
     """Further properties of a PUT, which must be as in the create."""
-    put_if_changed: Mapping[str, Callable[[Any], Object]] = field(default_factory=dict)
-    """By field: further properties that only the PUT for this field has, from its value."""
     console: Object = field(default_factory=dict)
     """Properties that somebody may set in the console, and that a PUT must keep."""
     unset: Mapping[str, Object] = field(default_factory=dict)
@@ -96,6 +94,8 @@ class KindData:
     name: str = "shop"
     own: Mapping[str, Object] = field(default_factory=dict)
     """By reference: it names a copy of the subject, with these changes of the spec. None removes a field."""
+    beside: tuple[Object, ...] = ()
+    """Objects that the subject needs although it does not refer to them."""
 
 
 @cache

@@ -10,7 +10,14 @@ from tests.kinds.data import (
     KindData,
     by_rule,
 )
-from tests.support.manifests import ref
+from tests.support.manifests import make, ref
+
+RULE = {
+    **IN_PROJECT,
+    "target": {"type": "Ip", "value": "10.0.0.0/8"},
+    "securityGroupReference": ref("shop"),
+    "vpcReference": ref("shop"),
+}
 
 DATA = KindData(
     plural="containerregistries",
@@ -27,6 +34,10 @@ DATA = KindData(
         "volumeReference": ref("registry"),
     },
     own={"elasticIPReference": {}, "volumeReference": {"bootable": None, "image": None}},
+    beside=(
+        make("SecurityRule", "https-in", RULE | {"direction": "Ingress", "protocol": "TCP", "port": "443"}),
+        make("SecurityRule", "traffic-out", RULE | {"direction": "Egress", "protocol": "ALL"}),
+    ),
     fixed={
         "region": Fixed(by_rule("ITBG-Other", "RegionMustMatchVPC")),
         "projectReference": Fixed(OTHER_TENANT),

@@ -17,13 +17,14 @@ SCALING = {"enabled": True, "freeGB": 2, "stepGB": 5}
 
 
 def put(spec: Object) -> Object:
-    """Without `networking` and `storage`, which the test adds."""
+    """Without `networking`, which the test adds."""
     scaling = spec.get("autoscaling", SCALING)
     numbers = {"availableSpace": scaling["freeGB"], "stepSize": scaling["stepGB"]}
     return {
         "engine": {"id": "mysql-8.0"},
         "flavor": {"name": "DBO2A4"},
         "dataCenter": "ITBG-1",
+        "storage": {"sizeGb": spec.get("sizeGB", 20)},
         "billingPlan": {"billingPeriod": "Hour"},
         "autoscaling": {"enabled": True, **numbers} if scaling.get("enabled", True) else {"enabled": False},
     }
@@ -70,7 +71,6 @@ DATA = KindData(
     put_has_region=True,
     never_hidden=("billingPlan", "storage"),
     put_repeats=("networking",),
-    put_if_changed={"sizeGB": lambda size: {"storage": {"sizeGb": size}}},
     unset={
         "zone": {"properties": {"dataCenter": "ITBG-3"}},
         "sizeGB": {"properties": {"storage": {"sizeGb": 7}}},

@@ -66,6 +66,7 @@ SHAPES: dict[str, tuple[object, ...]] = {
     "pageLimit": (1, 2),
     **dict.fromkeys(("thinServerList", "earlyActive", "refuseSecondAssociate", "listsOmitTags"), (True,)),
     **dict.fromkeys(("deletedListed", "firstSubnetDefault", "firstGroupDefault", "volumeLinksCopies"), (True,)),
+    "uniqueNames": (True,),
 }
 """Quirks that the cloud of a seed may have from start to end. `Chaos` sets those that come and go."""
 

@@ -11,7 +11,7 @@ from hooks.aruba.engine.decide.assessment import Assessment
 from hooks.aruba.engine.observe import consent
 from hooks.aruba.engine.observe.made import announce
 from hooks.aruba.engine.observe.names import name_taken
-from hooks.aruba.engine.observe.preflight import held_by_other
+from hooks.aruba.engine.observe.preflight import held_by_other, missing_prerequisites
 from hooks.aruba.engine.observe.replacement import requested
 from hooks.aruba.engine.observe.resource_owner import claimed_by_other, of_another_source
 from hooks.aruba.engine.observe.values import as_set
@@ -84,6 +84,7 @@ async def create(ctx: Assessment, ports: Ports, deadline: Deadline) -> Outcome:
     call = requests.create_request(ctx.kind, meta, ctx.references, path, values.by_path)
     used = {r.id.lower() for r in ctx.references.objects if not ctx.kind.by_name[r.field].late}
     failure = await _held(ctx, used, ports, deadline) or await name_taken(ctx, path, ports, deadline)
+    failure = failure or await missing_prerequisites(ctx, ports, deadline)
     failure = failure or await ports.cloud.reserve(ctx.tenant, deadline)
     account = failure or await ports.cloud.account(ctx.tenant, deadline)
     if not isinstance(account, str):

@@ -69,7 +69,7 @@ LONGEST_BACKOFFS = MappingProxyType(
 
 def rule_for(failure: Failure, deleting: bool) -> FailureRule:
     rule = (DELETING if deleting else CREATING)[failure.cause]
-    return rule._replace(reason=failure.reason) if failure.reason else rule
+    return rule._replace(reason=failure.reason or rule.reason, advice=failure.advice or rule.advice)
 
 
 def backoff(failure: Failure, rule: FailureRule, elapsed: float, uid: str, flat: bool) -> float:

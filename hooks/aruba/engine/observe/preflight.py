@@ -87,6 +87,32 @@ async def held_by_other(ctx: Context, ids: Iterable[str], ports: Ports, deadline
     return None
 
 
+async def missing_prerequisites(ctx: Context, ports: Ports, deadline: Deadline) -> Failure | None:
+    """Before a create: checks that the referenced resources contain what the kind declares as prerequisites.
+
+    It reads the cloud rather than the objects, because a resource that was made in the console counts too.
+    """
+    missing: dict[str, list[str]] = {}
+    since = ports.clock.now() - MaxAge.OF_HOLDERS_AFTER_REFUSAL
+    for needed in ctx.kind.prerequisites:
+        kind = ctx.catalog[needed.kind]
+        for reference in ctx.references.of(needed.reference):
+            path = f"{reference_uri(reference)}/{kind.collection.name}"
+            listing = await ports.cloud.list_resources(ctx.tenant, path, since, deadline, proof=True)
+            if isinstance(listing, Failure):
+                return listing._replace(sent=False)
+            ready = (row for row in listing.rows if classify_state(kind.states, row.state) is StateClass.READY)
+            if not any(map(needed.test, ready)):
+                missing.setdefault(f"{reference} of spec.{needed.reference}", []).append(f"no {kind} {needed.text}")
+    if not missing:
+        return None
+    text = "; ".join(f"in the cloud, {place} has {' and '.join(texts)}" for place, texts in missing.items())
+    advice = "Add what is missing; the operator sends the create only when it is ready"
+    return Failure(
+        Cause.HELD, text, title="Not ready", detail=text, sent=False, reason="DependencyNotReady", advice=advice
+    )
+
+
 async def _check_holder(ctx: Context, reference: OtherObject, ports: Ports, deadline: Deadline) -> Failure | None:
     path, _, resource_id = reference_uri(reference).rpartition("/")
     age = MaxAge.OF_HOLDERS if ctx.previous.next_attempt is None else MaxAge.OF_HOLDERS_AFTER_REFUSAL

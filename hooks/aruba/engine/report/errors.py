@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 import re
+from datetime import timedelta
 
 from hooks.aruba.engine.act.attach import ABOUT_THE_REQUEST
 from hooks.aruba.engine.decide import failures
@@ -31,7 +32,6 @@ from hooks.aruba.model.annotations import (
     is_owner_tag,
 )
 from hooks.aruba.model.failure import Cause, Failure
-from hooks.aruba.model.kind import Refusal
 from hooks.aruba.model.live import Live
 from hooks.aruba.model.phases import TIMED, Phase, Reason
 from hooks.contract.replies import RetryLater
@@ -48,8 +48,10 @@ def request_failed(ctx: Assessment, failure: Failure) -> Progress | RetryLater:
     """A create or a change failed, or its result is unknown."""
     if failure.cause is Cause.BUSY:
         return retry_cloud(failure, 1)
-    failure, advice = _explained(ctx, failure)
+    failure, advice, retry_soon = _explained(ctx, failure)
     rule = failures.rule_for(failure, deleting=False)
+    if retry_soon:
+        rule = rule._replace(max_backoff=failures.MINUTE)
     began = None if ctx.edited else ctx.previous.phase_start  # an edit starts backoff and timeout again
     elapsed = (ctx.now - (began or ctx.now)).total_seconds()
     wait = failures.backoff(failure, rule, elapsed, ctx.parent.metadata.uid, flat=True)
@@ -88,21 +90,24 @@ def request_failed(ctx: Assessment, failure: Failure) -> Progress | RetryLater:
     )
 
 
-def _explained(ctx: Assessment, failure: Failure) -> tuple[Failure, str]:
-    """Returns a refused request with the class and the advice that the kind knows for it."""
+def _explained(ctx: Assessment, failure: Failure) -> tuple[Failure, str, bool]:
+    """Returns a refused request with the class and the advice that the kind knows, and whether to repeat it soon."""
     if failure.cause is not Cause.SEMANTIC:
-        return failure, ""
+        return failure, "", False
     like_create = not ctx.previous.resource_id or ctx.kind.rotation is not None
     for refusal in (one for one in ctx.kind.refusals if like_create or one.also_changes):
         if re.search(refusal.pattern, failure.text, re.IGNORECASE) and (advice := refusal.advice(ctx.references.spec)):
-            return failure._replace(cause=Cause.NOT_READY) if _may_pass(ctx, refusal) else failure, advice
-    return failure, published.advice(ctx.parent.spec, failure.text) if like_create else ""
+            if refusal.temporary or _dependency_is_new(ctx, refusal.early):
+                failure = failure._replace(cause=Cause.NOT_READY)
+            return failure, advice, _dependency_is_new(ctx, refusal.retry_for)
+    return failure, published.advice(ctx.parent.spec, failure.text) if like_create else "", False
 
 
-def _may_pass(ctx: Assessment, refusal: Refusal) -> bool:
+def _dependency_is_new(ctx: Assessment, age: timedelta) -> bool:
+    """Whether the source of a copy, or else the owner, has been Active for less than `age`."""
     needed = ctx.kind.source or ctx.kind.owner
     since = next((one.active_since for one in ctx.references.of(needed.name)), None) if needed else None
-    return refusal.temporary or (since is not None and ctx.now < since + refusal.early)
+    return since is not None and ctx.now < since + age
 
 
 def _assumption(ctx: Assessment, failure: Failure) -> str:
