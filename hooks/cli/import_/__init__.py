@@ -19,9 +19,11 @@ from hooks.aruba.importing.scope import by_resource, matching
 from hooks.aruba.kinds import discover
 from hooks.aruba.model.catalog import Catalog
 from hooks.aruba.model.failure import Failure
+from hooks.aruba.model.groups import GROUPS
 from hooks.aruba.model.wire import Listing, Reading
 from hooks.aruba.settings import Settings
-from hooks.cli.import_.existing import read_existing
+from hooks.cli.import_.existing import read_existing, read_namespaces
+from hooks.cli.import_.steps import commands, needed_grants, secret_notes
 from hooks.cli.import_.text import CannotWrite, stream, write
 from hooks.cli.shared.cloud import RetryingCloud
 from hooks.cli.shared.cluster import add_kubeconfig, at, path_name
@@ -34,6 +36,7 @@ from hooks.meta.text import one_line, some_of
 from hooks.settings import Watched
 
 STDOUT = "-"
+SAVED = "imported.yaml"
 
 EXAMPLES = """
 %(prog)s --list
@@ -103,7 +106,7 @@ async def _with_objects(
             return _list(await cloud.listing(catalog["Project"].collection.path), objects)
         with (progress := Progress()).shown():
             found = await _read_project(catalog, cloud, args.project, progress)
-    return _fail(found) if isinstance(found, str) else _import(catalog, found, objects, place, args)
+    return _fail(found) if isinstance(found, str) else await _import(catalog, settings, found, objects, place, args)
 
 
 def _list(projects: Listing | Failure, objects: list[Raw]) -> int:
@@ -119,7 +122,9 @@ def _list(projects: Listing | Failure, objects: list[Raw]) -> int:
     return int(not projects.complete)
 
 
-def _import(catalog: Catalog, found: Survey, objects: list[Raw], place: Place, args: Namespace) -> int:
+async def _import(
+    catalog: Catalog, settings: Settings, found: Survey, objects: list[Raw], place: Place, args: Namespace
+) -> int:
     only = []
     for word in args.resource:
         matches = matching(found.found, word)
@@ -135,7 +140,25 @@ def _import(catalog: Catalog, found: Survey, objects: list[Raw], place: Place, a
     if args.output != STDOUT or not sys.stdout.isatty():  # otherwise the terminal shows them as comments
         for line in [*found.doubts, *found.refused, *map(str, made.left)]:
             print(line, file=sys.stderr)
+    await _print_steps(catalog, settings, made, place.namespace, args)
     return 1 if made.left or found.doubts else 0
+
+
+async def _print_steps(catalog: Catalog, settings: Settings, made: Import, namespace: str, args: Namespace) -> None:
+    """Prints the next steps to stderr. For manifests on stdout, it does so only if applying them is not enough."""
+    to_files = args.output != STDOUT
+    if off := [group for group in GROUPS if group not in catalog.groups]:
+        _log(f"resources of groups of kinds that are off in the cluster were not read: {', '.join(off)}")
+    if not made.adopted:
+        _log("no resource gets a manifest, so there is nothing to apply")
+        return
+    grants, notes = needed_grants(made, args.project, settings), list(secret_notes(made))
+    if not (to_files or grants or notes):
+        return
+    namespaces = await read_namespaces({namespace, *(grant.namespace for grant in grants)}, args)
+    where = f"{len(made.adopted)} manifests are in {args.output}" if to_files else f"Save the manifests as {SAVED}"
+    lines = commands(made, namespace, grants, namespaces, args.output if to_files else SAVED)
+    print(f"{where}. To adopt the resources, run:", *(f"  {line}" for line in lines), *notes, sep="\n", file=sys.stderr)
 
 
 def _fail(text: str) -> int:
@@ -151,8 +174,7 @@ def _write_output(made: Import, found: Survey, args: Namespace) -> None:
         _print(text)
         return
     with progress.shown():
-        count = write(made, found, args.project, Path(args.output), force=args.force)
-    print(f"{count} manifests are in {args.output}: kubectl apply -f {args.output}", file=sys.stderr)
+        write(made, found, args.project, Path(args.output), force=args.force)
 
 
 def _print(text: str) -> None:

@@ -4,20 +4,40 @@ from __future__ import annotations
 
 import os
 from argparse import Namespace
+from collections.abc import Iterable
 
 from hooks.aruba.model.catalog import Catalog
 from hooks.aruba.model.phases import API_VERSION
 from hooks.cli.shared.cluster import Cluster, connection
 from hooks.cli.shared.kubeconfigs import find_files
 from hooks.clock import SystemClock
+from hooks.http import InvalidURL
 from hooks.kube import Unusable
 from hooks.meta.objects import Raw
 from hooks.meta.outcomes import KubeFailure
 
 
+def _has_cluster(args: Namespace) -> bool:
+    return not args.no_cluster and bool(args.context or find_files(args.kubeconfig, os.environ))
+
+
+async def read_namespaces(names: Iterable[str], args: Namespace) -> dict[str, Raw | None]:
+    """Returns each Namespace that can be read, and None for one that does not exist."""
+    if not _has_cluster(args):
+        return {}
+    try:
+        client, _ = connection(args)
+    except (Unusable, InvalidURL):  # `read_existing` has reported it
+        return {}
+    async with client:
+        cluster = Cluster(client, SystemClock())
+        found = {name: await cluster.get(f"/api/v1/namespaces/{name}") for name in names}
+    return {name: namespace for name, namespace in found.items() if not isinstance(namespace, KubeFailure)}
+
+
 async def read_existing(catalog: Catalog, args: Namespace) -> tuple[Catalog, list[Raw], str]:
     """Returns the cluster's kinds, objects and default namespace; all kinds without a cluster. Raises `Unusable`."""
-    if args.no_cluster or not (args.context or find_files(args.kubeconfig, os.environ)):
+    if not _has_cluster(args):
         return catalog, [], "default"
     client, namespace = connection(args)
     found: list[Raw] = []

@@ -24,8 +24,8 @@ def stream(made: Import, found: Survey, project: str) -> str:
     return head + "".join(f"---\n{_document(one)}" for one in made.adopted)
 
 
-def write(made: Import, found: Survey, project: str, folder: Path, *, force: bool) -> int:
-    """Writes a file for each object, and one that lists what is left out. Returns the number of objects.
+def write(made: Import, found: Survey, project: str, folder: Path, *, force: bool) -> None:
+    """Writes a file for each object, and one that lists what is left out.
 
     Raises CannotWrite, before the first write if a file already exists.
     """
@@ -45,7 +45,6 @@ def write(made: Import, found: Survey, project: str, folder: Path, *, force: boo
             (folder / LEFT_OUT).unlink(missing_ok=True)
     except OSError as fault:
         raise CannotWrite(f"--output {folder}: {fault.strerror or fault}") from fault
-    return len(made.adopted)
 
 
 def _file(one: Adopted) -> str:

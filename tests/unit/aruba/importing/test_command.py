@@ -10,6 +10,9 @@ import yaml
 
 from hooks import stack
 from hooks.__main__ import main
+from hooks.aruba.engine.read.tenancy import ADOPTION_GRANTS as GRANTS
+from hooks.aruba.engine.read.tenancy import REFERENCE_GRANTS
+from hooks.aruba.model.annotations import owner_tag
 from hooks.clock import SystemClock
 from hooks.http import AsyncClient
 from hooks.simulator import Simulator
@@ -211,6 +214,61 @@ def test_new_manifests_refer_to_the_objects_of_the_cluster_and_overwrite_none(si
     code, out, _ = ended(capsys, "--project", site.project, "-n", "other", "--context", "c")
     references = [one["spec"]["projectReference"] for one in yaml.safe_load_all(out)]
     assert (code, references) == (0, [{"name": "mine", "namespace": "team"}] * 18)
+
+
+def with_database_server(site):
+    rows = {row["kind"]: row for row in reversed(site.admin("GET", "state")["resources"])}
+    vpc = rows["VPC"]["uri"]
+    inside = {row["kind"]: row["uri"] for row in site.admin("GET", "state")["resources"] if row["uri"].startswith(vpc)}
+    network = {"vpcUri": vpc, "subnetUri": inside["Subnet"], "securityGroupUri": inside["SecurityGroup"]}
+    new = {"kind": "DBaaS", "projectId": site.project, "name": "shop", "properties": {"networking": network}}
+    site.admin("POST", "resources", new)
+
+
+def printed_commands(err):
+    return [line.strip() for line in err.splitlines() if line.startswith("  kubectl")]
+
+
+@pytest.mark.parametrize("output", ["-", "imp"])
+def test_the_steps_allow_the_adoption_of_a_database_before_they_apply(site, capsys, monkeypatch, tmp_path, output):
+    monkeypatch.chdir(tmp_path)
+    with_database_server(site)
+    code, _, err = ended(capsys, "--project", site.project, "-n", "shop", "--output", output)
+    assert (code, "--set enableGroups.databases=true" in err) == (0, True)
+    assert printed_commands(err)[:3] == [
+        "kubectl create namespace shop",
+        f"kubectl annotate namespace shop {GRANTS}={site.project}",
+        f"kubectl apply -f {'imported.yaml' if output == '-' else output}",
+    ]
+
+
+@pytest.mark.parametrize(
+    ("present", "value"), [("", "{id}"), ("aaa, bbb", "aaa,bbb,{id} --overwrite"), ("*", None), ("aaa,{id}", None)]
+)
+def test_the_steps_keep_what_the_namespaces_allow_already(site, capsys, monkeypatch, present, value):
+    with_database_server(site)
+    cluster = Installed(("databases",))
+    cluster.paths[KINDS] = {"resources": [{"kind": "DBaaS"}]}
+    project = {"metadata": {"name": "mine", "namespace": "team", "uid": "1"}, "spec": {}}
+    cluster.paths[f"{KINDS}/projects"] = {"items": [project | {"status": {"resourceID": site.project}}]}
+    annotations = {GRANTS: present.format(id=site.project)} if present else {}
+    cluster.paths["/api/v1/namespaces/shop"] = {"metadata": {"annotations": annotations}}
+    cluster.paths["/api/v1/namespaces/team"] = {"metadata": {"annotations": {REFERENCE_GRANTS: "blue"}}}
+    monkeypatch.setattr(
+        "hooks.cli.import_.existing.connection",
+        lambda args: (AsyncClient(transport=cluster, base_url="http://kube.test"), "default"),
+    )
+    err = ended(capsys, "--project", site.project, "-n", "shop", "--context", "c")[2]
+    adoption = [f"kubectl annotate namespace shop {GRANTS}={value.format(id=site.project)}"] if value else []
+    references = f"kubectl annotate namespace team {REFERENCE_GRANTS}=blue,shop --overwrite"
+    assert printed_commands(err)[:-2] == [*adoption, references]
+    assert "were not read: connectivity, containers, keys, operations" in err
+
+
+def test_without_manifests_it_advises_no_apply(site, capsys, tmp_path):
+    site.admin("POST", f"resources/{site.project}", {"metadata": {"tags": [owner_tag("another-object")]}})
+    code, _, err = ended(capsys, "--project", site.project, "--output", str(tmp_path))
+    assert (code, "nothing to apply" in err, "kubectl" in err) == (1, True, False)
 
 
 def test_without_the_cluster_there_are_manifests_and_an_exit_code_that_stops_scripts(

@@ -1,0 +1,54 @@
+"""Imports a project with all kinds, and runs exactly the commands that `import` prints, in a real shell."""
+
+from __future__ import annotations
+
+import json
+from pathlib import Path
+
+import pytest
+
+from tests.process.local.conftest import Newcomer
+from tests.process.local.test_guides import CREATE, START, STATE, in_cloud, resources
+from tests.support import kinds
+from tests.support.foreign_project import ForeignProject
+from tests.support.samples import FOLDER, all_samples, their_secrets
+
+pytestmark = pytest.mark.real_time
+
+IMPORT = """
+export ARUBA_API_GATEWAY={cloud} ARUBA_KEYCLOAK_URL={cloud}/auth
+export ARUBA_CLIENT_ID=aruba-local ARUBA_CLIENT_SECRET=aruba-local-secret
+aruba-hooks import --project {project} --namespace imported --output imported --take-over 2>&1
+"""
+
+
+def writes(cloud: str) -> list[str]:
+    calls = in_cloud(cloud, lambda http: ForeignProject(http).admin("GET", "calls?since=0"))
+    return [
+        f"{call['method']} {call['path']}" for call in calls if call["method"] != "GET" and "/projects" in call["path"]
+    ]
+
+
+def test_all_kinds_are_ready_after_the_printed_steps_without_a_write(newcomer: Newcomer, checkout: Path) -> None:
+    newcomer.start(START)
+    newcomer.export(CREATE.splitlines()[0])
+    cloud = json.loads((checkout / STATE / "endpoints.json").read_text())["cloud"]
+    (checkout / "secrets.json").write_text(json.dumps({"apiVersion": "v1", "kind": "List", "items": their_secrets()}))
+    newcomer.run(f"kubectl apply -f secrets.json -f {FOLDER}")
+    newcomer.run(f"kubectl wait --for=condition=Ready --timeout=110s -f {FOLDER}")
+    project = newcomer.run("kubectl get project shop-prod -o jsonpath='{.status.resourceID}'")
+    before = resources(cloud), writes(cloud)
+    newcomer.run("kubectl annotate aruba --all arubacloud.com/delete-policy=orphan")
+    newcomer.run("kubectl delete aruba --all --wait=false\nkubectl delete -f secrets.json")
+    newcomer.run('until [ -z "$(kubectl get aruba -o name)" ]; do sleep 1; done')
+
+    printed = newcomer.run(IMPORT.format(cloud=cloud, project=project))
+    steps = [line.strip() for line in printed.splitlines() if line.startswith("  ")]
+    assert f"kubectl annotate namespace imported arubacloud.com/allow-adoption-in={project}" in steps, printed
+    assert "DBaaSUser shop: the password stays as it is" in printed
+    for step in steps:
+        newcomer.run(step)
+
+    items = json.loads(newcomer.run("kubectl get aruba -n imported -o json"))["items"]
+    assert ({item["kind"] for item in items}, len(items)) == (kinds.KINDS.keys(), len(all_samples()))
+    assert (resources(cloud), writes(cloud)) == before
