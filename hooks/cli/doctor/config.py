@@ -42,6 +42,13 @@ def _check_keys(found: SettingsSources) -> Iterator[Finding]:
             "cluster-name is not set, so a complete copy of this cluster (a restored etcd snapshot) looks like this "
             "installation: give the operator there a cluster-name before it starts"
         )
+    if found.value("reference-policy") in ("", "any") and "reference-policy" not in found.hidden:
+        yield ok(
+            "reference-policy is any, so whoever may create objects in one Namespace can use the objects of all others "
+            "without consent: tunnel into their subnets, peer with their VPCs, open ports in their SecurityGroups, and "
+            "read their Snapshots and Backups through new volumes. For several teams, set reference-policy: granted "
+            "(docs/how-to/lock-down-tenants.md)"
+        )
     if not faults:
         yield ok(f"settings: {found.where} are complete")
 

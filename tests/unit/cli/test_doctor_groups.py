@@ -43,3 +43,13 @@ async def test_the_admission_policy_must_be_bound() -> None:
     world = installed("containers", "containers")
     del world.paths["/apis/{1}/{2}".format(*SECRETS[-1])]
     assert "binding" in (await only_problem(world)).what
+
+
+async def test_it_says_what_the_default_reference_policy_allows() -> None:
+    world = installed("", "")
+    [finding] = [finding for finding in await world.run_doctor() if "reference-policy" in finding.what]
+    assert (finding.level, "peer with their VPCs" in str(finding)) == ("ok", True)
+    assert str(finding).endswith("(docs/how-to/lock-down-tenants.md)")
+    granted = [{"name": "ARUBA_REFERENCE_POLICY", "value": "granted"}]
+    world.paths[DEPLOYMENTS] = {"items": [hooks_deployment(env=granted)]}
+    assert [finding for finding in await world.run_doctor() if "reference-policy" in finding.what] == []
