@@ -38,8 +38,20 @@ crds:
   enabled: true
 
 # setting `kind-groups`: [further kinds](../../docs/how-to/install.md#groups-of-kinds), any of `connectivity`,
-# `containers`, `databases`, `keys`, `operations`
+# `containers`, `databases`, `keys`, `operations`. A new list replaces the old one
 kindGroups: []
+
+enableGroups:
+  # adds `connectivity` to `kindGroups`, and leaves the other groups as they are
+  connectivity: false
+  # adds `containers` to `kindGroups`, and leaves the other groups as they are
+  containers: false
+  # adds `databases` to `kindGroups`, and leaves the other groups as they are
+  databases: false
+  # adds `keys` to `kindGroups`, and leaves the other groups as they are
+  keys: false
+  # adds `operations` to `kindGroups`, and leaves the other groups as they are
+  operations: false
 
 config:
   # existing ConfigMap with the settings; the chart then creates none and uses only the credentials below
@@ -316,7 +328,7 @@ admission:
     # `kubectl apply` warns about names, tags and values that the cloud rejects
     enabled: true
   connectionSecrets:
-    # with `kindGroups`, the API server lets the operator write no other Secrets than connection Secrets
+    # with a group of kinds, the API server lets the operator write no other Secrets than connection Secrets
     enabled: true
   tenants:
     # the API server rejects tenants that the Namespace's annotation `arubacloud.com/tenants` does not list

@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+import json
 from pathlib import Path
 
 import pytest
@@ -12,12 +13,15 @@ from tests.e2e.pages import nothing, walk
 from tests.e2e.site import Site, site
 from tests.e2e.test_install import BUNDLED, FIRST_PART
 from tests.e2e.test_install import PAGE as INSTALL
+from tests.manifests.chart.charted import BASE
+from tests.support.releases import released
 
 pytestmark = pytest.mark.real_time
 
 PAGE = "docs/how-to/databases.md"
 AS_HOOKS = "kubectl --as system:serviceaccount:aruba-system:aruba-cloud-operator-hooks"
-OFF = "helm upgrade aruba ./helm/aruba-cloud-operator -n aruba-system --reuse-values --set 'kindGroups={}'"
+UPGRADE = "helm upgrade aruba ./helm/aruba-cloud-operator -n aruba-system --reuse-values"
+OFF = f"{UPGRADE} --set enableGroups.databases=false"
 
 
 async def password(here: Site, secret: str) -> str:
@@ -39,6 +43,28 @@ async def only_its_own_type(here: Site) -> None:
         assert f"only Secrets of the type {CONNECTION}" in await here.sh(f"{AS_HOOKS} {write}", fails=True)
     for read in ("get secrets", "-n aruba-system get secret aruba-hook-token"):
         assert "Forbidden" in await here.sh(f"{AS_HOOKS} {read}", fails=True)
+
+
+async def test_groups_are_enabled_one_at_a_time_on_a_release_that_has_the_list(tmp_path: Path) -> None:
+    """The release is one whose chart has only the list, so the values that Helm reuses lack the switches."""
+    folder = "helm/aruba-cloud-operator"
+    async with site(tmp_path) as here:
+        values = tmp_path / "base.json"
+        values.write_text(json.dumps(BASE | {"compositeControllers": {"enabled": False}}))
+        chart = released("dc96a66", tmp_path / "released", folder) / folder
+        await here.sh(
+            f"helm install aruba {chart} -n aruba-system --create-namespace -f {values} --set 'kindGroups={{keys}}'"
+        )
+        variable = '{.spec.template.spec.containers[0].env[?(@.name=="ARUBA_KIND_GROUPS")].value}'
+        for change, groups in (
+            ("enableGroups.databases=true", "databases,keys"),
+            ("enableGroups.connectivity=true", "connectivity,databases,keys"),
+            ("kindGroups={operations}", "connectivity,databases,operations"),
+            ("enableGroups.databases=false", "connectivity,operations"),
+        ):
+            await here.sh(f"{UPGRADE} --set '{change}'")
+            shown = f"kubectl -n aruba-system get deployment aruba-cloud-operator-hooks -o jsonpath='{variable}'"
+            assert (await here.sh(shown)).strip() == groups, change
 
 
 async def test_a_database_from_enabling_its_group_to_disabling_it(tmp_path: Path) -> None:

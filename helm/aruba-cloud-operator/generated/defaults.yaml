@@ -64,6 +64,31 @@ items:
     default: []
     always: true
   - section:
+      - enableGroups
+    name: connectivity
+    default: false
+    always: true
+  - section:
+      - enableGroups
+    name: containers
+    default: false
+    always: true
+  - section:
+      - enableGroups
+    name: databases
+    default: false
+    always: true
+  - section:
+      - enableGroups
+    name: keys
+    default: false
+    always: true
+  - section:
+      - enableGroups
+    name: operations
+    default: false
+    always: true
+  - section:
       - config
     name: existingConfigMap
     default: ''

@@ -1,6 +1,13 @@
-{{/* The enabled groups of kinds. `--set kindGroups={}` gives a list with an empty text. */}}
+{{/*
+The enabled groups of kinds: those in the list `kindGroups`, and those whose switch in `enableGroups` is on.
+These are two values because Helm cannot merge a map into a list. `--set kindGroups={}` gives a list with an empty text.
+*/}}
 {{- define "aruba.groups" -}}
-{{ .Values.kindGroups | default list | compact | uniq | sortAlpha | toJson }}
+{{- $groups := .Values.kindGroups | default list -}}
+{{- range $name, $on := .Values.enableGroups -}}
+{{- if $on }}{{ $groups = append $groups $name }}{{ end -}}
+{{- end -}}
+{{ $groups | compact | uniq | sortAlpha | toJson }}
 {{- end }}
 
 {{/* The groups that are off, but whose CRDs the cluster still has. */}}
@@ -60,7 +67,7 @@
 {{- end -}}
 {{- end -}}
 {{- if $found -}}
-{{- $wrong = append $wrong (printf "kindGroups lacks %s, but the cluster has objects of this group (%d), such as %s: add %s to kindGroups, or delete the objects first (docs/how-to/install.md)" $name (len $found) (first $found) $name) -}}
+{{- $wrong = append $wrong (printf "kindGroups lacks %s, but the cluster has objects of this group (%d), such as %s: set enableGroups.%s=true, or delete the objects first (docs/how-to/install.md)" $name (len $found) (first $found) $name) -}}
 {{- end -}}
 {{- end -}}
 {{- toJson $wrong -}}

@@ -16,4 +16,4 @@ def parse_groups(text: str) -> tuple[str, ...]:
 
 
 def needs(group: str) -> str:
-    return f"it needs the group {group} in the setting kind-groups (chart value kindGroups)"
+    return f"it needs the group {group} in the setting kind-groups (chart value enableGroups.{group}=true)"

@@ -77,7 +77,18 @@ def test_a_group_selects_all_that_its_kinds_need(groups):
     assert SECRETS_ROLE not in [item["roleRef"]["name"] for item in found if "roleRef" in item]
 
 
+def test_the_switches_add_to_the_list():
+    switches = {"enableGroups": {"keys": True, "databases": True, "containers": False, "operations": False}}
+    assert with_groups(["containers", "keys"], BASE | switches) == with_groups(["containers", "databases", "keys"])
+
+
+def test_each_guide_enables_its_group_without_replacing_the_list():
+    guides = [page for page in (TOP / "docs").rglob("*.md") if "--set 'kindGroups=" in page.read_text()]
+    assert guides == []
+
+
 def test_an_unknown_group_is_refused():
+    assert "database" in refusal({**BASE, "enableGroups": {"database": True}})
     assert all(group in refusal({**BASE, "kindGroups": ["database"]}) for group in GROUPS)
     with pytest.raises(ValueError, match="databases"):
         parse_groups("none,databases")

@@ -9,6 +9,7 @@ import pytest
 
 from hooks.aruba.manifests.chart.settings import AT_START, SETTINGS
 from hooks.aruba.manifests.chart.values import VALUES
+from hooks.aruba.model.groups import GROUPS
 from hooks.aruba.settings import Settings
 from hooks.cli import serve
 from tests.manifests.chart.charted import (
@@ -46,6 +47,7 @@ CHANGED = {
     "image.pullSecrets": (BASE, [{"name": "registry"}]),
     "crds.enabled": (BASE, False),
     "kindGroups": (BASE, ["databases"]),
+    **{f"enableGroups.{group}": (BASE, True) for group in GROUPS},
     "admission.connectionSecrets.enabled": (mixed(BASE, {"kindGroups": ["databases"]}), False),
     "nameOverride": (BASE, "other"),
     "kubernetesClusterDomain": (BASE, "cluster.local"),

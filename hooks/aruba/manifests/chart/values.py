@@ -162,7 +162,7 @@ _AROUND = (
         "admission.connectionSecrets.enabled",
         True,
         FLAG,
-        "with `kindGroups`, the API server lets the operator write no other Secrets than connection Secrets",
+        "with a group of kinds, the API server lets the operator write no other Secrets than connection Secrets",
     ),
     Value(
         "admission.tenants.enabled",
@@ -180,7 +180,16 @@ VALUES = (
         [],
         {"type": "array", "items": {"enum": [*GROUPS, ""]}},
         "setting `kind-groups`: [further kinds](../../docs/how-to/install.md#groups-of-kinds), "
-        f"any of {', '.join(f'`{group}`' for group in GROUPS)}",
+        f"any of {', '.join(f'`{group}`' for group in GROUPS)}. A new list replaces the old one",
+    ),
+    *(
+        Value(
+            f"enableGroups.{group}",
+            False,
+            FLAG,
+            f"adds `{group}` to `kindGroups`, and leaves the other groups as they are",
+        )
+        for group in GROUPS
     ),
     *_CONFIG,
     *CALLERS,
