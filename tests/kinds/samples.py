@@ -33,6 +33,10 @@ def with_needs(kind: str, full: bool = False, name: str = "sample") -> list[Obje
                 add(needed)
             if KINDS[item["kind"]].by_name[field].overwrites:
                 found[target, ref["name"]]["metadata"]["annotations"] = {"arubacloud.com/allow-restore": name}
+        for prerequisite in KINDS[item["kind"]].prerequisites:
+            inside = sample(prerequisite.kind, name=prerequisite.test.__name__.replace("_", "-"))
+            inside["spec"] |= prerequisite.sample
+            add(inside)
         found[item["kind"], item["metadata"]["name"]] = item
 
     add(sample(kind, full, name))

@@ -6,12 +6,13 @@ from typing import Any
 
 import pytest
 
-from tests.kinds.data import data
+from tests.kinds.data import SECOND, data
 from tests.support import kinds
 from tests.support.edits import attempt, edit, present, up_to_date
 from tests.support.fixed_fields import FIXED, extras, fixed_of, spec_with
 from tests.support.go_operator import post_of, standing, until_standing
 from tests.support.kinds import shown
+from tests.support.manifests import make
 from tests.support.running_system import running_system
 from tests.support.system import System
 
@@ -28,6 +29,11 @@ async def world_for(system: System, kind: str, field: str) -> None:
     """Creates everything that the subject and other values of the field need."""
     names = {value["name"] for value in values_of(kind, field) if isinstance(value, dict)}
     found = [item for name in sorted(names) for item in extras(kind, field, name)]
+    if "second" in names:  # what the subject needs inside the referenced resource, the second one needs too
+        inside = [item for item in data(kind).beside if field in item["spec"] and field == "securityGroupReference"]
+        found += [
+            make(item["kind"], f"{item['metadata']['name']}-2", item["spec"] | {field: SECOND}) for item in inside
+        ]
     await system.apply(*kinds.needs(kind), *found)
     await system.until(system.all_active)
 
