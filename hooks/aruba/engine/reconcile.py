@@ -12,6 +12,7 @@ from hooks.aruba.engine.decide.assessment import assess
 from hooks.aruba.engine.decide.standing import asker
 from hooks.aruba.engine.decide.step import Step, apply_mode
 from hooks.aruba.engine.observe.attachments import with_attachments
+from hooks.aruba.engine.observe.claims import RecentCandidates
 from hooks.aruba.engine.observe.deletion_facts import Deletion, observe_deletion
 from hooks.aruba.engine.observe.dependents import Dependents, awaited_dependents, just_deleted
 from hooks.aruba.engine.observe.detach_guard import keep_protected
@@ -48,14 +49,15 @@ LOOKUP_TIME = 10.0
 
 
 class Memory(NamedTuple):
-    """What a replica remembers between passes. It saves requests; no write depends on it."""
+    """What a replica remembers between passes. It saves requests, and nothing is lost if it is forgotten."""
 
     replies: LastReplies
     times: UsualTimes
+    candidates: RecentCandidates
 
     @classmethod
     def empty(cls, clock: Clock) -> Memory:
-        return cls(LastReplies(clock.monotonic), UsualTimes())
+        return cls(LastReplies(clock.monotonic), UsualTimes(), RecentCandidates())
 
 
 async def reconcile(
@@ -105,7 +107,9 @@ async def _pass(
     observation = await with_attachments(ctx, await observe(ctx, ports.cloud, lookup), ports.cloud, lookup)
     if observation.failure is not None and observation.failure.cause is Cause.BUSY:
         return retry_cloud(observation.failure, 2)
-    deletion = Deletion(awaited) if awaited else await observe_deletion(ctx, observation, ports, deadline)
+    deletion = (
+        Deletion(awaited) if awaited else await observe_deletion(ctx, observation, memory.candidates, ports, deadline)
+    )
     owners = await find_owners(ctx, observation, ports.kube, deadline)
 
     diff = with_replacement(ctx, compare(ctx, observation.ready), observation.ready)

@@ -7,6 +7,7 @@ from typing import Any, NamedTuple
 
 from hooks.aruba.model.annotations import OWNER_LABEL, USER_LABEL, WRITTEN, go_finalizer
 from hooks.aruba.model.kind import Kind
+from hooks.aruba.model.moves import MOVE_LABEL
 from hooks.aruba.model.phases import GROUP
 from hooks.cli.release.operators import Operator
 from hooks.cli.shared.cluster import Cluster, meta
@@ -61,7 +62,9 @@ def parts(kind: Kind, item: Raw) -> Parts:
     return Parts(
         finalizers=tuple(name for name in finalizers if name in own),
         annotations=tuple(name for name in WRITTEN if name in (data.get("annotations") or {})),
-        labels=tuple(sorted(name for name in data.get("labels") or {} if name.startswith((OWNER_LABEL, USER_LABEL)))),
+        labels=tuple(
+            sorted(name for name in data.get("labels") or {} if name.startswith((OWNER_LABEL, USER_LABEL, MOVE_LABEL)))
+        ),
         others=tuple(name for name in finalizers if name not in own),
         deleting=bool(data.get("deletionTimestamp")),
     )

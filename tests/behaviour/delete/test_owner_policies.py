@@ -8,6 +8,7 @@ import pytest
 
 from tests.support.console import last_call
 from tests.support.databases import database, until_reason
+from tests.support.manifests import make, ref
 from tests.support.running_system import running_system
 from tests.support.shop import (
     KINDS,
@@ -203,5 +204,30 @@ async def test_a_descendant_that_would_wait_stops_the_deletion_before_it_begins(
         since = await last_call(system)
         await system.delete("Project", "shop")
         assert "KMSKey default/shop is" in await until_reason(system, "Project", "DeletionBlocked")
+        await asyncio.sleep(60)
+        assert await system.writes(since) == []
+
+
+async def test_removing_the_finalizer_of_a_protected_project_does_not_release_its_volumes():
+    async with running_system() as system:
+        items = [renamed(network()[0], "shop", **PROTECTED), volume()[0]]
+        await start(system, *items)
+        await prune(system, items)
+        await until_reason(system, "BlockStorage", "DeletionBlocked")
+        await system.patch("Project", "shop", {"metadata": {"finalizers": None}})
+        await asyncio.sleep(120)
+        assert "no object has the Project" in await until_reason(system, "BlockStorage", "DeletionBlocked")
+        assert len(await system.resources("BlockStorage")) == 1
+
+
+@pytest.mark.kinds("VPCPeering")
+async def test_a_descendant_that_another_project_uses_stops_the_deletion_before_it_begins():
+    async with running_system() as system:
+        other = [make("Project", "other", {}), make("VPC", "other", {"projectReference": ref("other")})]
+        peering = make("VPCPeering", "link", {"vpcReference": ref("other"), "remoteVpcReference": ref("shop")})
+        await start(system, *network()[:2], volume()[0], *other, peering)
+        since = await last_call(system)
+        await system.delete("Project", "shop")
+        assert "still used by VPCPeering default/link" in await until_reason(system, "Project", "DeletionBlocked")
         await asyncio.sleep(60)
         assert await system.writes(since) == []

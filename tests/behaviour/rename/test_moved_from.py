@@ -179,7 +179,13 @@ async def test_an_annotation_that_comes_too_late_still_keeps_the_old_data():
         await annotate(system, "BlockStorage", "files", moved_from="shop")
         await system.delete("BlockStorage", "shop")
         assert "a resource of its own" in await until_reason(system, "BlockStorage", "DeletionBlocked")
-        assert len(await system.resources("BlockStorage")) == 2
+        first = (await system.status("BlockStorage", "shop"))["resourceID"]
+        await annotate(system, "BlockStorage", "shop", **PROTECTED)
+        await system.delete("BlockStorage", "files")
+        await until_gone(system, "BlockStorage", "files")
+        await asyncio.sleep(60)
+        await start(system, renamed(volume()[0], "files", moved_from="shop"))
+        assert await resource_ids(system, "BlockStorage") == {first}
 
 
 async def test_the_old_object_never_deletes_what_the_new_one_has_orphaned():

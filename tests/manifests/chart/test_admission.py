@@ -80,6 +80,12 @@ def test_objects_in_deletion_are_not_rejected():
     assert Policy(PROTECTED).says(thing({KEY: "true"}, deletionTimestamp="2026-01-01T00:00:00Z"), None, {}) is None
 
 
+@pytest.mark.parametrize(("uid", "rejected"), [("its-uid", False), ("copied-uid", True)])
+def test_the_old_object_of_a_rename_can_be_pruned(uid, rejected):
+    old = thing({KEY: "true", "arubacloud.com/handed-over": f"shop/new {uid}"}, uid="its-uid")
+    assert bool(Policy(PROTECTED).says(old, None, {})) is rejected
+
+
 def test_the_deletion_of_an_object_in_use_names_the_user_and_the_way_out():
     said = Policy(IN_USE).says(thing({USED_BY: WEB}), None, {})
     assert said == (

@@ -11,6 +11,7 @@ from datetime import timedelta
 from hooks.aruba.engine.act.delete import AT_ONCE, TIME_TO_REPORT, has_go_finalizer, release
 from hooks.aruba.engine.act.outcome import Done, Outcome, patch, patch_other
 from hooks.aruba.engine.decide.assessment import Assessment
+from hooks.aruba.engine.read.context import Goal
 from hooks.aruba.engine.read.others import OtherObject, other_object
 from hooks.aruba.engine.read.status import ADOPTED
 from hooks.aruba.model.annotations import (
@@ -24,6 +25,7 @@ from hooks.aruba.model.annotations import (
     RESOURCE_NAME,
     RESTORED,
     SECRET_REPLACED,
+    USED_BY,
     recorded_value,
     tag_of,
     user_label,
@@ -46,7 +48,7 @@ async def mark_predecessor(
 ) -> Stale | KubeFailure | None:
     """Writes on the old object that it has handed the resource over, unless it has changed since it was read."""
     meta = ctx.parent.metadata
-    return await patch_other(old, {HANDED_OVER: f"{meta.path} {old.uid}"}, {}, kube, deadline)
+    return await patch_other(old, {HANDED_OVER: f"{meta.path} {old.uid}", USED_BY: None}, {}, kube, deadline)
 
 
 def inherited_tag(old: OtherObject) -> str:
@@ -73,7 +75,9 @@ async def hand_over(ctx: Assessment, ports: Ports, deadline: Deadline) -> Outcom
     if successor is not None and recorded_value(meta, HANDED_OVER) is None:  # `kubectl replace` has removed it
         patched = await patch(ctx, ports, deadline, {HANDED_OVER: f"{successor.named} {meta.uid}"})
         return Done() if isinstance(patched, Patched) else patched
-    if not meta.deleting or (successor is not None and not _has_settled(ctx, successor)):
+    if not meta.deleting:
+        return Done(gone=ctx.goal is Goal.RELEASE)
+    if successor is not None and not _has_settled(ctx, successor):
         return Done()
     passed_on = await _pass_on_dependents(ctx, successor, ports, deadline) if successor is not None else Done(gone=True)
     if isinstance(passed_on, Done) and passed_on.gone and has_go_finalizer(ctx):

@@ -96,12 +96,14 @@ def contents_of_a_kept_owner(ctx: Context, facts: DeletionFacts) -> Iterator[Obj
 
 
 def contents_of_an_unknown_owner(ctx: Context, facts: DeletionFacts) -> Iterator[Objection]:
-    """The server may have been protected before somebody removed its finalizer, or edited the reference to it."""
-    for owner in ctx.ancestors[-1:]:
-        if not owner.known and _is_content(ctx.itself, owner) and _owners_count(ctx, facts):
-            cause = (
-                f"no object has the {owner.object.kind} that contains it, so it is unknown whether that is protected"
-            )
+    """An owner may have been protected before somebody removed its finalizer, or edited the reference to it.
+
+    So the data of a server waits, and so does any deletion that was waiting when the owner's object disappeared.
+    """
+    was_blocked = ctx.previous.condition("Ready").get("reason") == BLOCKED
+    for owner in ctx.ancestors:
+        if not owner.known and (was_blocked or _is_content(ctx.itself, owner)) and _owners_count(ctx, facts):
+            cause = f"no object has the {owner.object.kind} that contains it, which may have been protected"
             yield Objection(f"{cause}. {_on_purpose(ctx.itself)}")
 
 
@@ -175,7 +177,8 @@ def _explain_claim(claim: ResourceClaim) -> str:
     if claim.basis is Basis.LATE_MOVE:
         return (
             f"{other} names {target} in {MOVED_FROM}, but had created a resource of its own before: "
-            "to keep the older data, delete that object and create it again"
+            f"to keep the older data, first set {PROTECTION}: 'true' on {target}, "
+            f"then delete {other} and create it again"
         )
     if claim.basis is Basis.UNRESOLVED_MOVE:
         return f"{MOVED_FROM} of {other} names no object: if it is the new name of {target}, set {move} on it"

@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 from collections.abc import Sequence
+from datetime import datetime, timedelta
 from enum import Enum, auto
 from typing import NamedTuple
 
@@ -12,12 +13,18 @@ from hooks.aruba.engine.read.tenancy import Namespace
 from hooks.aruba.model.annotations import CREATED_ID, MOVED_FROM, MOVED_TO, RESOURCE_ID, RESOURCE_NAME
 from hooks.aruba.model.by_name import unstamped
 from hooks.aruba.model.fields import raw_at
+from hooks.aruba.model.kind import Kind
+from hooks.aruba.model.long_form import Named
 from hooks.aruba.model.moves import parse_name
 from hooks.aruba.model.phases import Phase
 from hooks.meta.conditions import by_type
 from hooks.meta.deadline import Deadline
 from hooks.meta.outcomes import KubeFailure
 from hooks.runtime.ports import KubePort
+
+MANY = 100
+"""Up to this number of objects, each deletion lists its kind itself."""
+SHARED_FOR = timedelta(seconds=10)
 
 
 class Basis(Enum):
@@ -43,26 +50,47 @@ class ResourceClaim(NamedTuple):
     basis: Basis
 
 
+class Candidates(NamedTuple):
+    """What a list of all objects of one kind shows of possible claims."""
+
+    listed_at: datetime
+    asking: tuple[OtherObject, ...]
+    """The objects that have no resource, or take part in a rename."""
+    names: frozenset[Named]
+    """The names of all objects."""
+
+    @classmethod
+    def among(cls, objects: Sequence[OtherObject], listed_at: datetime) -> Candidates:
+        staying = (other for other in objects if not other.deleting)
+        asking = tuple(other for other in staying if not other.id or other.moved_from or other.handed_over)
+        return cls(listed_at, asking, frozenset(other.named for other in objects))
+
+
+class RecentCandidates:
+    """The last list of each kind with many objects. Without it, deleting all of them would take quadratic time."""
+
+    def __init__(self) -> None:
+        self._by_kind: dict[str, Candidates] = {}
+
+    def get(self, kind: Kind, since: datetime, now: datetime) -> Candidates | None:
+        """Returns a list that began at or after `since`, and is still recent."""
+        known = self._by_kind.get(str(kind))
+        return known if known is not None and known.listed_at >= max(since, now - SHARED_FOR) else None
+
+    def put(self, kind: Kind, candidates: Candidates) -> None:
+        if len(candidates.names) > MANY:
+            self._by_kind[str(kind)] = candidates
+
+
 async def find_claims(
-    ctx: Context,
-    targets: Sequence[OtherObject],
-    all_of_kind: Sequence[OtherObject],
-    name: str,
-    kube: KubePort,
-    deadline: Deadline,
+    ctx: Context, targets: Sequence[OtherObject], candidates: Candidates, name: str, kube: KubePort, deadline: Deadline
 ) -> list[ResourceClaim] | KubeFailure:
-    """Returns the claims to the resources of these objects of one kind. `name` is the cloud's name of this object's."""
-    existing = {other.named for other in all_of_kind}
-    staying = [other for other in all_of_kind if not other.deleting]
-    asking = [other for other in staying if not other.id or other.moved_from is not None]
-    by_id: dict[str, list[OtherObject]] = {}
-    for other in staying:
-        by_id.setdefault(other.id.lower(), []).append(other)
+    """Returns the claims to the resources of these objects of one kind. `name` is this object's name in the cloud."""
     claims = []
-    for target in (target for target in targets if target.id):
+    for target in (target for target in targets if target.id and candidates.asking):
         names = {*_cloud_names(target), *([name] if target.uid == ctx.parent.metadata.uid else [])}
-        for other in dict.fromkeys((*by_id.get(target.id.lower(), ()), *asking)):
-            basis = _basis(target, other, names, other.moved_from in existing) if other.uid != target.uid else None
+        for other in (other for other in candidates.asking if other.uid != target.uid):
+            basis = _basis(target, other, names, other.moved_from in candidates.names)
             allowed = basis is not None and await _may_ask(ctx, target, other, kube, deadline)
             if isinstance(allowed, KubeFailure):
                 return allowed

@@ -6,7 +6,7 @@ from collections.abc import Mapping, Sequence
 from datetime import datetime
 from typing import NamedTuple
 
-from hooks.aruba.engine.observe.claims import ResourceClaim, find_claims
+from hooks.aruba.engine.observe.claims import Candidates, RecentCandidates, ResourceClaim, find_claims
 from hooks.aruba.engine.observe.dependents import Dependents, cascade_started, list_dependents, list_descendants
 from hooks.aruba.engine.observe.observation import MaxAge, Observation, ResourceState
 from hooks.aruba.engine.observe.other_policies import as_parent, namespaces_of, policies_of, was_found
@@ -18,7 +18,7 @@ from hooks.aruba.engine.read.status import History, origin_of, read_status
 from hooks.aruba.model.annotations import INSTALLATION, USED_BY, create_attempt
 from hooks.aruba.model.kind import Kind
 from hooks.aruba.model.long_form import named_references
-from hooks.aruba.model.ports import Ports
+from hooks.aruba.model.ports import CloudPort, Ports
 from hooks.meta.conditions import condition_of
 from hooks.meta.deadline import Deadline
 from hooks.meta.outcomes import KubeFailure
@@ -66,7 +66,9 @@ def requested_at(ctx: Context) -> datetime:
     return min((ctx.parent.metadata.deletionTimestamp or ctx.now, *owners))
 
 
-async def observe_deletion(ctx: Context, observation: Observation, ports: Ports, deadline: Deadline) -> Deletion:
+async def observe_deletion(
+    ctx: Context, observation: Observation, recent: RecentCandidates, ports: Ports, deadline: Deadline
+) -> Deletion:
     """Returns the dependents and the facts. Whatever cannot be read makes the dependents unknown."""
     if ctx.goal not in (Goal.DELETE, Goal.ORPHAN) or ctx.history is History.DELETED:
         return Deletion()
@@ -86,7 +88,8 @@ async def observe_deletion(ctx: Context, observation: Observation, ports: Ports,
     if ctx.policies.deletion == "orphan":  # the way out of every deadlock: users do not stop it
         dependents = Dependents(children=dependents.children)
     starts = bool(dependents.children) and not cascade_started(ctx.previous.raw) and ctx.policies.deletion != "orphan"
-    found = await _read_tree(ctx, observation, facts._replace(deletes_children=starts), dependents, ports, deadline)
+    facts, lists = facts._replace(deletes_children=starts), _Lists(recent, kube, deadline)
+    found = await _read_tree(ctx, observation, facts, dependents, lists, ports.cloud)
     return Deletion(Dependents(failure=found)) if isinstance(found, KubeFailure) else Deletion(dependents, found)
 
 
@@ -95,11 +98,11 @@ async def _read_tree(
     observation: Observation,
     facts: DeletionFacts,
     dependents: Dependents,
-    ports: Ports,
-    deadline: Deadline,
+    lists: _Lists,
+    cloud: CloudPort,
 ) -> DeletionFacts | KubeFailure:
-    lists = _Lists(ports.kube, deadline)
-    below = await list_descendants(ctx, dependents.children, ports.kube, deadline) if facts.deletes_children else []
+    kube, deadline = lists.kube, lists.deadline
+    below = await list_descendants(ctx, dependents.children, kube, deadline) if facts.deletes_children else []
     if isinstance(below, KubeFailure):
         return below
     descendants = await _describe(ctx, below, lists)
@@ -112,14 +115,14 @@ async def _read_tree(
     if not (facts.deletes_children and facts.deletes_resource and facts.may_exist) or dependents.outside_users:
         return facts
     since = max(requested_at(ctx), ctx.now - MaxAge.OF_HOLDERS_AFTER_REFUSAL)
-    return facts._replace(unmanaged=await find_unmanaged(ctx, [ctx.itself, *below], since, ports.cloud, deadline))
+    return facts._replace(unmanaged=await find_unmanaged(ctx, [ctx.itself, *below], since, cloud, deadline))
 
 
 class _Lists:
     """All objects of some kinds, each kind listed at most once."""
 
-    def __init__(self, kube: KubePort, deadline: Deadline) -> None:
-        self.kube, self.deadline = kube, deadline
+    def __init__(self, recent: RecentCandidates, kube: KubePort, deadline: Deadline) -> None:
+        self._recent, self.kube, self.deadline = recent, kube, deadline
         self._objects: dict[str, list[OtherObject]] = {}
 
     async def read(self, kinds: Sequence[Kind]) -> KubeFailure | None:
@@ -134,24 +137,34 @@ class _Lists:
     def __getitem__(self, kind: Kind) -> list[OtherObject]:
         return self._objects[str(kind)]
 
+    async def candidates(self, ctx: Context, kind: Kind) -> Candidates | KubeFailure:
+        """Returns the possible claimants, from a list that began after the delay of this deletion had ended."""
+        known = self._recent.get(kind, requested_at(ctx) + ctx.settings.deletion_delay, ctx.now)
+        if known is not None:
+            return known
+        if failure := await self.read([kind]):
+            return failure
+        listed = Candidates.among(self[kind], ctx.now)
+        self._recent.put(kind, listed)
+        return listed
+
 
 async def _claims(
     ctx: Context, observation: Observation, facts: DeletionFacts, below: Sequence[OtherObject], lists: _Lists
 ) -> tuple[ResourceClaim, ...] | KubeFailure:
-    """An owner has looked for claims before it began to delete its children. Only data is worth a second look."""
-    if not facts.may_exist:
-        return ()
+    """Finds the claims, unless an owner did so for its whole subtree before it began to delete its children."""
     deleted = [owner.object for owner in ctx.ancestors if owner.known and owner.deleted_at]
-    unchecked = [owner for owner in deleted if ctx.kind.holds_data or not cascade_started(owner.status)]
-    in_cascade = any(cascade_started(owner.status) for owner in deleted) and not ctx.kind.holds_data
-    targets = [*([] if in_cascade else [ctx.itself]), *unchecked, *(other for other in below if other.kind.holds_data)]
-    if failure := await lists.read([target.kind for target in targets]):
-        return failure
+    if not facts.may_exist or any(cascade_started(owner.status) for owner in deleted):
+        return ()
+    targets = [ctx.itself, *deleted, *(other for other in below if other.kind.holds_data)]
     claims: list[ResourceClaim] = []
     name = observation.live.name if observation.live is not None else ""
     for kind in {str(target.kind): target.kind for target in targets}.values():
+        candidates = await lists.candidates(ctx, kind)
+        if isinstance(candidates, KubeFailure):
+            return candidates
         of_kind = [target for target in targets if target.kind is kind]
-        found = await find_claims(ctx, of_kind, lists[kind], name, lists.kube, lists.deadline)
+        found = await find_claims(ctx, of_kind, candidates, name, lists.kube, lists.deadline)
         if isinstance(found, KubeFailure):
             return found
         claims += found
