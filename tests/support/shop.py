@@ -105,7 +105,13 @@ async def can_log_in(system: System, cloud: System | None = None, name: str = "c
 
 def renamed(item: Object, name: str, namespace: str = "", **annotations: str) -> Object:
     """Returns the manifest under another name, with these annotations."""
-    return make(item["kind"], name, deepcopy(item["spec"]), namespace or item["metadata"]["namespace"], **annotations)
+    return make(
+        item["kind"],
+        name,
+        deepcopy(item["spec"]),
+        namespace or item["metadata"].get("namespace", "default"),
+        **annotations,
+    )
 
 
 def with_references(spec: Any, names: dict[tuple[str, str], str], field: str = "") -> Any:

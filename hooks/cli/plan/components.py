@@ -65,8 +65,7 @@ async def run(given: Sequence[tuple[str, Raw]], noted: Sequence[str], args: Name
                     )
             except (BadInput, Impossible) as fault:
                 raise CannotPlan(planner.hider.message(str(fault))) from None
-    renames = (warning for planned in plans for warning in _lost_in_renames(planned))
-    return report(plans, [*noted, *notes, *planner.notes, *renames], planner.hider)
+    return report(plans, [*noted, *notes, *planner.notes], planner.hider)
 
 
 def _lost_in_renames(planned: Planned) -> Iterator[str]:
@@ -83,6 +82,7 @@ def _lost_in_renames(planned: Planned) -> Iterator[str]:
 
 def report(plans: Sequence[Planned], notes: Sequence[str], hider: Hider) -> Report:
     """Describes each Component, then the notes and the totals."""
+    notes = [*notes, *(warning for planned in plans for warning in _lost_in_renames(planned))]
     counts = Counter(change.verb for one in plans for change in one.changes)
     totals = ", ".join(f"{verb}: {counts[verb]}" for verb in Verb if counts[verb]) or "no changes"
     lines = [line for one in plans for line in _component(one, hider)]

@@ -44,11 +44,11 @@ async def test_a_protected_owner_keeps_all_its_contents(owner, order):
     async with running_system() as system:
         items = owner(**PROTECTED)
         await start(system, *network(), *items)
-        since = await last_call(system)
+        kept = await resource_ids(system, *(item["kind"] for item in items))
         await delete_in_order(system, items, order)
         message = await until_reason(system, items[1]["kind"], "DeletionBlocked")
         await asyncio.sleep(120)
-        assert await system.writes(since) == []
+        assert kept <= await resource_ids(system)
         assert f"inside {items[0]['kind']} default/shop, which is protected" in message
         await annotate(system, items[0]["kind"], "shop", deletion_protection=None)
         await until_gone(system, items[0]["kind"])

@@ -6,6 +6,7 @@ import asyncio
 
 import pytest
 
+from hooks.aruba.engine.observe import claims
 from tests.support import kinds
 from tests.support.apply_and_delete import all_settled
 from tests.support.console import last_call
@@ -41,6 +42,8 @@ async def test_one_commit_renames_objects_of_all_kinds_without_a_write(prune_fir
     old = all_samples()
     names = {(item["kind"], item["metadata"]["name"]): f"{item['metadata']['name']}-new" for item in old}
     new = [renamed(item, f"{item['metadata']['name']}-new", moved_from=item["metadata"]["name"]) for item in old]
+    for before, after in zip(old, new, strict=True):
+        after["metadata"]["annotations"] |= before["metadata"].get("annotations", {})
     async with running_system() as system:
         await system.namespace("default")
         for secret in their_secrets():
@@ -319,3 +322,21 @@ async def test_an_object_in_another_namespace_cannot_capture_a_reference():
         assert "BlockStorage default/shop does not exist" in await until_reason(
             system, "Backup", "WaitingForReferences"
         )
+
+
+async def test_deletions_of_a_large_kind_share_a_list_only_if_it_began_after_their_delay(monkeypatch):
+    monkeypatch.setattr(claims, "MANY", 1)
+    async with running_system() as system:
+        await start(system, network()[0], *(renamed(volume()[0], name) for name in ("first", "second", "shop")))
+        lists, listed = [], claims.Candidates.among
+        monkeypatch.setattr(claims.Candidates, "among", lambda *args: lists.append(args) or listed(*args))
+        await system.delete("BlockStorage", "first")
+        await asyncio.sleep(2)
+        await system.delete("BlockStorage", "shop")
+        await asyncio.sleep(4)  # the first deletion has listed the kind
+        await system.apply(renamed(volume()[0], "files", resource_name="shop"))
+        await until_reason(system, "BlockStorage", "DeletionBlocked")
+        count = len(lists)
+        await annotate(system, "BlockStorage", "shop", reconcile_at="now")
+        await asyncio.sleep(1)
+        assert len(lists) == count

@@ -2,8 +2,12 @@
 
 from __future__ import annotations
 
+from types import SimpleNamespace
+
 import pytest
 
+from hooks.cli.plan import components
+from hooks.component.planning.changes import Change, Key, Verb, Wave
 from tests.support.running_system import running_system
 from tests.support.shop import KINDS, network, renamed, server, start, volume, with_references
 from tests.unit.cli.test_plan_report import codes, plan
@@ -22,7 +26,7 @@ async def test_a_move_is_shown_and_destroys_nothing(prune):
         [change] = made.data["changes"]
         assert (change["action"], change["name"], change["calls"]) == ("move", "store", [])
         assert "from DBaaS default/shop" in change["remark"]
-        assert (made.data["notes"], codes(made)) == ([], (0, 2))
+        assert (made.data["notes"], made.data["problems"], codes(made)) == ([], [], (0, 2))
 
 
 @pytest.mark.parametrize(("prune", "deletion"), [(None, "a prune would delete"), ("", "this plan deletes")])
@@ -51,3 +55,15 @@ async def test_a_rename_that_keeps_the_cloud_name_would_wait():
         made = await plan(system, PROJECT, renamed(VOLUME, "files", resource_name="shop"), prune="")
         assert (made.data["changes"], codes(made)) == ([], (1, 1))
         assert all("moved-from: shop" in problem["message"] for problem in made.data["problems"])
+
+
+@pytest.mark.parametrize(("annotations", "warnings"), [({}, 1), ({"moved_from": "shop"}, 0)])
+def test_the_plan_of_a_component_warns_too(annotations, warnings):
+    new = renamed(VOLUME, "files", **annotations)
+    changes = [
+        Change(Wave(False, 0), Verb.CREATE, Key.of(new), after=new),
+        Change(Wave(True, 0), Verb.DELETE, Key.of(VOLUME), VOLUME),
+    ]
+    planned = SimpleNamespace(name="default/app", rights="", changes=changes, obstacles=(), notes=(), possible=True)
+    notes = components.report([planned], [], hider=None).data["notes"]
+    assert ["arubacloud.com/moved-from: shop" in note for note in notes] == [True] * warnings
