@@ -232,9 +232,9 @@ class Kube:
 
         return await self._gets.join(path, read, deadline)
 
-    def record_event(self, raw: Raw, kind: str, warning: bool, reason: str, message: str) -> None:
+    def record_event(self, raw: Raw, kind: str, warning: bool, reason: str, message: str, occasion: str = "") -> None:
         """Records an Event in the background, so that it never delays or fails a pass."""
-        self._events.record(raw, kind, warning, reason, message)
+        self._events.record(raw, kind, warning, reason, message, occasion)
 
     async def drain(self, deadline: Deadline) -> None:
         """Sends the queued Events until the deadline and drops the rest."""

@@ -47,9 +47,10 @@ class Events:
         self._outbox = Outbox(self._send, QUEUE_LENGTH)
         self._recent: TTLCache[str, None] = TTLCache(4 * QUEUE_LENGTH, REPEAT_AFTER, wire.time.monotonic)
 
-    def record(self, raw: Raw, kind: str, warning: bool, reason: str, message: str) -> None:
-        """Queues an Event about the object `raw`, unless the same one was queued in the last ten minutes."""
-        event = compose({**raw, "kind": kind}, News(warning, reason, message), self._component, self._wire.time.now())
+    def record(self, raw: Raw, kind: str, warning: bool, reason: str, message: str, occasion: str = "") -> None:
+        """Queues an Event about the object `raw`, unless the last ten minutes had the same one on this occasion."""
+        news, now = News(warning, reason, message), self._wire.time.now()
+        event = compose({**raw, "kind": kind}, news, self._component, now, *filter(None, [occasion]))
         if event["metadata"]["name"] not in self._recent:
             self._recent[event["metadata"]["name"]] = None
             self._outbox.put(event, sender=event["metadata"]["namespace"])

@@ -86,8 +86,8 @@ class KubePort(Protocol):
     async def crd_deleting(self, plural: str, deadline: Deadline) -> bool | KubeFailure:
         """Whether the CustomResourceDefinition of these objects is itself being deleted."""
 
-    def record_event(self, raw: Raw, kind: str, warning: bool, reason: str, message: str) -> None:
-        """Records an Event in the background: it never delays or fails a pass."""
+    def record_event(self, raw: Raw, kind: str, warning: bool, reason: str, message: str, occasion: str = "") -> None:
+        """Records an Event in the background: it never delays or fails a pass. Each `occasion` gets its own."""
 
 
 class Clock(Protocol):

@@ -302,7 +302,7 @@ class Objects(KubePort):
         self._ask_to_delete((plural, namespace, name))
         return None
 
-    def record_event(self, raw: Raw, kind: str, warning: bool, reason: str, message: str) -> None:
+    def record_event(self, raw: Raw, kind: str, warning: bool, reason: str, message: str, occasion: str = "") -> None:
         self.events.append((reason, message))
 
 

@@ -109,7 +109,9 @@ class KubeSide(KubePort):
         self._used.add("family")
         return _unread(self._weather.family) if self._weather.family != "good" else False
 
-    def record_event(self, raw: Object, kind: str, warning: bool, reason: str, message: str) -> None:
+    def record_event(
+        self, raw: Object, kind: str, warning: bool, reason: str, message: str, occasion: str = ""
+    ) -> None:
         """Ignores events, which do not matter for the search."""
 
 

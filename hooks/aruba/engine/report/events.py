@@ -17,6 +17,7 @@ from hooks.contract.replies import Reply, SyncReply
 from hooks.meta.conditions import by_type
 from hooks.meta.objects import Raw
 from hooks.meta.text import some_of
+from hooks.meta.times import format_time, parse_time
 from hooks.runtime.ports import KubePort
 
 
@@ -32,7 +33,21 @@ def record_events(step: Step, ctx: Assessment, outcome: Outcome, reply: Reply, k
     names = {"name": meta.name, "namespace": meta.namespace, "uid": meta.uid, "resourceVersion": meta.resourceVersion}
     about = {"apiVersion": ctx.parent.apiVersion, "metadata": names}
     for event in events(step, ctx, outcome, reply):
-        kube.record_event(about, ctx.kind.names.kind, event.warning, event.reason, event.message)
+        kube.record_event(about, ctx.kind.names.kind, event.warning, event.reason, event.message, _occasion(step, ctx))
+
+
+def _occasion(step: Step, ctx: Assessment) -> str:
+    """Tells a second change from a repetition. Without it, the same text is dropped for ten minutes.
+
+    A new password or drift needs no edit, but the object was Active in between.
+    """
+    generation = str(ctx.parent.metadata.generation)
+    if step is not Step.UPDATE:
+        return generation
+    active = ctx.previous.condition(Phase.ACTIVE)  # the first request of a change ends that phase
+    first = active.get("status") == "True" and not ctx.previous.last_change
+    began = ctx.now if first else parse_time(active.get("lastTransitionTime"))
+    return f"{generation} {format_time(began) if began else ''}"
 
 
 def events(step: Step, ctx: Assessment, outcome: Outcome, reply: Reply) -> list[Event]:
@@ -142,6 +157,7 @@ WARNINGS = frozenset(
         "DatabasesExist",
         "SecretUnavailable",
         "SecretConflict",
+        "ResourceMissing",
         "CloudFailed",
         "CreateOutcomeUnknown",
         "Throttled",
