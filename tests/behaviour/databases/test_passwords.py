@@ -92,6 +92,7 @@ async def test_a_missing_secret_or_one_of_another_type_is_named() -> None:
         await set_password(system, word(2), kind="Opaque")
         message = await until_reason(system, "DBaaSUser", "SecretUnavailable")
         assert "secretKeyRef names the Secret default/password, but there is none with the type" in message
+        assert "kubectl -n default patch secret password" in message
         assert await has(system, word())
         await system.kube.delete("/api/v1/namespaces/default/secrets/password")
         await set_password(system, word(2))
@@ -266,3 +267,16 @@ async def test_a_good_password_gets_through_soon_if_a_new_server_refuses_it_at_f
         await with_service(system)
         await system.apply(user())
         await system.until(system.all_active, within=300, every=1)
+
+
+async def test_a_user_without_a_password_is_adopted_by_its_name() -> None:
+    async with running_system() as system:
+        await with_service(system)
+        await allow_adoption(system)
+        item = user(passwordFrom=None)
+        item["metadata"]["annotations"] = {"arubacloud.com/adoption-policy": "always"}
+        await system.apply(item)
+        assert "a new user needs" in await until_reason(system, "DBaaSUser", "IntentionValidationFailed")
+        await by_hand(system, "DBaaSUser", password=word(7))
+        await until_reason(system, "DBaaSUser", "Available")
+        assert await has(system, word(7))

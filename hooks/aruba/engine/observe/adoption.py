@@ -11,7 +11,7 @@ from hooks.aruba.engine.observe.observation import MaxAge, Observation, Resource
 from hooks.aruba.engine.observe.resource_owner import of_another_source, others_tag
 from hooks.aruba.engine.read.context import Context, Goal
 from hooks.aruba.engine.read.validation import Violation
-from hooks.aruba.model.annotations import ADOPTION_POLICY, RESOURCE_ID, RESOURCE_NAME, is_owner_tag
+from hooks.aruba.model.annotations import ADOPTION_POLICY, RESOURCE_ID, RESOURCE_NAME, CreateMark, is_owner_tag
 from hooks.aruba.model.failure import Failure
 from hooks.aruba.model.live import Live
 from hooks.aruba.model.paths import is_id
@@ -53,6 +53,23 @@ async def find_named(ctx: Context, path: str, resource_id: str, cloud: CloudPort
     if state_of(ctx, seen.live) is StateClass.DELETING:
         return Observation(ResourceState.DELETING)
     return Observation(ResourceState.ADOPTABLE, seen.live)
+
+
+def may_adopt_instead(ctx: Context) -> bool:
+    """Whether a spec that no create would accept may still adopt by name. A user needs no password for that."""
+    unsent = not ctx.previous.resource_id and ctx.mark in (CreateMark.MISSING, CreateMark.INTENT)
+    only_create = bool(ctx.create_violations) and not (ctx.violations or ctx.references.waits)
+    allowed = ctx.policies.adoption in ("if-unowned", "always") and not ctx.policies.suspended
+    return only_create and unsent and allowed and ctx.goal is Goal.KEEP and ctx.move.predecessor is None
+
+
+async def find_namesake(ctx: Context, path: str, cloud: CloudPort, deadline: Deadline) -> Observation:
+    """Looks for a resource to adopt by name. Without one, the rules for a create are reported."""
+    listing = await cloud.list_resources(ctx.tenant, path, ctx.now - MaxAge.TO_ADOPT, deadline, proof=False)
+    rows = () if isinstance(listing, Failure) else listing.about(ctx.name)
+    named = [row for row in rows if row.name == ctx.name and not ctx.previous.is_replaced(row.id)]
+    found = judge_namesakes(ctx, [row for row in named if state_of(ctx, row) is not StateClass.GONE])
+    return found if found.state is ResourceState.ADOPTABLE else Observation(ResourceState.NOT_CHECKED)
 
 
 def _no_such_resource(ctx: Context, resource_id: str, path: str) -> Observation:

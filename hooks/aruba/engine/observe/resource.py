@@ -8,7 +8,13 @@ from __future__ import annotations
 from collections.abc import Sequence
 from datetime import datetime, timedelta
 
-from hooks.aruba.engine.observe.adoption import find_named, judge_namesakes, missing_in_restore
+from hooks.aruba.engine.observe.adoption import (
+    find_named,
+    find_namesake,
+    judge_namesakes,
+    may_adopt_instead,
+    missing_in_restore,
+)
 from hooks.aruba.engine.observe.adoption_scope import within_scope
 from hooks.aruba.engine.observe.freshness import TOGETHER, fresh_since_by_id, fresh_since_by_tag, may_predate_active
 from hooks.aruba.engine.observe.not_found import confirm_not_found, deletion_accepted
@@ -53,6 +59,8 @@ NOT_SENT = (CreateMark.MISSING, CreateMark.INTENT)
 
 async def observe(ctx: Context, cloud: CloudPort, deadline: Deadline) -> Observation:
     """Returns what the cloud shows of the resource, as far as the object may see it."""
+    if may_adopt_instead(ctx) and ctx.path is not None:
+        return within_scope(ctx, await find_namesake(ctx, ctx.path, cloud, deadline))
     return within_scope(ctx, await _look_up(ctx, cloud, deadline))
 
 

@@ -43,8 +43,7 @@ async def read_secret(field: FieldSpec, key: SecretKey, namespace: str, kube: Ku
         return Given(
             fault=f"{named}, but there is none with the type {secret_type} and the key {key.key!r}: create it, or add "
             f"the key. The type of a Secret cannot change. If this Secret has another type, replace it by a copy: "
-            f'kubectl -n {namespace} patch secret {key.name} --type=merge -p \'{{"type":"{secret_type}"}}\' '
-            "--dry-run=client -o yaml | kubectl replace --force -f -"
+            f"{retype_command(namespace, key.name, secret_type)}"
         )
     if isinstance(found, KubeFailure):
         if not found.permanent:
@@ -65,6 +64,15 @@ def _unfit(mark: Confidential, value: bytes) -> str:
     if mark.plain and not (value.isascii() and value.decode().isprintable()):
         return "has a line break or a character that is not ASCII: remove that"
     return ""
+
+
+def retype_command(namespace: str, name: str, secret_type: str) -> str:
+    """Returns a command that gives a Secret another type and keeps its values. It must be deleted for that."""
+    patch = f'{{"type":"{secret_type}"}}'
+    return (
+        f"kubectl -n {namespace} patch secret {name} --type=merge -p '{patch}' --dry-run=client -o yaml "
+        "| kubectl replace --force -f -"
+    )
 
 
 def confirm_command(namespace: str, key: SecretKey) -> str:
