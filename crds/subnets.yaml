@@ -238,6 +238,14 @@ spec:
                   type: array
                   items:
                     type: string
+                differingFields:
+                  description: Fields for which the cloud keeps another value than the spec. You can edit them, also if
+                    they are fixed.
+                  type: array
+                  maxItems: 64
+                  items:
+                    type: string
+                    maxLength: 64
                 boundReferences:
                   description: 'For each reference that must keep its resource: the field, the object that it names, and
                     that object''s ID.'
@@ -339,18 +347,20 @@ spec:
                 !has(oldSelf.status) || !has(oldSelf.status.resourceID) || oldSelf.status.resourceID == ''
                 || (has(self.spec) && has(self.spec.region) && has(oldSelf.spec) && has(oldSelf.spec.region) && self.spec.region == oldSelf.spec.region)
                 || (!(has(self.spec) && has(self.spec.region)) && !(has(oldSelf.spec) && has(oldSelf.spec.region)))
-              message: 'region cannot be changed once the resource exists. Create another Subnet with a new name, and then
-                delete this one. Do not use --force: it deletes the cloud resource and its data, unless deletion-protection
-                is set'
+                || (has(oldSelf.status.differingFields) && 'region' in oldSelf.status.differingFields)
+              message: 'region cannot be changed once the resource exists. If the cloud has the new value already, wait
+                until status.differingFields names the field. Otherwise create another Subnet with a new name, and delete
+                this one. Do not use --force: it deletes the cloud resource, unless deletion-protection is set'
               reason: FieldValueForbidden
               fieldPath: .spec.region
             - rule: |-
                 !has(oldSelf.status) || !has(oldSelf.status.resourceID) || oldSelf.status.resourceID == ''
                 || (has(self.spec) && has(self.spec.type) && has(oldSelf.spec) && has(oldSelf.spec.type) && self.spec.type == oldSelf.spec.type)
                 || (!(has(self.spec) && has(self.spec.type)) && !(has(oldSelf.spec) && has(oldSelf.spec.type)))
-              message: 'type cannot be changed once the resource exists. Create another Subnet with a new name, and then
-                delete this one. Do not use --force: it deletes the cloud resource and its data, unless deletion-protection
-                is set'
+                || (has(oldSelf.status.differingFields) && 'type' in oldSelf.status.differingFields)
+              message: 'type cannot be changed once the resource exists. If the cloud has the new value already, wait until
+                status.differingFields names the field. Otherwise create another Subnet with a new name, and delete this
+                one. Do not use --force: it deletes the cloud resource, unless deletion-protection is set'
               reason: FieldValueForbidden
               fieldPath: .spec.type
             - rule: |-
@@ -358,44 +368,49 @@ spec:
                 || (has(self.spec) && has(self.spec.cidr) && has(oldSelf.spec) && has(oldSelf.spec.cidr) && self.spec.cidr == oldSelf.spec.cidr)
                 || (!(has(self.spec) && has(self.spec.cidr)) && !(has(oldSelf.spec) && has(oldSelf.spec.cidr)))
                 || (has(oldSelf.spec.type) && oldSelf.spec.type == 'Basic')
-              message: 'cidr cannot be changed once the resource exists. Create another Subnet with a new name, and then
-                delete this one. Do not use --force: it deletes the cloud resource and its data, unless deletion-protection
-                is set'
+                || (has(oldSelf.status.differingFields) && 'cidr' in oldSelf.status.differingFields)
+              message: 'cidr cannot be changed once the resource exists. If the cloud has the new value already, wait until
+                status.differingFields names the field. Otherwise create another Subnet with a new name, and delete this
+                one. Do not use --force: it deletes the cloud resource, unless deletion-protection is set'
               reason: FieldValueForbidden
               fieldPath: .spec.cidr
             - rule: |-
                 !has(oldSelf.status) || !has(oldSelf.status.resourceID) || oldSelf.status.resourceID == ''
                 || (has(self.spec) && has(self.spec.dhcp) && has(self.spec.dhcp.range) && has(self.spec.dhcp.range.start) && has(oldSelf.spec) && has(oldSelf.spec.dhcp) && has(oldSelf.spec.dhcp.range) && has(oldSelf.spec.dhcp.range.start) && self.spec.dhcp.range.start == oldSelf.spec.dhcp.range.start)
                 || (!(has(self.spec) && has(self.spec.dhcp) && has(self.spec.dhcp.range) && has(self.spec.dhcp.range.start)) && !(has(oldSelf.spec) && has(oldSelf.spec.dhcp) && has(oldSelf.spec.dhcp.range) && has(oldSelf.spec.dhcp.range.start)))
-              message: 'dhcp.range.start cannot be changed once the resource exists. Create another Subnet with a new name,
-                and then delete this one. Do not use --force: it deletes the cloud resource and its data, unless deletion-protection
-                is set'
+                || (has(oldSelf.status.differingFields) && 'dhcp.range.start' in oldSelf.status.differingFields)
+              message: 'dhcp.range.start cannot be changed once the resource exists. If the cloud has the new value already,
+                wait until status.differingFields names the field. Otherwise create another Subnet with a new name, and
+                delete this one. Do not use --force: it deletes the cloud resource, unless deletion-protection is set'
               reason: FieldValueForbidden
               fieldPath: .spec.dhcp.range.start
             - rule: |-
                 !has(oldSelf.status) || !has(oldSelf.status.resourceID) || oldSelf.status.resourceID == ''
                 || (has(self.spec) && has(self.spec.dhcp) && has(self.spec.dhcp.range) && has(self.spec.dhcp.range.count) && has(oldSelf.spec) && has(oldSelf.spec.dhcp) && has(oldSelf.spec.dhcp.range) && has(oldSelf.spec.dhcp.range.count) && self.spec.dhcp.range.count == oldSelf.spec.dhcp.range.count)
                 || (!(has(self.spec) && has(self.spec.dhcp) && has(self.spec.dhcp.range) && has(self.spec.dhcp.range.count)) && !(has(oldSelf.spec) && has(oldSelf.spec.dhcp) && has(oldSelf.spec.dhcp.range) && has(oldSelf.spec.dhcp.range.count)))
-              message: 'dhcp.range.count cannot be changed once the resource exists. Create another Subnet with a new name,
-                and then delete this one. Do not use --force: it deletes the cloud resource and its data, unless deletion-protection
-                is set'
+                || (has(oldSelf.status.differingFields) && 'dhcp.range.count' in oldSelf.status.differingFields)
+              message: 'dhcp.range.count cannot be changed once the resource exists. If the cloud has the new value already,
+                wait until status.differingFields names the field. Otherwise create another Subnet with a new name, and
+                delete this one. Do not use --force: it deletes the cloud resource, unless deletion-protection is set'
               reason: FieldValueForbidden
               fieldPath: .spec.dhcp.range.count
             - rule: |-
                 !has(oldSelf.status) || !has(oldSelf.status.resourceID) || oldSelf.status.resourceID == ''
                 || (has(self.spec) && has(self.spec.dhcp) && has(self.spec.dhcp.routes) && has(oldSelf.spec) && has(oldSelf.spec.dhcp) && has(oldSelf.spec.dhcp.routes) && self.spec.dhcp.routes == oldSelf.spec.dhcp.routes)
                 || (!(has(self.spec) && has(self.spec.dhcp) && has(self.spec.dhcp.routes)) && !(has(oldSelf.spec) && has(oldSelf.spec.dhcp) && has(oldSelf.spec.dhcp.routes)))
-              message: 'dhcp.routes cannot be changed once the resource exists. Create another Subnet with a new name, and
-                then delete this one. Do not use --force: it deletes the cloud resource and its data, unless deletion-protection
-                is set'
+                || (has(oldSelf.status.differingFields) && 'dhcp.routes' in oldSelf.status.differingFields)
+              message: 'dhcp.routes cannot be changed once the resource exists. If the cloud has the new value already,
+                wait until status.differingFields names the field. Otherwise create another Subnet with a new name, and
+                delete this one. Do not use --force: it deletes the cloud resource, unless deletion-protection is set'
               reason: FieldValueForbidden
               fieldPath: .spec.dhcp.routes
             - rule: |-
                 !has(oldSelf.status) || !has(oldSelf.status.resourceID) || oldSelf.status.resourceID == ''
                 || (has(self.spec) && has(self.spec.dhcp) && has(self.spec.dhcp.dns) && has(oldSelf.spec) && has(oldSelf.spec.dhcp) && has(oldSelf.spec.dhcp.dns) && self.spec.dhcp.dns == oldSelf.spec.dhcp.dns)
                 || (!(has(self.spec) && has(self.spec.dhcp) && has(self.spec.dhcp.dns)) && !(has(oldSelf.spec) && has(oldSelf.spec.dhcp) && has(oldSelf.spec.dhcp.dns)))
-              message: 'dhcp.dns cannot be changed once the resource exists. Create another Subnet with a new name, and
-                then delete this one. Do not use --force: it deletes the cloud resource and its data, unless deletion-protection
-                is set'
+                || (has(oldSelf.status.differingFields) && 'dhcp.dns' in oldSelf.status.differingFields)
+              message: 'dhcp.dns cannot be changed once the resource exists. If the cloud has the new value already, wait
+                until status.differingFields names the field. Otherwise create another Subnet with a new name, and delete
+                this one. Do not use --force: it deletes the cloud resource, unless deletion-protection is set'
               reason: FieldValueForbidden
               fieldPath: .spec.dhcp.dns

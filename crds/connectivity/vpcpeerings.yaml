@@ -184,6 +184,14 @@ spec:
                   type: array
                   items:
                     type: string
+                differingFields:
+                  description: Fields for which the cloud keeps another value than the spec. You can edit them, also if
+                    they are fixed.
+                  type: array
+                  maxItems: 64
+                  items:
+                    type: string
+                    maxLength: 64
                 boundReferences:
                   description: 'For each reference that must keep its resource: the field, the object that it names, and
                     that object''s ID.'
@@ -282,8 +290,9 @@ spec:
                 !has(oldSelf.status) || !has(oldSelf.status.resourceID) || oldSelf.status.resourceID == ''
                 || (has(self.spec) && has(self.spec.region) && has(oldSelf.spec) && has(oldSelf.spec.region) && self.spec.region == oldSelf.spec.region)
                 || (!(has(self.spec) && has(self.spec.region)) && !(has(oldSelf.spec) && has(oldSelf.spec.region)))
-              message: 'region cannot be changed once the resource exists. Create another VPCPeering with a new name, and
-                then delete this one. Do not use --force: it deletes the cloud resource and its data, unless deletion-protection
-                is set'
+                || (has(oldSelf.status.differingFields) && 'region' in oldSelf.status.differingFields)
+              message: 'region cannot be changed once the resource exists. If the cloud has the new value already, wait
+                until status.differingFields names the field. Otherwise create another VPCPeering with a new name, and delete
+                this one. Do not use --force: it deletes the cloud resource, unless deletion-protection is set'
               reason: FieldValueForbidden
               fieldPath: .spec.region

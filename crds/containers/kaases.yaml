@@ -312,6 +312,14 @@ spec:
                   type: array
                   items:
                     type: string
+                differingFields:
+                  description: Fields for which the cloud keeps another value than the spec. You can edit them, also if
+                    they are fixed.
+                  type: array
+                  maxItems: 64
+                  items:
+                    type: string
+                    maxLength: 64
                 boundReferences:
                   description: 'For each reference that must keep its resource: the field, the object that it names, and
                     that object''s ID.'
@@ -446,8 +454,10 @@ spec:
                 !has(oldSelf.status) || !has(oldSelf.status.resourceID) || oldSelf.status.resourceID == ''
                 || (has(self.spec) && has(self.spec.region) && has(oldSelf.spec) && has(oldSelf.spec.region) && self.spec.region == oldSelf.spec.region)
                 || (!(has(self.spec) && has(self.spec.region)) && !(has(oldSelf.spec) && has(oldSelf.spec.region)))
-              message: 'region cannot be changed once the resource exists. Create another KaaS with a new name, and then
-                delete this one. Do not use --force: it deletes the cloud resource and its data, unless deletion-protection
+                || (has(oldSelf.status.differingFields) && 'region' in oldSelf.status.differingFields)
+              message: 'region cannot be changed once the resource exists. If the cloud has the new value already, wait
+                until status.differingFields names the field. Otherwise create another KaaS with a new name, and keep this
+                one while you need it. Do not use --force: it deletes the cloud resource and its data, unless deletion-protection
                 is set'
               reason: FieldValueForbidden
               fieldPath: .spec.region
@@ -456,17 +466,21 @@ spec:
                 || !(has(oldSelf.spec) && has(oldSelf.spec.kubernetesVersion))
                 || (has(self.spec) && has(self.spec.kubernetesVersion) && int(self.spec.kubernetesVersion.split('.')[0]) * 1000000 + int(self.spec.kubernetesVersion.split('.')[1]) * 1000 + int(self.spec.kubernetesVersion.split('.')[2]) * 1 >= int(oldSelf.spec.kubernetesVersion.split('.')[0]) * 1000000 + int(oldSelf.spec.kubernetesVersion.split('.')[1]) * 1000 + int(oldSelf.spec.kubernetesVersion.split('.')[2]) * 1)
                 || (has(self.spec) && has(self.spec.kubernetesVersion) && has(oldSelf.status.kubernetesVersion) && self.spec.kubernetesVersion == oldSelf.status.kubernetesVersion)
+                || (has(oldSelf.status.differingFields) && 'kubernetesVersion' in oldSelf.status.differingFields)
               message: 'kubernetesVersion can only go up once the resource exists. Set it to status.kubernetesVersion, or
-                else start anew. Create another KaaS with a new name, and then delete this one. Do not use --force: it deletes
-                the cloud resource and its data, unless deletion-protection is set'
+                else start anew. If the cloud has the new value already, wait until status.differingFields names the field.
+                Otherwise create another KaaS with a new name, and keep this one while you need it. Do not use --force:
+                it deletes the cloud resource and its data, unless deletion-protection is set'
               reason: FieldValueForbidden
               fieldPath: .spec.kubernetesVersion
             - rule: |-
                 !has(oldSelf.status) || !has(oldSelf.status.resourceID) || oldSelf.status.resourceID == ''
                 || (has(self.spec) && has(self.spec.nodeCIDR) && has(oldSelf.spec) && has(oldSelf.spec.nodeCIDR) && self.spec.nodeCIDR == oldSelf.spec.nodeCIDR)
                 || (!(has(self.spec) && has(self.spec.nodeCIDR)) && !(has(oldSelf.spec) && has(oldSelf.spec.nodeCIDR)))
-              message: 'nodeCIDR cannot be changed once the resource exists. Create another KaaS with a new name, and then
-                delete this one. Do not use --force: it deletes the cloud resource and its data, unless deletion-protection
+                || (has(oldSelf.status.differingFields) && 'nodeCIDR' in oldSelf.status.differingFields)
+              message: 'nodeCIDR cannot be changed once the resource exists. If the cloud has the new value already, wait
+                until status.differingFields names the field. Otherwise create another KaaS with a new name, and keep this
+                one while you need it. Do not use --force: it deletes the cloud resource and its data, unless deletion-protection
                 is set'
               reason: FieldValueForbidden
               fieldPath: .spec.nodeCIDR
@@ -474,8 +488,10 @@ spec:
                 !has(oldSelf.status) || !has(oldSelf.status.resourceID) || oldSelf.status.resourceID == ''
                 || (has(self.spec) && has(self.spec.podCIDR) && has(oldSelf.spec) && has(oldSelf.spec.podCIDR) && self.spec.podCIDR == oldSelf.spec.podCIDR)
                 || (!(has(self.spec) && has(self.spec.podCIDR)) && !(has(oldSelf.spec) && has(oldSelf.spec.podCIDR)))
-              message: 'podCIDR cannot be changed once the resource exists. Create another KaaS with a new name, and then
-                delete this one. Do not use --force: it deletes the cloud resource and its data, unless deletion-protection
+                || (has(oldSelf.status.differingFields) && 'podCIDR' in oldSelf.status.differingFields)
+              message: 'podCIDR cannot be changed once the resource exists. If the cloud has the new value already, wait
+                until status.differingFields names the field. Otherwise create another KaaS with a new name, and keep this
+                one while you need it. Do not use --force: it deletes the cloud resource and its data, unless deletion-protection
                 is set'
               reason: FieldValueForbidden
               fieldPath: .spec.podCIDR
@@ -484,8 +500,10 @@ spec:
                 || !(has(oldSelf.spec) && has(oldSelf.spec.highAvailability))
                 || (has(self.spec) && has(self.spec.highAvailability) && self.spec.highAvailability >= oldSelf.spec.highAvailability)
                 || !(has(self.spec) && has(self.spec.highAvailability))
-              message: 'highAvailability can only be turned on or raised once the resource exists. Create another KaaS with
-                a new name, and then delete this one. Do not use --force: it deletes the cloud resource and its data, unless
-                deletion-protection is set'
+                || (has(oldSelf.status.differingFields) && 'highAvailability' in oldSelf.status.differingFields)
+              message: 'highAvailability can only be turned on or raised once the resource exists. If the cloud has the
+                new value already, wait until status.differingFields names the field. Otherwise create another KaaS with
+                a new name, and keep this one while you need it. Do not use --force: it deletes the cloud resource and its
+                data, unless deletion-protection is set'
               reason: FieldValueForbidden
               fieldPath: .spec.highAvailability

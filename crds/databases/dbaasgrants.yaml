@@ -207,6 +207,14 @@ spec:
                   type: array
                   items:
                     type: string
+                differingFields:
+                  description: Fields for which the cloud keeps another value than the spec. You can edit them, also if
+                    they are fixed.
+                  type: array
+                  maxItems: 64
+                  items:
+                    type: string
+                    maxLength: 64
                 boundReferences:
                   description: 'For each reference that must keep its resource: the field, the object that it names, and
                     that object''s ID.'
@@ -340,8 +348,9 @@ spec:
                 !has(oldSelf.status) || !has(oldSelf.status.resourceID) || oldSelf.status.resourceID == ''
                 || (has(self.spec) && has(self.spec.role) && has(oldSelf.spec) && has(oldSelf.spec.role) && self.spec.role == oldSelf.spec.role)
                 || (!(has(self.spec) && has(self.spec.role)) && !(has(oldSelf.spec) && has(oldSelf.spec.role)))
-              message: 'role cannot be changed once the resource exists. Create another DBaaSGrant with a new name, and
-                then delete this one. Do not use --force: it deletes the cloud resource and its data, unless deletion-protection
-                is set'
+                || (has(oldSelf.status.differingFields) && 'role' in oldSelf.status.differingFields)
+              message: role cannot be changed once the resource exists. If the cloud has the new value already, wait until
+                status.differingFields names the field. Otherwise delete this DBaaSGrant and create it again. It holds no
+                data, but has no effect in between
               reason: FieldValueForbidden
               fieldPath: .spec.role

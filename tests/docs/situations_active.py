@@ -56,6 +56,17 @@ async def replaced(system: System) -> str:
     return "VPC"
 
 
+async def lost_with_parent(system: System) -> str:
+    """The VPC is deleted in the console while its Subnet is so new that a read may not show it."""
+    subnet = await kinds.prepared(system, "Subnet")
+    await asyncio.sleep(65)
+    await system.apply(subnet)
+    await system.until(system.all_active)
+    await system.admin("DELETE", f"resources/{(await system.status('VPC', 'shop'))['resourceID']}")
+    await annotate(system, "VPC", reconcile_at="now")
+    return "Subnet"
+
+
 async def key_is_another(system: System) -> str:
     """The key pair is deleted in the console, and the operator creates a new one."""
     await kinds.active(system, "CloudServer")
@@ -257,6 +268,7 @@ STANDING = [
         within=120.0,
         options=SOON,
     ),
+    Situation("A new resource is gone with its parent", "ResourceMissing", lost_with_parent, "VPC default/shop"),
     Situation("Somebody else is deleting it in the cloud", "BeingDeleted", in_state("Deleting"), options=SOON),
     Situation("The cloud reports that it is busy", "Updating", in_state("Updating"), options=SOON),
     Situation("The cloud reports an unknown state", "UnknownState", in_state("Odd"), "'Odd'", options=SOON),

@@ -81,7 +81,9 @@ def test_the_immutable_fields_have_a_rule_with_a_message(crd_of, kind):
         if name in references:
             end = "cannot be added" if CATALOG[kind].by_name[name].seed else "cannot be added or removed"
         assert rule["message"].startswith(f"{name} {end} once the resource exists")
-        assert "Do not use --force" in rule["message"]
+        assert ("Do not use --force" in rule["message"]) == (kind != "DBaaSGrant")
+        assert ("and its data" in rule["message"]) == (not CATALOG[kind].recreate)
+        assert ("create another" in rule["message"]) == (kind != "DBaaSGrant"), "two grants cannot have one user"
         assert rule["reason"] == "FieldValueForbidden"
 
 
@@ -112,6 +114,9 @@ def can_change_only_before_the_resource_exists(crd, kind, name):
         assert refusals(crd, old, with_field(old, name, another(crd, old, name))) == []
     old = thing(kind, resourceID="abc")
     assert refusals(crd, old, with_field(old, name, another(crd, old, name))) == [f".spec.{name}"]
+    for differing, refused in (([name], []), (["another"], [f".spec.{name}"])):
+        old = thing(kind, resourceID="abc", differingFields=differing)
+        assert refusals(crd, old, with_field(old, name, another(crd, old, name))) == refused
 
 
 def can_get_another_name(crd, kind, name):

@@ -5,7 +5,7 @@ from __future__ import annotations
 from collections.abc import Iterable, Iterator
 
 from hooks.aruba.engine.read.references import other_namespaces
-from hooks.aruba.engine.read.users import watched_users
+from hooks.aruba.engine.read.users import objecting_kinds, watched_users
 from hooks.aruba.model.annotations import OWNER_LABEL, user_label
 from hooks.aruba.model.catalog import Catalog
 from hooks.aruba.model.kind import Kind
@@ -42,6 +42,7 @@ def related(kind: Kind, catalog: Catalog, parent: Parent, requires_grants: bool 
             for (plural, namespace), names in sorted(referenced.items())
         ),
         *_user_rules(watched_users(kind, catalog), parent.metadata.uid),
+        *_user_rules(objecting_kinds(kind, catalog, parent.spec), parent.metadata.uid),
     ]
 
 

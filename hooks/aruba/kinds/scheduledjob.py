@@ -105,7 +105,7 @@ def plain(values: dict[str, Any]) -> dict[str, Any]:
 
 
 def server_has_no_power_state(spec: Mapping[str, Any]) -> str | None:
-    undone = "has spec.powerState, so the operator would undo each run of this job: remove that field there"
+    undone = "has spec.powerState, so the operator would undo each run of the job: remove that field from the server"
     return undone if spec.get("powerState") else None
 
 

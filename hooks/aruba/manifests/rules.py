@@ -2,9 +2,10 @@
 
 - The rules are at the root of the schema, because only there they can read `oldSelf.status`.
 - They apply only if `status.resourceID` is set, so that users can correct a value that the cloud refused.
+- They do not apply to a field in `status.differingFields`, so that the spec can follow a change in the cloud.
 - A reference may get another name, because its object may have been renamed. Only the engine can tell.
 - They check each step of a path with `has`. An error in a rule would also block writes of metadata and finalizers.
-- They do not iterate over lists. The lists have no maximum length, so the API server would estimate too high a cost.
+- They do not iterate over lists of the spec. Without a maximum length, the estimated cost would be too high.
 """
 
 from __future__ import annotations
@@ -65,30 +66,42 @@ def own_rules(kind: Kind) -> list[Rule]:
 
 
 def _rule(kind: Kind, freedom: Freedom, name: str) -> Rule | None:
-    field, free = kind.by_name[name], [kind.free_when[name]] if name in kind.free_when else []
+    field, free = kind.by_name[name], [*filter(None, [kind.free_when.get(name)]), _differs(kind.by_name[name])]
+    way_out = _next_step(kind, name)
     if freedom is Freedom.BOUND:
-        text = f"{name} cannot be changed once the resource exists. {_next_step(kind)}"
+        text = f"{name} cannot be changed once the resource exists. {way_out}"
         return _worded(_any(UNBORN, *_same(name), *free), text, f".spec.{name}")
     if freedom in (Freedom.RENAMES, Freedom.SEEDS) and field.optional and field.inherited is None:
-        text = f"{name} cannot be added{'' if free else ' or removed'} once the resource exists. {_next_step(kind)}"
+        text = f"{name} cannot be added{'' if field.seed else ' or removed'} once the resource exists. {way_out}"
         same = f"({_present('self', name)}) == ({_present('oldSelf', name)})"
         return _worded(_any(UNBORN, same, *free), text, f".spec.{name}")
     if freedom is Freedom.GROWS:
         way = "go up" if field.version else "grow" if field.default is not None else "be turned on or raised"
         keep = f"Set it to status.{name}, or else start anew. " if field.version else ""
         return _worded(
-            _any(UNBORN, *_grown(field), *_refused(kind, name)),
-            f"{name} can only {way} once the resource exists. {keep}{_next_step(kind)}",
+            _any(UNBORN, *_grown(field), *_refused(kind, name), *free),
+            f"{name} can only {way} once the resource exists. {keep}{way_out}",
             f".spec.{name}",
         )
     return None
 
 
-def _next_step(kind: Kind) -> str:
-    """kubectl, Flux and Argo CD offer to force a refused change, which deletes the object first."""
+def _differs(field: FieldSpec) -> str:
+    """Returns the condition that the cloud has another value for the field, or for the one that it supplies."""
+    name = field.supplies.field if field.supplies else field.name
+    return f"(has(oldSelf.status.differingFields) && '{name}' in oldSelf.status.differingFields)"
+
+
+def _next_step(kind: Kind, name: str) -> str:
+    """Returns the advice for a refused edit. kubectl, Flux and Argo CD offer to force it, which deletes the object."""
+    follow = "If the cloud has the new value already, wait until status.differingFields names the field. Otherwise"
+    by_name = kind.collection.by_name
+    if by_name and by_name.field != name and kind.recreate:  # a second one would have the same name in the cloud
+        return f"{follow} delete this {kind} and create it again. It holds no data, but has no effect in between"
+    last, data = ("delete this one", "") if kind.recreate else ("keep this one while you need it", " and its data")
     return (
-        f"Create another {kind} with a new name, and then delete this one. "
-        "Do not use --force: it deletes the cloud resource and its data, unless deletion-protection is set"
+        f"{follow} create another {kind} with a new name, and {last}. "
+        f"Do not use --force: it deletes the cloud resource{data}, unless deletion-protection is set"
     )
 
 

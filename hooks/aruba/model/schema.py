@@ -146,6 +146,8 @@ class CommonStatus(Schema):
     """Digest of the spec that the cloud resource last matched. If the spec is still the same, a difference is drift."""
     defaultedFields: list[str] | None = None
     """Fields of an adopted resource for which the spec only has the schema's default. The operator does not change them."""  # noqa: E501 - one text, shown whole by kubectl explain
+    differingFields: Annotated[list[Annotated[str, Field(max_length=64)]] | None, Field(max_length=64)] = None
+    """Fields for which the cloud keeps another value than the spec. You can edit them, also if they are fixed."""
     boundReferences: list[str] | None = None
     """For each reference that must keep its resource: the field, the object that it names, and that object's ID."""
     account: str | None = None

@@ -140,6 +140,8 @@ async def test_a_power_state_of_the_server_is_told_before_and_after_the_create()
         await system.until(lambda: up_to_date(system, JOB))
         await edit(system, "CloudServer", "powerState", "Off")
         await until_told(system, "would undo each run")
+        await system.until(lambda: up_to_date(system, "CloudServer"))
+        assert f"{JOB} default/{kinds.name(JOB)} is affected" in (await system.status("CloudServer", "shop"))["message"]
 
 
 async def test_another_namespace_needs_a_grant_to_switch_a_server() -> None:

@@ -189,6 +189,14 @@ spec:
                   type: array
                   items:
                     type: string
+                differingFields:
+                  description: Fields for which the cloud keeps another value than the spec. You can edit them, also if
+                    they are fixed.
+                  type: array
+                  maxItems: 64
+                  items:
+                    type: string
+                    maxLength: 64
                 boundReferences:
                   description: 'For each reference that must keep its resource: the field, the object that it names, and
                     that object''s ID.'
@@ -290,8 +298,10 @@ spec:
                 !has(oldSelf.status) || !has(oldSelf.status.resourceID) || oldSelf.status.resourceID == ''
                 || (has(self.spec) && has(self.spec.region) && has(oldSelf.spec) && has(oldSelf.spec.region) && self.spec.region == oldSelf.spec.region)
                 || (!(has(self.spec) && has(self.spec.region)) && !(has(oldSelf.spec) && has(oldSelf.spec.region)))
-              message: 'region cannot be changed once the resource exists. Create another Backup with a new name, and then
-                delete this one. Do not use --force: it deletes the cloud resource and its data, unless deletion-protection
+                || (has(oldSelf.status.differingFields) && 'region' in oldSelf.status.differingFields)
+              message: 'region cannot be changed once the resource exists. If the cloud has the new value already, wait
+                until status.differingFields names the field. Otherwise create another Backup with a new name, and keep
+                this one while you need it. Do not use --force: it deletes the cloud resource and its data, unless deletion-protection
                 is set'
               reason: FieldValueForbidden
               fieldPath: .spec.region
@@ -299,8 +309,10 @@ spec:
                 !has(oldSelf.status) || !has(oldSelf.status.resourceID) || oldSelf.status.resourceID == ''
                 || (has(self.spec) && has(self.spec.type) && has(oldSelf.spec) && has(oldSelf.spec.type) && self.spec.type == oldSelf.spec.type)
                 || (!(has(self.spec) && has(self.spec.type)) && !(has(oldSelf.spec) && has(oldSelf.spec.type)))
-              message: 'type cannot be changed once the resource exists. Create another Backup with a new name, and then
-                delete this one. Do not use --force: it deletes the cloud resource and its data, unless deletion-protection
+                || (has(oldSelf.status.differingFields) && 'type' in oldSelf.status.differingFields)
+              message: 'type cannot be changed once the resource exists. If the cloud has the new value already, wait until
+                status.differingFields names the field. Otherwise create another Backup with a new name, and keep this one
+                while you need it. Do not use --force: it deletes the cloud resource and its data, unless deletion-protection
                 is set'
               reason: FieldValueForbidden
               fieldPath: .spec.type
@@ -308,8 +320,10 @@ spec:
                 !has(oldSelf.status) || !has(oldSelf.status.resourceID) || oldSelf.status.resourceID == ''
                 || (has(self.spec) && has(self.spec.retentionDays) && has(oldSelf.spec) && has(oldSelf.spec.retentionDays) && self.spec.retentionDays == oldSelf.spec.retentionDays)
                 || (!(has(self.spec) && has(self.spec.retentionDays)) && !(has(oldSelf.spec) && has(oldSelf.spec.retentionDays)))
-              message: 'retentionDays cannot be changed once the resource exists. Create another Backup with a new name,
-                and then delete this one. Do not use --force: it deletes the cloud resource and its data, unless deletion-protection
-                is set'
+                || (has(oldSelf.status.differingFields) && 'retentionDays' in oldSelf.status.differingFields)
+              message: 'retentionDays cannot be changed once the resource exists. If the cloud has the new value already,
+                wait until status.differingFields names the field. Otherwise create another Backup with a new name, and
+                keep this one while you need it. Do not use --force: it deletes the cloud resource and its data, unless
+                deletion-protection is set'
               reason: FieldValueForbidden
               fieldPath: .spec.retentionDays

@@ -221,6 +221,14 @@ spec:
                   type: array
                   items:
                     type: string
+                differingFields:
+                  description: Fields for which the cloud keeps another value than the spec. You can edit them, also if
+                    they are fixed.
+                  type: array
+                  maxItems: 64
+                  items:
+                    type: string
+                    maxLength: 64
                 boundReferences:
                   description: 'For each reference that must keep its resource: the field, the object that it names, and
                     that object''s ID.'
@@ -309,17 +317,21 @@ spec:
                 !has(oldSelf.status) || !has(oldSelf.status.resourceID) || oldSelf.status.resourceID == ''
                 || (has(self.spec) && has(self.spec.region) && has(oldSelf.spec) && has(oldSelf.spec.region) && self.spec.region == oldSelf.spec.region)
                 || (!(has(self.spec) && has(self.spec.region)) && !(has(oldSelf.spec) && has(oldSelf.spec.region)))
-              message: 'region cannot be changed once the resource exists. Create another BlockStorage with a new name,
-                and then delete this one. Do not use --force: it deletes the cloud resource and its data, unless deletion-protection
-                is set'
+                || (has(oldSelf.status.differingFields) && 'region' in oldSelf.status.differingFields)
+              message: 'region cannot be changed once the resource exists. If the cloud has the new value already, wait
+                until status.differingFields names the field. Otherwise create another BlockStorage with a new name, and
+                keep this one while you need it. Do not use --force: it deletes the cloud resource and its data, unless
+                deletion-protection is set'
               reason: FieldValueForbidden
               fieldPath: .spec.region
             - rule: |-
                 !has(oldSelf.status) || !has(oldSelf.status.resourceID) || oldSelf.status.resourceID == ''
                 || (has(self.spec) && has(self.spec.zone) && has(oldSelf.spec) && has(oldSelf.spec.zone) && self.spec.zone == oldSelf.spec.zone)
                 || (!(has(self.spec) && has(self.spec.zone)) && !(has(oldSelf.spec) && has(oldSelf.spec.zone)))
-              message: 'zone cannot be changed once the resource exists. Create another BlockStorage with a new name, and
-                then delete this one. Do not use --force: it deletes the cloud resource and its data, unless deletion-protection
+                || (has(oldSelf.status.differingFields) && 'zone' in oldSelf.status.differingFields)
+              message: 'zone cannot be changed once the resource exists. If the cloud has the new value already, wait until
+                status.differingFields names the field. Otherwise create another BlockStorage with a new name, and keep
+                this one while you need it. Do not use --force: it deletes the cloud resource and its data, unless deletion-protection
                 is set'
               reason: FieldValueForbidden
               fieldPath: .spec.zone
@@ -328,8 +340,10 @@ spec:
                 || !(has(oldSelf.spec) && has(oldSelf.spec.sizeGB))
                 || (has(self.spec) && has(self.spec.sizeGB) && self.spec.sizeGB >= oldSelf.spec.sizeGB)
                 || (has(self.spec) && has(self.spec.sizeGB) && has(oldSelf.status.sizeGB) && self.spec.sizeGB >= oldSelf.status.sizeGB)
-              message: 'sizeGB can only grow once the resource exists. Create another BlockStorage with a new name, and
-                then delete this one. Do not use --force: it deletes the cloud resource and its data, unless deletion-protection
+                || (has(oldSelf.status.differingFields) && 'sizeGB' in oldSelf.status.differingFields)
+              message: 'sizeGB can only grow once the resource exists. If the cloud has the new value already, wait until
+                status.differingFields names the field. Otherwise create another BlockStorage with a new name, and keep
+                this one while you need it. Do not use --force: it deletes the cloud resource and its data, unless deletion-protection
                 is set'
               reason: FieldValueForbidden
               fieldPath: .spec.sizeGB
@@ -337,8 +351,10 @@ spec:
                 !has(oldSelf.status) || !has(oldSelf.status.resourceID) || oldSelf.status.resourceID == ''
                 || (has(self.spec) && has(self.spec.type) && has(oldSelf.spec) && has(oldSelf.spec.type) && self.spec.type == oldSelf.spec.type)
                 || (!(has(self.spec) && has(self.spec.type)) && !(has(oldSelf.spec) && has(oldSelf.spec.type)))
-              message: 'type cannot be changed once the resource exists. Create another BlockStorage with a new name, and
-                then delete this one. Do not use --force: it deletes the cloud resource and its data, unless deletion-protection
+                || (has(oldSelf.status.differingFields) && 'type' in oldSelf.status.differingFields)
+              message: 'type cannot be changed once the resource exists. If the cloud has the new value already, wait until
+                status.differingFields names the field. Otherwise create another BlockStorage with a new name, and keep
+                this one while you need it. Do not use --force: it deletes the cloud resource and its data, unless deletion-protection
                 is set'
               reason: FieldValueForbidden
               fieldPath: .spec.type
@@ -346,17 +362,21 @@ spec:
                 !has(oldSelf.status) || !has(oldSelf.status.resourceID) || oldSelf.status.resourceID == ''
                 || (has(self.spec) && has(self.spec.bootable) && has(oldSelf.spec) && has(oldSelf.spec.bootable) && self.spec.bootable == oldSelf.spec.bootable)
                 || (!(has(self.spec) && has(self.spec.bootable)) && !(has(oldSelf.spec) && has(oldSelf.spec.bootable)))
-              message: 'bootable cannot be changed once the resource exists. Create another BlockStorage with a new name,
-                and then delete this one. Do not use --force: it deletes the cloud resource and its data, unless deletion-protection
-                is set'
+                || (has(oldSelf.status.differingFields) && 'bootable' in oldSelf.status.differingFields)
+              message: 'bootable cannot be changed once the resource exists. If the cloud has the new value already, wait
+                until status.differingFields names the field. Otherwise create another BlockStorage with a new name, and
+                keep this one while you need it. Do not use --force: it deletes the cloud resource and its data, unless
+                deletion-protection is set'
               reason: FieldValueForbidden
               fieldPath: .spec.bootable
             - rule: |-
                 !has(oldSelf.status) || !has(oldSelf.status.resourceID) || oldSelf.status.resourceID == ''
                 || (has(self.spec) && has(self.spec.image) && has(oldSelf.spec) && has(oldSelf.spec.image) && self.spec.image == oldSelf.spec.image)
                 || (!(has(self.spec) && has(self.spec.image)) && !(has(oldSelf.spec) && has(oldSelf.spec.image)))
-              message: 'image cannot be changed once the resource exists. Create another BlockStorage with a new name, and
-                then delete this one. Do not use --force: it deletes the cloud resource and its data, unless deletion-protection
+                || (has(oldSelf.status.differingFields) && 'image' in oldSelf.status.differingFields)
+              message: 'image cannot be changed once the resource exists. If the cloud has the new value already, wait until
+                status.differingFields names the field. Otherwise create another BlockStorage with a new name, and keep
+                this one while you need it. Do not use --force: it deletes the cloud resource and its data, unless deletion-protection
                 is set'
               reason: FieldValueForbidden
               fieldPath: .spec.image
@@ -364,17 +384,21 @@ spec:
                 !has(oldSelf.status) || !has(oldSelf.status.resourceID) || oldSelf.status.resourceID == ''
                 || (has(self.spec) && has(self.spec.snapshotReference)) == (has(oldSelf.spec) && has(oldSelf.spec.snapshotReference))
                 || !has(self.spec.snapshotReference)
-              message: 'snapshotReference cannot be added once the resource exists. Create another BlockStorage with a new
-                name, and then delete this one. Do not use --force: it deletes the cloud resource and its data, unless deletion-protection
-                is set'
+                || (has(oldSelf.status.differingFields) && 'snapshotReference' in oldSelf.status.differingFields)
+              message: 'snapshotReference cannot be added once the resource exists. If the cloud has the new value already,
+                wait until status.differingFields names the field. Otherwise create another BlockStorage with a new name,
+                and keep this one while you need it. Do not use --force: it deletes the cloud resource and its data, unless
+                deletion-protection is set'
               reason: FieldValueForbidden
               fieldPath: .spec.snapshotReference
             - rule: |-
                 !has(oldSelf.status) || !has(oldSelf.status.resourceID) || oldSelf.status.resourceID == ''
                 || (has(self.spec) && has(self.spec.backupReference)) == (has(oldSelf.spec) && has(oldSelf.spec.backupReference))
                 || !has(self.spec.backupReference)
-              message: 'backupReference cannot be added once the resource exists. Create another BlockStorage with a new
-                name, and then delete this one. Do not use --force: it deletes the cloud resource and its data, unless deletion-protection
-                is set'
+                || (has(oldSelf.status.differingFields) && 'backupReference' in oldSelf.status.differingFields)
+              message: 'backupReference cannot be added once the resource exists. If the cloud has the new value already,
+                wait until status.differingFields names the field. Otherwise create another BlockStorage with a new name,
+                and keep this one while you need it. Do not use --force: it deletes the cloud resource and its data, unless
+                deletion-protection is set'
               reason: FieldValueForbidden
               fieldPath: .spec.backupReference

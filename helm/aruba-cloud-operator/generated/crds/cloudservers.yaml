@@ -309,6 +309,14 @@ spec:
                   type: array
                   items:
                     type: string
+                differingFields:
+                  description: Fields for which the cloud keeps another value than the spec. You can edit them, also if
+                    they are fixed.
+                  type: array
+                  maxItems: 64
+                  items:
+                    type: string
+                    maxLength: 64
                 boundReferences:
                   description: 'For each reference that must keep its resource: the field, the object that it names, and
                     that object''s ID.'
@@ -439,8 +447,10 @@ spec:
                 !has(oldSelf.status) || !has(oldSelf.status.resourceID) || oldSelf.status.resourceID == ''
                 || (has(self.spec) && has(self.spec.tags) && has(oldSelf.spec) && has(oldSelf.spec.tags) && self.spec.tags == oldSelf.spec.tags)
                 || (!(has(self.spec) && has(self.spec.tags)) && !(has(oldSelf.spec) && has(oldSelf.spec.tags)))
-              message: 'tags cannot be changed once the resource exists. Create another CloudServer with a new name, and
-                then delete this one. Do not use --force: it deletes the cloud resource and its data, unless deletion-protection
+                || (has(oldSelf.status.differingFields) && 'tags' in oldSelf.status.differingFields)
+              message: 'tags cannot be changed once the resource exists. If the cloud has the new value already, wait until
+                status.differingFields names the field. Otherwise create another CloudServer with a new name, and keep this
+                one while you need it. Do not use --force: it deletes the cloud resource and its data, unless deletion-protection
                 is set'
               reason: FieldValueForbidden
               fieldPath: .spec.tags
@@ -448,17 +458,21 @@ spec:
                 !has(oldSelf.status) || !has(oldSelf.status.resourceID) || oldSelf.status.resourceID == ''
                 || (has(self.spec) && has(self.spec.region) && has(oldSelf.spec) && has(oldSelf.spec.region) && self.spec.region == oldSelf.spec.region)
                 || (!(has(self.spec) && has(self.spec.region)) && !(has(oldSelf.spec) && has(oldSelf.spec.region)))
-              message: 'region cannot be changed once the resource exists. Create another CloudServer with a new name, and
-                then delete this one. Do not use --force: it deletes the cloud resource and its data, unless deletion-protection
-                is set'
+                || (has(oldSelf.status.differingFields) && 'region' in oldSelf.status.differingFields)
+              message: 'region cannot be changed once the resource exists. If the cloud has the new value already, wait
+                until status.differingFields names the field. Otherwise create another CloudServer with a new name, and
+                keep this one while you need it. Do not use --force: it deletes the cloud resource and its data, unless
+                deletion-protection is set'
               reason: FieldValueForbidden
               fieldPath: .spec.region
             - rule: |-
                 !has(oldSelf.status) || !has(oldSelf.status.resourceID) || oldSelf.status.resourceID == ''
                 || (has(self.spec) && has(self.spec.zone) && has(oldSelf.spec) && has(oldSelf.spec.zone) && self.spec.zone == oldSelf.spec.zone)
                 || (!(has(self.spec) && has(self.spec.zone)) && !(has(oldSelf.spec) && has(oldSelf.spec.zone)))
-              message: 'zone cannot be changed once the resource exists. Create another CloudServer with a new name, and
-                then delete this one. Do not use --force: it deletes the cloud resource and its data, unless deletion-protection
+                || (has(oldSelf.status.differingFields) && 'zone' in oldSelf.status.differingFields)
+              message: 'zone cannot be changed once the resource exists. If the cloud has the new value already, wait until
+                status.differingFields names the field. Otherwise create another CloudServer with a new name, and keep this
+                one while you need it. Do not use --force: it deletes the cloud resource and its data, unless deletion-protection
                 is set'
               reason: FieldValueForbidden
               fieldPath: .spec.zone
@@ -466,34 +480,42 @@ spec:
                 !has(oldSelf.status) || !has(oldSelf.status.resourceID) || oldSelf.status.resourceID == ''
                 || (has(self.spec) && has(self.spec.flavorName) && has(oldSelf.spec) && has(oldSelf.spec.flavorName) && self.spec.flavorName == oldSelf.spec.flavorName)
                 || (!(has(self.spec) && has(self.spec.flavorName)) && !(has(oldSelf.spec) && has(oldSelf.spec.flavorName)))
-              message: 'flavorName cannot be changed once the resource exists. Create another CloudServer with a new name,
-                and then delete this one. Do not use --force: it deletes the cloud resource and its data, unless deletion-protection
-                is set'
+                || (has(oldSelf.status.differingFields) && 'flavorName' in oldSelf.status.differingFields)
+              message: 'flavorName cannot be changed once the resource exists. If the cloud has the new value already, wait
+                until status.differingFields names the field. Otherwise create another CloudServer with a new name, and
+                keep this one while you need it. Do not use --force: it deletes the cloud resource and its data, unless
+                deletion-protection is set'
               reason: FieldValueForbidden
               fieldPath: .spec.flavorName
             - rule: |-
                 !has(oldSelf.status) || !has(oldSelf.status.resourceID) || oldSelf.status.resourceID == ''
                 || (has(self.spec) && has(self.spec.keyPairReference)) == (has(oldSelf.spec) && has(oldSelf.spec.keyPairReference))
-              message: 'keyPairReference cannot be added or removed once the resource exists. Create another CloudServer
-                with a new name, and then delete this one. Do not use --force: it deletes the cloud resource and its data,
-                unless deletion-protection is set'
+                || (has(oldSelf.status.differingFields) && 'keyPairReference' in oldSelf.status.differingFields)
+              message: 'keyPairReference cannot be added or removed once the resource exists. If the cloud has the new value
+                already, wait until status.differingFields names the field. Otherwise create another CloudServer with a
+                new name, and keep this one while you need it. Do not use --force: it deletes the cloud resource and its
+                data, unless deletion-protection is set'
               reason: FieldValueForbidden
               fieldPath: .spec.keyPairReference
             - rule: |-
                 !has(oldSelf.status) || !has(oldSelf.status.resourceID) || oldSelf.status.resourceID == ''
                 || (has(self.spec) && has(self.spec.userData) && has(oldSelf.spec) && has(oldSelf.spec.userData) && self.spec.userData == oldSelf.spec.userData)
                 || (!(has(self.spec) && has(self.spec.userData)) && !(has(oldSelf.spec) && has(oldSelf.spec.userData)))
-              message: 'userData cannot be changed once the resource exists. Create another CloudServer with a new name,
-                and then delete this one. Do not use --force: it deletes the cloud resource and its data, unless deletion-protection
-                is set'
+                || (has(oldSelf.status.differingFields) && 'userData' in oldSelf.status.differingFields)
+              message: 'userData cannot be changed once the resource exists. If the cloud has the new value already, wait
+                until status.differingFields names the field. Otherwise create another CloudServer with a new name, and
+                keep this one while you need it. Do not use --force: it deletes the cloud resource and its data, unless
+                deletion-protection is set'
               reason: FieldValueForbidden
               fieldPath: .spec.userData
             - rule: |-
                 !has(oldSelf.status) || !has(oldSelf.status.resourceID) || oldSelf.status.resourceID == ''
                 || (has(self.spec) && has(self.spec.userDataFrom) && has(self.spec.userDataFrom.secretKeyRef) && has(oldSelf.spec) && has(oldSelf.spec.userDataFrom) && has(oldSelf.spec.userDataFrom.secretKeyRef) && self.spec.userDataFrom.secretKeyRef == oldSelf.spec.userDataFrom.secretKeyRef)
                 || (!(has(self.spec) && has(self.spec.userDataFrom) && has(self.spec.userDataFrom.secretKeyRef)) && !(has(oldSelf.spec) && has(oldSelf.spec.userDataFrom) && has(oldSelf.spec.userDataFrom.secretKeyRef)))
-              message: 'userDataFrom.secretKeyRef cannot be changed once the resource exists. Create another CloudServer
-                with a new name, and then delete this one. Do not use --force: it deletes the cloud resource and its data,
-                unless deletion-protection is set'
+                || (has(oldSelf.status.differingFields) && 'userDataFrom.secretKeyRef' in oldSelf.status.differingFields)
+              message: 'userDataFrom.secretKeyRef cannot be changed once the resource exists. If the cloud has the new value
+                already, wait until status.differingFields names the field. Otherwise create another CloudServer with a
+                new name, and keep this one while you need it. Do not use --force: it deletes the cloud resource and its
+                data, unless deletion-protection is set'
               reason: FieldValueForbidden
               fieldPath: .spec.userDataFrom.secretKeyRef

@@ -248,6 +248,14 @@ spec:
                   type: array
                   items:
                     type: string
+                differingFields:
+                  description: Fields for which the cloud keeps another value than the spec. You can edit them, also if
+                    they are fixed.
+                  type: array
+                  maxItems: 64
+                  items:
+                    type: string
+                    maxLength: 64
                 boundReferences:
                   description: 'For each reference that must keep its resource: the field, the object that it names, and
                     that object''s ID.'
@@ -362,26 +370,32 @@ spec:
                 !has(oldSelf.status) || !has(oldSelf.status.resourceID) || oldSelf.status.resourceID == ''
                 || (has(self.spec) && has(self.spec.region) && has(oldSelf.spec) && has(oldSelf.spec.region) && self.spec.region == oldSelf.spec.region)
                 || (!(has(self.spec) && has(self.spec.region)) && !(has(oldSelf.spec) && has(oldSelf.spec.region)))
-              message: 'region cannot be changed once the resource exists. Create another ContainerRegistry with a new name,
-                and then delete this one. Do not use --force: it deletes the cloud resource and its data, unless deletion-protection
-                is set'
+                || (has(oldSelf.status.differingFields) && 'region' in oldSelf.status.differingFields)
+              message: 'region cannot be changed once the resource exists. If the cloud has the new value already, wait
+                until status.differingFields names the field. Otherwise create another ContainerRegistry with a new name,
+                and keep this one while you need it. Do not use --force: it deletes the cloud resource and its data, unless
+                deletion-protection is set'
               reason: FieldValueForbidden
               fieldPath: .spec.region
             - rule: |-
                 !has(oldSelf.status) || !has(oldSelf.status.resourceID) || oldSelf.status.resourceID == ''
                 || (has(self.spec) && has(self.spec.size) && has(oldSelf.spec) && has(oldSelf.spec.size) && self.spec.size == oldSelf.spec.size)
                 || (!(has(self.spec) && has(self.spec.size)) && !(has(oldSelf.spec) && has(oldSelf.spec.size)))
-              message: 'size cannot be changed once the resource exists. Create another ContainerRegistry with a new name,
-                and then delete this one. Do not use --force: it deletes the cloud resource and its data, unless deletion-protection
-                is set'
+                || (has(oldSelf.status.differingFields) && 'size' in oldSelf.status.differingFields)
+              message: 'size cannot be changed once the resource exists. If the cloud has the new value already, wait until
+                status.differingFields names the field. Otherwise create another ContainerRegistry with a new name, and
+                keep this one while you need it. Do not use --force: it deletes the cloud resource and its data, unless
+                deletion-protection is set'
               reason: FieldValueForbidden
               fieldPath: .spec.size
             - rule: |-
                 !has(oldSelf.status) || !has(oldSelf.status.resourceID) || oldSelf.status.resourceID == ''
                 || (has(self.spec) && has(self.spec.adminUsername) && has(oldSelf.spec) && has(oldSelf.spec.adminUsername) && self.spec.adminUsername == oldSelf.spec.adminUsername)
                 || (!(has(self.spec) && has(self.spec.adminUsername)) && !(has(oldSelf.spec) && has(oldSelf.spec.adminUsername)))
-              message: 'adminUsername cannot be changed once the resource exists. Create another ContainerRegistry with
-                a new name, and then delete this one. Do not use --force: it deletes the cloud resource and its data, unless
-                deletion-protection is set'
+                || (has(oldSelf.status.differingFields) && 'adminUsername' in oldSelf.status.differingFields)
+              message: 'adminUsername cannot be changed once the resource exists. If the cloud has the new value already,
+                wait until status.differingFields names the field. Otherwise create another ContainerRegistry with a new
+                name, and keep this one while you need it. Do not use --force: it deletes the cloud resource and its data,
+                unless deletion-protection is set'
               reason: FieldValueForbidden
               fieldPath: .spec.adminUsername

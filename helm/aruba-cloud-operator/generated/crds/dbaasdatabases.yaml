@@ -169,6 +169,14 @@ spec:
                   type: array
                   items:
                     type: string
+                differingFields:
+                  description: Fields for which the cloud keeps another value than the spec. You can edit them, also if
+                    they are fixed.
+                  type: array
+                  maxItems: 64
+                  items:
+                    type: string
+                    maxLength: 64
                 boundReferences:
                   description: 'For each reference that must keep its resource: the field, the object that it names, and
                     that object''s ID.'
@@ -264,8 +272,10 @@ spec:
                 !has(oldSelf.status) || !has(oldSelf.status.resourceID) || oldSelf.status.resourceID == ''
                 || (has(self.spec) && has(self.spec.name) && has(oldSelf.spec) && has(oldSelf.spec.name) && self.spec.name == oldSelf.spec.name)
                 || (!(has(self.spec) && has(self.spec.name)) && !(has(oldSelf.spec) && has(oldSelf.spec.name)))
-              message: 'name cannot be changed once the resource exists. Create another DBaaSDatabase with a new name, and
-                then delete this one. Do not use --force: it deletes the cloud resource and its data, unless deletion-protection
+                || (has(oldSelf.status.differingFields) && 'name' in oldSelf.status.differingFields)
+              message: 'name cannot be changed once the resource exists. If the cloud has the new value already, wait until
+                status.differingFields names the field. Otherwise create another DBaaSDatabase with a new name, and keep
+                this one while you need it. Do not use --force: it deletes the cloud resource and its data, unless deletion-protection
                 is set'
               reason: FieldValueForbidden
               fieldPath: .spec.name

@@ -268,6 +268,14 @@ spec:
                   type: array
                   items:
                     type: string
+                differingFields:
+                  description: Fields for which the cloud keeps another value than the spec. You can edit them, also if
+                    they are fixed.
+                  type: array
+                  maxItems: 64
+                  items:
+                    type: string
+                    maxLength: 64
                 boundReferences:
                   description: 'For each reference that must keep its resource: the field, the object that it names, and
                     that object''s ID.'
@@ -383,8 +391,10 @@ spec:
                 !has(oldSelf.status) || !has(oldSelf.status.resourceID) || oldSelf.status.resourceID == ''
                 || (has(self.spec) && has(self.spec.region) && has(oldSelf.spec) && has(oldSelf.spec.region) && self.spec.region == oldSelf.spec.region)
                 || (!(has(self.spec) && has(self.spec.region)) && !(has(oldSelf.spec) && has(oldSelf.spec.region)))
-              message: 'region cannot be changed once the resource exists. Create another DBaaS with a new name, and then
-                delete this one. Do not use --force: it deletes the cloud resource and its data, unless deletion-protection
+                || (has(oldSelf.status.differingFields) && 'region' in oldSelf.status.differingFields)
+              message: 'region cannot be changed once the resource exists. If the cloud has the new value already, wait
+                until status.differingFields names the field. Otherwise create another DBaaS with a new name, and keep this
+                one while you need it. Do not use --force: it deletes the cloud resource and its data, unless deletion-protection
                 is set'
               reason: FieldValueForbidden
               fieldPath: .spec.region
@@ -392,8 +402,10 @@ spec:
                 !has(oldSelf.status) || !has(oldSelf.status.resourceID) || oldSelf.status.resourceID == ''
                 || (has(self.spec) && has(self.spec.engine) && has(oldSelf.spec) && has(oldSelf.spec.engine) && self.spec.engine == oldSelf.spec.engine)
                 || (!(has(self.spec) && has(self.spec.engine)) && !(has(oldSelf.spec) && has(oldSelf.spec.engine)))
-              message: 'engine cannot be changed once the resource exists. Create another DBaaS with a new name, and then
-                delete this one. Do not use --force: it deletes the cloud resource and its data, unless deletion-protection
+                || (has(oldSelf.status.differingFields) && 'engine' in oldSelf.status.differingFields)
+              message: 'engine cannot be changed once the resource exists. If the cloud has the new value already, wait
+                until status.differingFields names the field. Otherwise create another DBaaS with a new name, and keep this
+                one while you need it. Do not use --force: it deletes the cloud resource and its data, unless deletion-protection
                 is set'
               reason: FieldValueForbidden
               fieldPath: .spec.engine
@@ -401,8 +413,10 @@ spec:
                 !has(oldSelf.status) || !has(oldSelf.status.resourceID) || oldSelf.status.resourceID == ''
                 || (has(self.spec) && has(self.spec.flavorName) && has(oldSelf.spec) && has(oldSelf.spec.flavorName) && self.spec.flavorName == oldSelf.spec.flavorName)
                 || (!(has(self.spec) && has(self.spec.flavorName)) && !(has(oldSelf.spec) && has(oldSelf.spec.flavorName)))
-              message: 'flavorName cannot be changed once the resource exists. Create another DBaaS with a new name, and
-                then delete this one. Do not use --force: it deletes the cloud resource and its data, unless deletion-protection
+                || (has(oldSelf.status.differingFields) && 'flavorName' in oldSelf.status.differingFields)
+              message: 'flavorName cannot be changed once the resource exists. If the cloud has the new value already, wait
+                until status.differingFields names the field. Otherwise create another DBaaS with a new name, and keep this
+                one while you need it. Do not use --force: it deletes the cloud resource and its data, unless deletion-protection
                 is set'
               reason: FieldValueForbidden
               fieldPath: .spec.flavorName
@@ -410,8 +424,10 @@ spec:
                 !has(oldSelf.status) || !has(oldSelf.status.resourceID) || oldSelf.status.resourceID == ''
                 || (has(self.spec) && has(self.spec.zone) && has(oldSelf.spec) && has(oldSelf.spec.zone) && self.spec.zone == oldSelf.spec.zone)
                 || (!(has(self.spec) && has(self.spec.zone)) && !(has(oldSelf.spec) && has(oldSelf.spec.zone)))
-              message: 'zone cannot be changed once the resource exists. Create another DBaaS with a new name, and then
-                delete this one. Do not use --force: it deletes the cloud resource and its data, unless deletion-protection
+                || (has(oldSelf.status.differingFields) && 'zone' in oldSelf.status.differingFields)
+              message: 'zone cannot be changed once the resource exists. If the cloud has the new value already, wait until
+                status.differingFields names the field. Otherwise create another DBaaS with a new name, and keep this one
+                while you need it. Do not use --force: it deletes the cloud resource and its data, unless deletion-protection
                 is set'
               reason: FieldValueForbidden
               fieldPath: .spec.zone
@@ -420,25 +436,31 @@ spec:
                 || !(has(oldSelf.spec) && has(oldSelf.spec.sizeGB))
                 || (has(self.spec) && has(self.spec.sizeGB) && self.spec.sizeGB >= oldSelf.spec.sizeGB)
                 || (has(self.spec) && has(self.spec.sizeGB) && has(oldSelf.status.sizeGB) && self.spec.sizeGB >= oldSelf.status.sizeGB)
-              message: 'sizeGB can only grow once the resource exists. Create another DBaaS with a new name, and then delete
-                this one. Do not use --force: it deletes the cloud resource and its data, unless deletion-protection is
-                set'
+                || (has(oldSelf.status.differingFields) && 'sizeGB' in oldSelf.status.differingFields)
+              message: 'sizeGB can only grow once the resource exists. If the cloud has the new value already, wait until
+                status.differingFields names the field. Otherwise create another DBaaS with a new name, and keep this one
+                while you need it. Do not use --force: it deletes the cloud resource and its data, unless deletion-protection
+                is set'
               reason: FieldValueForbidden
               fieldPath: .spec.sizeGB
             - rule: |-
                 !has(oldSelf.status) || !has(oldSelf.status.resourceID) || oldSelf.status.resourceID == ''
                 || (has(self.spec) && has(self.spec.billingPeriod) && has(oldSelf.spec) && has(oldSelf.spec.billingPeriod) && self.spec.billingPeriod == oldSelf.spec.billingPeriod)
                 || (!(has(self.spec) && has(self.spec.billingPeriod)) && !(has(oldSelf.spec) && has(oldSelf.spec.billingPeriod)))
-              message: 'billingPeriod cannot be changed once the resource exists. Create another DBaaS with a new name,
-                and then delete this one. Do not use --force: it deletes the cloud resource and its data, unless deletion-protection
+                || (has(oldSelf.status.differingFields) && 'billingPeriod' in oldSelf.status.differingFields)
+              message: 'billingPeriod cannot be changed once the resource exists. If the cloud has the new value already,
+                wait until status.differingFields names the field. Otherwise create another DBaaS with a new name, and keep
+                this one while you need it. Do not use --force: it deletes the cloud resource and its data, unless deletion-protection
                 is set'
               reason: FieldValueForbidden
               fieldPath: .spec.billingPeriod
             - rule: |-
                 !has(oldSelf.status) || !has(oldSelf.status.resourceID) || oldSelf.status.resourceID == ''
                 || (has(self.spec) && has(self.spec.elasticIPReference)) == (has(oldSelf.spec) && has(oldSelf.spec.elasticIPReference))
-              message: 'elasticIPReference cannot be added or removed once the resource exists. Create another DBaaS with
-                a new name, and then delete this one. Do not use --force: it deletes the cloud resource and its data, unless
-                deletion-protection is set'
+                || (has(oldSelf.status.differingFields) && 'elasticIPReference' in oldSelf.status.differingFields)
+              message: 'elasticIPReference cannot be added or removed once the resource exists. If the cloud has the new
+                value already, wait until status.differingFields names the field. Otherwise create another DBaaS with a
+                new name, and keep this one while you need it. Do not use --force: it deletes the cloud resource and its
+                data, unless deletion-protection is set'
               reason: FieldValueForbidden
               fieldPath: .spec.elasticIPReference

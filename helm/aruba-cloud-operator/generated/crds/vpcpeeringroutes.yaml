@@ -237,6 +237,14 @@ spec:
                   type: array
                   items:
                     type: string
+                differingFields:
+                  description: Fields for which the cloud keeps another value than the spec. You can edit them, also if
+                    they are fixed.
+                  type: array
+                  maxItems: 64
+                  items:
+                    type: string
+                    maxLength: 64
                 boundReferences:
                   description: 'For each reference that must keep its resource: the field, the object that it names, and
                     that object''s ID.'
@@ -359,51 +367,59 @@ spec:
                 !has(oldSelf.status) || !has(oldSelf.status.resourceID) || oldSelf.status.resourceID == ''
                 || (has(self.spec) && has(self.spec.region) && has(oldSelf.spec) && has(oldSelf.spec.region) && self.spec.region == oldSelf.spec.region)
                 || (!(has(self.spec) && has(self.spec.region)) && !(has(oldSelf.spec) && has(oldSelf.spec.region)))
-              message: 'region cannot be changed once the resource exists. Create another VPCPeeringRoute with a new name,
-                and then delete this one. Do not use --force: it deletes the cloud resource and its data, unless deletion-protection
-                is set'
+                || (has(oldSelf.status.differingFields) && 'region' in oldSelf.status.differingFields)
+              message: 'region cannot be changed once the resource exists. If the cloud has the new value already, wait
+                until status.differingFields names the field. Otherwise create another VPCPeeringRoute with a new name,
+                and delete this one. Do not use --force: it deletes the cloud resource, unless deletion-protection is set'
               reason: FieldValueForbidden
               fieldPath: .spec.region
             - rule: |-
                 !has(oldSelf.status) || !has(oldSelf.status.resourceID) || oldSelf.status.resourceID == ''
                 || (has(self.spec) && has(self.spec.localSubnetReference)) == (has(oldSelf.spec) && has(oldSelf.spec.localSubnetReference))
-              message: 'localSubnetReference cannot be added or removed once the resource exists. Create another VPCPeeringRoute
-                with a new name, and then delete this one. Do not use --force: it deletes the cloud resource and its data,
-                unless deletion-protection is set'
+                || (has(oldSelf.status.differingFields) && 'localCIDR' in oldSelf.status.differingFields)
+              message: 'localSubnetReference cannot be added or removed once the resource exists. If the cloud has the new
+                value already, wait until status.differingFields names the field. Otherwise create another VPCPeeringRoute
+                with a new name, and delete this one. Do not use --force: it deletes the cloud resource, unless deletion-protection
+                is set'
               reason: FieldValueForbidden
               fieldPath: .spec.localSubnetReference
             - rule: |-
                 !has(oldSelf.status) || !has(oldSelf.status.resourceID) || oldSelf.status.resourceID == ''
                 || (has(self.spec) && has(self.spec.remoteSubnetReference)) == (has(oldSelf.spec) && has(oldSelf.spec.remoteSubnetReference))
-              message: 'remoteSubnetReference cannot be added or removed once the resource exists. Create another VPCPeeringRoute
-                with a new name, and then delete this one. Do not use --force: it deletes the cloud resource and its data,
-                unless deletion-protection is set'
+                || (has(oldSelf.status.differingFields) && 'remoteCIDR' in oldSelf.status.differingFields)
+              message: 'remoteSubnetReference cannot be added or removed once the resource exists. If the cloud has the
+                new value already, wait until status.differingFields names the field. Otherwise create another VPCPeeringRoute
+                with a new name, and delete this one. Do not use --force: it deletes the cloud resource, unless deletion-protection
+                is set'
               reason: FieldValueForbidden
               fieldPath: .spec.remoteSubnetReference
             - rule: |-
                 !has(oldSelf.status) || !has(oldSelf.status.resourceID) || oldSelf.status.resourceID == ''
                 || (has(self.spec) && has(self.spec.localCIDR) && has(oldSelf.spec) && has(oldSelf.spec.localCIDR) && self.spec.localCIDR == oldSelf.spec.localCIDR)
                 || (!(has(self.spec) && has(self.spec.localCIDR)) && !(has(oldSelf.spec) && has(oldSelf.spec.localCIDR)))
-              message: 'localCIDR cannot be changed once the resource exists. Create another VPCPeeringRoute with a new
-                name, and then delete this one. Do not use --force: it deletes the cloud resource and its data, unless deletion-protection
-                is set'
+                || (has(oldSelf.status.differingFields) && 'localCIDR' in oldSelf.status.differingFields)
+              message: 'localCIDR cannot be changed once the resource exists. If the cloud has the new value already, wait
+                until status.differingFields names the field. Otherwise create another VPCPeeringRoute with a new name,
+                and delete this one. Do not use --force: it deletes the cloud resource, unless deletion-protection is set'
               reason: FieldValueForbidden
               fieldPath: .spec.localCIDR
             - rule: |-
                 !has(oldSelf.status) || !has(oldSelf.status.resourceID) || oldSelf.status.resourceID == ''
                 || (has(self.spec) && has(self.spec.remoteCIDR) && has(oldSelf.spec) && has(oldSelf.spec.remoteCIDR) && self.spec.remoteCIDR == oldSelf.spec.remoteCIDR)
                 || (!(has(self.spec) && has(self.spec.remoteCIDR)) && !(has(oldSelf.spec) && has(oldSelf.spec.remoteCIDR)))
-              message: 'remoteCIDR cannot be changed once the resource exists. Create another VPCPeeringRoute with a new
-                name, and then delete this one. Do not use --force: it deletes the cloud resource and its data, unless deletion-protection
-                is set'
+                || (has(oldSelf.status.differingFields) && 'remoteCIDR' in oldSelf.status.differingFields)
+              message: 'remoteCIDR cannot be changed once the resource exists. If the cloud has the new value already, wait
+                until status.differingFields names the field. Otherwise create another VPCPeeringRoute with a new name,
+                and delete this one. Do not use --force: it deletes the cloud resource, unless deletion-protection is set'
               reason: FieldValueForbidden
               fieldPath: .spec.remoteCIDR
             - rule: |-
                 !has(oldSelf.status) || !has(oldSelf.status.resourceID) || oldSelf.status.resourceID == ''
                 || (has(self.spec) && has(self.spec.billingPeriod) && has(oldSelf.spec) && has(oldSelf.spec.billingPeriod) && self.spec.billingPeriod == oldSelf.spec.billingPeriod)
                 || (!(has(self.spec) && has(self.spec.billingPeriod)) && !(has(oldSelf.spec) && has(oldSelf.spec.billingPeriod)))
-              message: 'billingPeriod cannot be changed once the resource exists. Create another VPCPeeringRoute with a
-                new name, and then delete this one. Do not use --force: it deletes the cloud resource and its data, unless
-                deletion-protection is set'
+                || (has(oldSelf.status.differingFields) && 'billingPeriod' in oldSelf.status.differingFields)
+              message: 'billingPeriod cannot be changed once the resource exists. If the cloud has the new value already,
+                wait until status.differingFields names the field. Otherwise create another VPCPeeringRoute with a new name,
+                and delete this one. Do not use --force: it deletes the cloud resource, unless deletion-protection is set'
               reason: FieldValueForbidden
               fieldPath: .spec.billingPeriod

@@ -100,6 +100,12 @@ class Diff(NamedTuple):
     """Why it gets none, although its kind would allow that."""
 
     @property
+    def lasting(self) -> list[str]:
+        """The fields whose difference stays until a person acts."""
+        reported = (name for change in self.drift for name in change.fields)
+        return sorted({*(field.field for field in self.immutable), *reported, *self.defaulted})
+
+    @property
     def kind(self) -> DiffKind:
         if self.changes:
             return DiffKind.BOTH if self.immutable else DiffKind.PENDING

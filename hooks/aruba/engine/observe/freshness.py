@@ -9,6 +9,7 @@ from datetime import datetime, timedelta
 
 from hooks.aruba.engine.observe.diff import compare
 from hooks.aruba.engine.observe.observation import MaxAge, state_of
+from hooks.aruba.engine.read.bindings import lost_references
 from hooks.aruba.engine.read.context import Context, Goal
 from hooks.aruba.engine.read.relatives import is_attached
 from hooks.aruba.model.annotations import CreateMark
@@ -25,6 +26,20 @@ TOGETHER = timedelta(seconds=0.3)
 
 def fresh_since_by_id(ctx: Context) -> datetime | None:
     """Returns the time since which a cached response is recent enough, or None if no lookup is due."""
+    return max(filter(None, (_by_own_state(ctx), _since_loss(ctx))), default=None)
+
+
+def _since_loss(ctx: Context) -> datetime | None:
+    """Rejects readings from before a referenced resource was lost or replaced, since this one may be gone with it.
+
+    The time of a condition has whole seconds.
+    """
+    lost = lost_references(ctx.kind, ctx.references, ctx.previous) if ctx.goal is Goal.KEEP else ()
+    last = max(filter(None, (reference.last_transition for reference in lost)), default=None)
+    return last and min(last + timedelta(seconds=1), ctx.now)
+
+
+def _by_own_state(ctx: Context) -> datetime | None:
     if ctx.reconcile_requested:
         return ctx.now
     if ctx.previous.phase == Phase.CREATING and not ctx.previous.id_of("resourceID"):

@@ -45,6 +45,16 @@ def redirected(kind: Kind, references: References, previous: PreviousStatus) -> 
     return tuple(reference for reference in references.objects if leads_elsewhere(Binding.of(reference)))
 
 
+def lost_references(kind: Kind, references: References, previous: PreviousStatus) -> tuple[OtherObject, ...]:
+    """Returns the referenced objects that no longer have the resource with which this object's was last seen."""
+
+    def is_lost(reference: OtherObject) -> bool:
+        known = previous.ids_of(kind.by_name[reference.field].id_field)
+        return bool(known) and (reference.lost or reference.id.lower() not in {"", *known})
+
+    return tuple(filter(is_lost, references.objects))
+
+
 def next_bindings(kind: Kind, references: References, previous: PreviousStatus, status: Raw) -> list[str]:
     """Returns the entries for the new `status`. A reference gets its first entry when it is known to be right."""
     if not status.get("resourceID"):

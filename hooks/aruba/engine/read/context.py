@@ -34,7 +34,7 @@ from hooks.aruba.engine.read.status import (
     read_status,
     reconcile_requested,
 )
-from hooks.aruba.engine.read.users import shown_users
+from hooks.aruba.engine.read.users import objecting_users, shown_users
 from hooks.aruba.engine.read.validation import SAME_VALUES, Violation, check_create, passed, validate
 from hooks.aruba.model.annotations import (
     INSTALLATION,
@@ -125,6 +125,8 @@ class Context:
     move: Move = Move()  # noqa: RUF009 - a tuple cannot change
     ancestors: tuple[Owner, ...] = ()
     """The owners of an object that is being deleted, the outermost one first."""
+    objecting_users: tuple[OtherObject, ...] = ()
+    """The users that the spec harms, such as the jobs of a server with a powerState."""
     shows_last_reply: bool = False
     """Whether the status is known to be the current one, without a live read."""
     keeps_changing: bool = False
@@ -309,6 +311,7 @@ def build_context(
         create_violations=() if exists else check_create(kind, parent, references) + passed(kind, references, now),
         reconcile_requested=requested,
         secret=cluster.secret,
+        objecting_users=objecting_users(relatives, catalog, parent.spec, call.related),
         move=cluster.move,
         ancestors=cluster.owners,
         timeout=policies.timeout or settings.phase_timeout,

@@ -54,6 +54,20 @@ class OtherObject:
         return parse_time(active.get("lastTransitionTime")) if active.get("status") == "True" else None
 
     @property
+    def last_transition(self) -> datetime | None:
+        """When one of its conditions last changed."""
+        times = (
+            parse_time(found.get("lastTransitionTime")) for found in by_type(self.status.get("conditions")).values()
+        )
+        return max(filter(None, times), default=None)
+
+    @property
+    def lost(self) -> bool:
+        """Whether it exists, but has no resource, or reports that its resource is gone."""
+        reason = by_type(self.status.get("conditions")).get("Ready", {}).get("reason")
+        return self.raw is not None and (not self.id or reason in ("ExternallyDeleted", "ResourceMissing"))
+
+    @property
     def deleting(self) -> bool:
         return bool(self.metadata.get("deletionTimestamp"))
 

@@ -21,6 +21,26 @@ def watched_users(kind: Kind, catalog: Catalog) -> tuple[Kind, ...]:
     return tuple(user for user in users if not (user.source or user.overwrites))
 
 
+def objections(user: Kind, kind: Kind, spec: Raw) -> list[str]:
+    """Returns what existing objects of the kind `user` find wrong with this spec, such as a job with a powerState."""
+    fields = {field.name for field in user.uses(str(kind))}
+    checks = (check for check in user.reference_checks if check.lasting and check.reference in fields)
+    return [text for check in checks if (text := check.test(spec))]
+
+
+def objecting_kinds(kind: Kind, catalog: Catalog, spec: Raw) -> list[Kind]:
+    """Returns the kinds whose objects must be watched, so that the message can name those that this spec harms."""
+    return [user for user in catalog.users(kind) if objections(user, kind, spec)]
+
+
+def objecting_users(relatives: Relatives, catalog: Catalog, spec: Raw, related: Related) -> tuple[OtherObject, ...]:
+    """Returns the users in the hook call that this spec harms."""
+    shown = [
+        other for user in objecting_kinds(relatives.target.kind, catalog, spec) for other in objects_of(user, related)
+    ]
+    return tuple(sorted((other for other in shown if other.id and relatives.is_user(other)), key=str))
+
+
 def has_attached(kind: Kind, user_kind: Kind, used: Raw, user: Raw) -> bool:
     """Whether the user's status shows the resource as attached. Unlike a label, its author cannot write that."""
     return is_attached(kind, OtherObject(user_kind, "", "", user), OtherObject(kind, "", "", used).id)

@@ -8,10 +8,13 @@ from typing import Any
 from hooks.aruba.engine.act.outcome import Done, Outcome
 from hooks.aruba.engine.decide.assessment import Assessment
 from hooks.aruba.engine.observe.diff import ImmutableField, compared_values
+from hooks.aruba.engine.observe.observation import ResourceState
 from hooks.aruba.engine.observe.rotation import secret_fault
 from hooks.aruba.engine.observe.values import value_pairs
+from hooks.aruba.engine.read.bindings import lost_references
 from hooks.aruba.engine.read.policies import keeps_resource
 from hooks.aruba.engine.read.status import Origin
+from hooks.aruba.engine.read.users import objections
 from hooks.aruba.engine.report.progress import Progress, next_poll
 from hooks.aruba.engine.report.wording import ENDED, show_value
 from hooks.aruba.model.annotations import DELETE_POLICY, DRIFT_POLICY, RESOURCE_ID, RESOURCE_NAME, CreateMark
@@ -50,6 +53,19 @@ def retiring(ctx: Assessment, outcome: Outcome) -> Progress:
     return Progress(Phase.UPDATING, Reason.SYNCHRONIZING, text, "Updating", restart_clock=begins, requeue_after=after)
 
 
+def missing_with_reference(ctx: Assessment) -> Progress | None:
+    """Ends Ready before the absence of the resource is proven, if a referenced resource is lost too."""
+    lost = lost_references(ctx.kind, ctx.references, ctx.previous)
+    missing = ctx.situation.resource in (ResourceState.GONE, ResourceState.NOT_FOUND)
+    if not (missing and ctx.previous.phase == Phase.ACTIVE and lost) or ctx.kind.overwrites or ctx.ended:
+        return None
+    text = (
+        f"The cloud no longer shows the resource {ctx.previous.resource_id}, and {lost[0]} has lost its resource too. "
+        "The operator checks again before it treats the resource as deleted"
+    )
+    return Progress(Phase.ACTIVE, Reason.SYNCHRONIZED, text, "ResourceMissing", requeue_after=next_poll(ctx))
+
+
 def up_to_date(ctx: Assessment, outcome: Outcome) -> Progress:
     """Nothing is left to send. Differences that no request can settle are reported."""
     if ctx.diff.immutable or ctx.diff.protected or ctx.diff.drift:
@@ -81,21 +97,27 @@ def up_to_date(ctx: Assessment, outcome: Outcome) -> Progress:
 
 
 def _immutable(ctx: Assessment) -> str:
-    fields = ctx.diff.immutable
-    values = _values((field.field, _named(ctx, field), field.actual) for field in fields)
-    way_out = "Restore the old value in the spec, or delete the object and create it again"
+    values = _values((field.field, _named(ctx, field), field.actual) for field in ctx.diff.immutable)
+    return f"The cloud cannot change this: {values}. {_way_out(ctx)}"
+
+
+def _way_out(ctx: Assessment) -> str:
+    """Returns a step that keeps the resource. The difference usually comes from the cloud, as the CRD refuses edits."""
+    fields = [ctx.kind.by_name[field.field] for field in ctx.diff.immutable]
     if ctx.diff.irreplaceable:
-        way_out = f"{ctx.diff.irreplaceable}, or restore the old value"
-    elif ctx.origin is Origin.ADOPTED and not keeps_resource(ctx.policies, ctx.origin):
-        way_out = f"Set the cloud's value in the spec. Deleting this object deletes the resource, unless {ORPHAN}"
-    elif all(ctx.kind.by_name[field.field].to is not None for field in fields):
-        way_out = (
-            f"This {ctx.kind} keeps the resource that it was created with. Refer to the object of that resource "
-            f"again. To use the other resource, create another {ctx.kind}"
+        return f"{ctx.diff.irreplaceable}, or restore the old value"
+    if all(field.to is not None for field in fields):
+        removable = all(field.optional and not (field.inherited or field.supplies) for field in fields)
+        return (
+            f"This {ctx.kind} keeps the resource that it has. Refer to the object of that resource"
+            f"{', or remove the reference' if removable else ''}. To use the other resource, create another {ctx.kind}"
         )
-    elif ctx.origin is Origin.ADOPTED:
-        way_out = "Set the cloud's value in the spec, or delete this object, which keeps the resource"
-    return f"The cloud cannot change this: {values}. {way_out}"
+    text = "Set the cloud's value in the spec, which sends nothing to the cloud"
+    if ctx.origin is Origin.ADOPTED and not keeps_resource(ctx.policies, ctx.origin):
+        return f"{text}. Deleting this object deletes the resource, unless {ORPHAN}"
+    if all(field.name in ctx.kind.replace.fields for field in fields):
+        return f"{text}, or change it back in the console. A third value in the spec replaces the resource"
+    return text if ctx.origin is Origin.ADOPTED else f"{text}, or change it back in the console if that is possible"
 
 
 def _named(ctx: Assessment, field: ImmutableField) -> Any:
@@ -132,6 +154,10 @@ def _of_kind(ctx: Assessment) -> Iterator[str]:
         yield from filter(None, (note(spec, live) for note in ctx.kind.notes))
     for check in (one for one in ctx.kind.reference_checks if one.lasting and not ctx.ended):
         yield from (f"{one} {text}" for one in ctx.references.of(check.reference) if (text := check.test(one.spec)))
+    for user in ctx.objecting_users:
+        yield from (
+            f"{user} is affected: this {ctx.kind} {text}" for text in objections(user.kind, ctx.kind, ctx.parent.spec)
+        )
     yield from (ENDED for _ in ctx.ended)
 
 

@@ -14,7 +14,7 @@ from hooks.aruba.engine.observe.observation import ResourceState
 from hooks.aruba.engine.observe.rotation import secret_fault
 from hooks.aruba.engine.read.context import Goal
 from hooks.aruba.engine.read.status import History
-from hooks.aruba.engine.report.changes import retiring, up_to_date, updating
+from hooks.aruba.engine.report.changes import missing_with_reference, retiring, up_to_date, updating
 from hooks.aruba.engine.report.conditions import resumed_status, suspended_status
 from hooks.aruba.engine.report.connection import with_connection, with_record
 from hooks.aruba.engine.report.creating import (
@@ -157,7 +157,7 @@ def _report_waiting(ctx: Assessment) -> Progress | RetryLater:
         return blocked(ctx)
     if not ctx.previous.phase:
         return Progress(Phase.PENDING, Reason.SYNCHRONIZED, "Waiting for the next pass", "Pending", requeue_after=1.0)
-    return unchanged(ctx)
+    return missing_with_reference(ctx) or unchanged(ctx)
 
 
 def _with_retry_time(progress: Progress, ended: datetime) -> Progress:

@@ -53,6 +53,8 @@ def compose_status(step: Step, ctx: Assessment, outcome: Outcome, progress: Prog
     status.update(_inherited(ctx))
     status.update(_digests(step, ctx, progress, change))
     status["defaultedFields"] = list(ctx.defaulted_fields)
+    if ctx.observation.ready is not None or step is Step.RECORD_INTENT:
+        status["differingFields"] = [] if step is Step.RECORD_INTENT else ctx.diff.lasting
     status["replaces"] = _replaces(step, ctx, outcome)
     status.update(_resource(step, ctx, outcome, progress, live))
     status["boundReferences"] = next_bindings(ctx.kind, ctx.references, ctx.previous, status)

@@ -1,0 +1,60 @@
+"""The rules for fixed fields and the advice for the type of a Secret, on a real API server."""
+
+from __future__ import annotations
+
+import asyncio
+import os
+from base64 import b64encode
+from pathlib import Path
+
+import pytest
+import yaml
+
+from hooks.aruba.engine.read.secrets import retype_command
+from hooks.aruba.kinds import discover
+from hooks.aruba.manifests import crds, samples
+from hooks.aruba.model.marks import PASSWORD
+from hooks.component.render.sandbox import kubectl
+from tests.e2e.controlplane.cluster import Cluster
+from tests.e2e.test_whole_status import Stored, define
+from tests.e2e.waiting import until
+
+pytestmark = pytest.mark.real_time
+MERGE = {"Content-Type": "application/merge-patch+json"}
+
+
+async def test_a_fixed_field_can_be_edited_only_while_the_cloud_differs(cluster: Cluster) -> None:
+    kind = discover()["CloudServer"]
+    async with cluster.client() as kube:
+        definition = await define(kube, yaml.safe_dump(crds([kind])[0]))
+        server = Stored(kube, definition, samples(kind)["full"]["spec"])
+
+        async def created() -> bool:
+            return (await server.apply(server.manifest, "gitops")).is_success
+
+        async def edit(**spec: object) -> int:
+            return (await kube.patch(server.path, json={"spec": spec}, headers=MERGE)).status_code
+
+        await until(created)
+        await server.reply({"resourceID": "abc"})
+        assert (await edit(flavorName="CSO1A2"), await edit(keyPairReference=None)) == (422, 422)
+        assert await edit(vpcReference={"name": "renamed"}) == 200
+        await server.reply({"resourceID": "abc", "differingFields": ["flavorName"]})
+        assert (await edit(flavorName="CSO1A2"), await edit(zone="ITBG-3")) == (200, 422)
+        for other in crds(discover()):
+            dry = {"dryRun": "All"}
+            answer = await kube.post("/apis/apiextensions.k8s.io/v1/customresourcedefinitions", json=other, params=dry)
+            assert answer.status_code in (201, 409), answer.text
+
+
+async def test_the_advised_command_changes_the_type_of_a_secret_and_keeps_its_value(cluster: Cluster) -> None:
+    data, path = {"password": b64encode(b"Example-only-1").decode()}, "/api/v1/namespaces/default/secrets"
+    environ = {"KUBECONFIG": str(cluster.admin), "PATH": f"{Path(kubectl()).parent}{os.pathsep}{os.environ['PATH']}"}
+    async with cluster.client() as kube:
+        assert (await kube.post(path, json={"metadata": {"name": "opaque-password"}, "data": data})).is_success
+        shell = await asyncio.create_subprocess_shell(
+            retype_command("default", "opaque-password", PASSWORD), env=environ
+        )
+        assert await shell.wait() == 0
+        secret = (await kube.get(f"{path}/opaque-password")).json()
+        assert (secret["type"], secret["data"]) == (PASSWORD, data)
