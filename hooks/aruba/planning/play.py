@@ -24,6 +24,7 @@ from hooks.aruba.planning.resources import Resources
 from hooks.aruba.planning.values import Value, changed_values, created_values
 from hooks.contract.replies import FinalizeReply, RetryLater
 from hooks.contract.requests import Parent, SyncCall
+from hooks.meta.conditions import condition_of
 from hooks.meta.deadline import Deadline
 from hooks.meta.objects import Raw
 from hooks.meta.times import format_time
@@ -211,9 +212,13 @@ async def play(
     player = Player(catalog, objects, resources, clock, policy)
     await player.run(applied, passed)
     kinds = {kind.names.plural: kind.names.kind for kind in catalog}
-    return player.planned, [
-        _outcome(kinds[key[0]], key, objects) for key in dict.fromkeys((*applied, *objects.deleted))
-    ]
+    reported = dict.fromkeys((*(key for key in applied if not _has_moved(objects.get(key))), *objects.deleted))
+    return player.planned, [_outcome(kinds[key[0]], key, objects) for key in reported]
+
+
+def _has_moved(item: Raw | None) -> bool:
+    """Whether this is the old object of a rename, which has no goal but to be pruned."""
+    return bool(condition_of((item or {}).get("status"), "Ready").get("reason") == MOVED)
 
 
 def _overwritten(kind: Kind, item: Raw) -> str:
