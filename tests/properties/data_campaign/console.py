@@ -9,8 +9,8 @@ MADE_FOR = {"DBaaS": "DBaaSDatabase", "KMS": "KMSKey", "BlockStorage": "Snapshot
 """The kind that the person creates in a resource, or from it."""
 
 
-async def create_unmanaged(scene: Scene) -> None:
-    candidates = [entry for entry in scene.git.managed() if entry.kind in MADE_FOR]
+async def create_unmanaged(scene: Scene, places: list[Entry]) -> None:
+    candidates = [entry for entry in places if entry.kind in MADE_FOR]
     [base] = scene.chance.choices(candidates, [1 if entry.kind == "Project" else 4 for entry in candidates])
     kind = MADE_FOR[base.kind]
     owner, uses = ("project", (base.role,)) if kind == "Snapshot" else (base.role, ())

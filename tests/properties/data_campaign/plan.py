@@ -19,6 +19,8 @@ EPISODES = {
     "restore_old_backup": 4,
 }
 """The functions of `renames` and `restores`, with their weights."""
+IN_CI = range(1, 61)
+"""The seeds that `.ci/run` runs."""
 
 
 def plan_of(seed: int) -> Plan:

@@ -13,6 +13,8 @@ from tests.properties.data_campaign.scene import Scene
 from tests.support.checks import condition
 
 SAVED_METADATA = ("name", "namespace", "annotations", "labels")
+INSTALLATION_TIME = 60.0
+"""Seconds without a cluster. The operator tells a restored status by its age."""
 
 
 class Backup(NamedTuple):
@@ -43,6 +45,8 @@ async def _back_up(scene: Scene) -> Backup:
 async def _restore(scene: Scene, backup: Backup, source: str) -> None:
     scene.note(f"the cluster is lost, and the user restores it from {source}")
     scene.git, policy = backup.git, scene.chance.choice(("restore", "restore", "always"))
+    await scene.running.aclose()
+    await asyncio.sleep(INSTALLATION_TIME)
     await scene.start_cluster()
     cluster, git = scene.cluster, scene.git
     await cluster.annotate_namespace(git.namespace, {"adoption-policy": policy, "allow-adoption-in": "*"})

@@ -53,8 +53,7 @@ class Scene:
         return self.chance.random() < share
 
     async def start_cluster(self) -> None:
-        """Ends the present cluster without any deletion, and starts one that has only the Namespace."""
-        await self.running.aclose()
+        """Starts a cluster that has only the Namespace. Closing `running` ends it without any deletion."""
         seed, kinds = self.chance.getrandbits(40), sorted({entry.kind for entry in self.git})
         environ = {"ARUBA_TENANT_POLICY": "namespace"} if "tenants" in self.git.namespace_annotations else {}
         starting = running_cluster(seed, self.cloud, self.plan, self.result, self.note, kinds=kinds, environ=environ)
@@ -73,7 +72,7 @@ class Scene:
 
     async def send(self, changes: list[Change], within: float = 0.0) -> None:
         """Sends the requests in this order. The last request follows the first after at most `within` seconds."""
-        weights = [self.chance.choice((0, 1, 1, 5)) for _ in changes[1:]]
+        weights = [self.chance.choice((0.01, 1, 1, 5)) for _ in changes[1:]]
         for change, weight in zip(changes, [0, *weights], strict=False):
             await asyncio.sleep(within * weight / (sum(weights) or 1))
             await self.cluster.send(change)

@@ -52,15 +52,15 @@ ROLES = {
 }
 """Each role comes after those that it needs."""
 STACKS = {
-    "volume": 150,
-    "address": 80,
-    "address+volume": 60,
+    "volume": 120,
+    "address": 70,
+    "address+volume": 100,
     "snapshot": 90,
     "backup": 80,
     "address+backup+snapshot": 20,
-    "key": 170,
+    "key": 160,
     "kmip": 60,
-    "key+kmip": 30,
+    "key+kmip": 40,
     "key+volume": 40,
     "database": 30,
     "grant": 110,

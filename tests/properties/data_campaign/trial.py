@@ -5,7 +5,7 @@ from __future__ import annotations
 from hashlib import sha256
 
 from tests.properties.campaign.result import Result
-from tests.properties.data_campaign import console, removals, renames, restores
+from tests.properties.data_campaign import console, removals, renames, restores, situations
 from tests.properties.data_campaign.observer import ViolationError
 from tests.properties.data_campaign.plan import plan_of
 from tests.properties.data_campaign.scene import Scene
@@ -34,7 +34,7 @@ async def _play(scene: Scene) -> None:
     if "volume" in scene.git.entries and scene.sometimes(0.15):
         await console.create_and_adopt_volume(scene)
     if scene.plan.extras and scene.sometimes(0.3):
-        await removals.set_guard(scene)
+        await situations.set_guard(scene)
     for episode in scene.plan.extras:
         scene.note(f"episode {episode}")
         await getattr(restores if episode.startswith("restore") else renames, episode)(scene)

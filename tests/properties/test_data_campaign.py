@@ -1,0 +1,81 @@
+"""The campaign of what people do with data: some seeds pass, it repeats exactly, and it notices each missing rule."""
+
+from __future__ import annotations
+
+import os
+import re
+import subprocess
+import sys
+from pathlib import Path
+
+import pytest
+
+from hooks.aruba.engine.decide.destruction import RULES
+from tests.properties.campaign.run import run
+from tests.properties.data_campaign.plan import EPISODES, IN_CI, plan_of
+from tests.properties.data_campaign.planted import WITNESSES, without
+from tests.properties.data_campaign.repository import DATA
+from tests.properties.data_campaign.stacks import ROLES, STACKS
+from tests.support.kinds import KINDS
+
+ROOT = Path(__file__).parents[2]
+
+
+def first_seed(episode, stack):
+    return next(
+        seed for seed in range(1, 10_000) if (plan_of(seed).objects, plan_of(seed).extras) == (stack, (episode,))
+    )
+
+
+@pytest.mark.quick
+def test_the_stacks_contain_every_kind_that_holds_data():
+    subjects = {ROLES[role].kind for stack in STACKS for role in stack.split("+")}
+    assert (
+        set(DATA)
+        == {name for name, kind in KINDS.items() if kind.holds_data}
+        == subjects - {"DBaaSGrant"} | {"DBaaS", "KMS"}
+    )
+
+
+@pytest.mark.quick
+def test_the_seeds_of_the_ci_contain_the_usual_episodes():
+    assert f"make campaign OPERATOR=data SEEDS={len(IN_CI)}\n" in (ROOT / ".ci/run").read_text()
+    played = {episode for seed in IN_CI for episode in plan_of(seed).extras}
+    assert played >= {name for name, weight in EPISODES.items() if weight > 5}
+
+
+@pytest.mark.quick
+def test_every_rule_has_a_seed():
+    assert WITNESSES.keys() == {rule.__name__ for rule in RULES}
+
+
+@pytest.mark.parametrize(
+    ("episode", "stack"),
+    [
+        ("move", "grant"),
+        ("move", "registry"),
+        ("move_namespace", "kmip"),
+        ("restore", "grant"),
+        ("restore", "cluster"),
+        ("restore_old_backup", "key"),
+    ],
+)
+def test_a_seed_loses_no_data(episode, stack):
+    result = run("data", first_seed(episode, stack))
+    assert not result.problems, "\n".join([*result.story, *result.problems])
+
+
+@pytest.mark.parametrize("rule", WITNESSES)
+def test_a_seed_fails_without_a_rule(rule):
+    seed, finding = WITNESSES[rule]
+    with without(rule):
+        result = run("data", seed)
+    assert any(re.match(finding, problem) for problem in result.problems), f"without {rule}: {result}"
+    assert not run("data", seed).problems, f"seed {seed} fails with the rule too"
+
+
+def test_a_seed_has_the_same_trace_in_another_process():
+    seed = first_seed("restore", "key")
+    command = [sys.executable, "-m", "tests.properties.campaign", "--operator", "data", "--seed", str(seed)]
+    story = subprocess.check_output(command, cwd=ROOT, env=os.environ | {"PYTHONHASHSEED": "1"}, text=True)
+    assert story.splitlines()[-1] == str(run("data", seed))
