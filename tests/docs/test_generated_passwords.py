@@ -1,0 +1,28 @@
+"""The guides and the demos generate database passwords of a length that the live cloud has accepted."""
+
+from __future__ import annotations
+
+import re
+import subprocess
+
+import pytest
+
+from tests.support.pages import TOP
+
+
+@pytest.mark.parametrize("page", ["databases", "manifests", "platform"])
+def test_a_guide_generates_12_to_16_characters_of_all_four_classes(page: str) -> None:
+    expressions = re.findall(r'password=("\$\(.+?\).*?")', (TOP / f"docs/how-to/{page}.md").read_text())
+    assert expressions
+    for expression in expressions:
+        password = subprocess.check_output(["/bin/sh", "-c", f"printf %s {expression}"], text=True)
+        assert 12 <= len(password) <= 16, expression
+        assert password.endswith("aA1!"), expression
+
+
+@pytest.mark.parametrize("demo", ["platform", "wordpress"])
+def test_a_demo_generates_12_to_16_characters_of_all_four_classes(demo: str) -> None:
+    [length] = re.findall(
+        r'password: "{{ randAlphaNum (\d+) }}aA1!"', (TOP / f"hooks/cli/demo/{demo}.yaml").read_text()
+    )
+    assert 12 <= int(length) + len("aA1!") <= 16
