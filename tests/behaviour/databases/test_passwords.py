@@ -6,6 +6,7 @@ from base64 import b64encode
 
 import pytest
 
+from hooks.aruba.model.annotations import SUSPEND
 from tests.behaviour.databases.test_connection import MERGE, until_value, values
 from tests.support import kinds
 from tests.support.adoption import with_resource_id
@@ -280,3 +281,14 @@ async def test_a_user_without_a_password_is_adopted_by_its_name() -> None:
         await by_hand(system, "DBaaSUser", password=word(7))
         await until_reason(system, "DBaaSUser", "Available")
         assert await has(system, word(7))
+
+
+async def test_a_secret_that_is_added_during_an_upgrade_sets_the_password() -> None:
+    """An earlier release recorded nothing for an adopted user without a Secret."""
+    async with running_system() as system:
+        await adopted(system, with_secret=False)
+        await system.patch("DBaaSUser", "shop", {"metadata": {"annotations": {SUSPEND: "true"}}})
+        await system.clock.sleep(2)
+        await set_status(system, sentSecret=None)
+        await system.patch("DBaaSUser", "shop", {"metadata": {"annotations": {SUSPEND: None}}, "spec": user()["spec"]})
+        await system.until(lambda: has(system, word()), within=25)

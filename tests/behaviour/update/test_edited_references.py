@@ -80,3 +80,20 @@ async def test_a_refused_owner_does_not_take_the_object_along_when_it_is_deleted
         await asyncio.sleep(120)
         assert await system.get("VPC", "other") is None
         assert made in [row["id"] for row in await system.resources("Subnet")]
+
+
+@pytest.mark.kinds("Backup")
+async def test_a_copy_follows_the_rename_of_a_source_that_has_got_a_new_resource() -> None:
+    async with running_system() as system:
+        await kinds.active(system, "Backup")
+        old = (await system.status("BlockStorage", "shop"))["resourceID"]
+        await asyncio.sleep(65)
+        await system.admin("DELETE", f"resources/{old}")
+        annotations = {"arubacloud.com/on-external-delete": "recreate", "arubacloud.com/reconcile-at": "now"}
+        await system.patch("BlockStorage", "shop", {"metadata": {"annotations": annotations}})
+        await asyncio.sleep(30)
+        volume = await system.get("BlockStorage", "shop") or {}
+        assert volume["status"]["resourceID"] != old
+        await stand_in(system, volume, "renamed", volume["status"]["resourceID"])
+        await edit(system, "Backup", "volumeReference", ref("renamed"))
+        await system.until(lambda: up_to_date(system, "Backup"), within=10)
