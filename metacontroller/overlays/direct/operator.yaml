@@ -346,6 +346,11 @@ spec:
     # Checks only the first deletion request. After that, the operator protects the cloud resource.
     - name: not-under-way
       expression: "!has(oldObject.metadata.deletionTimestamp)"
+    # The old object of a rename has no resource to protect, so a prune may delete it.
+    - name: not-handed-over
+      expression: >-
+        !has(oldObject.metadata.annotations) || !('arubacloud.com/handed-over' in oldObject.metadata.annotations)
+        || !oldObject.metadata.annotations['arubacloud.com/handed-over'].endsWith(oldObject.metadata.uid)
   variables:
     - name: key
       expression: "'arubacloud.com/deletion-protection'"

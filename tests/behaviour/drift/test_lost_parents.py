@@ -96,3 +96,16 @@ async def test_young_children_are_not_ready_while_their_absence_is_no_proof_yet(
         for kind in ("SecurityGroup", "SecurityRule"):
             assert await kinds.reason_is(system, kind, "ResourceMissing"), kind
         await comes_back(system, "SecurityRule", old, within=90)
+
+
+@pytest.mark.kinds("Subnet")
+async def test_a_create_that_was_refused_as_invalid_is_repeated_for_a_new_parent() -> None:
+    """The cloud may call a request invalid because what it refers to is gone. That must not cost an hour."""
+    async with running_system() as system:
+        await start(system, "VPC", RECREATE, age=65)
+        await system.faults({"match": {"method": "POST", "path": "/subnets$"}, "times": 1, "then": {"status": 422}})
+        await system.apply(kinds.subject("Subnet"))
+        await system.until(lambda: kinds.reason_is(system, "Subnet", "ValidationFailed"))
+        await asyncio.sleep(60)
+        await lose(system, "VPC", noticed_by="VPC")
+        await comes_back(system, "Subnet", "", within=30)

@@ -263,13 +263,13 @@ def build_context(
     requested = reconcile_requested(parent) or cluster.secret.present.version not in ("", previous.id_of("seenSecret"))
     policies = read_policies(meta, namespace_annotations(_namespace(call, cluster)), settings.default_policies)
     origin = origin_of(previous, meta, attempt, kind.names.singular)
-    history = history_of(previous, meta, now, requested)
+    shown = _shown(kind, parent, call.related, cluster)
+    references = resolve_references(kind, catalog, parent, shown, cluster.installation)
+    history = history_of(previous, meta, now, requested or references.awaits_new_resource)
     mark = mark_of(previous, origin, attempt, now, settings.create_window)
     if policies.observing and history is History.NEW and mark is CreateMark.MISSING:
         # This mode writes no intent. Continuing as if it were recorded shows what would be created.
         history, mark = History.INTENT_RECORDED, CreateMark.INTENT
-    shown = _shown(kind, parent, call.related, cluster)
-    references = resolve_references(kind, catalog, parent, shown, cluster.installation)
     tenant = resource_tenant(parent, previous, mark, tenancy.named_tenant(parent, references))
     itself = OtherObject(
         kind, meta.namespace or "", meta.name, {"metadata": {"annotations": meta.annotations}, "status": parent.status}

@@ -56,6 +56,11 @@ class References(NamedTuple):
     def failed(self) -> bool:
         return any(reference.phase == Phase.FAILED for reference in self.objects)
 
+    @property
+    def awaits_new_resource(self) -> bool:
+        """Whether a create waits for an object that has lost its resource. An earlier refusal then counts no more."""
+        return any(reference.lost and reference.problem in self.waits for reference in self.objects)
+
     def waiting_for(self, waits: tuple[str, ...]) -> str:
         """Describes what the object waits for, and what a person can do about it."""
         awaited = [reference for reference in self.objects if reference.problem in waits]

@@ -281,7 +281,7 @@ def mark_of(
 def history_of(previous: PreviousStatus, meta: ObjectMeta, now: datetime, retry_now: bool = False) -> History:
     """Classifies the recorded status for `decide`. Deleted counts only while the object is being deleted.
 
-    `retry_now`: a person asked for a reconcile, so a request that the cloud found invalid is sent again.
+    `retry_now`: a request that the cloud found invalid is sent again, for example because a person asked for it.
     """
     if previous.phase == Phase.DELETED and meta.deleting:
         return History.DELETED
