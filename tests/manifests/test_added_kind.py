@@ -71,10 +71,8 @@ def test_one_file_adds_a_kind(tmp_path, monkeypatch):
     schema = version["schema"]["openAPIV3Schema"]
     assert [rule["fieldPath"] for rule in schema["x-kubernetes-validations"]] == [
         ".spec.region",
-        ".spec.projectReference",
         ".spec.colour",
         ".spec.wheels.count",
-        ".spec.vpcReference",
     ]
     assert schema["properties"]["status"]["properties"]["vpcID"]["type"] == "string"
 

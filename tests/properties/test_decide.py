@@ -36,9 +36,9 @@ def table() -> Table:
 
 
 def test_every_situation_has_a_step_and_every_step_a_situation(table: Table) -> None:
-    everything = 4 * 2 * 3 * 12 * 5 * 4 * 5 * 7 * 2 * 2 * 2
+    everything = 4 * 2 * 3 * 12 * 5 * 4 * 6 * 7 * 2 * 2 * 2
     assert sum(map(len, table.values())) == everything
-    assert set(table) == set(Step) - {Step.DRY_RUN, Step.SUSPEND, Step.RETIRE}
+    assert set(table) == set(Step) - {Step.DRY_RUN, Step.SUSPEND, Step.HAND_OVER, Step.RETIRE}
 
 
 def test_a_replaced_resource_goes_after_its_successor_is_ready_and_before_the_object(table: Table) -> None:
@@ -92,7 +92,8 @@ def test_adoption_needs_an_adoptable_resource_and_ready_references(table: Table)
 
 def test_nothing_is_deleted_if_it_must_stay_or_is_protected(table: Table) -> None:
     for step in (Step.DELETE, Step.DELETE_CHILDREN):
-        assert not [s for s in table[step] if s.dependents in (DependentState.PROTECTED, DependentState.UNKNOWN)]
+        held = (DependentState.PROTECTED, DependentState.ORPHANED, DependentState.UNKNOWN)
+        assert not [s for s in table[step] if s.dependents in held]
     assert not [s for s in table[Step.DELETE] if s.goal is not Goal.DELETE]
 
 

@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+from datetime import timedelta
 from typing import NamedTuple
 
 from hooks.aruba.engine.act.connection import Connection, connect
@@ -38,8 +39,8 @@ from hooks.aruba.model.ports import Ports
 from hooks.contract.replies import Reply, RetryLater, SyncReply
 from hooks.contract.requests import SyncCall
 from hooks.meta.deadline import Deadline
-from hooks.meta.outcomes import KubeFailure
-from hooks.runtime.live import SchemaChanged
+from hooks.meta.outcomes import KubeFailure, Stale
+from hooks.runtime.live import SchemaChanged, check_fresh
 from hooks.runtime.ports import Clock
 from hooks.runtime.replies import BEHIND, LastReplies, View
 from hooks.runtime.requeue import MAX_WAIT, retry_kubernetes
@@ -92,6 +93,8 @@ async def _pass(
     view = memory.replies.view(call.parent)
     if view is View.BEHIND:
         return BEHIND
+    if view is View.UNKNOWN and (stale := await _stale_deletion(kind, call, ports, settings, deadline)):
+        return RetryLater(1, stale.text)
 
     read = await _read(kind, catalog, call, ports, settings, deadline)
     if isinstance(read, KubeFailure):
@@ -131,6 +134,17 @@ async def _pass(
         memory.replies.record(call.parent, reply)
         memory.times.learn(ctx, observation, done=step in (Step.DONE, Step.UPDATE))
     return reply
+
+
+async def _stale_deletion(
+    kind: Kind, call: SyncCall, ports: Ports, settings: EngineSettings, deadline: Deadline
+) -> Stale | None:
+    """Rejects an old view before a deletion reads its whole tree. A broken watch repeats it every second."""
+    began = call.parent.metadata.deletionTimestamp
+    if began is None or ports.clock.now() < began + max(settings.deletion_delay, timedelta(seconds=2)):
+        return None
+    doubt = await check_fresh(ports.kube, kind.names.plural, call.parent, deadline)
+    return doubt if isinstance(doubt, Stale) else None
 
 
 async def _read(

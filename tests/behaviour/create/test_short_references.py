@@ -78,6 +78,8 @@ async def test_a_server_keeps_its_project_if_another_vpc_takes_the_name() -> Non
         await system.apply(make("VPC", "shop", {"projectReference": {"name": "other"}}))
         server = await until_ready(system, "CloudServer", "IntentionValidationFailed")
         assert "spec.projectReference is 'default/shop', but VPC" in server["status"]["message"]
+        # The orphaned VPC would stop the deletion before it begins.
+        await system.patch("Project", "shop", {"metadata": {"annotations": {"arubacloud.com/allow-delete": "shop"}}})
         await system.delete("Project", "shop")
         await system.until(lambda: kinds.absent(system, "CloudServer"))
 

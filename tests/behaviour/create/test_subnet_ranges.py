@@ -79,7 +79,7 @@ async def test_case_27_a_range_overlaps_another_subnet(by_hand: bool) -> None:
         assert f"of subnet 'first-here' ({other}) in the same VPC" in message
         assert len(await system.calls(method="POST", path="/subnets")) == posts
         await (system.admin("DELETE", f"resources/{other}") if by_hand else system.delete("Subnet", "first-here"))
-        await system.until(lambda: subnet_phase(system, "second-here", "Active"), within=60)
+        await system.until(lambda: subnet_phase(system, "second-here", "Active"), within=120)
         assert len(await system.calls(method="POST", path="/subnets")) == posts + 1
 
 

@@ -16,6 +16,8 @@ from tests.support.checks import no_refusals
 from tests.support.stacks import stack_of
 from tests.support.system import running_system
 
+DELAY = 5
+"""Seconds of the setting deletion-delay."""
 WRITES = {"POST": 12, "DELETE": 11}
 """Eleven creates and one attach, eleven deletes."""
 
@@ -33,8 +35,8 @@ async def test_a_set_is_created_and_deleted_within_its_limits(seed: int) -> None
         created = await apply_all(system, items, chance)
         gone = await delete_all(system, chance)
         assert created <= 1.1 * shortest_time.to_active(items, REALISTIC)
-        assert gone <= 1.1 * shortest_time.to_gone(items, REALISTIC)
+        assert gone <= DELAY + 1.1 * shortest_time.to_gone(items, REALISTIC)
         everything = await system.admin("GET", "calls")
-        assert len(everything) <= 110, Counter((c["method"], c["path"].rpartition("/")[2]) for c in everything)
+        assert len(everything) <= 120, Counter((c["method"], c["path"].rpartition("/")[2]) for c in everything)
         assert Counter(c["method"] for c in await system.writes()) == WRITES
         await no_refusals(system)

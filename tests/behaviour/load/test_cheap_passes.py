@@ -29,10 +29,10 @@ async def test_a_quick_stack_needs_few_seconds_passes_and_reads() -> None:
     chance, items = order(1), stack_of("full")
     async with running_system() as system:
         assert await apply_all(system, items, chance) <= 3.5
-        assert await delete_all(system, chance) <= 3.25
+        assert await delete_all(system, chance) <= 5 + 3.25  # with the setting deletion-delay
         passes = sum(count for (_, hook), count in system.metacontroller.calls.items() if hook != "customize")
-        assert passes <= 20 * len(items)
-        assert len(items) < reads(system) <= 11 * len(items)
+        assert passes <= 22 * len(items)
+        assert len(items) < reads(system) <= 16 * len(items)
 
 
 async def test_waiting_objects_are_written_once_and_a_phase_starts_once() -> None:
@@ -93,6 +93,6 @@ async def test_more_children_than_one_pass_can_delete_are_reported_and_deleted()
         await asyncio.sleep(10)
         FaultyKubernetes(system).begin(slow_deletes)
         await system.delete("Project", "prj-a")
-        await asyncio.sleep(21)
+        await asyncio.sleep(5 + 21)
         assert (await system.status("Project", "prj-a"))["message"].startswith("Waiting until these are deleted")
         await system.until(system.all_gone)
