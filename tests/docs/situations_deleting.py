@@ -70,7 +70,7 @@ async def fails(system: System) -> str:
     resource = await kinds.active(system, "VPC")
     await system.quirks(neverSettle="VPC")
     await system.delete("VPC", "shop")
-    await asyncio.sleep(5)
+    await asyncio.sleep(10)
     await system.admin("POST", f"resources/{resource}", {"state": "Failed", "failureReason": "bad disk"})
     return "VPC"
 

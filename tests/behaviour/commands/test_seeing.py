@@ -59,8 +59,10 @@ async def test_why_follows_a_deletion(said):
     async with running_system() as system:
         await system.apply(project(), vpc())
         await system.until(system.all_active)
-        await annotate(system, "VPC", "net-a", "suspend", "true")
+        await system.quirks(neverSettle="VPC")
         await system.delete("Project", "prj-a")
+        await system.until(lambda: system.calls(method="DELETE"))
+        await annotate(system, "VPC", "net-a", "suspend", "true")
         await asyncio.sleep(10)
         text = await said(system, "why prj-a")
         assert "because VPC default/net-a is Deleting (Suspended)" in text

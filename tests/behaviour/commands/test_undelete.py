@@ -100,7 +100,7 @@ async def test_a_delete_in_flight_is_too_late_but_the_owner_stays(fault, capsys)
     async with network() as system:
         await system.faults({"match": {"method": "DELETE"}, "times": 1, "then": fault})
         await system.delete("Project", "prj-a")
-        await asyncio.sleep(2)
+        await asyncio.sleep(5 + 2)  # with the setting deletion-delay
         assert await command(system, "undelete prj-a") == 1
         assert "Too late for VPC default/net-a" in capsys.readouterr().out
         await asyncio.sleep(90)
@@ -110,7 +110,7 @@ async def test_a_delete_in_flight_is_too_late_but_the_owner_stays(fault, capsys)
 
 @pytest.mark.quick
 async def test_a_pass_that_is_about_to_delete_is_stopped():
-    async with network() as system:
+    async with network(ARUBA_DELETION_DELAY="0s") as system:
         writes = await system.writes()
         await asyncio.sleep(5)
         await system.faults({"match": {"method": "GET"}, "times": 2, "then": {"delay": 3}})

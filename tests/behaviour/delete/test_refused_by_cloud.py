@@ -125,7 +125,7 @@ async def test_case_29_the_default_resource_cannot_be_deleted(kind: str) -> None
         sibling = await default(system, kind)
         since = await last_call(system)
         await system.delete(kind, kinds.name(kind))
-        await system.until(lambda: refused(system, kind), within=5)
+        await system.until(lambda: refused(system, kind), within=10)
         assert len(await tries(system, since)) == 1
         item = await shown(system, kind)
         assert f"cannot delete default {DEFAULTS[kind]}" in item["status"]["message"]
@@ -156,7 +156,7 @@ async def test_case_29_a_rejected_delete_with_field_errors(kind: str) -> None:
         match = {"method": "DELETE", "path": f"/{resource}$"}
         await system.faults({"match": match, "then": {"status": 400, "body": LISTED}})
         await system.delete(kind, kinds.name(kind))
-        await system.until(lambda: refused(system, kind), within=5)
+        await system.until(lambda: refused(system, kind), within=10)
         assert len(await tries(system, since)) == 1
         item = await shown(system, kind)
         words = "Bad Request: Validation: Default: must indicate a new default vpc (HTTP 400, trace 00-aa-bb-00)"
