@@ -11,6 +11,7 @@ from typing import NamedTuple
 from tests.properties.data_campaign import console
 from tests.properties.data_campaign.repository import ACCESS, CONTENTS, DATA, OTHER_TENANT, TENANT, Entry
 from tests.properties.data_campaign.scene import ONE_COMMIT, Scene
+from tests.support.checks import settled
 
 CONTAINERS = ("DBaaS", "KMS")
 PROTECT, ORPHAN, SUSPEND = {"deletion-protection": "true"}, {"delete-policy": "orphan"}, {"suspend": "true"}
@@ -136,7 +137,13 @@ async def _let_another_team_copy(scene: Scene) -> None:
     await scene.cluster.system.namespace(entry.other_namespace)
     await scene.cluster.annotate_namespace(entry.other_namespace, {"tenants": TENANT})
     await scene.send(scene.git.changes_since(before))
-    await scene.until(scene.not_ready)
+
+    async def missing() -> str | None:
+        """The other objects may be suspended by now."""
+        copy = await scene.cluster.system.get(entry.kind, name, entry.other_namespace)
+        return None if settled(copy) else f"not Ready: {entry}"
+
+    await scene.until(missing)
 
 
 async def _annotate_contents(scene: Scene, deleted: list[Entry]) -> None:
