@@ -56,6 +56,8 @@ async def _restore(scene: Scene, backup: Backup, source: str) -> None:
             await scene.send(scene.shuffled(git.changes_since([])), scene.chance.choice((0.0, 2.0, 10.0)))
         else:
             await _create_saved(scene, backup, with_status=source == "saved objects with status")
+    if source == "saved objects with status":
+        await _await_own_status(scene)
 
     async def missing() -> str | None:
         if source == "Git":
@@ -87,6 +89,21 @@ async def _create_saved(scene: Scene, backup: Backup, with_status: bool) -> None
             response = await kube.patch(url, json={"status": saved["status"]}, headers=MERGE)
             assert response.is_success, response.text
         await asyncio.sleep(pause)
+
+
+async def _await_own_status(scene: Scene) -> None:
+    """A restored status says Ready before the operator has seen the object, so the user asks for a confirmation."""
+    token = f"restored-{scene.clock.monotonic():.0f}"
+    for item in scene.git.manifests():
+        await scene.cluster.annotate(item, {"reconcile-at": token})
+
+    async def missing() -> str | None:
+        for item in scene.git.manifests():
+            if (await scene.cluster.system.status(*identity(item))).get("lastHandledReconcileAt") != token:
+                return f"not Ready: {identity(item)} has not confirmed reconcile-at"
+        return None
+
+    await scene.until(missing)
 
 
 def _as_new(saved: Object) -> Object:
