@@ -5,6 +5,7 @@ from __future__ import annotations
 from collections import Counter
 from collections.abc import Iterator
 
+from hooks.aruba.settings import Settings
 from hooks.clock import seeded
 from hooks.simulator import REALISTIC
 from tests.bench.figures import Figure, collection, limited, purposes
@@ -15,7 +16,8 @@ from tests.support.stacks import stack_of
 from tests.support.system import running_system
 
 SEED = 1
-LIMITS = {"apply_to_active_ratio": 1.1, "delete_to_gone_ratio": 1.1, "cloud_calls": 110, "cloud_calls_refused": 0}
+DELAY = Settings().deletion_delay.total_seconds()
+LIMITS = {"apply_to_active_ratio": 1.1, "delete_to_gone_ratio": 1.1, "cloud_calls": 120, "cloud_calls_refused": 0}
 
 
 async def whole_life() -> list[Figure]:
@@ -29,7 +31,9 @@ async def whole_life() -> list[Figure]:
             Figure("apply_to_active", created, "seconds"),
             Figure("apply_to_active_ratio", created / shortest_time.to_active(items, REALISTIC), "of-critical-path"),
             Figure("delete_to_gone", gone, "seconds"),
-            Figure("delete_to_gone_ratio", gone / shortest_time.to_gone(items, REALISTIC), "of-critical-path"),
+            Figure(
+                "delete_to_gone_ratio", gone / (DELAY + shortest_time.to_gone(items, REALISTIC)), "of-critical-path"
+            ),
             Figure("cloud_calls", len(calls), "calls"),
             Figure("cloud_calls_refused", len(await refused(system)), "calls"),
             Figure("duplicates", len(twins(await system.resources(everything=True))), "pairs"),

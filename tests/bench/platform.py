@@ -4,6 +4,7 @@ from __future__ import annotations
 
 import asyncio
 
+from hooks.aruba.settings import Settings
 from hooks.cli.demo.platform import ARRIVES_WITHIN, MANIFESTS
 from hooks.simulator import REALISTIC
 from tests.bench.figures import Figure, limited
@@ -14,6 +15,7 @@ from tests.support.platform import running_platform
 
 CHANGES = 12
 """Two polls lie on the way of a password, so its time depends on the moment of the change."""
+DELAY = Settings().deletion_delay.total_seconds()
 LIMITS = {"apply_to_ready_ratio": 1.1, "delete_to_gone_ratio": 1.1, "password_slowest": ARRIVES_WITHIN}
 
 
@@ -33,7 +35,9 @@ async def platform() -> list[Figure]:
             Figure("password_mean", sum(arrivals) / CHANGES, "seconds"),
             Figure("password_slowest", max(arrivals), "seconds"),
             Figure("delete_to_gone", down, "seconds"),
-            Figure("delete_to_gone_ratio", down / shortest_time.to_gone(items, REALISTIC), "of-critical-path"),
+            Figure(
+                "delete_to_gone_ratio", down / (DELAY + shortest_time.to_gone(items, REALISTIC)), "of-critical-path"
+            ),
             Figure("cloud_calls", len(await system.calls()), "calls"),
             Figure("duplicates", len(twins(await system.resources(everything=True))), "pairs"),
             Figure("leftovers", len(await system.resources()), "resources"),

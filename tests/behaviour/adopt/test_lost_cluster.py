@@ -175,3 +175,26 @@ async def test_a_restore_creates_no_empty_volume_for_a_manifest_that_has_lost_th
             await annotate(second, "BlockStorage", "files", resource_name="shop")
             await until_ready(second)
         assert await first.writes(since) == []
+
+
+@pytest.mark.parametrize("new_first", [False, True])
+async def test_a_backup_from_between_a_rename_and_its_prune(new_first):
+    async with running_system() as first:
+        await start(first, network()[0], *volume())
+        await first.apply(renamed(volume()[0], "files", moved_from="shop"))
+        await until_reason(first, "BlockStorage", "Available", "files")
+        saved, since = await lose(first), await last_call(first)
+        late = [
+            item
+            for item in saved
+            if (item["kind"], item["metadata"]["name"]) == ("BlockStorage", "shop" if new_first else "files")
+        ]
+        async with second_cluster(first) as second:
+            await annotate(second, "Namespace", "default", adoption_policy="restore")
+            await apply_backup([item for item in saved if item not in late], second)
+            await asyncio.sleep(10)
+            await apply_backup(late, second)
+            await until_reason(second, "BlockStorage", "Moved")
+            await second.delete("BlockStorage", "shop")
+            await until_ready(second)
+        assert await first.writes(since) == []

@@ -66,8 +66,8 @@ def test_the_server_of_the_readme_survives_a_restore_and_a_move(newcomer: Newcom
     for block in commands("explanation/faq") + commands("how-to/install", "OpenShift"):
         assert "Active" in newcomer.run(block)
 
-    save, restore, hand_over, *move = commands("how-to/backup")
-    for block in (save, LOSE_THE_OBJECTS, restore, TWO_CONTEXTS, *move, hand_over):
+    save, restore, seen_by_operator, hand_over, *move = commands("how-to/backup")
+    for block in (save, LOSE_THE_OBJECTS, restore, seen_by_operator, TWO_CONTEXTS, *move, hand_over):
         newcomer.run(block)
     assert newcomer.run(IDS).split() == before
 

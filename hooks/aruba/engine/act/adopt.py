@@ -160,7 +160,7 @@ def _outside_rival(ctx: Assessment, live: Live) -> Done | None:
 
 
 def _wants(other: OtherObject, live: Live) -> bool:
-    return (other.recorded(ADOPTING) or "").lower() == live.id.lower()
+    return (other.recorded(ADOPTING) or "").lower() == live.id.lower() and not other.handed_over
 
 
 def _awaits(other: OtherObject, live: Live) -> bool:

@@ -49,6 +49,10 @@ async def read_move(
     meta = parent.metadata
     if recorded_value(meta, HANDED_OVER) is not None or condition_of(parent.status, "Ready").get("reason") == MOVED:
         return await _read_successor(kind, parent, kube, deadline)
+    if HANDED_OVER in meta.annotations and not read_status(parent).resource_id:  # restored before its prune
+        move = await _read_successor(kind, parent, kube, deadline)
+        if isinstance(move, KubeFailure) or move.handed_over:
+            return move
     named = moved_from(meta) if MOVED_FROM in meta.annotations and not meta.deleting else None
     if named is None or (previous := read_status(parent)).id_of("resourceID") or previous.was_active:
         return Move()
@@ -85,8 +89,9 @@ async def _read_successor(kind: Kind, parent: Parent, kube: KubePort, deadline: 
     others = [other_object(kind, raw) for raw in listed if raw["metadata"].get("uid") != meta.uid]
     record = recorded_value(meta, HANDED_OVER)
     holders = (other for other in others if other.id and other.id == resource_id and not other.handed_over)
-    named = (other for other in others if str(other.named) == record and not other.id and not other.deleting)
-    taking = (other for other in named if other.moved_from == (meta.namespace, meta.name))
+    name = meta.annotations.get(HANDED_OVER, "").partition(" ")[0]
+    named = (other for other in others if str(other.named) == name and other.moved_from == (meta.namespace, meta.name))
+    taking = (other for other in named if not (other.deleting or (other.id and resource_id)))
     successor = next(holders, None) or next(taking, None)
     return Move(handed_over=record is not None or successor is not None, successor=successor)
 

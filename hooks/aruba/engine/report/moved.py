@@ -17,7 +17,8 @@ _ABOUT_THE_RESOURCE = ("origin", "appliedSpec", "defaultedFields", "replaces")
 
 def moved(ctx: Assessment) -> Progress:
     """The object has handed its resource over."""
-    successor, resource, deleting = ctx.move.successor, ctx.previous.resource_id, ctx.parent.metadata.deleting
+    successor, deleting = ctx.move.successor, ctx.parent.metadata.deleting
+    resource = ctx.previous.resource_id or "of this object"
     step = "No action is needed" if deleting else "Delete this object, which has no effect in the cloud"
     if successor is None:
         text = (
