@@ -5,7 +5,7 @@ from __future__ import annotations
 from hooks.aruba.engine.act.outcome import Done, Outcome
 from hooks.aruba.engine.decide import failures
 from hooks.aruba.engine.decide.assessment import Assessment
-from hooks.aruba.engine.decide.destruction import Effect
+from hooks.aruba.engine.decide.destruction import BLOCKED, DELAYED, Effect
 from hooks.aruba.engine.decide.step import LONGEST_BACKOFF, Step
 from hooks.aruba.engine.observe.dependents import DependentState
 from hooks.aruba.engine.observe.observation import ResourceState
@@ -120,7 +120,8 @@ def _waiting_for_cloud(ctx: Assessment) -> Progress:
         return _deleting(ctx, Reason.SHALL_SYNCHRONIZE, text, "Deleting")
     if ctx.situation.resource is ResourceState.FAILED and ctx.previous.delete_accepted:
         return _deletion_failed(ctx)
-    if ctx.previous.delete_accepted or _started(ctx):
+    objection_ended = ctx.previous.condition("Ready").get("reason") in (BLOCKED, DELAYED)
+    if ctx.previous.delete_accepted or (_started(ctx) and not objection_ended):
         return unchanged(ctx)
     if ctx.situation.history in (History.NEW, History.INTENT_RECORDED, History.CREATED):
         text = "Waiting for the result of an earlier create request, so that no resource is left behind"
