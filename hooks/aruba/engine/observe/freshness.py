@@ -36,7 +36,8 @@ def _since_loss(ctx: Context) -> datetime | None:
     """
     lost = lost_references(ctx.kind, ctx.references, ctx.previous) if ctx.goal is Goal.KEEP else ()
     last = max(filter(None, (reference.last_transition for reference in lost)), default=None)
-    return last and min(last + timedelta(seconds=1), ctx.now)
+    # A reading from before this object's last request would show the resource as ready for the next one.
+    return last and min(max(last + timedelta(seconds=1), ctx.previous.phase_start or last), ctx.now)
 
 
 def _by_own_state(ctx: Context) -> datetime | None:

@@ -46,11 +46,15 @@ def redirected(kind: Kind, references: References, previous: PreviousStatus) -> 
 
 
 def lost_references(kind: Kind, references: References, previous: PreviousStatus) -> tuple[OtherObject, ...]:
-    """Returns the referenced objects that no longer have the resource with which this object's was last seen."""
+    """Returns the referenced objects that no longer have the resource with which this object's was last seen.
+
+    Another ID in a field that actions change is only an edit that is not applied yet.
+    """
 
     def is_lost(reference: OtherObject) -> bool:
         known = previous.ids_of(kind.by_name[reference.field].id_field)
-        return bool(known) and (reference.lost or reference.id.lower() not in {"", *known})
+        other = reference.id.lower() not in {"", *known} and kind.by_name[reference.field] not in kind.attachments
+        return bool(known) and (reference.lost or other)
 
     return tuple(filter(is_lost, references.objects))
 
