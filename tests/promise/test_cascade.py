@@ -49,7 +49,8 @@ def test_en_42_the_parent_waits_for_its_children_to_be_deleted(life: History) ->
     for parent, kinds in PARENTS:
         shown = [first(life.of(kind, name), "Deleted").at for kind, name in children(life, kinds)]
         assert max(shown) < deleted(life, parent)
-        waiting = first(life.of(parent), "Deleting", "ShallSynchronize")
+        after_delay = [f for f in life.of(parent) if "may still take over" not in f.status.get("message", "")]
+        waiting = first(after_delay, "Deleting", "ShallSynchronize")
         assert waiting.status["message"].startswith("Waiting until these are deleted: ")
         named = [kind for kind in kinds if f"{kind} default/" in waiting.status["message"]]
         assert named, waiting.status["message"]

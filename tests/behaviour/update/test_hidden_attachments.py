@@ -46,6 +46,7 @@ ELSEWHERE = {"never_settle", "reject_tags", "project_preset", "skip_on_paging", 
 OF_OTHER_KINDS = {
     *("mirrors_have_tags", "cloud_subnet", "refusal_quotes_key", "database_lag", "database_backup_drops_tags"),
     *("deleted_job", "kms_order_fails", "kms_ignores_deletes", "kmip_delete_errs", "registry_fails"),
+    *("same_size_refused", "kms_hourly_only", "one_rule_per_port", "registry_needs_password"),
 }
 """Quirks that no server meets. The tests of their kinds have them."""
 EDIT = {
