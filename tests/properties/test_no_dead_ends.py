@@ -48,6 +48,8 @@ def test_the_search_finds_every_reason_that_the_engine_can_report() -> None:
     assert words()
     assert pairs()
     # No kind of the search has a password. tests/behaviour/databases/test_passwords.py shows the way out.
-    assert words() - {reason for _, reason in met} == {"SecretUnavailable"}
-    assert pairs() - met == {("Active", "SecretUnavailable")}
+    # The search has one object, so no reference loses its resource. See tests/behaviour/drift/test_lost_parents.py.
+    elsewhere = {"SecretUnavailable", "ResourceMissing"}
+    assert words() - {reason for _, reason in met} == elsewhere
+    assert pairs() - met == {("Active", reason) for reason in elsewhere}
     assert {reason for _, reason in met} - words() == set()

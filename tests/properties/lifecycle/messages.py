@@ -251,6 +251,13 @@ def _kin(case: Case) -> Iterator[str]:
             yield f"{kind} {name} is gone, or {'has not' if failed else 'has'} failed"
 
 
+def _blocked(case: Case) -> Iterator[str]:
+    """Checks the objects that the message names, and the resources without an object in them."""
+    yield from _kin(case)
+    if "without an object" in case.message:
+        yield from _kept(case)
+
+
 def _invisible(case: Case) -> Iterator[str]:
     """The project was deleted in the cloud. Its contents wait until the Project object has another one."""
     [project, *_] = re.findall(r"\b[0-9a-f]{24}\b", case.message) or [""]
@@ -276,6 +283,7 @@ TRUTHS: dict[str, Callable[[Case], Iterator[str]]] = {
     "Timeout": _late,
     "DeleteRefused": _kept,
     "SnapshotsExist": _kept,
+    "DeletionBlocked": _blocked,
     "InUse": _kin,
     "ChildrenExist": _kin,
 }
