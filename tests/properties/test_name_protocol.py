@@ -6,7 +6,6 @@ import pytest
 
 from hooks.aruba.engine.act import adopt, create, delete
 from hooks.aruba.engine.observe import names, resource_owner
-from hooks.aruba.engine.report import status
 from hooks.aruba.model.by_name import ByName
 from tests.properties.name_protocol import Scene, search
 
@@ -47,7 +46,7 @@ RULES = {
     "the older object goes first": (RIVALS, [(names, "_goes_first", lambda *_: False)]),
     "the name is free just before the fence": (USER, [(create, "name_taken", nothing)]),
     "the resource is the same just before the DELETE": (DATABASE, [(delete, "still_the_same", nothing)]),
-    "data that is found stays": (DATABASE, [(adopt, "own_tag", always_own), (status, "own_tag", always_own)]),
+    "data that is found stays": (DATABASE, [(adopt, "own_tag", always_own)]),
     "only the time of the request counts": (USER, [(resource_owner, "_made_during_attempt", lambda *_: True)]),
 }
 
