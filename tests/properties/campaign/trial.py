@@ -28,6 +28,8 @@ from tests.support.system import CLOUD, System, running_system
 Object = dict[str, Any]
 ENVIRON = {"ARUBA_LISTING_AGE": "30s"}
 """The operator soon notices resources that were removed in the console."""
+NO_DELAY = {"ARUBA_DELETION_DELAY": "0s"}
+"""The first pass of a deletion sends the request, so only its live read can see a protection that comes just after."""
 PATIENCE = 900.0
 """Seconds without faults after which all objects must be correct. It is more than the timeout of a phase."""
 REPLIES = {200, 429, 503}
@@ -36,7 +38,8 @@ REPLIES = {200, 429, 503}
 
 async def trial(seed: int, plan: Plan | None = None) -> Result:
     """Runs a trial that depends only on the seed."""
-    return await played(seed, plan or plan_of(seed), _live, environ=ENVIRON)
+    plan = plan or plan_of(seed)
+    return await played(seed, plan, _live, environ=ENVIRON | (NO_DELAY if "regret" in plan.extras else {}))
 
 
 async def played(seed: int, plan: Plan, live: Callable[..., Awaitable[None]], **options: Any) -> Result:
