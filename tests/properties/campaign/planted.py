@@ -12,7 +12,7 @@ from typing import Any, NamedTuple
 from unittest.mock import patch
 
 from hooks.aruba.engine.decide.step import Step
-from hooks.aruba.engine.observe.dependents import Dependents, DependentState
+from hooks.aruba.engine.observe.dependents import Dependents
 from hooks.aruba.engine.observe.resource_owner import Whose
 from hooks.aruba.model.annotations import CreateMark
 from tests.properties.campaign.plan import SETS, plan_of
@@ -102,8 +102,8 @@ PLANTED = {
         "engine.observe.dependents:list_dependents", lambda *_: Dependents(), "not all gone", "key"
     ),
     "users do not hold a deletion": Planted(
-        "engine.decide.step:classify",
-        lambda s, *_: s._replace(dependents=DependentState.NONE) if s.dependents is DependentState.IN_USE else s,
+        "engine.observe.dependents:_confirmed",
+        lambda found, *_: found._replace(users=(), outside_users=()),
         "taken from its server",
         "deleted_in_use server",
     ),
