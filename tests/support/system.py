@@ -145,7 +145,7 @@ class System:
     async def _tunnel_key(self, tunnel: Object) -> None:
         """Creates the Secret that a tunnel names, if it is missing, so that tests of any kind need not know of it."""
         if named := tunnel["spec"]["psk"].get("secretFrom", {}).get("secretKeyRef"):
-            data = {named["key"]: b64encode(b"Canary-0-canary").decode()}
+            data = {named["key"]: b64encode(b"Canary-0-word").decode()}
             secret = {"apiVersion": "v1", "kind": "Secret", "metadata": {"name": named["name"]}, "data": data}
             path = f"/api/v1/namespaces/{tunnel['metadata']['namespace']}/secrets"
             await self.kube.post(path, json=secret | {"type": PASSWORD})
