@@ -44,8 +44,10 @@ def collected(*options):
 
 @pytest.mark.sweep
 def test_a_further_kind_has_fewer_than_30_cases_and_all_kinds_has_the_rest():
+    """The tests of renames are not counted: they list their kinds, so a further kind adds no case to them."""
+    cases = [case for case in collected() if not case.startswith("tests/behaviour/rename/test_moved_from.py")]
     for kind in set(ALL) - set(STACK):
-        own = [case for case in collected() if re.search(rf"\[{kind}\b|kinds/{kind.lower()}\.md", case)]
+        own = [case for case in cases if re.search(rf"\[{kind}\b|kinds/{kind.lower()}\.md", case)]
         assert 10 < len(own) < 30, "\n".join(own)
     product = collected("--kind=all", "tests/behaviour/delete/test_deletion.py")
     assert sum("the_object_stays_until_its_resource_is_gone" in case for case in product - collected()) > 3
