@@ -98,7 +98,7 @@ def contents_of_a_kept_owner(ctx: Context, facts: DeletionFacts) -> Iterator[Obj
 def contents_of_an_unknown_owner(ctx: Context, facts: DeletionFacts) -> Iterator[Objection]:
     """An owner may have been protected before somebody removed its finalizer, or edited the reference to it.
 
-    So the data of a server waits, and so does any deletion that was waiting when the owner's object disappeared.
+    The data of a server therefore waits. A deletion that was waiting when the owner's object disappeared also waits.
     """
     was_blocked = ctx.previous.condition("Ready").get("reason") == BLOCKED
     for owner in ctx.ancestors:
