@@ -26,7 +26,7 @@ from hooks.aruba.engine.observe.turns import in_turn
 from hooks.aruba.engine.observe.usual_times import UsualTimes
 from hooks.aruba.engine.read.cluster import read_cluster, read_deletion
 from hooks.aruba.engine.read.context import Context, build_context
-from hooks.aruba.engine.read.policies import EngineSettings
+from hooks.aruba.engine.read.policies import EngineSettings, own_deletion_policy
 from hooks.aruba.engine.report.events import record_events
 from hooks.aruba.engine.report.progress import retry_cloud
 from hooks.aruba.engine.report.reply import report
@@ -93,8 +93,8 @@ async def _pass(
     view = memory.replies.view(call.parent)
     if view is View.BEHIND:
         return BEHIND
-    if view is View.UNKNOWN and (stale := await _stale_deletion(kind, call, ports, settings, deadline)):
-        return RetryLater(1, stale.text)
+    if view is View.UNKNOWN and (retry := await _stale_deletion(kind, call, ports, settings, deadline)):
+        return retry
 
     read = await _read(kind, catalog, call, ports, settings, deadline)
     if isinstance(read, KubeFailure):
@@ -138,13 +138,18 @@ async def _pass(
 
 async def _stale_deletion(
     kind: Kind, call: SyncCall, ports: Ports, settings: EngineSettings, deadline: Deadline
-) -> Stale | None:
-    """Rejects an old view before a deletion reads its whole tree. A broken watch repeats it every second."""
+) -> RetryLater | None:
+    """Rejects an old view before a deletion reads its whole tree. A broken watch repeats it every second.
+
+    An API server that fails gets no further requests in this pass, unless the object is being orphaned.
+    """
     began = call.parent.metadata.deletionTimestamp
     if began is None or ports.clock.now() < began + max(settings.deletion_delay, timedelta(seconds=2)):
         return None
     doubt = await check_fresh(ports.kube, kind.names.plural, call.parent, deadline)
-    return doubt if isinstance(doubt, Stale) else None
+    if isinstance(doubt, KubeFailure) and not doubt.permanent and own_deletion_policy(call.parent.metadata) != "orphan":
+        return retry_kubernetes(call.parent, doubt, ports.clock.now())
+    return RetryLater(1, doubt.text) if isinstance(doubt, Stale) else None
 
 
 async def _read(

@@ -51,7 +51,8 @@ async def test_references_into_many_namespaces_cost_few_reads_and_little_time() 
         await asyncio.sleep(5)
         before, began = reads(system), system.clock.monotonic()
         await Caller(system, "CloudServer", "shop").sync(HOOKS)
-        assert reads(system) - before <= MOST_NAMESPACES + 1
+        missing_kinds = {field.to.kind for field in kinds.KINDS["CloudServer"].references if field.to}
+        assert reads(system) - before <= MOST_NAMESPACES + 1 + len(missing_kinds)  # one list each looks for renames
         assert system.clock.monotonic() - began < 0.1
 
 

@@ -144,23 +144,32 @@ async def follow_references(
     """
     found: Related = {}
     gone = [other for other in references if other.raw is None or other.handed_over] if status.get("phase") else []
-    for kind in {str(other.kind): other.kind for other in gone}.values():
-        of_kind = [other for other in gone if other.kind is kind]
-        digests = ",".join(sorted({move_digest(other.named) for other in of_kind}))
-        listed = await kube.list_objects(kind.names.plural, f"{MOVE_LABEL} in ({digests})", deadline)
-        if isinstance(listed, KubeFailure):
-            return listed
-        renamed = {other_object(kind, raw).moved_from for raw in listed}
-        recorded_ids = {
-            resource_id for name in status if name.endswith(("ID", "IDs")) for resource_id in ids_in(status, name)
-        }
-        for other in (other for other in of_kind if other.named in renamed):
+    if not gone:
+        return found
+    by_kind = [[other for other in gone if str(other.kind) == kind] for kind in sorted({str(o.kind) for o in gone})]
+    recorded_ids = {value for name in status if name.endswith(("ID", "IDs")) for value in ids_in(status, name)}
+    for renamed in await kube.together(_renamed_among(of_kind, kube, deadline) for of_kind in by_kind):
+        if isinstance(renamed, KubeFailure):
+            return renamed
+        for other in renamed:
             successor = await follow(other, recorded_ids, kube, deadline)
             if isinstance(successor, KubeFailure):
                 return successor
             if successor.named != other.named and successor.raw is not None:
-                found.setdefault(f"{kind}.{API_VERSION}", {})[str(other.named)] = successor.raw
+                found.setdefault(f"{other.kind}.{API_VERSION}", {})[str(other.named)] = successor.raw
     return found
+
+
+async def _renamed_among(
+    objects: Sequence[OtherObject], kube: KubePort, deadline: Deadline
+) -> list[OtherObject] | KubeFailure:
+    """Returns those of the objects that another one names in `moved-from`. All are of one kind, so one list tells."""
+    kind, digests = objects[0].kind, ",".join(sorted({move_digest(other.named) for other in objects}))
+    listed = await kube.list_objects(kind.names.plural, f"{MOVE_LABEL} in ({digests})", deadline)
+    if isinstance(listed, KubeFailure):
+        return listed
+    old_names = {other_object(kind, raw).moved_from for raw in listed}
+    return [other for other in objects if other.named in old_names]
 
 
 def merged(*parts: Mapping[str, Mapping[str, Raw]]) -> Related:
