@@ -138,22 +138,22 @@ def without_helm(text: str) -> str:
     return f"{left}\n" if left else ""
 
 
-def strays(root: Path) -> list[str]:
+def strays(root: Path, made: Mapping[str, str]) -> list[str]:
     """Returns files in the folder that are not generated."""
     found = (path.relative_to(root).as_posix() for path in (root / FOLDER).rglob("*") if path.is_file())
-    return sorted(set(found) - set(files()))
+    return sorted(set(found) - set(made))
 
 
-def drift(root: Path) -> list[str]:
+def drift(root: Path, made: Mapping[str, str]) -> list[str]:
     """Returns the files that differ from the chart."""
-    told = [path for path, text in files().items() if not (root / path).is_file() or (root / path).read_text() != text]
-    return [*told, *strays(root)]
+    told = [path for path, text in made.items() if not (root / path).is_file() or (root / path).read_text() != text]
+    return [*told, *strays(root, made)]
 
 
-def write(root: Path) -> None:
-    for path in strays(root):
+def write(root: Path, made: Mapping[str, str]) -> None:
+    for path in strays(root, made):
         (root / path).unlink()
-    for path, text in files().items():
+    for path, text in made.items():
         (root / path).parent.mkdir(parents=True, exist_ok=True)
         (root / path).write_text(text, encoding="utf-8")
 
@@ -162,9 +162,10 @@ def main(words: list[str], root: Path = TOP) -> int:
     if words not in ([], ["--write"]):
         sys.stderr.write("usage: python -m tools.overlays [--write]\n")
         return 2
+    made = files()
     if words:
-        write(root)
-    for path in (told := drift(root)):
+        write(root, made)
+    for path in (told := drift(root, made)):
         sys.stdout.write(f"{path}: differs from what the chart renders. Run: make generate\n")
     return 1 if told else 0
 

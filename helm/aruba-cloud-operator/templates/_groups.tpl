@@ -10,10 +10,16 @@ These are two values because Helm cannot merge a map into a list. `--set kindGro
 {{ $groups | compact | uniq | sortAlpha | toJson }}
 {{- end }}
 
+{{/* Parses the large file of all groups once, and keeps it as `.allGroups` in the context that all templates share. */}}
+{{- define "aruba.readGroups" -}}
+{{- if not (hasKey . "allGroups") }}{{ $_ := set . "allGroups" (.Files.Get "generated/groups.yaml" | fromYaml).groups }}{{ end -}}
+{{- end }}
+
 {{/* The groups that are off, but whose CRDs the cluster still has. */}}
 {{- define "aruba.leftGroups" -}}
 {{- $left := list -}}
-{{- range $name, $group := (.Files.Get "generated/groups.yaml" | fromYaml).groups -}}
+{{- include "aruba.readGroups" . -}}
+{{- range $name, $group := .allGroups -}}
 {{- range $group.kinds -}}
 {{- if and ($.Capabilities.APIVersions.Has (printf "%s/%s" $group.apiVersion .)) (not (has $name (include "aruba.groups" $ | fromJsonArray))) -}}
 {{- $left = append $left $name -}}
@@ -28,7 +34,8 @@ These are two values because Helm cannot merge a map into a list. `--set kindGro
 {{- $root := first . -}}
 {{- $file := last . -}}
 {{- $content := $root.Files.Get (printf "generated/%s.yaml" $file) | fromYaml -}}
-{{- $groups := ($root.Files.Get "generated/groups.yaml" | fromYaml).groups -}}
+{{- include "aruba.readGroups" $root -}}
+{{- $groups := $root.allGroups -}}
 {{- $additions := list -}}
 {{- range include "aruba.groups" $root | fromJsonArray -}}
 {{- $additions = append $additions (get $groups .).enabled -}}
@@ -55,7 +62,8 @@ These are two values because Helm cannot merge a map into a list. `--set kindGro
 {{/* Only `helm install` and `helm upgrade` can look for objects; `helm template` finds none. */}}
 {{- define "aruba.wrongGroups" -}}
 {{- $wrong := list -}}
-{{- $groups := (.Files.Get "generated/groups.yaml" | fromYaml).groups -}}
+{{- include "aruba.readGroups" . -}}
+{{- $groups := .allGroups -}}
 {{- range $name := include "aruba.leftGroups" . | fromJsonArray -}}
 {{- $group := get $groups $name -}}
 {{- $found := list -}}

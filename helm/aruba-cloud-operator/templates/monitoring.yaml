@@ -13,8 +13,9 @@ data:
   config.yaml: |
     {{- $config := .Files.Get "generated/kube-state-metrics.yaml" }}
     {{- /* The file ends with the list of resources. */}}
+    {{- include "aruba.readGroups" . }}
     {{- range include "aruba.groups" . | fromJsonArray }}
-    {{- $group := get ($.Files.Get "generated/groups.yaml" | fromYaml).groups . }}
+    {{- $group := get $.allGroups . }}
     {{- $config = printf "%s%s\n" $config (toYaml $group.metrics | indent 4) }}
     {{- end }}
     {{- $config | nindent 4 }}

@@ -1,5 +1,8 @@
-{{/* Fills in the values that `helm upgrade --reuse-values` leaves out, because the older chart did not have them. */}}
+{{/* Fills in the values that `helm upgrade --reuse-values` leaves out, because the older chart did not have them.
+Every template includes this, and the first one does the work. */}}
 {{- define "@operator@.defaults" -}}
+{{- if not (hasKey . "defaultsApplied") -}}
+{{- $_ := set . "defaultsApplied" true -}}
 {{- $given := deepCopy (merge dict .Values) -}}
 {{- range $value := (.Files.Get "generated/defaults.yaml" | fromYaml).items -}}
 {{- $place := $.Values -}}
@@ -11,6 +14,7 @@
 {{- end -}}
 {{- if and (not (hasKey $place $value.name)) (or $value.always (not $before)) -}}
 {{- $_ := set $place $value.name $value.default -}}
+{{- end -}}
 {{- end -}}
 {{- end -}}
 {{- end }}

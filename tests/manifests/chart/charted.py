@@ -157,6 +157,11 @@ def _once(values: str, namespace: str, name: str, chart: Path) -> Mapping[str, s
     return MappingProxyType(rendered(json.loads(values), namespace, name, chart))
 
 
+def files(values: Mapping[str, Any]) -> Mapping[str, str]:
+    """Returns the text of each file. The same values are rendered only once."""
+    return _once(json.dumps(values, sort_keys=True), NAMESPACE, "aruba", CHART)
+
+
 def objects(
     values: Mapping[str, Any], namespace: str = NAMESPACE, name: str = "aruba", chart: Path = CHART
 ) -> list[Object]:
@@ -174,7 +179,7 @@ def _read(text: str) -> list[Object]:
 
 
 def notes(values: Mapping[str, Any]) -> str:
-    return next(text for file, text in rendered(values).items() if file.endswith("NOTES.txt"))
+    return next(text for file, text in files(values).items() if file.endswith("NOTES.txt"))
 
 
 def of(kind: str, found: list[Object], name: str = "") -> list[Object]:
@@ -189,7 +194,7 @@ def only(kind: str, found: list[Object], name: str = "") -> Object:
 def refusal(values: Mapping[str, Any]) -> str:
     """Returns the chart's error message, or an empty text if it renders."""
     try:
-        rendered(values)
+        files(values)
     except helm_python.HelmError as said:
         return str(said)
     return ""

@@ -22,13 +22,14 @@ from tests.manifests.chart.charted import (
     TLS,
     TOKEN,
     at,
+    files,
     objects,
     only,
     refusal,
     vault,
 )
 from tests.manifests.chart.test_usual_values import ALL
-from tools.charts import TOP, mixed, rendered
+from tools.charts import TOP, mixed
 
 VAULT = "config.auth.multi.vault"
 APPROLE = vault(roleId="r", roleSecret="s")
@@ -170,7 +171,7 @@ def applied(values) -> dict[str, str] | None:
     """Returns everything that is applied, without the notes, or None if the chart rejects the values."""
     if refusal(values):
         return None
-    return {file: text for file, text in rendered(values).items() if not file.endswith("NOTES.txt")}
+    return {file: text for file, text in files(values).items() if not file.endswith("NOTES.txt")}
 
 
 @pytest.mark.sweep
