@@ -20,7 +20,7 @@ COMMANDS := $(addprefix $(BIN)/,aruba-hooks kubectl-aruba kubectl_complete-aruba
 INSTALL := $(RUN) -m pip install --quiet --disable-pip-version-check --require-hashes
 
 .DEFAULT_GOAL := help
-.PHONY: help demo demo-component demo-environment demo-platform local install test check sweep all-kinds generate e2e-setup e2e compare-charts compare-histories install-charts bench campaign fmt requirements wheel image release sbom audit clean
+.PHONY: help demo demo-component demo-environment demo-platform local install test check sweep exhaustive all-kinds generate e2e-setup e2e compare-charts compare-histories install-charts bench campaign fmt requirements wheel image release sbom audit clean
 
 help: ## this list
 	@sed -n 's/^\([a-z0-9-]*\):.*## /\1\t/p' $(MAKEFILE_LIST) | expand -t 19
@@ -48,6 +48,9 @@ test: check ## the quick stage: checks, single modules, main paths and guards ag
 
 sweep: $(VENV)/.test ## all other tests of the CI: the whole system, searches and fuzzing
 	$(PYTEST) -m sweep
+
+exhaustive: $(VENV)/.test ## all cases of the slow tests of which the sweep runs only a sample
+	$(PYTEST) --exhaustive -m sample
 
 all-kinds: $(VENV)/.test ## every test that takes a kind, for each kind: make all-kinds [KIND=Snapshot]
 	$(PYTEST) --kind $(or $(KIND),all)

@@ -11,7 +11,7 @@ from typing import Any
 import pytest
 from hypothesis import settings
 
-from tests.selection import WHOLE_SYSTEM, few
+from tests.selection import WHOLE_SYSTEM, few, sample
 from tests.support.system import NEEDED, PLURALS, STACK, System
 from tests.support.time import virtual_loop
 
@@ -26,6 +26,7 @@ def pytest_addoption(parser: pytest.Parser) -> None:
     parser.addoption(
         "--kind", choices=("all", *PLURALS), help="run every test that takes a kind, for this kind or for all"
     )
+    parser.addoption("--exhaustive", action="store_true", help="run all cases of the tests with the marker `sample`")
 
 
 def pytest_configure(config: pytest.Config) -> None:
@@ -37,6 +38,7 @@ def pytest_configure(config: pytest.Config) -> None:
         "without_consent: creates twice, or under another name or Namespace, so not for a kind that overwrites",
         "usual_bodies: needs tags, a region or a reason of failure, so not for kinds with flat bodies",
         "own_names: finds a resource by its name, so not for a kind whose names the cloud chooses",
+        "sample(count): has many slow cases, so only `make exhaustive` and `make all-kinds` run more than this number",
         "quick: runs in `make test` although it starts the whole system; only for one kind if it takes several",
         "sweep: runs in `make sweep`, not in `make test`",
     ):
@@ -66,7 +68,8 @@ def pytest_pycollect_makeitem(collector: pytest.Collector) -> Generator[None, An
     made = [item for item in made if not _does_not_apply(item)]
     if asked := collector.config.getoption("kind"):
         return [item for item in made if _kind(item) and asked in ("all", _kind(item))]
-    return list(_staged(made))
+    cases = list(_staged(made))
+    return cases if collector.config.getoption("exhaustive") else _sampled(cases)
 
 
 def _staged(cases: list[pytest.Function]) -> Iterator[pytest.Function]:
@@ -81,6 +84,16 @@ def _staged(cases: list[pytest.Function]) -> Iterator[pytest.Function]:
         if item.nodeid.startswith(WHOLE_SYSTEM) and not quick:
             item.add_marker(pytest.mark.sweep)
         yield item
+
+
+def _sampled(cases: list[pytest.Function]) -> list[pytest.Function]:
+    """Keeps the cases of `make test`, and as many of the others as the marker `sample` says."""
+    marker = cases[0].get_closest_marker("sample") if cases else None
+    if marker is None:
+        return cases
+    slow = [item.name for item in cases if item.get_closest_marker("sweep")]
+    dropped = set(slow) - sample(slow, *marker.args)
+    return [item for item in cases if item.name not in dropped]
 
 
 @pytest.fixture(autouse=True)
@@ -105,5 +118,9 @@ def pytest_pyfunc_call(pyfuncitem: pytest.Function) -> bool | None:
     wanted = {name: pyfuncitem.funcargs[name] for name in pyfuncitem._fixtureinfo.argnames}
     factory = asyncio.new_event_loop if real else virtual_loop
     with asyncio.Runner(loop_factory=factory) as runner:
-        runner.run(pyfuncitem.obj(**wanted))
+        try:
+            runner.run(pyfuncitem.obj(**wanted))
+        finally:
+            # Since Python 3.12 the runner waits for threads with a timeout, which would expire at once in virtual time.
+            runner.run(runner.get_loop().shutdown_default_executor())
     return True

@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 from collections.abc import Collection, Sequence
+from hashlib import sha256
 from zlib import crc32
 
 from tests.support.system import STACK
@@ -23,3 +24,8 @@ def few(test: str, offered: Collection[str], preferred: Sequence[str] = ()) -> l
     others = sorted(offered, key=lambda kind: (kind not in STACK, crc32(f"{kind} {test}".encode())))
     ranked = [kind for kind in dict.fromkeys((*preferred, *CORE, *others)) if kind in offered]
     return ranked[: max(FEW, len(preferred))]
+
+
+def sample(cases: Collection[str], count: int) -> set[str]:
+    """Returns some of the cases. The choice depends only on their names, so that every run has the same."""
+    return set(sorted(cases, key=lambda name: sha256(name.encode()).digest())[:count])

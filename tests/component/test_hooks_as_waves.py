@@ -71,6 +71,7 @@ async def go_on(user: AppUser, state: str) -> None:
         ("failed-upgrade", UPGRADE),
     ],
 )
+@pytest.mark.sample(4)
 async def test_only_due_hooks_run_and_the_next_operations_are_right(state: str, due: list[str]) -> None:
     objects = recorded(state)
     has_pods = any(item["kind"] == "Deployment" for _, item in objects)

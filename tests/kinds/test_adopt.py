@@ -72,6 +72,7 @@ async def adopted(system: System, kind: str, field: str) -> str:
 
 
 @pytest.mark.parametrize("kind", kinds.ALL)
+@pytest.mark.sample(8)
 async def test_an_imported_resource_is_adopted_without_a_write(kind: str) -> None:
     async with running_system() as system:
         ids = await orphaned_resources(system, *kinds.needs(kind), kinds.subject(kind))
@@ -83,6 +84,7 @@ async def test_an_imported_resource_is_adopted_without_a_write(kind: str) -> Non
 
 @pytest.mark.quick
 @pytest.mark.parametrize("kind", kinds.ALL)
+@pytest.mark.sample(6)
 async def test_adoption_changes_no_field_that_the_manifest_omits(kind: str, subtests: pytest.Subtests) -> None:
     for field in (field for of, field in OPTIONAL if of == kind):
         with subtests.test(field):

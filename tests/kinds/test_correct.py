@@ -87,6 +87,7 @@ class Subject:
 
 
 @pytest.mark.parametrize("kind", kinds.CHILDREN)
+@pytest.mark.sample(6)
 async def test_a_rejected_value_can_be_corrected(kind: str, subtests: pytest.Subtests) -> None:
     for field in fixed_of(kind):
         with subtests.test(field):

@@ -50,6 +50,7 @@ async def loss_is_reported(system: System, kind: str) -> bool:
 
 @pytest.mark.parametrize("kind", kinds.ALL)
 @pytest.mark.without_consent
+@pytest.mark.sample(6)
 async def test_a_lost_resource_is_recreated(kind: str) -> None:
     """This is the default if no data is lost with the resource. For other kinds the annotation asks for it."""
     async with running_system(environ=SOON) as system:
@@ -63,6 +64,7 @@ async def test_a_lost_resource_is_recreated(kind: str) -> None:
 @pytest.mark.quick
 @pytest.mark.parametrize("kind", kinds.ALL)
 @pytest.mark.without_consent
+@pytest.mark.sample(6)
 async def test_a_lost_resource_is_reported(kind: str) -> None:
     """The message has the lost ID and nothing is created. With the annotation, the operator creates a new resource."""
     async with running_system(environ=SOON) as system:
@@ -82,6 +84,7 @@ async def test_a_lost_resource_is_reported(kind: str) -> None:
 
 
 @pytest.mark.parametrize("kind", kinds.ALL)
+@pytest.mark.sample(6)
 async def test_an_object_whose_resource_is_lost_can_be_deleted(kind: str) -> None:
     """The missing resource does not block the deletion."""
     async with running_system() as system:

@@ -45,6 +45,7 @@ async def synced(hand: Caller, times: int) -> Object:
 
 
 @pytest.mark.parametrize("kind", kinds.ALL)
+@pytest.mark.sample(6)
 async def test_case_15_another_spelling_is_no_drift(kind: str) -> None:
     """After 100 reads the operator has written nothing and the spec is unchanged. A real difference is still found."""
     async with manual_calls(kind, settled=True, environ={"ARUBA_LISTING_AGE": "1s"}) as hand:
@@ -92,6 +93,7 @@ def holes(body: Any) -> list[Any]:
 
 
 @pytest.mark.parametrize("kind", WITH_PUT)
+@pytest.mark.sample(5)
 async def test_case_16_a_field_that_the_cloud_does_not_show(kind: str, subtests: pytest.Subtests) -> None:
     for change in unsaid(kind):
         with subtests.test(str(change)):

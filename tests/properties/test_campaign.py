@@ -54,6 +54,7 @@ def test_a_planted_fault_names_what_exists(name: str) -> None:
 
 
 @pytest.mark.parametrize("name", PLANTED)
+@pytest.mark.sample(4)
 def test_a_seed_finds_a_planted_fault(name: str) -> None:
     fault = PLANTED[name]
     with planted(fault):

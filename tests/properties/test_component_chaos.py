@@ -13,12 +13,14 @@ from tests.properties.component_campaign.planted import PLANTED, seeds_for
 
 
 @pytest.mark.parametrize("seed", range(1, 19))
+@pytest.mark.sample(9)
 async def test_components_survive_two_periods_with_faults(seed: int) -> None:
     result = await trial(seed)
     assert not result.problems, "\n".join([*result.story, *result.problems])
 
 
 @pytest.mark.parametrize("name", PLANTED)
+@pytest.mark.sample(2)
 def test_a_seed_finds_a_planted_fault(name: str) -> None:
     fault = PLANTED[name]
     with planted(fault, "component"):

@@ -139,6 +139,7 @@ BLIND = (ResourceState.NOT_FOUND, ResourceState.NOT_CHECKED)
 
 
 @pytest.mark.parametrize("rule", [None, *Rules._fields])
+@pytest.mark.sample(4)
 def test_the_model_needs_each_of_its_rules(rule: str | None, monkeypatch: pytest.MonkeyPatch) -> None:
     """With all rules the model has no fault. Without any one of them it has a fault."""
     monkeypatch.setattr(model, "CALLS", 3)

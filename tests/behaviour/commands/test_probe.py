@@ -168,6 +168,7 @@ async def test_by_default_it_only_reads_and_a_trial_leaves_other_projects_alone(
 
 
 @pytest.mark.parametrize(("key", "quirk"), QUIRKS, ids=str)
+@pytest.mark.sample(10)
 async def test_a_quirk_contradicts_its_assumption_and_no_other(tmp_path, key, quirk):
     cloud = Cloud(tmp_path)
     await cloud.quirks(quirk)
@@ -177,6 +178,7 @@ async def test_a_quirk_contradicts_its_assumption_and_no_other(tmp_path, key, qu
 
 
 @pytest.mark.parametrize("first", range(1, 5))
+@pytest.mark.sample(1)
 async def test_a_cleanup_after_a_kill_at_any_write_leaves_nothing(tmp_path, first):
     for kill_at in range(first, 200, 4):
         cloud = Cloud(tmp_path, kill_at)

@@ -72,6 +72,7 @@ async def test_all_is_confirmed_in_time_and_nothing_shows_a_password_or_a_login(
 
 
 @pytest.mark.parametrize("first", range(8))
+@pytest.mark.sample(3)
 async def test_a_quirk_contradicts_its_assumption_and_no_other(tmp_path, first):
     """Three unrelated quirks share a run, which takes a second."""
     cloud, some = Cloud(tmp_path), dict(MANAGED_QUIRKS[first::8])

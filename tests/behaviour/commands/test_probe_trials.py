@@ -28,6 +28,7 @@ async def test_all_is_confirmed_and_no_kind_is_without_a_trial(tmp_path, capsys)
 
 
 @pytest.mark.parametrize("trial", TRIALS)
+@pytest.mark.sample(3)
 async def test_each_trial_ends_within_the_default_limit_at_realistic_timings(tmp_path, trial):
     cloud = Cloud(tmp_path)
     cloud.hosts["cloud.test"] = Simulator(LoopClock(), timings=REALISTIC).app
@@ -87,6 +88,7 @@ async def test_a_registry_that_cannot_be_deleted_is_named(tmp_path, capsys):
 
 
 @pytest.mark.parametrize("trial", TRIALS)
+@pytest.mark.sample(3)
 async def test_a_cleanup_after_a_kill_at_each_of_its_creates_leaves_nothing(tmp_path, trial):
     first = Cloud(tmp_path)
     await first.probe("--trial", trial)

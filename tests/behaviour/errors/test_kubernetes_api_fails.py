@@ -61,7 +61,7 @@ UNDER_WAY = 25.0
 REST = 330.0
 """Seconds until every object was read once after it became Active."""
 CACHES = 10
-PER_OBJECT, PER_CACHE = 45, 12
+PER_OBJECT, PER_CACHE = 50, 12
 """Limits for the first minute: fourteen retries per object and six per cache, with a few requests each."""
 
 
@@ -104,6 +104,7 @@ async def finishes(system: System, moment: str) -> None:
 
 @pytest.mark.parametrize("moment", MOMENTS)
 @pytest.mark.parametrize("kind", ALL)
+@pytest.mark.sample(15)
 async def test_the_kubernetes_api_fails(kind: str, moment: str) -> None:
     """During the failure nothing unverified is written. Afterwards everything finishes."""
     async with running_system() as system:

@@ -103,6 +103,7 @@ def test_every_quirk_has_a_life() -> None:
 
 
 @pytest.mark.parametrize("quirks", [pytest.param(BLIND, marks=pytest.mark.quick), *SHAPES, *OTHERS], ids=named)
+@pytest.mark.sample(6)
 async def test_every_edit_reaches_the_cloud_once(quirks: Object) -> None:
     async with running_system() as system:
         await start(system, quirks)
@@ -128,6 +129,7 @@ async def test_every_edit_reaches_the_cloud_once(quirks: Object) -> None:
 
 
 @pytest.mark.parametrize("quirks", SHAPES, ids=named)
+@pytest.mark.sample(3)
 async def test_import_finds_what_the_server_does_not_show(quirks: Object) -> None:
     async with running_system() as lost:
         await start(lost, quirks)

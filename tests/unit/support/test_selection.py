@@ -48,9 +48,17 @@ def test_a_further_kind_has_fewer_than_30_cases_and_all_kinds_has_the_rest():
     cases = [case for case in collected() if not case.startswith("tests/behaviour/rename/test_moved_from.py")]
     for kind in set(ALL) - set(STACK):
         own = [case for case in cases if re.search(rf"\[{kind}\b|kinds/{kind.lower()}\.md", case)]
-        assert 10 < len(own) < 30, "\n".join(own)
+        assert 5 < len(own) < 30, "\n".join(own)
     product = collected("--kind=all", "tests/behaviour/delete/test_deletion.py")
     assert sum("the_object_stays_until_its_resource_is_gone" in case for case in product - collected()) > 3
+
+
+@pytest.mark.sweep
+def test_the_sweep_runs_a_sample_of_many_slow_cases_and_exhaustive_has_the_rest():
+    test = "tests/properties/test_component_chaos.py::test_a_seed_finds_a_planted_fault"
+    some = {case for case in collected() if case.startswith(test)}
+    assert len(some) == 2
+    assert some < collected("--exhaustive", test)
 
 
 @pytest.mark.parametrize(("required", "outcome"), [("", pytest.skip.Exception), ("1", pytest.fail.Exception)])
