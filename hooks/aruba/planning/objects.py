@@ -125,7 +125,7 @@ class Objects(KubePort):
         return comparable and set(followers.values()) <= set(manifest["data"])
 
     def add_secret(self, name: SecretName, secret: Raw, followers: Mapping[Key, str]) -> None:
-        """Makes a Secret known. The cloud may accept it, although it has refused an earlier version."""
+        """Adds a Secret to the plan. The cloud may accept its value even if it has refused an earlier one."""
         self._secrets[name] = secret
         for key, member in followers.items():
             found, status = value_of(secret, member, secret.get("type", "")), self._items[key].get("status") or {}

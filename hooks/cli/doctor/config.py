@@ -44,10 +44,10 @@ def _check_keys(found: SettingsSources) -> Iterator[Finding]:
         )
     if found.value("reference-policy") in ("", "any") and "reference-policy" not in found.hidden:
         yield ok(
-            "reference-policy is any, so whoever may create objects in one Namespace can use the objects of all others "
-            "without consent: tunnel into their subnets, peer with their VPCs, open ports in their SecurityGroups, and "
-            "read their Snapshots and Backups through new volumes. For several teams, set reference-policy: granted "
-            "(docs/how-to/lock-down-tenants.md)"
+            "reference-policy is any, so anyone with permission to create objects in one Namespace can use the objects "
+            "of all others without consent: tunnel into their subnets, peer with their VPCs, open ports in their "
+            "SecurityGroups, and read their Snapshots and Backups through new volumes. For several teams, set "
+            "reference-policy: granted (docs/how-to/lock-down-tenants.md)"
         )
     if not faults:
         yield ok(f"settings: {found.where} are complete")
