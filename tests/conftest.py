@@ -11,7 +11,7 @@ from typing import Any
 import pytest
 from hypothesis import settings
 
-from tests.selection import WHOLE_SYSTEM, few, sample
+from tests.selection import LONGEST, WHOLE_SYSTEM, few, sample
 from tests.support.system import NEEDED, PLURALS, STACK, System
 from tests.support.time import virtual_loop
 
@@ -103,6 +103,11 @@ def _needed_kinds(request: pytest.FixtureRequest) -> Iterator[None]:
     before = NEEDED.set([*named, *filter(None, [_kind(request.node)])] or STACK)
     yield
     NEEDED.reset(before)
+
+
+def pytest_collection_modifyitems(items: list[pytest.Item]) -> None:
+    """Starts the longest test first, so that no worker is still busy with it when the others have finished."""
+    items.sort(key=lambda item: not item.nodeid.startswith(LONGEST))
 
 
 def pytest_collection_finish() -> None:

@@ -14,6 +14,7 @@ FEW = 3
 """Kinds on which a test of the engine runs, outside of `make all-kinds`."""
 WHOLE_SYSTEM = tuple(f"tests/{name}/" for name in "behaviour component kinds process promise properties".split())
 """The folders of which `make test` runs only the tests with the marker `quick`."""
+LONGEST = "tests/properties/test_no_dead_ends.py"
 
 
 def few(test: str, offered: Collection[str], preferred: Sequence[str] = ()) -> list[str]:

@@ -66,7 +66,7 @@ def unresolved(path: Path) -> set[str]:
     text = path.read_text()
     cited = citations(text, WORDS.get(path.resolve(), ""))
     missing = {f"{word} {number}" for word, number in cited if number not in HEADINGS.get(word, ())}
-    rows = set(PROMISE.findall(text)) - INVENTED - set(PROMISE.findall(PROMISES))
+    rows = set(PROMISE.findall(text)) - INVENTED - PROMISES
     rules = set(DESIGN.findall(text)) - RULES
     return missing | rows | rules | set(OLD.findall(text))
 
@@ -89,7 +89,7 @@ def test_a_citation_that_leads_nowhere_is_found() -> None:
 
 HEADINGS = {word: {number for page in pages for number in headings(page)} for word, pages in PAGES.items()}
 RULES = anchors((ROOT / "docs" / "design.md").read_text())
-PROMISES = "".join(page.read_text() for page in (ROOT / "tests" / "promise").glob("*.md"))
+PROMISES = {row for page in (ROOT / "tests" / "promise").glob("*.md") for row in PROMISE.findall(page.read_text())}
 
 
 def test_the_words_are_explained() -> None:

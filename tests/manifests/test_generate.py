@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+from functools import cache
 from pathlib import Path
 
 import pytest
@@ -14,6 +15,15 @@ from tests.manifests.commands import checkout, run
 from tests.support import kinds
 
 TOP = Path(__file__).parents[2]
+
+
+generated_once = cache(generate.generated)
+
+
+@pytest.fixture(autouse=True)
+def _same_files(monkeypatch):
+    """The files take seconds to generate, and no test here changes what they are made of."""
+    monkeypatch.setattr(generate, "generated", generated_once)
 
 
 @pytest.fixture

@@ -5,45 +5,42 @@ everything that can happen: the result of each call of a pass, time, changes by 
 references, lost metadata or status, and deletion. From every state that they find, they follow both ways. The user does
 only what the message asks for.
 
-The search for one kind ends after 1200 states. `SEEDS=N` in the environment (or `make sweep SEEDS=N`) makes it 100 N.
+The search for one kind ends after 1200 states. `SEEDS=N` in the environment or for `make sweep` raises it to 100 N.
 """
 
 from __future__ import annotations
 
 import os
-from functools import cache
 
 import pytest
 
-from tests.properties.no_dead_ends.reasons import pairs, words
-from tests.properties.no_dead_ends.search import Found, Search
+from tests.properties.no_dead_ends.reasons import Pair, pairs, words
+from tests.properties.no_dead_ends.search import Search
 from tests.properties.no_dead_ends.world import SPECS
 
-STATES = 100 * int(os.environ.get("SEEDS") or 12)
-FIRST = 1200
-"""The number of states per kind that are enough to find every reason."""
+STATES = max(1200, 100 * int(os.environ.get("SEEDS") or 0))
+"""1200 states per kind are enough to find every reason."""
 
 
-@cache
-def found(kind: str, states: int) -> Found:
-    return Search(kind, states).run()
-
-
-@pytest.mark.parametrize("kind", SPECS)
-def test_every_state_has_a_way_to_active_and_a_way_to_deletion(kind: str) -> None:
+def test_every_state_has_a_way_to_active_and_a_way_to_deletion(subtests: pytest.Subtests) -> None:
     """In the end the object is Active, Ready and matches the cloud, or its message and Stalled ask for a person's help.
     After a deletion nothing is left of it. It never has two resources.
+
+    All kinds share one test, because only their searches together meet every reason.
     """
-    result = found(kind, STATES)
-    met = sorted({phase for phase, _ in result.pairs})
-    print(f"{kind}: {result.states} states, {result.walked} passes walked, {len(result.pairs)} pairs in {met}")  # noqa: T201 - shown with -s
-    assert not result.ends, "\n\n".join(result.ends.values())
-    assert result.states >= STATES
+    met: set[Pair] = set()
+    for kind in SPECS:
+        result = Search(kind, STATES).run()
+        met |= result.pairs
+        print(f"{kind}: {result.states} states, {result.walked} passes walked, {len(result.pairs)} pairs")  # noqa: T201 - shown with -s
+        with subtests.test(kind):
+            assert not result.ends, "\n\n".join(result.ends.values())
+            assert result.states >= STATES
+    check_reasons(met)
 
 
-def test_the_search_finds_every_reason_that_the_engine_can_report() -> None:
+def check_reasons(met: set[Pair]) -> None:
     """The reasons are read from the engine's source code. A new one needs a move that leads to it."""
-    met = set.union(*(found(kind, FIRST).pairs for kind in SPECS))
     print(*(f"{phase}/{reason}" for phase, reason in sorted(met)))  # noqa: T201 - shown with -s
     assert words()
     assert pairs()

@@ -12,6 +12,7 @@ from collections.abc import Iterator
 from pathlib import Path
 
 import hooks.aruba.engine
+from hooks.aruba.engine.decide.destruction import Objection
 from hooks.aruba.engine.decide.failures import FailureRule
 from hooks.aruba.engine.report.progress import Progress
 from hooks.aruba.model.phases import Phase
@@ -19,8 +20,8 @@ from hooks.aruba.model.phases import Phase
 Pair = tuple[str, str]
 WORD = re.compile(r"[A-Z][a-z]+(?:[A-Z][a-z]+)*")
 VERDICT = Progress.__name__
-SPEAKS = re.compile(rf"\b{VERDICT}\(|\b{FailureRule.__name__}\(|\bready_reason=")
-NO_REASONS = frozenset({"Ready", "Stalled", "True", "False", "Unknown", "Changing", "It"})
+SPEAKS = re.compile(rf"\b{VERDICT}\(|\b{FailureRule.__name__}\(|\b{Objection.__name__}\(|\bready_reason=")
+NO_REASONS = frozenset({"Ready", "Stalled", "True", "False", "Unknown", "Changing", "It", "Exist"})
 """Texts in these modules that look like a reason, but are names or values of conditions, or words of a message."""
 COMPUTED = frozenset(
     {"SnapshotsExist", "TenantMismatch", *(str(p) for p in (Phase.UPDATING, Phase.WAITING, Phase.PROVISIONING))}
