@@ -16,6 +16,8 @@ unexport PYTHONDONTWRITEBYTECODE
 RUN := $(VENV)/bin/python
 BIN := $(VENV)/bin
 PYTEST = $(RUN) -m pytest -n $(WORKERS) --dist worksteal
+# Each worker takes one test at a time, in the order of tests/e2e/conftest.py.
+E2E = $(RUN) -m pytest tests/e2e -n $(WORKERS) --dist load --maxschedchunk 1 -o faulthandler_timeout=600
 COMMANDS := $(addprefix $(BIN)/,aruba-hooks kubectl-aruba kubectl_complete-aruba kubectl-component kubectl_complete-component)
 INSTALL := $(RUN) -m pip install --quiet --disable-pip-version-check --require-hashes
 
@@ -49,8 +51,9 @@ test: check ## the quick stage: checks, single modules, main paths and guards ag
 sweep: $(VENV)/.test ## all other tests of the CI: the whole system, searches and fuzzing
 	$(PYTEST) -m sweep
 
-exhaustive: $(VENV)/.test ## all cases of the slow tests of which the sweep runs only a sample
+exhaustive: e2e-setup ## all cases of the slow tests of which sweep and e2e run only a sample
 	$(PYTEST) --exhaustive -m sample
+	$(E2E) --exhaustive -m sample
 
 all-kinds: $(VENV)/.test ## every test that takes a kind, for each kind: make all-kinds [KIND=Snapshot]
 	$(PYTEST) --kind $(or $(KIND),all)
@@ -72,9 +75,8 @@ e2e-setup: $(VENV)/.test ## only download and build what e2e needs (needs microm
 	@.ci/packages
 	@$(RUN) -m tests.e2e.debian
 
-# Each worker takes one test at a time, in the order of tests/e2e/conftest.py.
 e2e: e2e-setup ## the same scenarios against a real control plane and a real Helm
-	$(RUN) -m pytest tests/e2e -n $(WORKERS) --dist load --maxschedchunk 1 -o faulthandler_timeout=600
+	$(E2E)
 
 compare-charts: $(VENV)/.test ## render charts here and with helm template: make compare-charts CHARTS=DIR [HELM=PROGRAM]
 	@$(if $(HELM),,$(RUN) -m tests.e2e.programs helm)

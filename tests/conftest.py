@@ -38,7 +38,7 @@ def pytest_configure(config: pytest.Config) -> None:
         "without_consent: creates twice, or under another name or Namespace, so not for a kind that overwrites",
         "usual_bodies: needs tags, a region or a reason of failure, so not for kinds with flat bodies",
         "own_names: finds a resource by its name, so not for a kind whose names the cloud chooses",
-        "sample(count): has many slow cases, so only `make exhaustive` and `make all-kinds` run more than this number",
+        "sample(count): is slow, so the CI runs only this number of its cases, and `make exhaustive` runs all",
         "quick: runs in `make test` although it starts the whole system; only for one kind if it takes several",
         "sweep: runs in `make sweep`, not in `make test`",
     ):
@@ -91,7 +91,7 @@ def _sampled(cases: list[pytest.Function]) -> list[pytest.Function]:
     marker = cases[0].get_closest_marker("sample") if cases else None
     if marker is None:
         return cases
-    slow = [item.name for item in cases if item.get_closest_marker("sweep")]
+    slow = [item.name for item in cases if item.get_closest_marker("sweep") or item.nodeid.startswith("tests/e2e/")]
     dropped = set(slow) - sample(slow, *marker.args)
     return [item for item in cases if item.name not in dropped]
 

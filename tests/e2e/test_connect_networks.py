@@ -19,6 +19,7 @@ PAGE = "docs/how-to/connect-networks.md"
 BOTH = "sed 's|remoteCIDR|localCIDR: 10.1.1.0/24, &|; s/^metadata: {name: /&new-/' office.yaml"
 
 
+@pytest.mark.sample(0)
 async def test_two_vpcs_and_an_office(tmp_path: Path) -> None:
     async with site(tmp_path) as here:
         here.keys()

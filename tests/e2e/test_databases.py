@@ -45,6 +45,7 @@ async def only_its_own_type(here: Site) -> None:
         assert "Forbidden" in await here.sh(f"{AS_HOOKS} {read}", fails=True)
 
 
+@pytest.mark.sample(0)
 async def test_groups_are_enabled_one_at_a_time_on_a_release_that_has_the_list(tmp_path: Path) -> None:
     """The release is one whose chart has only the list, so the values that Helm reuses lack the switches."""
     folder = "helm/aruba-cloud-operator"

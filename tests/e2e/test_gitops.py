@@ -98,6 +98,7 @@ async def at_a_desk(cluster: Cluster, folder: Path, tree: list[Object], mode: st
 
 
 @pytest.mark.parametrize("mode", APPLYING)
+@pytest.mark.sample(1)
 async def test_case_99_a_tree_from_apply_to_pruned(mode: str, cluster: Cluster, tmp_path: Path) -> None:
     """A VPC that needs a long time delays the set, so that the checks also run before Active.
 
@@ -124,6 +125,7 @@ async def test_case_99_a_tree_from_apply_to_pruned(mode: str, cluster: Cluster, 
 
 
 @pytest.mark.parametrize("mode", APPLYING)
+@pytest.mark.sample(1)
 async def test_case_99_what_is_left_out_is_no_difference(mode: str, cluster: Cluster, tmp_path: Path) -> None:
     """Defaults of the API server and fields written by the operator must not appear as a difference."""
     tree = [_bare(item) for item in stack_of("full")]

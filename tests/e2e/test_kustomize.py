@@ -18,6 +18,7 @@ PAGE = "docs/how-to/kustomize.md"
 STEPS = ["1. Metacontroller", "2. The CRDs", "3. Namespace and Secrets", "4. The operator"]
 
 
+@pytest.mark.sample(0)
 async def test_install_look_switch_on_upgrade_and_take_away(tmp_path: Path) -> None:
     async with site(tmp_path) as here:
         await _installed(here)

@@ -215,6 +215,7 @@ async def _on_their_way(here: Site) -> bool:
     return all(item["metadata"].get("deletionTimestamp") for item in [*left, project])
 
 
+@pytest.mark.sample(0)
 async def test_from_its_kustomization_back_and_for_good(tmp_path: Path) -> None:
     async with site(tmp_path) as here:
         kustomization(here.folder)

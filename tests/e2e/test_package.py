@@ -48,6 +48,7 @@ def sh(script: str, folder: Path, environ: dict[str, str] | None = None) -> str:
     return done.stdout
 
 
+@pytest.mark.sample(0)
 def test_from_a_git_url_three_commands_lead_to_a_ready_component(tmp_path: Path) -> None:
     """The repository has only the files of the sdist, so that must be complete too."""
     sh(f"{sys.executable} -m hatchling build --target sdist --directory {tmp_path}", TOP)

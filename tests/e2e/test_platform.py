@@ -56,6 +56,7 @@ async def real_metacontroller(cluster: Cluster, folder: Path) -> AsyncIterator[N
             await stop(process)
 
 
+@pytest.mark.sample(0)
 async def test_the_demo(home: Cluster, kaas: Cluster, tmp_path: Path, capsys: pytest.CaptureFixture[str]) -> None:
     clock = SystemClock()
     options = ["--operator=both", f"--kubernetes={home.admin}", f"--kaas={kaas.admin}"]

@@ -118,6 +118,7 @@ async def pulled_crds(file: Path, name: str) -> str:
 
 
 @pytest.mark.usefixtures("buildah")
+@pytest.mark.sample(0)
 def test_the_wheel_brings_all_that_its_commands_need_to_a_machine_with_only_python(tmp_path):
     wheel = build_wheel(tmp_path / "wheel")
     sources = {str(file.relative_to(TOP)) for file in TOP.glob("hooks/**/*.*") if "__pycache__" not in file.parts}
