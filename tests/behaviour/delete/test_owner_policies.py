@@ -208,6 +208,33 @@ async def test_a_descendant_that_would_wait_stops_the_deletion_before_it_begins(
         assert await system.writes(since) == []
 
 
+async def test_a_deletion_that_waited_for_something_else_continues_without_the_object_of_its_owner():
+    async with running_system() as system:
+        await start(system, *network())
+        [project], [vpc] = await system.resources("Project"), await system.resources("VPC")
+        place = {"projectId": project["id"], "parentId": vpc["id"]}
+        row = await system.admin("POST", "resources", {"kind": "Subnet", "name": "console", **place})
+        await system.delete("Project", "shop")
+        await system.delete("VPC", "shop")
+        assert "'console" in await until_reason(system, "VPC", "DeletionBlocked")
+        await system.patch("Project", "shop", {"metadata": {"finalizers": None}})
+        await system.admin("DELETE", f"resources/{row['id']}")
+        await until_gone(system, "VPC")
+        assert await system.resources("VPC") == []
+
+
+async def test_a_protected_owner_counts_if_the_reference_to_it_cannot_be_read():
+    async with running_system() as system:
+        items = [renamed(network()[0], "shop", **PROTECTED), volume()[0]]
+        await start(system, *items)
+        stored = await system.get("BlockStorage", items[1]["metadata"]["name"])
+        stored["spec"]["projectReference"] = {}  # as a looser schema would have stored it
+        system.kubernetes._store.put("blockstorages.arubacloud.com", stored)
+        await prune(system, items)
+        await asyncio.sleep(120)
+        assert len(await system.resources("BlockStorage")) == 1
+
+
 async def test_removing_the_finalizer_of_a_protected_project_does_not_release_its_volumes():
     async with running_system() as system:
         items = [renamed(network()[0], "shop", **PROTECTED), volume()[0]]

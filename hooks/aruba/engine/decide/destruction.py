@@ -98,9 +98,11 @@ def contents_of_a_kept_owner(ctx: Context, facts: DeletionFacts) -> Iterator[Obj
 def contents_of_an_unknown_owner(ctx: Context, facts: DeletionFacts) -> Iterator[Objection]:
     """An owner may have been protected before somebody removed its finalizer, or edited the reference to it.
 
-    The data of a server therefore waits. A deletion that was waiting when the owner's object disappeared also waits.
+    The data of a server therefore waits. So does a deletion that was waiting for `allow-delete` when the owner's object
+    disappeared. One that was waiting for something else continues.
     """
-    was_blocked = ctx.previous.condition("Ready").get("reason") == BLOCKED
+    ready = ctx.previous.condition("Ready")
+    was_blocked = ready.get("reason") == BLOCKED and f" {ALLOW_DELETE}=" in str(ready.get("message"))
     for owner in ctx.ancestors:
         if not owner.known and (was_blocked or _is_content(ctx.itself, owner)) and _owners_count(ctx, facts):
             cause = f"no object has the {owner.object.kind} that contains it, which may have been protected"

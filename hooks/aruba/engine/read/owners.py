@@ -5,10 +5,11 @@ from __future__ import annotations
 from datetime import datetime
 from typing import NamedTuple
 
+from hooks.aruba.engine.read.bindings import recorded_bindings
 from hooks.aruba.engine.read.moves import follow
 from hooks.aruba.engine.read.others import OtherObject
 from hooks.aruba.engine.read.policies import NO_ANNOTATIONS, Policies, namespace_annotations, read_policies
-from hooks.aruba.engine.read.status import read_status, recorded_parents
+from hooks.aruba.engine.read.status import PreviousStatus, read_status, recorded_parents
 from hooks.aruba.model.annotations import recorded_path
 from hooks.aruba.model.catalog import Catalog
 from hooks.aruba.model.fields import raw_at
@@ -59,13 +60,20 @@ async def read_owners(
         field = kind.parent_field(placeholder)
         assert field.to is not None, "a placeholder is filled by a reference"
         inner = owners[-1].object if owners else None
-        named = references.get(field.name) or _reference_of(inner, field.name)
+        named = references.get(field.name) or _bound(previous, field.name) or _reference_of(inner, field.name)
         other = OtherObject(catalog[field.to.kind], *(named or ("", "")), None)
         owner = await _read_owner(other, ids.get(placeholder, ""), meta.namespace or "", own_namespace, kube, deadline)
         if isinstance(owner, KubeFailure):
             return owner
         owners.append(owner)
     return tuple(reversed(owners))
+
+
+def _bound(previous: PreviousStatus, name: str) -> tuple[str, str] | None:
+    """Returns the object that a reference last led to. An owner's policy also counts if the spec cannot be read."""
+    binding = recorded_bindings(previous).get(name)
+    namespace, _, object_name = binding.name.partition("/") if binding else ("", "", "")
+    return (namespace, object_name) if object_name else None
 
 
 def _reference_of(inner: OtherObject | None, name: str) -> tuple[str, str] | None:
