@@ -86,7 +86,7 @@ async def test_cs_19_the_source_is_in_another_namespace() -> None:
 
 async def test_cs_20_the_file_behind_a_url_changes() -> None:
     async with running_flux() as flux:
-        await scenarios.file_behind_a_url(flux, interval="10m")
+        await scenarios.file_behind_a_url(flux, interval="10m", within=31)
 
 
 @pytest.mark.quick

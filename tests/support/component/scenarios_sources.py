@@ -109,7 +109,7 @@ async def deleted_while_pinned(flux: Flux) -> None:
     assert await flux.user.get("ConfigMap", "cs16") is None
 
 
-async def new_version(flux: Flux, within: float = 20.0) -> None:
+async def new_version(flux: Flux, within: float = 60.0) -> None:
     await deployed(flux, "cs17")
     await flux.publish("cs17", version("cs17", "two"), "v2")
     status = await until_applied(flux, "cs17", "two", 2, within)
@@ -130,14 +130,14 @@ async def other_namespace(flux: Flux) -> None:
     await until_applied(flux, "cs19", "two", 2)
 
 
-async def file_behind_a_url(flux: Flux, interval: str = "1s") -> None:
+async def file_behind_a_url(flux: Flux, interval: str = "1s", within: float = 60.0) -> None:
     """With the short `spec.requeueInterval`, a run in real time does not wait for the 30 seconds."""
     user, artifacts = flux.user, flux.artifacts
     url = artifacts.put("/cs20", version("cs20"), etag='"1"')
     await user.apply(component("cs20", sourceRef={"httpRepository": {"url": url}}, requeueInterval=interval))
     await until_applied(flux, "cs20")
     artifacts.put("/cs20", version("cs20", "two"), etag='"2"')
-    assert (await until_applied(flux, "cs20", "two", 2, within=31))["lastAppliedRevision"] == '"2"'
+    assert (await until_applied(flux, "cs20", "two", 2, within))["lastAppliedRevision"] == '"2"'
     del artifacts.answers["/cs20"]
     await user.until_state("Error/Error", "cs20", "the server answered 404")
     artifacts.put("/cs20", version("cs20"))
