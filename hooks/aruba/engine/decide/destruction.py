@@ -98,8 +98,8 @@ def contents_of_a_kept_owner(ctx: Context, facts: DeletionFacts) -> Iterator[Obj
 def contents_of_an_unknown_owner(ctx: Context, facts: DeletionFacts) -> Iterator[Objection]:
     """An owner may have been protected before somebody removed its finalizer, or edited the reference to it.
 
-    The data of a server therefore waits. So does a deletion that was waiting for `allow-delete` when the owner's object
-    disappeared. One that was waiting for something else continues.
+    The deletion of a database or key is therefore blocked. Any other deletion stays blocked only if it was waiting for
+    `allow-delete` when the owner's object disappeared.
     """
     ready = ctx.previous.condition("Ready")
     was_blocked = ready.get("reason") == BLOCKED and f" {ALLOW_DELETE}=" in str(ready.get("message"))
