@@ -163,7 +163,7 @@ async def follow_references(
 async def _renamed_among(
     objects: Sequence[OtherObject], kube: KubePort, deadline: Deadline
 ) -> list[OtherObject] | KubeFailure:
-    """Returns those of the objects that another one names in `moved-from`. All are of one kind, so one list tells."""
+    """Returns the objects that some object names in `moved-from`. They must be of one kind, which is listed once."""
     kind, digests = objects[0].kind, ",".join(sorted({move_digest(other.named) for other in objects}))
     listed = await kube.list_objects(kind.names.plural, f"{MOVE_LABEL} in ({digests})", deadline)
     if isinstance(listed, KubeFailure):
