@@ -232,7 +232,7 @@ spec:
                         required:
                           - name
                     patches:
-                      description: Patches, applied after the substitution.
+                      description: Patches. They are applied after the substitution, or before it if syntax is Flux.
                       type: array
                       items:
                         description: A patch for rendered objects.
@@ -287,6 +287,13 @@ spec:
                             type: string
                         required:
                           - name
+                    syntax:
+                      description: With Flux, the operator builds a folder, applies patches and substitutes variables as
+                        Flux's kustomize-controller does. The default is SAP.
+                      type: string
+                      enum:
+                        - SAP
+                        - Flux
                 skipTemplates:
                   description: The files of a folder that is no chart are used as they are, not as templates.
                   type: boolean
@@ -880,6 +887,25 @@ spec:
                     digest:
                       description: Digest of the reference to the source.
                       type: string
+                sourceWait:
+                  description: Set while the server of the source has asked to wait. The operator sends no request to it
+                    meanwhile.
+                  type: object
+                  properties:
+                    source:
+                      description: The URL, or the kind and name of the source.
+                      type: string
+                    httpStatus:
+                      description: Status code of the server's response.
+                      type: integer
+                      format: int64
+                    until:
+                      description: Time of the next request to this source.
+                      type: string
+                  required:
+                    - source
+                    - httpStatus
+                    - until
                 lastAttemptedDigest:
                   description: Digest of the source that was applied last, perhaps without success.
                   type: string

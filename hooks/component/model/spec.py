@@ -160,9 +160,11 @@ class PostBuild(Part):
     substituteFrom: tuple[DataRef, ...] | None = None
     """Secrets and ConfigMaps whose keys are further variables. Values in substitute take precedence."""
     patches: tuple[Patch, ...] | None = None
-    """Patches, applied after the substitution."""
+    """Patches. They are applied after the substitution, or before it if syntax is Flux."""
     images: tuple[Image, ...] | None = None
     """Replacements of container images."""
+    syntax: Literal["SAP", "Flux"] | None = None
+    """With Flux, the operator builds a folder, applies patches and substitutes variables as Flux's kustomize-controller does. The default is SAP."""  # noqa: E501 - one text, shown whole by kubectl explain
 
 
 class KubeConfig(Part):

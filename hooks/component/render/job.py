@@ -74,6 +74,8 @@ class Job(NamedTuple):
     """The path in the source and the content of each entry of `spec.valuesFiles`."""
     checks: Checks | None = None
     """If set, the job evaluates these, and renders nothing."""
+    flux_syntax: bool = False
+    """`spec.postBuild.syntax` is `Flux`."""
 
 
 def checking(checks: Checks, home: str) -> Job:
