@@ -25,6 +25,8 @@ POLL_INTERVAL = 15.0
 """Seconds between later lookups."""
 MAX_WAIT = 30.0
 """Seconds after which every waiting object gets a pass, in case an event was lost."""
+LONGEST_RETRY = 60.0
+"""Seconds of the longest wait that a Kubernetes API can ask for. A longer one would delay edits and deletions."""
 CHANGE_VISIBLE_AFTER = 60.0
 """Seconds that the cloud has to show an accepted change, before the operator sends it again."""
 SHARED = 0.1
@@ -79,10 +81,10 @@ def resync_times(period: timedelta, group: str, uid: str, now: datetime) -> tupl
 def retry_kubernetes(parent: Parent, failure: KubeFailure, now: datetime, what: str = "") -> RetryLater:
     """Returns a 429 after a failed call to Kubernetes: the pass knows too little to report anything.
 
-    The wait is the one that the API server asks for, else it grows with the time in the phase.
+    The API server chooses the wait, up to `LONGEST_RETRY`. Otherwise it grows with the time in the phase.
     """
     own = backoff(seconds_in_phase(parent, now), parent.metadata.uid, cap=POLL_INTERVAL)
-    wait = failure.retry_after or min(own, POLL_INTERVAL)
+    wait = min(failure.retry_after or min(own, POLL_INTERVAL), LONGEST_RETRY)
     return RetryLater(max(1, ceil(wait)), f"{what}{failure.text}")
 
 

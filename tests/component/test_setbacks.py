@@ -3,14 +3,19 @@
 from __future__ import annotations
 
 import asyncio
+from datetime import datetime, timedelta
+from email.utils import format_datetime
 from itertools import pairwise
 from typing import Any
 
 import pytest
 from starlette.responses import JSONResponse
 
+from hooks.component.model.names import ROLLBACK
 from tests.component.test_other_clusters import REMOTE, add_cluster, kubeconfig
 from tests.support.artifacts import Artifacts, pack
+from tests.support.component.app import AppUser
+from tests.support.component.commands import Commands
 from tests.support.component.monitoring import events
 from tests.support.component.running import BEHIND, RunningCluster, running_components
 from tests.support.component.user import component, config_map, secret
@@ -20,9 +25,11 @@ from tests.support.rendering import showing
 class Refusing:
     """Answers some requests to a host with an error while it is `on`, and notes their times."""
 
-    def __init__(self, cluster: RunningCluster, host: str, method: str, path: str, status: int = 429) -> None:
+    def __init__(
+        self, cluster: RunningCluster, host: str, method: str, path: str, status: int = 429, wait: str = ""
+    ) -> None:
         self.on, self.times = True, list[float]()
-        app, headers = cluster.net.hosts[host], {"Retry-After": "22"} if status == 429 else {}
+        app, headers = cluster.net.hosts[host], {"Retry-After": wait or "22"} if wait or status == 429 else {}
 
         def answer(scope: Any, *more: Any) -> Any:
             if not (self.on and scope["method"] == method and path in scope["path"]):
@@ -75,16 +82,123 @@ async def test_a_429_is_waited_for_and_is_no_error(host: str, method: str, path:
         assert [one["message"] for one in told if one["type"] == "Warning"] == []
 
 
-@pytest.mark.parametrize(("method", "mode"), [("HEAD", "manage"), ("GET", "manage"), ("HEAD", "observe")])
-async def test_a_429_of_a_source_is_waited_for(method: str, mode: str) -> None:
+@pytest.mark.parametrize("method", ["HEAD", "GET"])
+async def test_a_429_of_a_source_is_waited_for(method: str) -> None:
     async with running_components() as cluster:
-        cluster.start_hooks(mode=mode)
         user, url = cluster.user(), Artifacts(cluster.net).put("/a", pack({"a.yaml": config_map("a")}), etag="1")
         server = Refusing(cluster, "artifacts.test", method, "/a")
         await user.apply(component("app", sourceRef={"httpRepository": {"url": url}}))
         await asyncio.sleep(70)
         assert min(later - earlier for earlier, later in pairwise(server.times[-3:])) > 21.9
         assert [one for one in await events(user, "Component") if one["type"] == "Warning"] == []
+
+
+GREETING = {"Chart.yaml": "name: a\nversion: 1.0.0\n", "templates/a.yaml": config_map("a", text="v{{ .Values.n }}")}
+
+
+async def from_url(user: AppUser, url: str, number: int = 1, **spec: Any) -> None:
+    await user.apply(component("app", sourceRef={"httpRepository": {"url": url}}, values={"n": number}, **spec))
+
+
+async def until_text(user: AppUser, text: str) -> None:
+    await user.until_live("ConfigMap", "a", lambda live: live["data"]["text"] == text, within=10)
+
+
+@pytest.mark.parametrize(
+    ("method", "status"), [pytest.param("HEAD", 429, marks=pytest.mark.quick), ("HEAD", 503), ("GET", 429)]
+)
+async def test_the_wait_of_a_source_is_shown_and_holds_no_edit_rollback_or_deletion(method: str, status: int) -> None:
+    async with running_components() as cluster:
+        user, artifacts = cluster.user(), Artifacts(cluster.net)
+        url = artifacts.put("/a", pack(GREETING), etag="1")
+        await from_url(user, url, rollback={"history": 3})
+        await user.until_ready()
+        artifacts.put("/a", pack(GREETING), etag="2")
+        server = Refusing(cluster, "artifacts.test", method, "/a", status, wait="3600")
+        message = await user.until_shown("Ready", f"answered {status} and asked to wait", within=35)
+        until = (await user.status())["sourceWait"]["until"]
+        assert 3590 < (datetime.fromisoformat(until) - cluster.clock.now()).total_seconds() <= 3601
+        assert f"the next attempt is at {until}" in message
+        assert until in await Commands(user)("component why app")
+        await from_url(user, url, 2, rollback={"history": 3})
+        await until_text(user, "v2")
+        await user.until_ready(2)
+        await user.patch("Component", "app", {"metadata": {"annotations": {ROLLBACK: "1"}}})
+        await until_text(user, "v1")
+        await user.delete("Component", "app")
+        await user.until_gone("Component", "app", within=20)
+        assert (len(server.times), await user.get("ConfigMap", "a")) == (1, None)
+
+
+async def test_the_wait_of_a_source_holds_neither_another_url_nor_another_namespace() -> None:
+    async with running_components() as cluster:
+        user, url = cluster.user(), Artifacts(cluster.net).put("/a", pack(GREETING), etag="1")
+        server = Refusing(cluster, "artifacts.test", "HEAD", "/a", wait="3600")
+        await from_url(user, url)
+        await user.until_shown("Pending/Retrying", "the next attempt is at", within=5)
+        server.on = False
+        neighbour = component("app", sourceRef={"httpRepository": {"url": url}})
+        neighbour["metadata"]["namespace"] = "blue"
+        await user.apply({"apiVersion": "v1", "kind": "Namespace", "metadata": {"name": "blue"}}, neighbour)
+        await user.until(lambda: user.get("ConfigMap", "a", "blue"), within=10)
+        await user.until_shown("Pending/Retrying", within=0)
+        await from_url(user, f"{url}?token=another")
+        await user.until_shown("Ready", within=10)
+        assert "sourceWait" not in await user.status()
+
+
+async def test_another_replica_honours_the_wait_of_a_source_and_reports_the_same_time() -> None:
+    async with running_components() as cluster:
+        user, url = cluster.user(), Artifacts(cluster.net).put("/a", pack(GREETING), etag="1")
+        date = format_datetime(cluster.clock.now() + timedelta(seconds=100), usegmt=True)
+        server = Refusing(cluster, "artifacts.test", "HEAD", "/a", wait=date)
+        await from_url(user, url)
+        await user.until_shown("Pending/Retrying", within=5)
+        before, server.on = await user.status(), False
+        await user.restart_hooks()
+        await asyncio.sleep(90)
+        assert await user.status() == before
+        await user.until_shown("Ready", within=15)
+
+
+async def test_the_wait_of_a_source_does_not_delay_the_end_of_the_mode_observe() -> None:
+    async with running_components(mode="observe") as cluster:
+        user, url = cluster.user(), Artifacts(cluster.net).put("/a", pack(GREETING), etag="1")
+        server = Refusing(cluster, "artifacts.test", "HEAD", "/a", wait="3600")
+        await from_url(user, url)
+        await asyncio.sleep(400)
+        assert len(server.times) == 1
+        server.on = False
+        await user.restart_hooks()
+        await user.until_shown("Ready", within=30)
+
+
+@pytest.mark.parametrize(("host", "method"), [(BEHIND, "GET"), ("far.test", "PATCH")])
+async def test_a_long_wait_of_a_cluster_is_shown_at_once_and_holds_no_edit_or_deletion(host: str, method: str) -> None:
+    async with running_components() as cluster:
+        user, _ = cluster.user(), add_cluster(cluster)
+        await user.apply(secret("far", value=kubeconfig()))
+        spec = {} if host == BEHIND else {"kubeConfig": REMOTE}
+        server = Refusing(cluster, host, method, "/configmaps", wait="3600")
+
+        async def throttle(name: str) -> None:
+            async def shown() -> bool:
+                return "The operator tries again at 20" in await user.message()
+
+            server.on = True
+            await user.provide(config_map(name))
+            await user.until(shown, within=5)
+            server.on = False
+
+        await user.apply(component("app", **spec))
+        await throttle("a")
+        await user.patch("Component", "app", {"spec": {"values": {"n": 2}}})
+        await user.until_shown("Ready", within=5)
+        await throttle("b")
+        await user.until_shown("Ready", within=70)  # the wait is limited to a minute
+        await throttle("c")
+        await user.delete("Component", "app")
+        await user.until_gone("Component", "app", within=30)
 
 
 @pytest.mark.quick

@@ -7,7 +7,6 @@ inventory that the other operator has just stored.
 from __future__ import annotations
 
 from collections.abc import Awaitable, Callable
-from math import ceil
 
 from cachetools import TTLCache
 
@@ -17,7 +16,6 @@ from hooks.component.controllers.inputs import Inputs, fetch
 from hooks.component.controllers.operation import due_hooks, with_old_hooks
 from hooks.component.controllers.ports import Ports
 from hooks.component.controllers.rendering import Desired
-from hooks.component.controllers.setbacks import LONGEST_WAIT
 from hooks.component.engine.act.forecast import forecast
 from hooks.component.engine.observe.ownership import owner_id
 from hooks.component.engine.read.component import Component, Unreadable, read_component
@@ -34,6 +32,7 @@ from hooks.meta.objects import Raw
 from hooks.meta.outcomes import KubeFailure
 from hooks.meta.resources import Resource
 from hooks.meta.text import some_of
+from hooks.runtime.requeue import retry_kubernetes
 
 OBSERVING = RetryLater(20, "the setting mode is observe")
 """Its seconds are also the longest time until `manage` takes effect."""
@@ -78,7 +77,7 @@ class Changeover:
         if self._resource is COMPONENT and version not in self._reported:
             text = await _forecast(read_component(live), self._ports, deadline)
             if isinstance(text, KubeFailure) and text.throttled:
-                return RetryLater(ceil(min(text.retry_after or OBSERVING.retry_after, LONGEST_WAIT)), text.text)
+                return self._retry(call, text, OBSERVING.retry_after)
             if isinstance(text, KubeFailure):
                 text = f"Cannot tell what would change: {text.text}"
             else:
@@ -90,8 +89,12 @@ class Changeover:
         meta = call.parent.metadata
         live = await self._ports.objects.get(self._resource, meta.namespace or "", meta.name, deadline)
         if isinstance(live, KubeFailure):
-            return RetryLater(ceil(live.retry_after or 5), live.text)
+            return self._retry(call, live, 5)
         return live if live and live["metadata"]["uid"] == meta.uid else RetryLater(1, "the object is gone")
+
+    def _retry(self, call: SyncCall, failure: KubeFailure, default_wait: float) -> RetryLater:
+        failure = failure._replace(retry_after=failure.retry_after or default_wait)
+        return retry_kubernetes(call.parent, failure, self._ports.clock.now())
 
     async def _remove(self, finalizer: str, live: Raw, deadline: Deadline) -> RetryLater | None:
         meta = live["metadata"]

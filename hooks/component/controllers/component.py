@@ -28,6 +28,7 @@ from hooks.component.engine.decide.history import open_request
 from hooks.component.engine.read.component import Component, Unreadable, read_component
 from hooks.component.engine.read.digest import component_digest
 from hooks.component.engine.report.outcome import (
+    AT_ONCE,
     GONE,
     RESTARTING,
     SUSPENDED,
@@ -59,6 +60,8 @@ async def reconcile(call: SyncCall, ports: Ports, setbacks: Setbacks, deadline: 
         return FinalizeReply(status=call.parent.status or {}, finalized=True)
     if isinstance(component, Component) and (warning := await ports.cascade.prepare(component, deadline)):
         ports.kube.record_event(component.raw, COMPONENT.kind, True, "NoLease", warning)
+    if isinstance(component, Component):
+        ports.sources.waits.restore(component.namespace, component.status.sourceWait)
     result = (
         failed(component.text) if isinstance(component, Unreadable) else await _work(call, component, ports, deadline)
     )
@@ -67,12 +70,24 @@ async def reconcile(call: SyncCall, ports: Ports, setbacks: Setbacks, deadline: 
     if isinstance(outcome, RetryLater):
         return outcome
     reply = report(component, outcome, ports.clock.now(), announced(outcome, call.related))
+    if isinstance(component, Component):
+        reply = _with_source_wait(reply, component, ports)
     ports.recorder.components.record(component.raw, reply.status)
     earlier = polls(component, outcome, call.related, ports.clock.now()) if isinstance(component, Component) else ()
     after = min([reply.resyncAfterSeconds, *earlier])
     if call.finalizing:
         return FinalizeReply(status=reply.status, resyncAfterSeconds=after, finalized=outcome is GONE)
     return SyncReply(status=reply.status, resyncAfterSeconds=after)
+
+
+def _with_source_wait(reply: SyncReply, component: Component, ports: Ports) -> SyncReply:
+    """Stores in the status how long the source has asked to wait, and requeues no later than at the end of that."""
+    status = {name: value for name, value in reply.status.items() if name != "sourceWait"}
+    waits, after = ports.sources.waits, reply.resyncAfterSeconds
+    if component.spec and (wait := waits.current(component.namespace, component.spec.sourceRef)):
+        status["sourceWait"] = wait.model_dump()
+        after = min(after, waits.remaining(wait) + AT_ONCE)
+    return SyncReply(status=status, resyncAfterSeconds=after)
 
 
 async def _work(call: SyncCall, component: Component, ports: Ports, deadline: Deadline) -> Result:

@@ -211,6 +211,17 @@ class SourceStatus(Part):
     """Digest of the reference to the source."""
 
 
+class SourceWait(Part):
+    """The server of the source has asked to wait."""
+
+    source: str
+    """The URL, or the kind and name of the source."""
+    httpStatus: int
+    """Status code of the server's response."""
+    until: str
+    """Time of the next request to this source."""
+
+
 class KeptValue(Part):
     """A key of a Secret whose value Helm has generated. The chart gets it again, in place of a new one."""
 
@@ -373,6 +384,8 @@ class ComponentStatus(Part):
     """With spec.kubeConfig.clusterGoesWithSecret: the Secret of that cluster, as NAME/UID."""
     sourceRef: SourceStatus | None = None
     """The version of the source that the operator works with."""
+    sourceWait: SourceWait | None = None
+    """Set while the server of the source has asked to wait. The operator sends no request to it meanwhile."""
     lastAttemptedDigest: str | None = None
     """Digest of the source that was applied last, perhaps without success."""
     lastAttemptedRevision: str | None = None

@@ -11,8 +11,8 @@ from hooks.clock import Clock
 from hooks.component.archive import UNPACKED, Files
 from hooks.component.model.faults import Cause, Fault, missing
 from hooks.component.sources.download import Address, Downloaded
+from hooks.component.sources.web import Throttled
 from hooks.meta.deadline import Deadline
-from hooks.meta.outcomes import KubeFailure
 
 UNUSED = 15 * 60.0
 """Seconds after which unused files are dropped. Metacontroller calls for each Component more often."""
@@ -34,18 +34,25 @@ class Cache:
         self._files: TTLCache[Address, tuple[Files, int]] = TTLCache(
             size, UNUSED, clock.monotonic, getsizeof=lambda entry: entry[1]
         )
-        self._faults: TTLCache[Address, Fault | KubeFailure] = TTLCache(1000, REFUSED, clock.monotonic)
+        self._faults: TTLCache[Address, Fault | Throttled] = TTLCache(1000, REFUSED, clock.monotonic)
         self._running: dict[Address, asyncio.Task[Downloaded]] = {}
 
     async def files(self, address: Address, deadline: Deadline, namespace: str = "") -> Downloaded:
         """Returns the files of an archive. All callers share them, so nobody may change them."""
-        if entry := self._files.get(address):
-            self._files[address] = entry  # starts its time again
-            return entry[0]
+        if (files := self.cached(address)) is not None:
+            return files
         result = self._faults.get(address) or await self._wait(address, deadline, namespace)
-        if isinstance(result, KubeFailure) or (isinstance(result, Fault) and result.reason is not Cause.REFUSED):
+        if isinstance(result, Throttled) or (isinstance(result, Fault) and result.reason is not Cause.REFUSED):
             self._faults.pop(address, None)  # a pass has heard of it, and the next one tries again
         return result
+
+    def cached(self, address: Address) -> Files | None:
+        """Returns the files of an archive if they need no download."""
+        entry = self._files.get(address)
+        if entry is None:
+            return None
+        self._files[address] = entry  # starts its time again
+        return entry[0]
 
     async def aclose(self) -> None:
         for task in self._running.values():

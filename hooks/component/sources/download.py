@@ -12,10 +12,9 @@ from typing import NamedTuple
 from hooks.component import archive
 from hooks.component.archive import MIB, Files
 from hooks.component.model.faults import Cause, Fault, refused
-from hooks.component.sources.web import ANY, FAILURES, Allowed, Forbidden, requested, throttled, why
+from hooks.component.sources.web import ANY, FAILURES, Allowed, Forbidden, Throttled, requested, throttled, why
 from hooks.component.turns import Turns
 from hooks.http import AsyncClient, Response
-from hooks.meta.outcomes import KubeFailure
 
 DOWNLOAD_TIME = 120.0
 UNPACK_TIME = 20.0
@@ -39,7 +38,7 @@ class Address(NamedTuple):
     """Where redirects may lead. Files that came from elsewhere must not be found in the cache."""
 
 
-Downloaded = Files | Fault | KubeFailure
+Downloaded = Files | Fault | Throttled
 
 
 class Downloader:
@@ -96,7 +95,7 @@ class Downloader:
             return refused(f"the archive takes more than {UNPACK_TIME:.0f} s to unpack: leave files out")
 
 
-def _unusable(address: Address, responses: list[Response]) -> Fault | KubeFailure | None:
+def _unusable(address: Address, responses: list[Response]) -> Fault | Throttled | None:
     """Finds out before the download whether the server sends the wanted version."""
     if failure := throttled(responses[-1]):
         return failure

@@ -8,9 +8,8 @@ from hooks.component.model.faults import Cause, Fault, refused
 from hooks.component.model.spec import HttpRepository
 from hooks.component.model.status import Artifact, SourceStatus
 from hooks.component.sources.source import Failing, identified
-from hooks.component.sources.web import ANY, FAILURES, Allowed, Forbidden, is_url, requested, throttled, why
+from hooks.component.sources.web import ANY, FAILURES, Allowed, Forbidden, Throttled, is_url, requested, throttled, why
 from hooks.http import AsyncClient
-from hooks.meta.outcomes import KubeFailure
 
 FIELD = "spec.sourceRef.httpRepository"
 HEAD_TIME = 5.0
@@ -24,7 +23,7 @@ def digest_header(repository: HttpRepository) -> str:
 
 async def current(
     repository: HttpRepository, client: AsyncClient, allowed: Allowed = ANY
-) -> SourceStatus | Failing | Fault | KubeFailure:
+) -> SourceStatus | Failing | Fault | Throttled:
     """Returns the version that the server has now.
 
     Its URL is that of the spec: the target of a redirect is often signed, and then another one at each request.

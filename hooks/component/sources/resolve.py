@@ -7,14 +7,15 @@ from collections.abc import Callable, Iterable
 from hooks.clock import Clock
 from hooks.component.model.faults import Cause, Fault, refused
 from hooks.component.model.resources import BLUEPRINT
-from hooks.component.model.spec import ComponentSpec, SourceRef
+from hooks.component.model.spec import ComponentSpec, HttpRepository, SourceRef
 from hooks.component.model.status import SourceStatus
 from hooks.component.sources import blueprints, flux, http
 from hooks.component.sources.cache import Cache
 from hooks.component.sources.download import Address, Downloader
 from hooks.component.sources.source import Failing, Resolved, Source, Staleness, unmet_pin
 from hooks.component.sources.versions import Version
-from hooks.component.sources.web import ANY, Allowed, is_allowed
+from hooks.component.sources.waits import SourceWaits
+from hooks.component.sources.web import ANY, Allowed, Throttled, is_allowed
 from hooks.contract.replies import RelatedRule
 from hooks.http import AsyncClient
 from hooks.kube.objects import Objects
@@ -50,6 +51,7 @@ class Sources:
         self._stores = stores
         self._http_sources = http_sources
         self._cache = Cache(Downloader(client).download, clock)
+        self.waits = SourceWaits(clock)
 
     async def resolve(
         self,
@@ -110,7 +112,7 @@ class Sources:
         if source := flux.source_of(namespace, ref):
             version = await flux.current(source, last, self._objects, deadline)
         elif ref.httpRepository:
-            version = await http.current(ref.httpRepository, self._client, self._http_sources())
+            version = await self._http_version(namespace, ref, ref.httpRepository)
         if isinstance(version, Failing):
             return await self._stale(namespace, spec, last, version, deadline)
         if not isinstance(version, SourceStatus):
@@ -121,8 +123,18 @@ class Sources:
         found = await self._load(namespace, spec, version, deadline)
         is_new = last is not None and last.artifact != version.artifact
         if is_new and isinstance(found, Fault) and found.reason is not Cause.REFUSED:
-            return await self._stale(namespace, spec, last, Failing(found, outdated=True), deadline)
+            # An outdated source holds edits, which a request to wait must not do.
+            outdated = self.waits.current(namespace, ref) is None
+            return await self._stale(namespace, spec, last, Failing(found, outdated), deadline)
         return found
+
+    async def _http_version(
+        self, namespace: str, ref: SourceRef, repository: HttpRepository
+    ) -> SourceStatus | Failing | Fault:
+        if waiting := self.waits.fault(namespace, ref):
+            return Failing(waiting)
+        version = await http.current(repository, self._client, self._http_sources())
+        return Failing(self.waits.begin(namespace, ref, version)) if isinstance(version, Throttled) else version
 
     async def _stale(
         self, namespace: str, spec: ComponentSpec, last: SourceStatus | None, failing: Failing, deadline: Deadline
@@ -154,9 +166,14 @@ class Sources:
         address = Address(artifact.url or "", artifact.digest or "")
         if repository:
             address = address._replace(header=http.digest_header(repository), allowed=self._http_sources())
+        if waiting := self.waits.fault(namespace, spec.sourceRef):
+            cached = self._cache.cached(address)
+            return waiting if cached is None else Source(version, cached)
         files = await self._cache.files(address, deadline, namespace)
         if isinstance(files, dict):
             return Source(version, files)
+        if isinstance(files, Throttled):
+            return self.waits.begin(namespace, spec.sourceRef, files)
         return files._replace(text=f"{flux.source_of(namespace, spec.sourceRef) or http.FIELD}: {files.text}")
 
 

@@ -4,11 +4,10 @@ from __future__ import annotations
 
 from collections.abc import AsyncIterator
 from contextlib import aclosing, asynccontextmanager
+from typing import NamedTuple
 from urllib.parse import unquote
 
 from hooks.http import URL, AsyncClient, HTTPError, InvalidURL, Request, Response, Timeout
-from hooks.kube.answers import retry_after
-from hooks.meta.outcomes import KubeFailure
 
 REDIRECTS = 10
 FAILURES = (HTTPError, InvalidURL, UnicodeError, TimeoutError)
@@ -21,6 +20,13 @@ ANY: Allowed = ("any",)
 
 class Forbidden(Exception):
     """The setting does not allow an address. The text leaves it out, because the target of a redirect can be signed."""
+
+
+class Throttled(NamedTuple):
+    """A server has asked to wait."""
+
+    status: int
+    retry_after: str
 
 
 def is_allowed(text: str, allowed: Allowed) -> bool:
@@ -75,11 +81,10 @@ async def requested(
     raise InvalidURL(f"more than {REDIRECTS} redirects")
 
 
-def throttled(response: Response) -> KubeFailure | None:
-    """Returns a 429 in the form of one from Kubernetes, so that a pass waits for it in the same way."""
-    if response.status_code != 429:
-        return None
-    return KubeFailure("the server of the source has too many requests (429)", retry_after(response), throttled=True)
+def throttled(response: Response) -> Throttled | None:
+    """Recognises a request to wait: a 429, or a 503 with `Retry-After`."""
+    status, retry_after = response.status_code, response.headers.get("Retry-After", "").strip()
+    return Throttled(status, retry_after) if status == 429 or (status == 503 and retry_after) else None
 
 
 def why(failure: Exception) -> str:
