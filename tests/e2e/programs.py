@@ -27,7 +27,7 @@ PACKAGES = {
     "helm": "kubernetes-helm==4.2.0",
 }
 """The package of conda-forge that has each program."""
-ORACLES = {name: Path(__file__).parent / "oracles" / name for name in ("kstatus", "flux", "envsubst")}
+ORACLES = {name: Path(__file__).parent / "oracles" / name for name in ("kstatus", "flux", "fluxsubst", "envsubst")}
 """The Go module of each oracle."""
 NAMES = (*PACKAGES, *ORACLES)
 GO = {

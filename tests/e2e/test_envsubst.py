@@ -27,7 +27,7 @@ NUMBERS = ("0", "1", "2", "+3", "9", "-1", "-2", "-9", " 1", "x", "${n}")
 
 def test_generated_texts_expand_as_in_the_library() -> None:
     chance = random.Random(1)  # noqa: S311 - repeatable test data
-    cases = [(_text(chance), _variables(chance)) for _ in range(TEXTS)]
+    cases = [(random_text(chance), random_variables(chance)) for _ in range(TEXTS)]
     lines = "".join(json.dumps({"text": text, "variables": variables}) + "\n" for text, variables in cases)
     done = subprocess.run([binary("envsubst")], input=lines.encode(), capture_output=True, check=True)
     answers = [json.loads(line) for line in done.stdout.splitlines()]
@@ -45,11 +45,11 @@ def _some(chance: random.Random, parts: tuple[str, ...], most: int) -> str:
     return "".join(chance.choices(parts, k=chance.randint(0, most)))
 
 
-def _variables(chance: random.Random) -> dict[str, str]:
+def random_variables(chance: random.Random) -> dict[str, str]:
     return {"a": _some(chance, tuple("aabB./"), 8), "B_1": _some(chance, SIGNS, 6), "n": chance.choice(NUMBERS)}
 
 
-def _text(chance: random.Random) -> str:
+def random_text(chance: random.Random) -> str:
     text = _some(chance, SIGNS, 2) + _expression(chance) + _some(chance, (*SIGNS, _expression(chance)), 3)
     if chance.random() < 0.2:
         at = chance.randrange(len(text))

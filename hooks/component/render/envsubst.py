@@ -1,6 +1,7 @@
 """Expands `${name}` and its variants in a text, with the grammar of drone/envsubst 1.0.3.
 
 That library differs from a shell in many details. Existing manifests rely on them, so they are the same here.
+Flux has its own fork of the library, which `expand_as_flux` follows.
 """
 
 from __future__ import annotations
@@ -17,6 +18,9 @@ _ESCAPE = re.compile(r"\$\$|\\[\\/]")
 _TEXT, _SEARCHED, _REPLACEMENT = (
     re.compile(rf"(?:{_ESCAPE.pattern}|(?!\$\{{){character})++", re.DOTALL) for character in (".", "[^/]", "[^}]")
 )
+_FLUX_ESCAPE = re.compile(r"\$\$")
+_FLUX_TEXT = re.compile(r"(?:\$\$|(?!\$\{).)++", re.DOTALL)
+"""Flux keeps backslashes outside of expressions."""
 _WORD = re.compile(r"(?:(?!\$\{)[^}])++")
 _OFFSET = re.compile(r"(?:(?!\$\{)[^:}])++")
 _NAME = re.compile(r"\w+")
@@ -28,15 +32,29 @@ _RANGE = re.compile(rf"{_MEMBER}(?:-{_MEMBER})?", re.DOTALL)
 _GLOB = re.compile(rf"\[(?P<negated>\^?+)(?P<set>(?:{_RANGE.pattern})+)\]|\\?.", re.DOTALL)
 
 
+class UndefinedVariable(BadInput):
+    """An expression without a default names a variable that is not set."""
+
+    def __init__(self, name: str) -> None:
+        super().__init__("a variable is not set")
+        self.name = name
+
+
 def expand(text: str, variables: Mapping[str, str]) -> str:
     """Returns the expanded text; unknown variables are empty. Raises BadInput, which quotes neither text nor values."""
     if "$" not in text and "\\" not in text:
         return text
-    return _Reader(text, variables).all()
+    return _Reader(text, variables, flux=False).all()
+
+
+def expand_as_flux(text: str, variables: Mapping[str, str]) -> str:
+    """Returns the text as fluxcd/pkg/envsubst expands it in strict mode. Raises UndefinedVariable or BadInput."""
+    return _Reader(text, variables, flux=True).all()
 
 
 class _Reader:
-    def __init__(self, text: str, variables: Mapping[str, str]) -> None:
+    def __init__(self, text: str, variables: Mapping[str, str], *, flux: bool) -> None:
+        self._flux = flux
         self._text = text
         self._variables = variables
         self._at = 0
@@ -45,14 +63,14 @@ class _Reader:
     def all(self) -> str:
         parts = []
         while self._at < len(self._text):
-            parts.append(self._part(_TEXT, escapes=True))
+            parts.append(self._part(_FLUX_TEXT, _FLUX_ESCAPE) if self._flux else self._part(_TEXT, _ESCAPE))
         return "".join(parts)
 
-    def _part(self, literal: re.Pattern[str], *, escapes: bool = False) -> str:
+    def _part(self, literal: re.Pattern[str], escapes: re.Pattern[str] | None = None) -> str:
         """Reads either one expression or one run of literal text."""
         if not self._skip("${"):
             text = self._need(literal, "is incomplete")
-            return _ESCAPE.sub(lambda found: found[0][1], text) if escapes else text
+            return escapes.sub(lambda found: found[0][1], text) if escapes else text
         self._open.append(self._at)
         if len(self._open) > DEPTH:
             raise self._fault(f"has more than {DEPTH} levels")
@@ -64,19 +82,21 @@ class _Reader:
 
     def _expression(self) -> str:
         length = self._skip("#")
-        value = self._variables.get(self._need(_NAME, "has no variable name"), "")
-        if length:
-            return str(len(value))
-        if self._ends():
-            return value
-        operator = self._need(_OPERATOR, "has neither } nor a known operator after the name")
+        name = self._need(_NAME, "has no variable name")
+        value = self._variables.get(name, "")
+        simple = length or self._ends()
+        operator = "" if simple else self._need(_OPERATOR, "has neither } nor a known operator after the name")
+        if self._flux and name not in self._variables and operator not in _DEFAULTS:
+            raise UndefinedVariable(name)
+        if simple:
+            return str(len(value.encode() if self._flux else value)) if length else value
         if operator in _DEFAULTS:
             default = []
             while not self._ends():
                 default.append(self._part(_WORD))
             return value or "".join(default)
         if operator == ":":
-            return self._substring(value)
+            return self._substring_of_bytes(value) if self._flux else self._substring(value)
         if operator[0] == "/":
             return self._replaced(value, operator)
         if operator[0] in "#%":
@@ -94,11 +114,17 @@ class _Reader:
             raise self._fault("has a negative length")
         return value[start : start + int(length)]
 
+    def _substring_of_bytes(self, value: str) -> str:
+        try:
+            return self._substring(value.encode().decode("latin-1")).encode("latin-1").decode()
+        except UnicodeDecodeError:
+            raise self._fault("cuts a character of several bytes") from None
+
     def _replaced(self, value: str, operator: str) -> str:
-        old = self._part(_SEARCHED, escapes=True)
+        old = self._part(_SEARCHED, _ESCAPE)
         if not self._skip_all("/"):
             raise self._fault("has no / before the replacement")
-        new = None if self._ends() else self._part(_REPLACEMENT, escapes=True)
+        new = None if self._ends() else self._part(_REPLACEMENT, _ESCAPE)
         if operator in {"/", "//"}:
             return value.replace(old, new or "", 1 if operator == "/" else -1)
         if new is None:

@@ -12,13 +12,13 @@ from pathlib import Path
 from tempfile import TemporaryDirectory
 from typing import Any
 
-from hooks.component.render.documents import read, read_objects
+from hooks.component.render.documents import read, read_map, read_objects
 from hooks.component.render.fault import BadInput
 from hooks.component.render.files import below
 from hooks.component.render.job import IN_KUSTOMIZE, TRACE_FILE
 from hooks.component.render.kustomize_paths import NAMES, Collector, Load, kustomization_in
 from hooks.component.render.sandbox import kubectl
-from hooks.component.render.selection import manifests
+from hooks.component.render.selection import resources
 
 _OFFLINE = {"PATH": "", "HTTP_PROXY": "127.0.0.1:1", "HTTPS_PROXY": "127.0.0.1:1", "KUBERC": "off", "GOMAXPROCS": "2"}
 """Without git, and with a proxy that does not exist: another barrier if the kernel has no Landlock."""
@@ -27,26 +27,68 @@ BATCH = 400
 
 
 def build(tree: Mapping[str, bytes], folder: str, load: Load, trace: bool) -> list[dict[str, Any]]:
-    """Returns the objects of the kustomization in a folder. Without one, all its manifests are read directly."""
-    file = kustomization_in(tree, folder)
-    if file is None:
-        paths = [posixpath.join(folder, name) for name in manifests(below(tree, folder))]
+    """Returns the objects of a folder. If there is no kustomization in it or below it, kustomize does not run."""
+    if kustomization_in(tree, folder) is None:
+        paths = [posixpath.join(folder, name) for name in resources(below(tree, folder))]
+        if not all(path in tree for path in paths):
+            return build(with_kustomization(dict(tree), folder), folder, load, trace)
         objects = read_objects({path: tree[path] for path in paths})
         if any(one["apiVersion"].startswith("kustomize.config.k8s.io/") for one in objects):
             raise BadInput(f"a kustomization is not applied as an object: call its file {NAMES[0]}, or leave it out")
         return objects
+    file, collected = _collected(tree, folder, load)
+    _mark(trace)
+    return _objects(collected, folder, file)
+
+
+def build_as_flux(
+    tree: Mapping[str, bytes], folder: str, load: Load, changes: dict[str, Any], trace: bool
+) -> list[dict[str, Any]]:
+    """Returns the objects of a folder as Flux builds it: always with kustomize, and with `changes` in that run."""
+    generated = kustomization_in(tree, folder) is None
+    if generated and not resources(below(tree, folder), flux=True):
+        return []
+    file, collected = _collected(with_kustomization(dict(tree), folder, flux=True), folder, load)
+    collected[file] = _yaml(_extended(read_map(file, collected[file]), changes))
+    _mark(trace)
+    return _objects(collected, folder, f'the folder "{folder or "."}"' if generated else file)
+
+
+def _collected(tree: Mapping[str, bytes], folder: str, load: Load) -> tuple[str, dict[str, bytes]]:
+    """Returns the path of the folder's kustomization, and the tree with all files that it needs."""
+    file = kustomization_in(tree, folder)
+    assert file is not None, "the caller has found or generated it"
     collector = Collector(dict(tree), load, _run)
     collector.collect(file)
-    _mark(trace)
-    return _objects(collector.tree, folder, file)
+    return file, collector.tree
 
 
-def with_kustomization(tree: dict[str, bytes], folder: str) -> dict[str, bytes]:
+def _extended(kustomization: dict[str, Any], changes: dict[str, Any]) -> dict[str, Any]:
+    """Adds `patches` and `images` to a kustomization, as Flux adds those of its Kustomization."""
+    patches, images = kustomization.get("patches") or [], kustomization.get("images") or []
+    if not (isinstance(patches, list) and isinstance(images, list) and all(isinstance(item, dict) for item in images)):
+        return kustomization  # kustomize reports the mistake
+    # Flux converts a tag that is written as a number, where kustomize alone refuses it.
+    images = [{key: str(value) for key, value in image.items() if value is not None} for image in images]
+    for change in changes.get("images", ()):
+        image = next((image for image in images if image.get("name") == change["name"]), None)
+        if image is None:
+            images.append(image := {})
+        if change.get("newTag") or change.get("digest"):
+            image |= {"newTag": "", "digest": ""}
+        image |= {key: value for key, value in change.items() if value}
+    extended = kustomization | {"patches": [*patches, *changes.get("patches", ())], "images": images}
+    # Flux sets this so that kustomize accepts an empty kustomization. Generated objects get an annotation from it.
+    return extended if kustomization.get("resources") else extended | {"buildMetadata": ["originAnnotations"]}
+
+
+def with_kustomization(tree: dict[str, bytes], folder: str, flux: bool = False) -> dict[str, bytes]:
     """Adds a kustomization of all manifests to a folder that has none, so that it can be a base."""
     if kustomization_in(tree, folder):
         return tree
-    resources = manifests(below(tree, folder))
-    return tree | {posixpath.join(folder, NAMES[0]): _yaml({"resources": resources})}
+    # Without the dot, a subfolder with a name such as github.com would be a remote address.
+    entries = [f"./{name}" for name in resources(below(tree, folder), flux)]
+    return tree | {posixpath.join(folder, NAMES[0]): _yaml({"resources": entries})}
 
 
 def patched(objects: list[dict[str, Any]], changes: dict[str, Any], trace: bool) -> list[dict[str, Any]]:

@@ -13,6 +13,7 @@ from typing import Any
 from hooks.component.render import kustomize, sops
 from hooks.component.render.fault import BadInput
 from hooks.component.render.files import below, not_ignored
+from hooks.component.render.flux_substitution import substitute_as_flux
 from hooks.component.render.frames import REPLY_BYTES
 from hooks.component.render.helm.charts import CHART, chart_files, render_chart
 from hooks.component.render.helm.engine import Engine
@@ -67,7 +68,8 @@ def _objects(job: Job, reads: Reads, engine: Engine) -> list[dict[str, Any]]:
     plain = decrypted(dict(job.values_files))
     values = given_values(job, [(path, plain[path]) for path, _ in job.values_files])
     job = job._replace(files=decrypted(job.files))
-    if posixpath.join(job.folder, CHART) in job.files:
+    is_chart = posixpath.join(job.folder, CHART) in job.files
+    if is_chart:
         used, reads.values = chart_files(job), values_digest(values)
         reads.inputs = _digest(job, values, used)
         objects = render_chart(_continued(job, reads.inputs), used, values, reads, engine)
@@ -81,7 +83,11 @@ def _objects(job: Job, reads: Reads, engine: Engine) -> list[dict[str, Any]]:
         if final.revised != tried.revised and any(map(_TIME.search, used.values())):
             objects = _render_folder(final, values, reads, engine, load)
     try:
-        objects = kustomize.patched(substitute(objects, job.variables), job.changes, job.trace)
+        if job.flux_syntax:  # the build of a folder has applied the changes already
+            changed = kustomize.patched(objects, job.changes, job.trace) if is_chart else objects
+            objects = substitute_as_flux(changed, job.variables, reads.secrets)
+        else:
+            objects = kustomize.patched(substitute(objects, job.variables), job.changes, job.trace)
     except BadInput:  # kustomize can quote a whole object, with its generated passwords
         fields = (one.get(field) for one in objects if one.get("kind") == "Secret" for field in ("data", "stringData"))
         reads.secrets += [str(value) for data in fields if isinstance(data, dict) for value in data.values()]
@@ -97,7 +103,10 @@ def _render_folder(
     templates = Templates(job, reads, engine, load, {}, [])
     try:
         tree = templates.render(job.folder, job.files, values)
-        objects = kustomize.build(tree, job.folder, templates.as_they_are, job.trace)
+        if job.flux_syntax:
+            objects = kustomize.build_as_flux(tree, job.folder, templates.as_they_are, job.changes, job.trace)
+        else:
+            objects = kustomize.build(tree, job.folder, templates.as_they_are, job.trace)
     except BadInput as fault:
         if advice := wrong_folder(not_ignored(below(job.files, job.folder), IGNORE), job.folder):
             raise BadInput(f"{advice}. As a folder of manifests, it fails: {fault}") from None
@@ -120,5 +129,5 @@ def _continued(job: Job, inputs: str | None) -> Job:
 def _digest(job: Job, values: dict[str, Any], files: Mapping[str, bytes]) -> str:
     """A new result starts an upgrade, with its hooks. So do not change how it is made."""
     contents = {path: sha256(content).hexdigest() for path, content in files.items()}
-    parts = [job.name, job.namespace, values, job.variables, job.changes, contents]
+    parts = [job.name, job.namespace, values, job.variables, job.changes, contents] + ["Flux"] * job.flux_syntax
     return sha256(json.dumps(parts, sort_keys=True).encode()).hexdigest()

@@ -9,7 +9,8 @@ from collections.abc import Mapping
 from hooks.component.render.files import contains
 from hooks.component.render.kustomize_paths import NAMES
 from hooks.meta.text import NAMED
-from hooks.reading.text import decoded
+from hooks.reading.splitting import split
+from hooks.reading.text import decoded, plain
 
 ALWAYS = (".yaml", ".yml")
 ENDINGS = (*ALWAYS, ".json")
@@ -25,6 +26,30 @@ _OTHER_TOOLS = re.compile(r"(.*\.grafana\.app|kustomize\.config\.k8s\.io)/.*")
 def manifests(files: Mapping[str, bytes]) -> list[str]:
     """Returns the sorted names of the files to apply."""
     return sorted(name for name, content in files.items() if may_be_manifest(name, decoded(content)))
+
+
+def resources(files: Mapping[str, bytes], flux: bool = False) -> list[str]:
+    """Returns the manifests, but a subfolder with a kustomization in place of its files.
+
+    Without `flux`, a kustomization counts only if it would otherwise be read as a manifest, and fail.
+    """
+    names = _flux_manifests(files) if flux else manifests(files)
+    candidates = files if flux else [name for name in names if posixpath.basename(name) in NAMES]
+    bases = {
+        posixpath.dirname(name)
+        for name in candidates
+        if posixpath.basename(name) in NAMES and (flux or any(split(plain(files[name]))))
+    }
+    return sorted(name for name in {*names, *bases} if not any(name.startswith(f"{base}/") for base in bases))
+
+
+def _flux_manifests(files: Mapping[str, bytes]) -> list[str]:
+    """Flux reads no JSON files. It reads hidden files, except those of other tools, which its sources leave out."""
+    return [
+        name
+        for name, content in files.items()
+        if name.endswith(ALWAYS) and (not is_hidden(name) or may_be_manifest(".hidden/file.yaml", decoded(content)))
+    ]
 
 
 def may_be_manifest(path: str, text: str) -> bool:

@@ -20,6 +20,9 @@ if TYPE_CHECKING:
 
 Path = tuple[str | int, ...]
 
+FLUX_SUBSTITUTE = "kustomize.toolkit.fluxcd.io/substitute"
+"""An object is not substituted if this label or annotation has the value `disabled`."""
+
 _TEXTS = frozenset({"name", "namespace", "image"})
 _MAPS_OF_TEXTS = frozenset({"labels", "annotations", "selector", "matchLabels", "nodeSelector"})
 _LISTS_OF_TEXTS = frozenset({"args", "command"})
@@ -33,14 +36,16 @@ def substitute(objects: list[Raw], variables: Mapping[str, str]) -> list[Raw]:
     """Returns the objects with all expressions expanded, or unchanged if there is no variable. Raises BadInput."""
     if not variables:
         return objects
-    return [obj if _opted_out(obj) else _Walk(obj, variables).value(obj, ()) for obj in objects]
+    return [obj if opted_out(obj) else _Walk(obj, variables).value(obj, ()) for obj in objects]
 
 
-def _opted_out(obj: Raw) -> bool:
-    return bool(_field(obj, "metadata", "annotations", DISABLE_SUBSTITUTION) == "true")
+def opted_out(obj: Raw) -> bool:
+    """Says whether the object disables the substitution, with our annotation or in Flux's way."""
+    for_flux = [field_at(obj, "metadata", place, FLUX_SUBSTITUTE) for place in ("labels", "annotations")]
+    return "disabled" in for_flux or bool(field_at(obj, "metadata", "annotations", DISABLE_SUBSTITUTION) == "true")
 
 
-def _field(value: Any, *path: str) -> Any:
+def field_at(value: Any, *path: str) -> Any:
     for key in path:
         value = value.get(key) if isinstance(value, dict) else None
     return value
@@ -51,7 +56,7 @@ class _Walk:
 
     def __init__(self, obj: Raw, variables: Mapping[str, str]) -> None:
         self._kind = obj.get("kind")
-        self._name = _field(obj, "metadata", "name")
+        self._name = field_at(obj, "metadata", "name")
         self._variables = variables
 
     def value(self, value: Any, path: Path) -> Any:

@@ -6,7 +6,7 @@ import io
 import json
 import re
 import tarfile
-from collections.abc import Callable, Mapping
+from collections.abc import Callable, Mapping, Sequence
 from typing import Any
 
 from helm_python import Chart, Config, HelmError, _native
@@ -60,6 +60,21 @@ class Engine:
         finally:
             self._gateway.function = None
         return {path.partition("/")[2]: text for path, text in (crds | json.loads(texts)).items()}
+
+
+def as_yaml(objects: Sequence[Mapping[str, Any]]) -> list[str]:
+    """Returns each object as Kubernetes' Go library writes it, with the same quotes and line breaks."""
+    if not objects:
+        return []
+    template = b"{{range .Values.objects}}{{mustFromJson . | mustToYaml | toJson}}\n{{end}}"
+    files = {"Chart.yaml": b"{apiVersion: v2, name: objects, version: 1.0.0}", "templates/lines": template}
+    try:
+        with Chart.load_archive(_packed(files)) as chart:
+            (lines,) = chart.render({"objects": [json.dumps(obj) for obj in objects]}).values()
+    except HelmError:
+        raise BadInput("an object cannot be written as YAML: remove its control characters") from None
+    # Helm removes the last line break, which belongs to the value if the object ends with a block of text.
+    return [f"{json.loads(line)}\n" for line in lines.split("\n") if line]
 
 
 def _packed(files: Mapping[str, bytes]) -> bytes:

@@ -60,6 +60,17 @@ def test_a_kustomization_names_any_file_of_the_source(kustomization, more, expec
     assert texts({f"app/{K}": kustomization, **BASE, **more}, path="app") == expected
 
 
+def test_a_subfolder_with_a_kustomization_is_built_as_a_base():
+    web = {K: "resources: [c.yaml, ../../base]\nnamePrefix: web-", "c.yaml": config_map("c"), "x.yaml": config_map("x")}
+    files = {"top.yaml": config_map("top"), **inside("web", web), f"web/inner/{K}": "resources: [../x.yaml]"}
+    assert texts(inside("app", files) | BASE, path="app").keys() == {"top", "web-c", "web-a"}
+
+
+@pytest.mark.parametrize(("name", "text"), [("Kustomization", "namePrefix: web-"), (K, "# empty")])
+def test_a_kustomization_in_a_subfolder_that_was_never_read_stays_unused(name, text):
+    assert texts({f"web/{name}": text, "web/a.yaml": config_map()}) == {"a": "plain"}
+
+
 def test_only_named_files_count_as_inputs():
     def inputs(changed):
         return run(job_of(files | changed, path="base/prod"), files | changed).inputs
@@ -136,7 +147,10 @@ def test_a_document_that_is_used_stays_a_template():
             {f"a/{K}": "{apiVersion: kustomize.config.k8s.io/v1beta1, kind: Kustomization}"},
             f"top/a has a {K}: set spec.path to top/a",
         ),
-        (BASE | {f"envs/prod/{K}": ""}, "there are charts or kustomizations in top/base, top/envs/prod: set spec.path"),
+        (
+            BASE | {f"envs/prod/{K}": "resources: [../../base]"},
+            "there are charts or kustomizations in top/base, top/envs/prod: set spec.path",
+        ),
     ],
 )
 def test_a_forgotten_path_is_named(files, message):
