@@ -49,6 +49,10 @@ spec:
                   nullable: true
                   additionalProperties:
                     type: string
+                secretFilesDigest:
+                  description: 'Set by deploy --secret-files: further files are in the Secret blueprint-files-NAME, and
+                    have this digest.'
+                  type: string
             status:
               description: Observed state of a Blueprint.
               type: object

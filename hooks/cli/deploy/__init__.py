@@ -2,16 +2,19 @@
 
 from __future__ import annotations
 
+import json
 import re
 import sys
 from argparse import ArgumentParser, ArgumentTypeError, BooleanOptionalAction, Namespace
+from collections.abc import Callable, Collection, Mapping
 from datetime import timedelta
 from functools import partial
 from pathlib import Path
 from shlex import quote
 
 from hooks.cli.deploy.bundle import Bundle, bundle
-from hooks.cli.deploy.sending import Refused, send
+from hooks.cli.deploy.secret_scan import find_secrets, has_private_key
+from hooks.cli.deploy.sending import Refused, has_secret_files, send
 from hooks.cli.deploy.values import given_values, large_numbers
 from hooks.cli.deploy.verdict import longest_wait
 from hooks.cli.deploy.waves import follow
@@ -20,6 +23,7 @@ from hooks.cli.shared.cluster import Cluster, add_kubeconfig, with_cluster
 from hooks.cli.shared.operators import missing
 from hooks.component.model.names import OBJECT_NAME
 from hooks.component.render.fault import BadInput
+from hooks.component.sources.secret_files import secret_name
 from hooks.meta.objects import Raw
 from hooks.meta.text import one_line
 from hooks.meta.times import format_duration, parse_duration
@@ -29,6 +33,7 @@ EXAMPLES = """
 %(prog)s web ./chart --values production.yaml --set image.tag=1.4
 %(prog)s shop overlays/production -n shop --service-account deployer
 %(prog)s web ./chart --history 3 --ready-within 2m
+%(prog)s shop overlays/production --secret-files
 %(prog)s web web-1.4.0.tgz -o yaml > web.yaml
 """
 
@@ -50,6 +55,11 @@ def add_arguments(parser: ArgumentParser) -> None:
         action=BooleanOptionalAction,
         help="the files of a folder that is no chart are Go templates (default: only with a .component-config.yaml)",
     )
+    parser.add_argument(
+        "--secret-files",
+        action=BooleanOptionalAction,
+        help="keep the files that contain secrets in a Secret instead of the Blueprint; later runs keep this",
+    )
     parser.add_argument("--service-account", metavar="NAME", help="the objects are applied with its rights")
     parser.add_argument(
         "--history",
@@ -64,7 +74,7 @@ def add_arguments(parser: ArgumentParser) -> None:
         metavar="DURATION",
         help="objects that are not ready by then have failed (spec.timeout, at first 10m); later runs keep this",
     )
-    parser.add_argument("-o", "--output", choices=("yaml",), help="print the two objects, and use no cluster")
+    parser.add_argument("-o", "--output", choices=("yaml",), help="print the objects, and use no cluster")
     parser.add_argument("-n", "--namespace", type=_name, help="namespace (default: that of the context)")
     add_kubeconfig(parser)
     parser.add_argument(
@@ -85,28 +95,49 @@ def run(args: Namespace) -> int:
         values = given_values(args.values, args.set, args.set_string, args.set_file)
         source = pack(args.folder, args.templates, [Path(name) for name in args.values])
         _say(*(f"note: {note}" for note in (*source.notes, *large_numbers(args.set))))
-        made = bundle(args.name, source, values, _fields(args))
+        secrets = find_secrets(source.files, templates=not source.literal)
+        make = partial(bundle, args.name, source, values, _fields(args))
+        made = make(secrets if args.secret_files else ())
     except (BadInput, Unreadable) as fault:
         _say(*fault.args)
         return 2
+    if has_private_key(json.dumps(values, default=str)):
+        _say("warning: the values have a private key, which readers of the Component can see: use spec.valuesFrom")
     if args.output:
-        sys.stdout.buffer.write(as_yaml(made.objects(args.namespace)).encode())
+        _report_secrets(secrets, made)
+        secret = made.secret(args.namespace)
+        if secret:
+            _say("warning: the output has this Secret unencrypted: apply it, but do not commit it")
+        sys.stdout.buffer.write(as_yaml([*filter(None, [secret]), *made.objects(args.namespace)]).encode())
         return 0
     try:
-        return with_cluster("deploy", args, partial(_deploy, made, args))
+        return with_cluster("deploy", args, partial(_deploy, made, make, secrets, args))
     except KeyboardInterrupt:
         _say("interrupted. The operator goes on with what it has received; run the command again to follow it")
         return 130
 
 
-async def _deploy(made: Bundle, args: Namespace, cluster: Cluster) -> int:
+async def _deploy(
+    made: Bundle,
+    make: Callable[[Collection[str]], Bundle],
+    secrets: Mapping[str, str],
+    args: Namespace,
+    cluster: Cluster,
+) -> int:
+    """`make` returns the bundle with the given files in the Secret."""
     namespace = args.namespace or cluster.namespace
     print(one_line(f"Component {namespace}/{made.name} at {cluster.server}: {made.summary}"), flush=True)
     try:
+        if secrets and args.secret_files is None and await has_secret_files(made.name, namespace, cluster):
+            made = make(secrets)
+        _report_secrets(secrets, made)
         component = await send(made, namespace, cluster, args.templates is not None, _say)
     except Refused as fault:
         _say(str(fault))
         return 1
+    except BadInput as fault:
+        _say(*fault.args)
+        return 2
     if args.timeout == timedelta(0):
         return 0
     code, text = await follow(component, cluster, args.timeout or longest_wait(component))
@@ -115,6 +146,19 @@ async def _deploy(made: Bundle, args: Namespace, cluster: Cluster) -> int:
     else:
         print(one_line(text))
     return code
+
+
+def _report_secrets(secrets: Mapping[str, str], made: Bundle) -> None:
+    """Names each file with a secret, and says where it is stored."""
+    if made.secret_files:
+        _say(f"note: kept in the Secret {secret_name(made.name)}: {', '.join(secrets)}")
+    elif secrets:
+        ignore_file = ".helmignore" if "Chart.yaml" in made.blueprint.get("files", ()) else ".component-ignore"
+        _say(
+            *(f"warning: {path} {what}" for path, what in secrets.items()),
+            "warning: whoever may read the Blueprint can read these files. Add --secret-files to keep them in a Secret "
+            f"instead, encrypt them with SOPS, or list those that are not needed in {ignore_file}",
+        )
 
 
 def _fields(args: Namespace) -> Raw:

@@ -36,6 +36,7 @@ async def fetch(component: Component, target: Target, ports: Ports, deadline: De
     )
     if not isinstance(source, Source):
         return source
+    component.hider.learn_texts(source.hidden)
     secrets = await learn_secrets(component, ports, deadline)
     if not isinstance(secrets, Secrets):
         return secrets

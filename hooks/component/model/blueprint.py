@@ -12,6 +12,8 @@ class BlueprintSpec(Part):
     """Text of each file by its path."""
     binaryFiles: Texts = None
     """Further files by their path, in base64: packed subcharts, pictures, and text that is not UTF-8."""
+    secretFilesDigest: str | None = None
+    """Set by deploy --secret-files: further files are in the Secret blueprint-files-NAME, and have this digest."""
 
 
 class BlueprintStatus(Part):
@@ -36,3 +38,5 @@ class BlueprintVersionSpec(Part):
     """Text of each file by its path."""
     binaryFiles: dict[str, str] | None = None
     """Further files by their path, in base64."""
+    secretFilesDigest: str | None = None
+    """Digest of the further files in the Blueprint's Secret."""

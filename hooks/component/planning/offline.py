@@ -32,7 +32,7 @@ from hooks.component.render.job import Answer, Question, checking
 from hooks.component.render.process import Rendered
 from hooks.component.render.renderer import Renderer
 from hooks.component.render.sops.leftovers import check_objects
-from hooks.component.sources.blueprints import files_of
+from hooks.component.sources.blueprints import AllFiles, all_files
 from hooks.component.sources.secrets import Secrets, read_secrets
 from hooks.component.sources.source import identified
 from hooks.meta.deadline import Deadline
@@ -203,13 +203,15 @@ async def _blueprint_files(spec: ComponentSpec, home: str, cluster: OfflineClust
     if found is None:
         raise BadInput(f"{name} is not in -f: add it, or name a folder with its files in --files")
     try:
-        files = files_of(BlueprintSpec.model_validate(found.get("spec") or {}))
+        content = BlueprintSpec.model_validate(found.get("spec") or {})
     except ValidationError as error:
         field = ".".join(("spec", *map(str, error.errors()[0]["loc"][:1])))
         raise BadInput(f"{field} of {name} is not valid: write a text for each path") from None
-    if isinstance(files, str):
-        raise BadInput(f"{name}: {files}")
-    return files
+    files = await all_files(ref.namespace or home, ref.name, content, home, cluster, Deadline(0))
+    if not isinstance(files, AllFiles):
+        absent = isinstance(files, Fault) and files.reason is Cause.MISSING
+        raise BadInput(files.text + " (this command reads Secrets only from -f)" * absent)
+    return files.files
 
 
 def _tidy(body: Raw) -> Raw:

@@ -8,6 +8,7 @@ from __future__ import annotations
 import re
 from base64 import b64decode
 from collections.abc import Mapping
+from typing import NamedTuple
 
 from hooks.component.archive import ENTRIES, LONGEST, clash
 from hooks.component.model.blueprint import BlueprintSpec, BlueprintVersionSpec
@@ -15,6 +16,8 @@ from hooks.component.model.faults import Fault, missing, refused
 from hooks.component.model.resources import BLUEPRINT, BLUEPRINT_VERSION
 from hooks.component.model.spec import ComponentSpec
 from hooks.component.model.status import Artifact
+from hooks.component.sources.secret_files import GUARD, read_secret_files, texts_to_hide
+from hooks.component.sources.secrets import Reader
 from hooks.component.sources.source import Resolved, Source, loaded, unmet_pin
 from hooks.component.sources.versions import Version
 from hooks.kube.objects import Objects
@@ -25,10 +28,23 @@ TOO_LARGE = re.compile(r"too large|larger than max")
 """In the API server's refusal of an object that etcd does not take. Its HTTP status can be 413 or 500."""
 
 
+class AllFiles(NamedTuple):
+    """The files of a Blueprint together with those in its Secret."""
+
+    files: dict[str, str | bytes]
+    hidden: tuple[bytes, ...]
+
+    def as_source(self, artifact: Artifact) -> Source:
+        return loaded(artifact, self.files)._replace(hidden=self.hidden)
+
+
 async def current(
-    namespace: str, name: str, spec: ComponentSpec, objects: Objects, deadline: Deadline, store: bool
+    namespace: str, name: str, home: str, spec: ComponentSpec, objects: Objects, deadline: Deadline, store: bool
 ) -> Resolved:
-    """Returns the files that the Blueprint has now, and with `store` makes sure that their version is stored."""
+    """Returns the files that the Blueprint has now, for a Component in the Namespace `home`.
+
+    With `store`, it makes sure that their version is stored.
+    """
     live = await objects.get(BLUEPRINT, namespace, name, deadline)
     if isinstance(live, KubeFailure):
         return live
@@ -37,29 +53,51 @@ async def current(
     if live["metadata"].get("deletionTimestamp"):
         return missing(f"Blueprint {namespace}/{name} is being deleted: change spec.sourceRef to another source")
     content = BlueprintSpec.model_validate(live.get("spec") or {})
-    files = files_of(content)
-    if isinstance(files, str):
-        return refused(f"Blueprint {namespace}/{name}: {files}")
+    files = await all_files(namespace, name, content, home, objects, deadline)
+    if not isinstance(files, AllFiles):
+        return files
     version = Version.of(namespace, name, content)
     revision = f"generation:{live['metadata'].get('generation', 0)}"
     artifact = Artifact(url=version.url, digest=version.digest, revision=revision)
     if unmet := unmet_pin(spec, artifact):
         return unmet
     failure = await _store(version, revision, content, objects, deadline) if store else None
-    return failure or loaded(artifact, files)
+    return failure or files.as_source(artifact)
 
 
-async def stored(artifact: Artifact, objects: Objects, deadline: Deadline) -> Source | KubeFailure | None:
+async def stored(artifact: Artifact, home: str, objects: Objects, deadline: Deadline) -> Source | KubeFailure | None:
     """Returns the files of a version that a Component's status names, also if the Blueprint has changed or is gone.
 
-    None means that the version is no longer stored.
+    None means that the version is no longer stored. The Blueprint's Secret has only the files of the last `deploy`.
     """
     version = Version.parse(artifact.url)
-    content = await _read(version, objects, deadline) if version else None
+    if version is None:
+        return None
+    content = await _read(version, objects, deadline)
     if not isinstance(content, BlueprintSpec):
         return content
+    files = await all_files(version.namespace, version.blueprint, content, home, objects, deadline)
+    if isinstance(files, AllFiles):
+        return files.as_source(artifact)
+    return files if isinstance(files, KubeFailure) else None
+
+
+async def all_files(
+    namespace: str, name: str, content: BlueprintSpec, home: str, objects: Reader, deadline: Deadline
+) -> AllFiles | Fault | KubeFailure:
+    """Returns all files of a Blueprint or none, because the objects of a missing file would be pruned."""
+    encoded: dict[str, str] | Fault | KubeFailure = {}
+    if digest := content.secretFilesDigest:
+        encoded = await read_secret_files(namespace, name, digest, home, objects, deadline)
+    if not isinstance(encoded, dict):
+        return encoded
+    if digest:
+        texts = {path: text for path, text in (content.files or {}).items() if path != GUARD}
+        content = content.model_copy(update={"files": texts, "binaryFiles": (content.binaryFiles or {}) | encoded})
     files = files_of(content)
-    return None if isinstance(files, str) else loaded(artifact, files)
+    if isinstance(files, str):
+        return refused(f"Blueprint {namespace}/{name}: {files}")
+    return AllFiles(files, texts_to_hide(encoded))
 
 
 async def _read(version: Version, objects: Objects, deadline: Deadline) -> BlueprintSpec | KubeFailure | None:
@@ -85,6 +123,7 @@ async def _store(
         revision=revision,
         files=content.files or {},
         binaryFiles=content.binaryFiles or None,
+        secretFilesDigest=content.secretFilesDigest or None,
     )
     snapshot = {
         "apiVersion": BLUEPRINT_VERSION.api_version,

@@ -107,7 +107,7 @@ class Sources:
     ) -> Resolved:
         ref = spec.sourceRef
         if blueprint := blueprint_of(namespace, ref):
-            return await blueprints.current(*blueprint, spec, self._objects, deadline, self._stores())
+            return await blueprints.current(*blueprint, namespace, spec, self._objects, deadline, self._stores())
         version: SourceStatus | Failing | Resolved = refused("spec.sourceRef names no source: set one of its fields")
         if source := flux.source_of(namespace, ref):
             version = await flux.current(source, last, self._objects, deadline)
@@ -154,7 +154,7 @@ class Sources:
         if artifact is None or unmet_pin(spec, artifact) or not _belongs(artifact.url or "", namespace, spec.sourceRef):
             return None
         if spec.sourceRef.blueprint:
-            return await blueprints.stored(artifact, self._objects, deadline)
+            return await blueprints.stored(artifact, namespace, self._objects, deadline)
         found = await self._load(namespace, spec, keep, deadline)
         lost = isinstance(found, Fault) and found.reason in (Cause.VERSION_GONE, Cause.REFUSED)
         return None if lost else found

@@ -29,6 +29,8 @@ class Source(NamedTuple):
     files: Mapping[str, str | bytes]
     """Content of each file by its path."""
     stale: Staleness | None = None
+    hidden: tuple[bytes, ...] = ()
+    """The content of files that come from a Secret."""
 
 
 class Failing(NamedTuple):

@@ -38,15 +38,15 @@ class Version(NamedTuple):
     @property
     def object_name(self) -> str:
         """Name of the BlueprintVersion, in the Namespace of the Blueprint."""
-        return f"{_stem(self.blueprint)}--{self.digest}"
+        return f"{name_stem(self.blueprint)}--{self.digest}"
 
 
 def belongs(object_name: str, blueprint: str) -> bool:
     """Returns whether the BlueprintVersion with this name is a version of the Blueprint."""
-    return object_name.rpartition("--")[0] == _stem(blueprint)
+    return object_name.rpartition("--")[0] == name_stem(blueprint)
 
 
-def _stem(blueprint: str) -> str:
+def name_stem(blueprint: str) -> str:
     """Returns the Blueprint's name; of a long one, the beginning and a hash, so that it stays unique and valid."""
     if len(blueprint) <= LONGEST:
         return blueprint

@@ -57,6 +57,9 @@ spec:
                   type: object
                   additionalProperties:
                     type: string
+                secretFilesDigest:
+                  description: Digest of the further files in the Blueprint's Secret.
+                  type: string
               required:
                 - blueprint
                 - digest

@@ -1,0 +1,205 @@
+"""Finds the packed files that contain a secret. No I/O, and no result quotes the content of a file."""
+
+from __future__ import annotations
+
+import posixpath
+import re
+from base64 import b64decode
+from collections.abc import Iterator, Mapping, Sequence
+from contextlib import suppress
+
+from hooks.cli.deploy.yaml_leaves import COMPUTED, Leaf, below, documents, masked
+from hooks.component.archive import unpack
+from hooks.component.render.files import resolved
+from hooks.reading.text import plain
+
+SECRET_MANIFEST = "has a Secret with unencrypted data"  # noqa: S105 - a message
+SECRET_PATCH = "patches a Secret with unencrypted data"  # noqa: S105 - a message
+GENERATOR_LITERALS = "has the literals of a secretGenerator"
+GENERATOR_INPUT = "is the input of a secretGenerator"
+PRIVATE_KEY = "has a private key"
+KEY_FILE = "has the name of a private key"
+KUBECONFIG = "has a kubeconfig with credentials"
+ENV_FILE = "is an .env file"
+NESTING = 3
+"""Levels of archives in archives, and of documents in values, that are searched."""
+
+_PEM_BEGIN = r"-{4,5} ?BEGIN [A-Z0-9 ]{0,30}PRIVATE KEY(?: BLOCK)? ?-{4,5}"
+_PEM_FILE = re.compile(rf"\s*{_PEM_BEGIN}")
+_PEM_BODY = re.compile(rf"{_PEM_BEGIN}(.{{0,20000}}?)-{{4,5}} ?END", re.DOTALL)
+_BASE64_PEM = re.compile(r"LS0tLS1CRUdJTi[A-Za-z0-9+/]+")
+_OTHER_KEYS = re.compile(r'AGE-SECRET-KEY-(?:PQ-)?1[0-9A-Z]{8}|PuTTY-User-Key-File-\d|"kty"\s*:[^{}]{0,4000}"d"\s*:')
+_BINARY_KEY = re.compile(
+    rb"(?s)\x30(?:\x82..|\x81.|[\x20-\x80])\x02\x01[\0\1\3][\x02\x04\x30]|\xfe\xed\xfe\xed.{11}\x01"
+)
+"""The start of a key in DER, of a PKCS #12 file, and of a Java key store whose first entry is a key."""
+_KEY_NAME = re.compile(r".*\.key|id_(rsa|dsa|ecdsa|ed25519)")
+_PUBLIC = re.compile(r"\s*-----BEGIN [A-Z ]*(PUBLIC KEY|CERTIFICATE)")
+_ENV_NAME = re.compile(r"(.*\.env|\.env\..*|\.envrc)(?<!\.example)(?<!\.sample)(?<!\.template)(?<!\.dist)")
+_ENV_VALUE = re.compile(r"(?m)^[ \t]*(?:export[ \t]+)?[\w.-]+[ \t]*[=:](.*)")
+_SOPS_MAC = re.compile(r"mac\W{1,8}ENC\[AES256_GCM,")
+_NO_LITERAL = re.compile(r"""["']?(ENC\[AES256_GCM,.*|\$\{\w+\})?["']?""", re.DOTALL)
+"""An empty value, ciphertext, or a variable for `spec.postBuild`."""
+_PASSWORD = re.compile(
+    rf"""(?ix) ://[^\s:/@]{{0,200}}:[^\s@/${COMPUTED}]{{1,200}}@
+       | (password|passwd|secret|token|(api|secret|access)[_-]?key)["']?[ \t]*[:=][ \t]*["']?
+         (?!true|false|null|none)[^\s"'$/<%{{(\[`{COMPUTED}][^\s"'{COMPUTED}]{{3,200}}(?![^\s"'])"""
+)
+"""A literal password in a URL or in a configuration file."""
+_HARMLESS_KEY = re.compile(
+    r"(?i)(.*[._-])?(type|provider|name|user(name)?|host(name)?|port|database|db|ur[il]|server|project|region|mode)"
+    r"|.*\.(ya?ml|json|toml|ini|conf|cfg|cnf|config|properties|xml|sh|py|sql|tmpl|tpl)"
+)
+"""Keys for which the templates of public charts have constant values."""
+_ORDINARY_VALUES = ("true", "false", "null", "~", "{}", "[]", "dHJ1ZQ==", "ZmFsc2U=")
+_KUBECONFIG_FIELDS = ("token", "password", "client-key-data", "client-secret", "id-token", "refresh-token")
+_DATA_FIELDS = ("data", "stringData")
+_WORTH_PARSING = re.compile(r"""(?i)kind["']?\s*:\s*["']?Secret|(secret|configMap)Generator|\busers["']?\s*:""")
+
+
+def find_secrets(files: Mapping[str, bytes], templates: bool, levels: int = NESTING) -> dict[str, str]:
+    """Returns for each file with a secret what it contains. `templates`: the files can have Go template actions."""
+    scan = _Scan({path: plain(content) for path, content in files.items()}, templates)
+    for path, text in scan.texts.items():
+        if not path.lower().endswith(".md"):  # a README has examples
+            scan.read_yaml(path, text)
+    found = scan.found
+    for path, content in files.items():
+        if path not in found and (what := _in_archive(content, levels) or scan.classify(path, content)):
+            found[path] = what
+    return dict(sorted(found.items()))
+
+
+def has_private_key(text: str) -> bool:
+    """Recognises a key also inside another document. An example whose body is left out or shortened does not count."""
+    bodies = (re.sub(r"\\[nr]|[\s#]", "", body) for body in _PEM_BODY.findall(text))
+    if _PEM_FILE.match(text) or _OTHER_KEYS.search(text):
+        return True
+    if any("..." not in body and re.search(r"[A-Za-z0-9+/]{40}", body) and len(set(body)) > 15 for body in bodies):
+        return True
+    return any(map(has_private_key, _decoded_pems(text)))
+
+
+def _decoded_pems(text: str) -> Iterator[str]:
+    for encoded in _BASE64_PEM.findall(text):
+        with suppress(ValueError):
+            if "-END " in (pem := plain(b64decode(f"{encoded}=="))):
+                yield pem
+
+
+def _in_archive(content: bytes, levels: int) -> str | None:
+    """Searches a packed subchart."""
+    files = unpack(content) if levels and content.startswith(b"\x1f\x8b") else ""
+    found = {} if isinstance(files, str) else find_secrets(files, True, levels - 1)
+    return next((f"contains {path}, which {what}" for path, what in found.items()), None)
+
+
+class _Scan:
+    """Collects the results, because a kustomization decides about other files than itself."""
+
+    def __init__(self, texts: Mapping[str, str], templates: bool) -> None:
+        self.texts = texts
+        self.found: dict[str, str] = {}
+        self._templates = templates
+        self._config_map_inputs: set[str] = set()
+
+    def read_yaml(self, path: str, text: str, levels: int = NESTING) -> None:
+        """Searches the documents in a text, and those in their values, such as inline patches."""
+        if not levels or not _WORTH_PARSING.search(text):
+            return
+        rendered = masked(text) if self._templates else text
+        for leaves in documents(rendered):
+            if what := _in_document(leaves, is_template=rendered != text):
+                self.found.setdefault(path, what)
+            self._read_generators(path, leaves)
+            self._read_patches(path, leaves)
+            for _, value in leaves:
+                self.read_yaml(path, value, levels - 1)
+
+    def classify(self, path: str, content: bytes) -> str | None:
+        """Recognises keys and .env files."""
+        name, text = posixpath.basename(path).lower(), self.texts[path]
+        if has_private_key(text) or (_BINARY_KEY.match(content) and "trust" not in name):
+            return PRIVATE_KEY
+        if not self._is_plain(path):
+            return None
+        if _KEY_NAME.fullmatch(name) and not _PUBLIC.match(text):
+            return KEY_FILE
+        if not _ENV_NAME.fullmatch(name):
+            return None
+        if path in self._config_map_inputs and name != ".env":  # the usual way to pass parameters to kustomize
+            return ENV_FILE if _PASSWORD.search(text) else None
+        values = _ENV_VALUE.findall(masked(text) if self._templates else text)
+        return ENV_FILE if any(map(_is_literal, values)) else None
+
+    def _read_generators(self, path: str, leaves: Sequence[Leaf]) -> None:
+        for kind in ("secretgenerator", "configmapgenerator"):
+            listed = (leaf.path[:2] for leaf in leaves if str(leaf.path[0]).lower() == kind)
+            plugins = (leaf.path[:-1] for leaf in leaves if leaf.path[-1] == "kind" and leaf.value.lower() == kind)
+            for place in {*listed, *plugins}:
+                for field, value in ((str(leaf.path[0]).lower(), leaf.value) for leaf in below(leaves, place)):
+                    file = self._named_file(path, value.split("=", 1)[-1] if field == "files" else value)
+                    if field in ("files", "envs", "env") and file:
+                        if kind == "configmapgenerator":
+                            self._config_map_inputs.add(file)
+                        elif self._is_plain(file):
+                            self.found.setdefault(file, GENERATOR_INPUT)
+                    elif field == "literals" and kind == "secretgenerator" and _is_literal(value.partition("=")[2]):
+                        self.found.setdefault(path, GENERATOR_LITERALS)
+
+    def _read_patches(self, path: str, leaves: Sequence[Leaf]) -> None:
+        """Finds patches that do not name the kind Secret themselves, but have it as their target."""
+        for target in (leaf for leaf in leaves if leaf.path[-2:] == ("target", "kind") and leaf.value == "Secret"):
+            for field, value in below(leaves, target.path[:-2]):
+                file = path if field == ("patch",) else field == ("path",) and self._named_file(path, value)
+                if file and self._sets_data(value if field == ("patch",) else self.texts[file]):
+                    self.found.setdefault(file, SECRET_PATCH)
+
+    def _sets_data(self, patch: str) -> bool:
+        for leaves in documents(masked(patch) if self._templates else patch):
+            pointers = (leaf for leaf in leaves if leaf.path[1:] == ("path",))
+            operations = {leaf.path[0] for leaf in pointers if leaf.value.strip("/").split("/")[0] in _DATA_FIELDS}
+            for path, value in leaves:
+                is_data = path[0] in _DATA_FIELDS or (path[0] in operations and path[1:2] == ("value",))
+                if is_data and _is_literal(value):
+                    return True
+        return False
+
+    def _named_file(self, naming: str, entry: str) -> str | None:
+        path = resolved(posixpath.dirname(naming), entry)
+        return path if path in self.texts else None
+
+    def _is_plain(self, path: str) -> bool:
+        """Says whether a file has content that SOPS has not encrypted."""
+        text = self.texts[path]
+        return bool(text.strip()) and not ("lastmodified" in text and _SOPS_MAC.search(text))
+
+
+def _in_document(leaves: Sequence[Leaf], is_template: bool) -> str | None:
+    """Finds a Secret or a kubeconfig at any depth, so also in a List or in the values of a chart."""
+    kinds = {(leaf.path[:-1], leaf.value) for leaf in leaves if leaf.path[-1] == "kind"}
+    for path, value in leaves:
+        for depth, field in enumerate(path):
+            owner = path[:depth]
+            is_secret = (owner, "Secret") in kinds or (
+                owner[-2:-1] == ("items",) and (owner[:-2], "SecretList") in kinds
+            )
+            if field in _DATA_FIELDS and is_secret and _is_secret_value(str(path[-1]), value, is_template):
+                return SECRET_MANIFEST
+            in_user = field == "users" and path[depth + 2 : depth + 3] == ("user",)
+            if in_user and path[-1] in _KUBECONFIG_FIELDS and _is_literal(value):
+                return KUBECONFIG
+    return None
+
+
+def _is_secret_value(key: str, value: str, is_template: bool) -> bool:
+    """Judges a value in a Secret. In a template, constants such as the type of a database stand beside the values."""
+    if not is_template:
+        return _is_literal(value)
+    if COMPUTED in value or "\n" in value.strip() or _HARMLESS_KEY.fullmatch(key):
+        return bool(_PASSWORD.search(value))
+    return _is_literal(value) and value.strip() not in _ORDINARY_VALUES
+
+
+def _is_literal(value: str) -> bool:
+    return COMPUTED not in value and not _NO_LITERAL.fullmatch(value.strip())

@@ -1,0 +1,75 @@
+"""The Secret that holds those files of a Blueprint that its readers must not see. `deploy --secret-files` writes it.
+
+The name of the Secret follows from that of the Blueprint, and its type is special. So a Blueprint cannot make the
+operator read any other Secret.
+"""
+
+from __future__ import annotations
+
+import json
+import re
+from base64 import b64decode, b64encode
+from collections.abc import Mapping
+from hashlib import sha256
+
+from pydantic import TypeAdapter
+
+from hooks.component.model.faults import Fault, missing, refused
+from hooks.component.model.names import NAME
+from hooks.component.sources.secrets import SECRET, Reader
+from hooks.component.sources.versions import name_stem
+from hooks.meta.deadline import Deadline
+from hooks.meta.outcomes import KubeFailure
+
+TYPE = f"{NAME}/files"
+KEY = "files"
+"""Its value is a JSON object with the content of each file in base64, by path."""
+GUARD = "/needs an operator that knows spec.secretFilesDigest"
+"""An entry of `spec.files`. An older operator refuses this path. It would otherwise prune the files' objects."""
+_FILES = TypeAdapter(dict[str, str])
+_MANIFEST = re.compile(rb"""\bmetadata["']?\s*:""")
+
+
+def secret_name(blueprint: str) -> str:
+    return f"blueprint-files-{name_stem(blueprint)}"
+
+
+def encode(files: Mapping[str, bytes]) -> tuple[bytes, str]:
+    """Returns the value for the Secret, and its digest for the Blueprint."""
+    value = json.dumps({path: b64encode(content).decode() for path, content in files.items()}, sort_keys=True).encode()
+    return value, sha256(value).hexdigest()
+
+
+async def read_secret_files(
+    namespace: str, blueprint: str, digest: str, home: str, objects: Reader, deadline: Deadline
+) -> dict[str, str] | Fault | KubeFailure:
+    """Returns the files in base64, for a Component in the Namespace `home`."""
+    name, owner = secret_name(blueprint), f"Blueprint {namespace}/{blueprint}"
+    if home != namespace:
+        return refused(
+            f"{owner} keeps files in a Secret (spec.secretFilesDigest), which only Components in its Namespace may "
+            f"use: deploy the files to the Namespace {home}"
+        )
+    live = await objects.get(SECRET, namespace, name, deadline)
+    if isinstance(live, KubeFailure):
+        return live
+    secret, advice = f"Secret {namespace}/{name} with files of {owner}", "restore it, or run deploy again"
+    if live is None:
+        return missing(f"{secret} does not exist: {advice}")
+    if live.get("type") != TYPE:
+        return refused(f"{secret} does not have the type {TYPE}: delete it, and run deploy again")
+    try:
+        value = b64decode((live.get("data") or {}).get(KEY) or "")
+        if sha256(value).hexdigest() != digest:
+            return missing(f"{secret} does not match spec.secretFilesDigest: {advice}")
+        return _FILES.validate_json(value)
+    except ValueError:
+        return refused(f"the key {KEY} of {secret} is no JSON object of texts: run deploy again")
+
+
+def texts_to_hide(encoded: Mapping[str, str]) -> tuple[bytes, ...]:
+    """Returns the files whose values no message may show.
+
+    Manifests are left out: messages need their kinds and names, and their Secrets are known after the render.
+    """
+    return tuple(content for content in map(b64decode, encoded.values()) if not _MANIFEST.search(content))

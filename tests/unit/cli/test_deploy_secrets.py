@@ -1,0 +1,180 @@
+"""Which files `deploy` takes for secrets, and what it prints. tests/component/test_secret_files.py has the operator."""
+
+from __future__ import annotations
+
+import json
+from base64 import b64encode
+from pathlib import Path
+
+import pytest
+import yaml
+from cryptography.hazmat.primitives.asymmetric import ec
+from cryptography.hazmat.primitives.serialization import Encoding, NoEncryption, PrivateFormat, PublicFormat
+
+from hooks.__main__ import main
+from hooks.cli.deploy.secret_scan import find_secrets
+from tests.support.artifacts import pack
+from tests.support.component.user import config_map
+
+HEAD = "apiVersion: v1\nkind: Secret\nmetadata: {name: db}\n"
+SECRET = f"{HEAD}stringData:\n  password: made-up-123\n"
+OBJECT = yaml.safe_load(SECRET)
+KEY = ec.derive_private_key(12345678901234567890, ec.SECP256R1())
+PEM = KEY.private_bytes(Encoding.PEM, PrivateFormat.PKCS8, NoEncryption()).decode()
+PUBLIC = KEY.public_key().public_bytes(Encoding.PEM, PublicFormat.SubjectPublicKeyInfo).decode()
+CIPHER = "ENC[AES256_GCM,data:YWJj,iv:YWJj,tag:YWJj,type:str]"
+SOPS_ENV = f"A={CIPHER}\nsops_lastmodified=2026-01-01T00:00:00Z\nsops_mac={CIPHER}\n"
+KUBECONFIG = "kind: Config\nusers:\n- name: a\n  user:\n    %s\n"
+CHART = {"Chart.yaml": "apiVersion: v2\nname: demo\nversion: 1.0.0\n", "templates/cm.yaml": config_map("demo")}
+OVERLAY = {"kustomization.yaml": "secretGenerator: [{name: db, envs: [db.env]}]\n", "db.env": "PASSWORD=made-up-123\n"}
+TEMPLATE = """{{- if .Values.on }}
+apiVersion: v1
+kind: Secret
+metadata:
+  name: {{ include "name" . }}
+  labels: {{- include "labels" . | nindent 4 }}
+    own: label
+data:
+  {{- /* a comment
+  over: lines */}}
+  {{- range $key, $value := .Values.more }}
+  {{ $key }}: {{ $value | b64enc }}
+  {{- end }}
+  {{- if .Values.old }}
+  %s
+  {{- else }}
+  password: {{ .Values.password | default (randAlphaNum 9) | b64enc | quote }}
+  {{- end }}
+{{- end }}
+"""
+ADD = "- {op: add, path: /stringData/password, value: made-up}"
+
+WITH_SECRET = {
+    "manifest": SECRET,
+    "second document": f"{config_map('a')}---\n{SECRET}",
+    "list": yaml.safe_dump({"kind": "List", "items": [OBJECT]}),
+    "typed list": "kind: SecretList\nitems: [{data: {a: Yg==}}]",
+    "json with tabs": json.dumps(OBJECT, indent="\t"),
+    "windows": SECRET.replace("\n", "\r\n").encode("utf-16"),
+    "not utf-8": f"# caff\xe8\n{SECRET}".encode("latin-1"),
+    "alias": "x: &all {a: b}\nkind: Secret\nstringData: *all",
+    "partly encrypted": f"{HEAD}data: {{a: '{CIPHER}'}}\nstringData: {{b: made-up}}\nsops: {{mac: '{CIPHER}'}}",
+    "text in values": yaml.safe_dump({"extraObjects": [SECRET]}),
+    "literal in a branch": TEMPLATE % "password: bWFkZS11cA==",
+    "constant in an action": TEMPLATE % 'password: {{ "made-up" | b64enc | quote }}',
+    "password in a URL": TEMPLATE % "url: postgres://me:made-up@{{ .Values.host }}/db",
+    "password in a file": TEMPLATE % "app.ini: |\n    host = {{ .Values.host }}\n    password = made-up",
+    "literals": "secretGenerator:\n- name: a\n  literals: [password=made-up]",
+    "plugin": "apiVersion: builtin\nkind: SecretGenerator\nliterals: [password=made-up]",
+    "merge patch": yaml.safe_dump({"patches": [{"patch": SECRET}]}),
+    "json patch": yaml.safe_dump({"patches": [{"target": {"kind": "Secret"}, "patch": ADD}]}),
+    "pem": PEM,
+    "pem in json": json.dumps({"private_key": PEM}),
+    "pem in base64": f"key: {b64encode(PEM.encode()).decode()}",
+    "der": KEY.private_bytes(Encoding.DER, PrivateFormat.PKCS8, NoEncryption()),
+    "age": "# created: today\nAGE-SECRET-KEY-1MADEUPMADEUPMADEUP\n",
+    "kubeconfig": KUBECONFIG % "token: made-up",
+    "packed subchart": pack({"sub/Chart.yaml": "", "sub/templates/s.yaml": SECRET}),
+}
+HARMLESS = {
+    "a.yaml": f"{HEAD}data: {{a: '', b: null}}\nstringData: {{c: '${{PASSWORD}}'}}",
+    "sops.yaml": f"{HEAD}data: {{a: '{CIPHER}'}}\nsops: {{mac: '{CIPHER}'}}",
+    "reference.yaml": "kind: ConfigMap\ndata: {a: b}\nspec: {ref: {kind: Secret, name: a}}",
+    "templates/values.yaml": TEMPLATE % 'password: "{{ .Values.old }}"',
+    "templates/binding.yaml": TEMPLATE % 'type: {{ print "postgresql" | b64enc }}\n  tls: "true"',
+    "templates/config.yaml": TEMPLATE % "app.ini: |\n    mode = fast\n    password = {{ .Values.password }}",
+    "values.yaml": "# key: |\n#   -----BEGIN RSA PRIVATE KEY-----\n#   MIIE...\n#   -----END RSA PRIVATE KEY-----",
+    "README.md": SECRET,
+    "exec.kubeconfig": KUBECONFIG % "exec: {command: login}",
+    "public.key": PUBLIC,
+    ".env.example": "PASSWORD=change-me",
+    "empty.env": "# PASSWORD=x\nPASSWORD=\n",
+    "sops.env": SOPS_ENV,
+    "params.env": "COLOUR=blue",
+    "kustomization.yaml": "configMapGenerator: [{envs: [params.env]}]\nsecretGenerator: [{envs: [sops.env]}]\n"
+    + yaml.safe_dump({"patches": [{"target": {"kind": "ConfigMap"}, "patch": ADD}]}),
+}
+
+
+def as_bytes(files):
+    return {name: content.encode() if isinstance(content, str) else content for name, content in files.items()}
+
+
+@pytest.mark.parametrize("case", WITH_SECRET)
+def test_a_secret_is_found_by_the_content_of_the_file(case):
+    assert list(find_secrets(as_bytes({"file": WITH_SECRET[case]}), templates=True)) == ["file"]
+
+
+def test_the_files_that_a_kustomization_names_for_a_secret_are_found():
+    generator = "secretGenerator: [{name: a, files: [token=../token.txt, ca]}]\n"
+    patch = "patchesJson6902: [{target: {kind: Secret}, path: add.yaml}]"
+    files = {
+        "app/kustomization.yaml": generator + patch,
+        "token.txt": "x",
+        "app/ca": "x",
+        "app/add.yaml": ADD,
+        "ca": "x",
+    }
+    assert list(find_secrets(as_bytes(files), templates=False)) == ["app/add.yaml", "app/ca", "token.txt"]
+
+
+def test_braces_in_a_plain_manifest_are_part_of_the_password():
+    assert find_secrets(as_bytes({"a.yaml": f"{HEAD}stringData: {{a: '{{{{ b }}}}'}}"}), templates=False)
+
+
+def test_files_without_a_secret_raise_no_alarm():
+    assert find_secrets(as_bytes(HARMLESS), templates=True) == {}
+
+
+@pytest.fixture
+def deploy(tmp_path, monkeypatch, capsys):
+    """Returns stdout and stderr of `deploy -o yaml`."""
+    monkeypatch.chdir(tmp_path)
+
+    def run(files, *words, code=0):
+        for name, content in files.items():
+            Path("app", name).parent.mkdir(parents=True, exist_ok=True)
+            Path("app", name).write_text(content)
+        assert main(["deploy", "web", "app", "-o", "yaml", *words]) == code
+        return capsys.readouterr()
+
+    return run
+
+
+@pytest.mark.parametrize(
+    ("files", "named", "ignore_file"),
+    [
+        (OVERLAY, ["db.env"], ".component-ignore"),
+        (CHART | {".env": "DB_PASSWORD=made-up\n", "tls.key": "made-up"}, [".env", "tls.key"], ".helmignore"),
+    ],
+)
+def test_it_warns_and_the_flag_moves_the_files_without_changing_the_render(deploy, capsys, files, named, ignore_file):
+    def rendered(output):
+        Path("out.yaml").write_text(output)
+        assert main(["render", "-f", "out.yaml"]) == 0
+        return [
+            (one["kind"], one["metadata"]["name"], one["data"]) for one in yaml.safe_load_all(capsys.readouterr().out)
+        ]
+
+    plain, said = deploy(files)
+    *warnings, advice = said.splitlines()
+    assert [line.split()[2] for line in warnings] == named
+    assert all(word in advice for word in ("--secret-files", "SOPS", ignore_file))
+    assert next(yaml.safe_load_all(plain))["spec"]["files"] == files
+    hidden, note = deploy(files, "--secret-files")
+    assert "made-up" not in said + note + hidden
+    assert [one["kind"] for one in yaml.safe_load_all(hidden)] == ["Secret", "Blueprint", "Component"]
+    assert rendered(hidden) == rendered(plain)
+
+
+def test_the_flag_changes_nothing_without_secrets(deploy):
+    assert deploy(CHART, "--secret-files") == deploy(CHART)
+
+
+def test_a_private_key_in_the_values_gets_a_warning(deploy):
+    Path("key").write_text(PEM)
+    assert "the values have a private key" in deploy(CHART, "--set-file", "tls.key=key").err
+
+
+def test_files_that_do_not_fit_into_a_secret_are_refused(deploy):
+    assert "move the secrets of big.key" in deploy(CHART | {"big.key": "x" * 800_000}, "--secret-files", code=2).err
