@@ -21,6 +21,7 @@ _CONTROL = re.compile(r"/\*|(if|else|end|range|with|define)\b|\$\w*\s*:?=")
 _FILTERS = r"(?:[\s|()]|b64enc|s?quote|print|toString|trim)*"
 _CONSTANT = re.compile(rf'{_FILTERS}(?:"((?:[^"\\]|\\.)*)"|`([^`]*)`){_FILTERS}')
 _COMPUTED_LINE = re.compile(rf"(?m)^[ \t{COMPUTED}]+$")
+_JSON_COMMENT = re.compile(r"(?m)^//.*")
 _UNPRINTABLE = re.compile("[\0-\x08\x0b\x0c\x0e-\x1f\x7f-\x9f\u2028\u2029\ud800-\udfff\ufeff\ufffe\uffff]")
 
 Place = tuple[str | int, ...]
@@ -46,7 +47,7 @@ def masked(template: str) -> str:
 
 def documents(text: str) -> Iterator[list[Leaf]]:
     """Yields the leaves of each YAML or JSON document."""
-    for _, document in split(_UNPRINTABLE.sub("?", text)):
+    for _, document in split(_UNPRINTABLE.sub("?", _JSON_COMMENT.sub("", text)).replace("\xa0", " ")):
         lines, leaves = document.split("\n"), list[Leaf]()
         for _ in range(DROPPED_LINES):
             attempt: list[Leaf] = []

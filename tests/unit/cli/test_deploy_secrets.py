@@ -55,6 +55,8 @@ WITH_SECRET = {
     "list": yaml.safe_dump({"kind": "List", "items": [OBJECT]}),
     "typed list": "kind: SecretList\nitems: [{data: {a: Yg==}}]",
     "json with tabs": json.dumps(OBJECT, indent="\t"),
+    "json with a comment": f"// the database\n{json.dumps(OBJECT)}",
+    "no-break space": SECRET.replace(": ", ":\xa0"),
     "windows": SECRET.replace("\n", "\r\n").encode("utf-16"),
     "not utf-8": f"# caff\xe8\n{SECRET}".encode("latin-1"),
     "alias": "x: &all {a: b}\nkind: Secret\nstringData: *all",
