@@ -20,12 +20,12 @@ from hooks.aruba.names import operator_names
 from hooks.cli.doctor import component
 from hooks.cli.doctor.config import config
 from hooks.cli.doctor.expected import Expected
-from hooks.cli.doctor.finding import Finding, Level, skip
+from hooks.cli.doctor.finding import Finding, Level, skip, warn
 from hooks.cli.doctor.groups import enabled, groups
 from hooks.cli.doctor.installation import installation
 from hooks.cli.doctor.objects import go_operator, objects
 from hooks.cli.doctor.rights import needed
-from hooks.cli.doctor.way_back import way_back
+from hooks.cli.doctor.way_back import has_crd, way_back
 from hooks.cli.shared.cluster import CONTROLLERS, OURS, Cluster, add_kubeconfig, at, with_cluster
 from hooks.cli.shared.inputs import named_files
 from hooks.cli.shared.operators import OPERATORS
@@ -42,8 +42,10 @@ from hooks.stack import pool
 EXAMPLES = """
 %(prog)s
 %(prog)s --context prod --operator aruba -o json
-%(prog)s --back-to older-checkout/crds
+%(prog)s --back-to older-checkout
 """
+CRD_FOLDERS = ("crds", "component-operator/crds")
+"""Where a checkout has the CRDs of each operator."""
 
 
 def add_arguments(parser: ArgumentParser) -> None:
@@ -51,7 +53,7 @@ def add_arguments(parser: ArgumentParser) -> None:
     parser.add_argument("--operator", choices=tuple(OPERATORS), help="default: each that is installed")
     help_text = "namespace of the operator (default: that of the hook URLs, else the usual one)"
     parser.add_argument("-n", "--namespace", default="", help=help_text)
-    help_text = "check only whether an older version can read the objects; PATH is a file or directory with its CRDs"
+    help_text = "check only whether an older version can read the objects; PATH is its checkout, or has its CRDs"
     parser.add_argument("--back-to", metavar="PATH", help=help_text)
     parser.add_argument("-o", "--output", choices=("text", "json"), default="text", help="default: text")
 
@@ -67,7 +69,7 @@ def run(args: Namespace) -> int:
             for name in chosen:
                 if as_text and len(chosen) > 1:
                     print(f"--operator {name}")
-                async for finding in _checks(name, cluster, direct, args, older):
+                async for finding in _checks(name, chosen, cluster, direct, args, older):
                     checks.append({"operator": name, **finding._asdict()})
                     if as_text:
                         print(finding, flush=True)
@@ -92,20 +94,32 @@ def run(args: Namespace) -> int:
 
 
 def _definitions(name: str) -> list[Raw]:
-    """Other files may lie beside the CRDs. A folder without any is reported by the check."""
+    """Reads the CRDs of both operators in a checkout, or else those at the path. Other files may lie beside them."""
     left_out: list[str] = []
-    folders = [name, *(str(Path(name, group)) for group in GROUPS if Path(name, group).is_dir())]
+    tops = [str(Path(name, folder)) for folder in CRD_FOLDERS if Path(name, folder).is_dir()] or [name]
+    folders = [*tops, *(str(Path(top, group)) for top in tops for group in GROUPS if Path(top, group).is_dir())]
     return [item for _, item in read_objects(named_files(folders, left_out.append), left_out.append)]
 
 
 def _checks(
-    operator: str, cluster: Cluster, direct: AsyncClient, args: Namespace, older: list[Raw]
+    operator: str, chosen: list[str], cluster: Cluster, direct: AsyncClient, args: Namespace, older: list[Raw]
 ) -> AsyncIterator[Finding]:
     if args.back_to:
-        return way_back(cluster, crds(discover()) if operator == "aruba" else component_crds(), older)
+        return _way_back(operator, chosen, cluster, older)
     if operator == "aruba":
         return examine(cluster, direct, discover(), args.namespace)
     return component.examine(cluster, direct, args.namespace)
+
+
+async def _way_back(operator: str, chosen: list[str], cluster: Cluster, older: list[Raw]) -> AsyncIterator[Finding]:
+    """A path with the CRDs of only one of two installed operators is no failure: they can go back separately."""
+    present = {name: crds(discover()) if name == "aruba" else component_crds() for name in chosen}
+    if not has_crd(present[operator], older) and any(has_crd(others, older) for others in present.values()):
+        fix = "if it goes back too, name the whole checkout of the older version"
+        yield warn(f"--operator {operator} not checked: --back-to has only the CRDs of the other operator", fix)
+        return
+    async for finding in way_back(cluster, present[operator], older):
+        yield finding
 
 
 async def installed(cluster: Cluster) -> list[str]:

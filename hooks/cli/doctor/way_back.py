@@ -6,16 +6,22 @@ from collections.abc import AsyncIterator, Iterator, Sequence
 from typing import Any
 
 from hooks.cli.doctor.finding import Finding, fail, not_checked, ok
+from hooks.cli.doctor.way_back_hooks import repeated_hooks, runs_hooks_as_waves
 from hooks.cli.shared.cluster import Cluster, at, path_name
 from hooks.meta.objects import Raw
 from hooks.meta.outcomes import KubeFailure
 
 
+def has_crd(crds: Sequence[Raw], older: Sequence[Raw]) -> bool:
+    """Says whether the older files have any CRD of this operator."""
+    return any(crd["metadata"]["name"] in _by_name(older) for crd in crds)
+
+
 async def way_back(cluster: Cluster, crds: Sequence[Raw], older: Sequence[Raw]) -> AsyncIterator[Finding]:
     """Yields a failure for each object that the older version does not know or would misread."""
-    known = {at(crd, "metadata", "name"): crd for crd in older if crd.get("kind") == "CustomResourceDefinition"}
-    if not any(crd["metadata"]["name"] in known for crd in crds):
-        yield fail("--back-to has no CRD of this operator", "name the older version's crds/, or pass --operator")
+    known = _by_name(older)
+    if not has_crd(crds, older):
+        yield fail("--back-to has no CRD of this operator", "name the checkout of the older version")
         return
     findings = []
     for crd in crds:
@@ -34,8 +40,14 @@ async def way_back(cluster: Cluster, crds: Sequence[Raw], older: Sequence[Raw]) 
                 findings.append(fail(f"the older version does not know {name}", fix))
             elif faults := list(_faults(item.get("spec"), _spec(crd), _spec(old), "spec")):
                 findings.append(fail(f"{name}: in the older version, {'; '.join(faults)}", "rewrite the object first"))
+        if old and runs_hooks_as_waves(old):
+            findings += [finding async for finding in repeated_hooks(cluster, items or ())]
     for finding in findings or [ok("the older version can read all objects")]:
         yield finding
+
+
+def _by_name(files: Sequence[Raw]) -> dict[str, Raw]:
+    return {at(crd, "metadata", "name"): crd for crd in files if crd.get("kind") == "CustomResourceDefinition"}
 
 
 def _spec(crd: Raw) -> Any:

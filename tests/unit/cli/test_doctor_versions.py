@@ -2,12 +2,23 @@
 
 from __future__ import annotations
 
+import json
+import re
+from argparse import Namespace
+
+import pytest
+
 from hooks.aruba.kinds import discover
 from hooks.aruba.manifests import crds
-from hooks.cli.doctor import _definitions
+from hooks.cli.doctor import _checks, _definitions
 from hooks.cli.doctor.way_back import way_back
 from hooks.cli.shared.cluster import Cluster
+from hooks.component.manifests import crds as component_crds
 from hooks.http import AsyncClient
+from tests.component.test_hooks_as_waves import lay_out, recorded
+from tests.support.component.runs import annotate, counted, hook_job
+from tests.support.component.user import config_map
+from tests.support.pages import TOP
 from tests.support.releases import released
 from tests.support.time import LoopClock
 from tests.unit.cli.installed import KINDS, Installed, status
@@ -45,3 +56,69 @@ async def test_what_stands_in_the_way_back(tmp_path) -> None:
         "spec.target.elasticIPReference is unknown",
     ):  # fmt: skip
         assert words in told
+
+
+@pytest.fixture(scope="module")
+def checkout(tmp_path_factory):
+    """The release that runs hooks as waves."""
+    return released("166ccbf", tmp_path_factory.mktemp("older"), "crds", "component-operator/crds", "helm")
+
+
+@pytest.mark.parametrize(
+    ("folder", "levels"), [("", ["ok", "ok"]), ("crds", ["ok", "warn"]), ("helm", ["fail", "fail"])]
+)
+async def test_the_way_back_with_both_operators(checkout, folder, levels) -> None:
+    older, both, args = _definitions(str(checkout / folder)), ["aruba", "component"], Namespace(back_to=folder or ".")
+    async with AsyncClient(transport=Installed(), base_url="http://kube.test") as client:
+        cluster = Cluster(client, LoopClock())
+        found = [finding for name in both async for finding in _checks(name, both, cluster, client, args, older)]
+    assert [finding.level for finding in found] == levels
+
+
+@pytest.mark.parametrize(("page", "chart"), [("operate", "aruba-cloud"), ("component-install", "component")])
+def test_the_older_chart_has_the_value_that_the_page_gives(checkout, page, chart) -> None:
+    [value] = re.findall(r"--set crds\.(\w+)=false", (TOP / f"docs/how-to/{page}.md").read_text())
+    schema = json.loads((checkout / f"helm/{chart}-operator/values.schema.json").read_text())
+    assert value in schema["properties"]["crds"]["properties"]
+
+
+async def components_going_back(user, older) -> str:
+    return "\n".join([str(one) async for one in way_back(Cluster(user.client, user.clock), component_crds(), older)])
+
+
+async def test_components_whose_hooks_the_older_version_would_run_are_named(checkout) -> None:
+    older = _definitions(str(checkout))
+    plain = {"Chart.yaml": "name: a\nversion: 1.0.0\n", "templates/a.yaml": config_map("a")}
+    async with counted() as (user, _):
+        await user.deploy_files(plain | {"templates/migrate.yaml": hook_job("migrate", "pre-upgrade")})
+        await user.until_ready()
+        assert (await components_going_back(user, older)).startswith("ok")
+        await annotate(user)
+        await user.until_ready(2)
+        assert (await components_going_back(user, older)).startswith("warn  Component default/app: if its source")
+        await user.patch("Component", "app", {"spec": {"values": {"tag": "2"}}})
+        await user.until_ready(3)
+        said = await components_going_back(user, older)
+        assert said.startswith("fail  Component default/app: the older version runs its upgrade hooks again: Job ")
+        assert said.endswith("kubectl component suspend app -n default")
+        assert (await components_going_back(user, component_crds())).startswith("ok")
+        await user.patch("Component", "app", {"spec": {"suspend": True}})
+        assert (await components_going_back(user, older)).startswith("ok")
+        await user.remove()
+        await user.deploy_files(plain)
+        await user.until_ready()
+        await annotate(user)
+        await user.until_ready(2)
+        assert (await components_going_back(user, older)).startswith("ok"), "the Blueprint has no hooks"
+
+
+async def test_hooks_that_the_older_version_has_run_count_only_after_a_change(checkout) -> None:
+    older = _definitions(str(checkout))
+    async with counted() as (user, runs):
+        lay_out(runs, recorded("upgraded"))
+        await user.clock.sleep(30)
+        assert "operation" in await user.status()
+        assert (await components_going_back(user, older)).startswith("ok")
+        await annotate(user)
+        await user.clock.sleep(30)
+        assert "runs its upgrade hooks again" in await components_going_back(user, older)
