@@ -608,6 +608,10 @@ spec:
                               - namespace
                               - name
                               - key
+                        otherChart:
+                          description: The files of the chart differ from those of the release, so the take-over is an upgrade
+                            without a confirmation.
+                          type: boolean
                       required:
                         - offset
                     retries:
@@ -814,6 +818,10 @@ spec:
                         description: Time since when nothing needs the object any more.
                         type: string
                         format: date-time
+                      vanished:
+                        description: Set if the manifests lost the object without a change of values or files. If it holds
+                          data, it waits for consent.
+                        type: boolean
                       hook:
                         description: Set for the object of a Helm hook, which is neither repaired nor pruned.
                         type: object

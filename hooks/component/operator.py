@@ -12,7 +12,7 @@ from hooks.clock import Clock, Random
 from hooks.component.clusters.remotes import Connect, Remotes
 from hooks.component.clusters.target import Clusters
 from hooks.component.controllers import controllers
-from hooks.component.controllers.cascade import REMEMBERED, Cascade
+from hooks.component.controllers.cascade import Cascade
 from hooks.component.controllers.dependencies import Dependencies
 from hooks.component.controllers.health import Health
 from hooks.component.controllers.history_store import HistoryStore
@@ -45,6 +45,9 @@ from hooks.telemetry import Telemetry
 
 METRICS = "component"
 """Prefix of metric names."""
+
+REMEMBERED_COMPONENTS = 20_000
+"""Size of `Ports.absent`, which only saves requests."""
 
 
 async def serve(settings: Watched[Settings], args: Namespace) -> int:
@@ -130,7 +133,7 @@ def assemble(  # noqa: PLR0913 - tests replace each part
             HookStore(objects),
             HistoryStore(objects),
             Health(renderer.pool, clock),
-            LRUCache(REMEMBERED),
+            LRUCache(REMEMBERED_COMPONENTS),
         )
     )
     return stack.assemble(

@@ -171,6 +171,20 @@ class Objects:
         query = {"fieldManager": self._manager, "fieldValidation": "Strict"}
         return await self._write("PUT", resource, obj, deadline, query=query, content=obj)
 
+    async def try_replace(self, resource: Resource, obj: Raw, deadline: Deadline) -> Written:
+        """Returns what `replace` would make of the object, and changes nothing."""
+        query = {"fieldManager": self._manager, "fieldValidation": "Strict", "dryRun": "All"}
+        return await self._write("PUT", resource, obj, deadline, query=query, content=obj)
+
+    async def try_set(self, resource: Resource, obj: Raw, deadline: Deadline) -> Written:
+        """Returns the live object with the top-level fields of `obj`, after defaulting and admission. Changes nothing.
+
+        Unlike `try_replace`, it needs only the permission to patch.
+        """
+        change = [{"op": "add", "path": f"/{name}", "value": value} for name, value in obj.items()]
+        query = {"fieldManager": self._manager, "dryRun": "All"}
+        return await self._write("PATCH", resource, obj, deadline, query=query, content=change, media=JSON_PATCH)
+
     async def patch(self, resource: Resource, obj: Raw, change: Raw | Sequence[Raw], deadline: Deadline) -> Written:
         """Changes the live object that `obj` names: by a merge patch, or by a list of JSON patch operations.
 

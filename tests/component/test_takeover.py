@@ -10,7 +10,7 @@ import pytest
 import yaml
 
 from hooks.component.model.names import OWNER_ID
-from tests.support.component.app import AppUser, deployment
+from tests.support.component.app import AppUser, confirm, deployment
 from tests.support.component.runs import counted, helm, hook_job
 from tests.support.component.scenarios_rendering import until_text
 from tests.support.component.user import Object, User, config_map, secret
@@ -28,15 +28,21 @@ FILES = chart(
     upgrade=hook_job("upgrade", "pre-upgrade"),
 )
 
+SHOWN = config_map("shown", text="1 false 1")
+
 
 def record(revision: int, state: str, files: Object = FILES, namespace: str = "default") -> Object:
-    templates = [
-        {"name": name, "data": b64encode(text.encode()).decode()} for name, text in files.items() if "/" in name
-    ]
+    packed = [{"name": name, "data": b64encode(text.encode()).decode()} for name, text in files.items() if "/" in name]
+    recorded = {
+        "metadata": yaml.safe_load(files["Chart.yaml"]),
+        "values": yaml.safe_load(files.get("values.yaml", "")),
+        "templates": [entry for entry in packed if entry["name"].startswith("templates/")],
+        "files": [entry for entry in packed if not entry["name"].startswith(("templates/", "charts/"))],
+    }
     content = {
         "namespace": namespace,
         "info": {"last_deployed": "2026-01-01T00:00:00.123456789Z"},
-        "chart": {"metadata": yaml.safe_load(files["Chart.yaml"]), "templates": templates},
+        "chart": recorded,
         "config": {"n": 1},
     }
     item = secret(
@@ -54,25 +60,33 @@ async def as_helm(user: AppUser, *manifests: str | Object, manager: str = "helm"
 
 
 @pytest.mark.parametrize(
-    ("records", "n", "text", "ran"),
+    ("records", "n", "asks", "text", "ran"),
     [
-        pytest.param([record(1, "deployed")], 1, "1 false 1", [], marks=pytest.mark.quick),
-        ([record(9, "superseded"), record(10, "deployed")], 1, "10 false 1", []),
-        ([record(3, "deployed")], 2, "4 false 2", ["upgrade"]),
-        ([record(3, "deployed", FILES | {"templates/a.yaml": ""})], 1, "4 false 1", ["upgrade"]),
-        ([record(3, "deployed", FILES | {"Chart.yaml": "{version: 0.1.1}"})], 1, "4 false 1", ["upgrade"]),
-        ([record(3, "deployed"), record(4, "failed")], 1, "5 false 1", ["upgrade"]),
-        ([record(3, "deployed") | {"data": {"release": "AAAA"}}], 1, "4 false 1", ["upgrade"]),
-        ([], 1, "2 false 1", ["upgrade"]),
-        ([record(1, "failed")], 1, "1 true 1", ["install", "install"]),
-        ([record(1, "superseded"), record(2, "uninstalled")], 1, "1 true 1", ["install", "install"]),
+        pytest.param([record(1, "deployed")], 1, False, "1 false 1", [], marks=pytest.mark.quick),
+        ([record(9, "superseded"), record(10, "deployed")], 1, False, "10 false 1", []),
+        ([record(3, "deployed")], 2, True, "4 false 2", ["upgrade"]),
+        ([record(3, "deployed")], 1, True, "4 false 1", ["upgrade"]),  # somebody has edited the live object
+        ([record(3, "deployed", FILES | {"templates/a.yaml": ""})], 1, False, "4 false 1", ["upgrade"]),
+        ([record(3, "deployed", FILES | {"Chart.yaml": "{version: 0.1.1}"})], 1, False, "4 false 1", ["upgrade"]),
+        ([record(3, "deployed", FILES | {"values.yaml": "tag: 1"})], 1, False, "4 false 1", ["upgrade"]),
+        ([record(3, "deployed"), record(4, "failed")], 1, True, "5 false 1", ["upgrade"]),
+        ([record(3, "deployed") | {"data": {"release": "AAAA"}}], 1, True, "4 false 1", ["upgrade"]),
+        ([], 1, True, "2 false 1", ["upgrade"]),
+        ([record(1, "failed")], 1, True, "1 true 1", ["install", "install"]),
+        ([record(1, "superseded"), record(2, "uninstalled")], 1, True, "1 true 1", ["install", "install"]),
     ],
 )
-async def test_the_first_operation_continues_the_release(records: list, n: int, text: str, ran: list) -> None:
+async def test_the_first_operation_continues_the_release(
+    records: list, n: int, asks: bool, text: str, ran: list
+) -> None:
     async with counted() as (user, runs):
-        await as_helm(user, config_map("shown"), *records)
+        await as_helm(user, config_map("shown", text="before" if ran else text), *records)
         await user.deploy_files(FILES, values={"n": n})
-        await user.until_ready()
+        if asks:
+            message = await user.until_shown("Error/TakeoverBlocked", "change ConfigMap default/shown in data.text")
+            assert (runs.taken(), (await user.live("ConfigMap", "shown"))["data"]) == ([], {"text": "before"})
+            await confirm(user, message)
+        await user.until_ready(1 + asks)
         await until_text(user, text, within=0)
         assert runs.taken() == ran
         await user.deploy_files(FILES, values={"n": 7})
@@ -102,7 +116,9 @@ async def test_a_component_that_is_created_again_over_its_objects_runs_no_instal
 async def test_generated_passwords_stay_also_after_an_upgrade() -> None:
     files = FILES | chart(db=PASSWORD)
     async with counted() as (user, _):
-        await as_helm(user, before := secret("db", password="example", url="db:example"), record(1, "deployed", files))
+        await as_helm(
+            user, before := secret("db", password="example", url="db:example"), SHOWN, record(1, "deployed", files)
+        )
         for revision in (1, 2):
             await user.deploy_files(files, values={"n": revision})
             await user.until_ready(revision)
@@ -116,7 +132,9 @@ async def test_passwords_stay_also_if_helm_has_had_the_objects_back() -> None:
         await user.deploy_files(files, values={"n": 1}, deletePolicy="Orphan")
         await user.until_ready()
         await user.remove()
-        await as_helm(user, before := secret("db", password="example", url="db:example"), record(1, "deployed", files))
+        await as_helm(
+            user, before := secret("db", password="example", url="db:example"), SHOWN, record(1, "deployed", files)
+        )
         await user.deploy_files(files, values={"n": 1})
         await user.until_ready()
         assert (await user.live("Secret", "db"))["data"] == before["data"]

@@ -21,11 +21,11 @@ from hooks.cli.render import Folder
 from hooks.cli.shared.cluster import Cluster, at, connection
 from hooks.cli.shared.progress import Progress
 from hooks.clock import SystemClock
+from hooks.component.engine.report.diff import diff
 from hooks.component.model.hiding import Hider
 from hooks.component.model.kinds import WITH_DATA
 from hooks.component.model.names import NAME
 from hooks.component.planning.changes import Change, Verb
-from hooks.component.planning.diff import diff
 from hooks.component.planning.offline import read_manifests
 from hooks.component.planning.play import Planned, Planner
 from hooks.component.planning.ports import Impossible

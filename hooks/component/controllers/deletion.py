@@ -6,6 +6,7 @@ from collections.abc import Iterable
 
 from hooks.component.clusters.remotes import no_turn
 from hooks.component.clusters.target import Target
+from hooks.component.controllers.cascade import Propagation, can_lose_data
 from hooks.component.controllers.delete_hooks import has_hooks_to_run, run_delete_hooks
 from hooks.component.controllers.home import home_goes, release_runs
 from hooks.component.controllers.ports import Ports
@@ -15,6 +16,7 @@ from hooks.component.engine.decide.operation import UNINSTALLED
 from hooks.component.engine.decide.records import unneeded
 from hooks.component.engine.decide.steps import Plan
 from hooks.component.engine.read.component import Component
+from hooks.component.engine.read.confirmation import Confirmation
 from hooks.component.engine.read.digest import component_digest
 from hooks.component.engine.report.outcome import (
     AT_ONCE,
@@ -45,18 +47,18 @@ LEAVE = "To leave the objects behind instead, remove the finalizer of this Compo
 async def delete_component(component: Component, ports: Ports, deadline: Deadline) -> Result:
     """Deletes the objects of the inventory, after the Components that depend on them. The source is not needed."""
     inventory, operation = component.status.inventory, component.status.operation
-    records = (*inventory, *component.hooks)
+    records, propagation = (*inventory, *component.hooks), Propagation.DELETE
     if any(item.deletePolicy is not DeletePolicy.ORPHAN for item in records) or (operation and operation.deleteHooksIn):
-        orphans = await ports.cascade.orphans(component, deadline)
-        if isinstance(orphans, KubeFailure):
-            return await _unless_namespace_goes(orphans, component, ports, deadline)
-        if orphans:  # stored first, since the proof can go with its Namespace
+        found = await ports.cascade.propagation(component, deadline)
+        if isinstance(found, KubeFailure):
+            return await _unless_namespace_goes(found, component, ports, deadline)
+        if (propagation := found) is Propagation.ORPHAN:  # stored first, since the proof can go with its Namespace
             return deletion_pending("all objects stay, as --cascade=orphan asks", AT_ONCE)._replace(
                 inventory=_orphaned(inventory),
                 hooks=_orphaned(component.hooks),
                 operation=operation and operation.model_copy(update={"deleteHooksIn": ()}),
             )
-    result = await _delete_inventory(component, ports, deadline)
+    result = await _delete_inventory(component, propagation, ports, deadline)
     if result is not GONE:
         return result
     failure = await ports.hook_store.clear(component, deadline) if operation and operation.storedHooks else None
@@ -72,7 +74,7 @@ def _orphaned(records: Iterable[Item]) -> tuple[Item, ...]:
     return tuple(item.model_copy(update={"deletePolicy": DeletePolicy.ORPHAN}) for item in records)
 
 
-async def _delete_inventory(component: Component, ports: Ports, deadline: Deadline) -> Result:
+async def _delete_inventory(component: Component, propagation: Propagation, ports: Ports, deadline: Deadline) -> Result:
     operation = component.status.operation
     begun = any(one.reason == Reason.DELETION_PROCESSING for one in component.status.conditions)
     begun |= operation is not None and operation.type is OperationType.DELETE
@@ -95,14 +97,16 @@ async def _delete_inventory(component: Component, ports: Ports, deadline: Deadli
         if await ports.clusters.is_gone(component, deadline):
             return GONE
         return deletion_pending(f"{target.text}. {LEAVE}", RETRY)
-    return moved(component, target.location) or await _delete_in(target, component, ports, deadline)
+    return moved(component, target.location) or await _delete_in(
+        target, component, propagation is Propagation.UNKNOWN and not begun, ports, deadline
+    )
 
 
-async def _delete_in(target: Target, component: Component, ports: Ports, deadline: Deadline) -> Result:
+async def _delete_in(target: Target, component: Component, unproven: bool, ports: Ports, deadline: Deadline) -> Result:
     async with ports.clusters.turn(component, target) as free:
         if not free:
             return no_turn(target.location.server)
-        result = await target.guarded(_delete(component, target, ports, deadline))
+        result = await target.guarded(_delete(component, unproven, target, ports, deadline))
     if isinstance(result, Fault):
         return stopped(result)
     return (
@@ -124,10 +128,15 @@ async def _unless_namespace_goes(
     return failed(f"{failure.text}. {LEAVE}")
 
 
-async def _delete(component: Component, target: Target, ports: Ports, deadline: Deadline) -> Result:
-    """Runs the pre-delete hooks, deletes the objects, and runs the post-delete hooks."""
+async def _delete(component: Component, unproven: bool, target: Target, ports: Ports, deadline: Deadline) -> Result:
+    """Runs the pre-delete hooks, deletes the objects, and runs the post-delete hooks.
+
+    `unproven` says that the Component may have been deleted with `--cascade=orphan`.
+    """
     listener = ports.recorder.listener(component, target)
     rollout = Rollout(target.objects, ports.kube, deadline, component_digest(component.raw, {}), listener)
+    if unproven and (waiting := await _await_confirmation(component, rollout, ports)):
+        return waiting
     operation = _as_deletion(component.status.operation)
     if operation.stage is OperationStage.PRE_HOOKS:
         plan = await run_delete_hooks(component, operation, rollout, ports)
@@ -151,6 +160,28 @@ async def _delete(component: Component, target: Target, ports: Ports, deadline: 
         return GONE
     # Stored first: the next pass removes the manifests of the hooks.
     return GONE._replace(after=AT_ONCE, inventory=(), hooks=plan.inventory, operation=operation.at(OperationStage.DONE))
+
+
+async def _await_confirmation(component: Component, rollout: Rollout, ports: Ports) -> Result | None:
+    """Blocks the whole deletion if it could lose data, so that the application keeps running until the user decides."""
+    confirmation = Confirmation("delete", component.uid)
+    if (
+        not can_lose_data(component)
+        or confirmation.given(component)
+        or await home_goes(component, ports, rollout.deadline)
+    ):
+        return None
+    data = await rollout.find_data(component)
+    if isinstance(data, KubeFailure):
+        return data
+    effects = [f"delete {some_of(list(map(str, data)))} with the data"] * bool(data)
+    effects += ["run the delete hooks"] * has_hooks_to_run(component)
+    if not effects:
+        return None
+    return blocked(
+        "the Lease of this Component is missing, so the operator cannot tell whether --cascade=orphan was used. "
+        f"To keep the objects, set spec.deletePolicy to Orphan. Or, to {' and '.join(effects)}, {confirmation.advice}"
+    )
 
 
 async def _delete_objects(component: Component, rollout: Rollout) -> Result:

@@ -9,6 +9,7 @@ from typing import Any, NamedTuple
 from hooks.component.clusters.remotes import distrusted, no_turn
 from hooks.component.clusters.target import Target
 from hooks.component.controllers.ports import Ports
+from hooks.component.engine.observe.ownership import OwnerId, is_ours
 from hooks.component.engine.read.location import LOCAL
 from hooks.component.model.hiding import Hider
 from hooks.component.render.fault import BadInput
@@ -35,6 +36,8 @@ class Lookups(NamedTuple):
     deadline: Deadline
     seed: ReadSeed
     hider: Hider
+    hidden_owner: OwnerId | None = None
+    """If set, the templates do not find the objects of this Component."""
 
     async def ask(self, question: Question) -> Answer | KubeFailure:
         """Returns the answer. A refusal is one too, so that the error names the template that asked."""
@@ -68,7 +71,14 @@ class Lookups(NamedTuple):
                     if isinstance(served, KubeFailure)
                     else api_resources(served.all_versions(), served.unavailable)
                 )
-        return await self._in_cluster(*question)
+        return self._visible(await self._in_cluster(*question))
+
+    def _visible(self, found: Any) -> Any:
+        if self.hidden_owner is None:
+            return found
+        if isinstance(found, list):
+            return [live for live in found if not is_ours(live, self.hidden_owner)]
+        return None if isinstance(found, dict) and is_ours(found, self.hidden_owner) else found
 
     async def _in_cluster(self, *question: str) -> Any:
         *what, kubeconfig = question

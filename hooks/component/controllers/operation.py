@@ -7,13 +7,15 @@ from collections.abc import Mapping
 from hooks.component.clusters.target import Target
 from hooks.component.controllers.ports import Ports
 from hooks.component.controllers.rendering import Desired
+from hooks.component.controllers.takeover_check import check_takeover
 from hooks.component.engine.act.rollout import Rollout
 from hooks.component.engine.decide.hook_steps import Event, is_settled
 from hooks.component.engine.decide.steps import Plan
+from hooks.component.engine.observe.ownership import is_foreign
 from hooks.component.engine.observe.readiness import Assess, assess
 from hooks.component.engine.read.component import Component
 from hooks.component.engine.read.digest import digest
-from hooks.component.engine.read.hook_waves import as_hooks
+from hooks.component.engine.read.hook_waves import PENDING, as_hooks
 from hooks.component.engine.read.release import DELETE_EVENTS, HOOK_WAVE
 from hooks.component.engine.report.outcome import STORING, Outcome, Result, after_apply, during_hooks, stopped
 from hooks.component.model.faults import Fault
@@ -23,8 +25,6 @@ from hooks.meta.deadline import Deadline
 from hooks.meta.objects import Raw
 from hooks.meta.outcomes import KubeFailure
 from hooks.meta.text import some_of
-
-_PENDING = "pending"
 
 
 async def roll_out(component: Component, desired: Desired, target: Target, ports: Ports, deadline: Deadline) -> Result:
@@ -39,11 +39,35 @@ async def roll_out(component: Component, desired: Desired, target: Target, ports
     listener, version = ports.recorder.listener(component, target), desired.operation.version
     rollout = Rollout(target.objects, ports.kube, deadline, version, listener, ports.readiness(assess), judges)
     rollout = rollout._replace(absent=ports.absent.setdefault(component.uid, set()))
+    admitted = await _admit_new_objects(component, desired, rollout)
+    if isinstance(admitted, Outcome | KubeFailure):
+        return admitted
+    component, desired = admitted
     outcome = await _perform(component, desired, rollout, ports)
     if isinstance(outcome, KubeFailure) or outcome.inventory is None:
         return outcome
     corrected = frozenset(key for key, one in desired.objects.items() if one.corrects_drift)
     return outcome._replace(location=target.location, corrected=corrected, fingerprint=desired.fingerprint)
+
+
+async def _admit_new_objects(
+    component: Component, desired: Desired, rollout: Rollout
+) -> tuple[Component, Desired] | Result:
+    """Checks the objects that are new to the inventory against those that exist, before anything is written."""
+    recorded = {item.key for item in component.status.inventory if item.since is None}
+    new = {key: dependent for key, dependent in desired.objects.items() if key not in recorded and not dependent.moved}
+    if not new:
+        return component, desired
+    existing = await rollout.find_existing(component, new)
+    if isinstance(existing, KubeFailure):
+        return existing
+    if desired.operation.rollback:
+        # Another Component has got these objects since that revision, and a stored revision cannot be edited.
+        foreign = (key for key, live in existing.live.items() if is_foreign(live, existing.owner))
+        moved = {key: new[key]._replace(moved=True) for key in foreign if not new[key].shared}
+        desired = desired._replace(objects=desired.objects | moved)
+    checked = await check_takeover(component, desired, existing, rollout)
+    return (checked, desired) if isinstance(checked, Component) else checked
 
 
 async def _perform(component: Component, desired: Desired, rollout: Rollout, ports: Ports) -> Result:
@@ -85,14 +109,14 @@ async def _store_hooks(component: Component, desired: Desired, rollout: Rollout,
     storing = STORING._replace(inventory=component.status.inventory, hooks=component.hooks)
     if places or (hooks and looks_up):
         if not has_secret:  # the status names the Secret first, so that a deletion does not miss it
-            return storing._replace(operation=operation.model_copy(update={"storedHooks": _PENDING}))
+            return storing._replace(operation=operation.model_copy(update={"storedHooks": PENDING}))
         stored = await ports.hook_store.write(component, hooks, rollout.deadline)
     elif has_secret:
         stored = await ports.hook_store.clear(component, rollout.deadline)
     if isinstance(stored, Fault | KubeFailure):
         return stopped(stored)
     # Until the status names them, a pass after a kill would render them again, and look up what this one writes.
-    unnamed = stored and looks_up and operation.storedHooks in (None, _PENDING)
+    unnamed = stored and looks_up and operation.storedHooks in (None, PENDING)
     operation = operation.model_copy(update={"storedHooks": stored, "deleteHooksIn": tuple(places)})
     return storing._replace(operation=operation) if unnamed else operation
 

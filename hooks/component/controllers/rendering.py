@@ -9,19 +9,21 @@ from functools import partial
 from typing import NamedTuple
 
 from hooks.component.clusters.target import Target
+from hooks.component.controllers.created_once import found_by_lookups, with_created_once
 from hooks.component.controllers.history_store import Manifests
 from hooks.component.controllers.inputs import Inputs
 from hooks.component.controllers.lookups import Lookups, ReadSeed
 from hooks.component.controllers.ports import Ports
 from hooks.component.engine.decide.ignored import without_loss
 from hooks.component.engine.decide.operation import expected_inputs, last_operation, next_operation, present_operation
+from hooks.component.engine.observe.ownership import OwnerId, owner_id
 from hooks.component.engine.read.component import Component
 from hooks.component.engine.read.dependent import Dependent
 from hooks.component.engine.read.hook_waves import is_wave_of_hook
 from hooks.component.engine.read.limits import size_fault
 from hooks.component.engine.read.release import DELETE_EVENTS, Divided, Hooks, divided, read_hooks, read_objects
 from hooks.component.engine.read.sap_status import inherit
-from hooks.component.engine.read.validation import Defaults, check_against, read_defaults
+from hooks.component.engine.read.validation import Defaults, check_against, check_argo_hooks, read_defaults
 from hooks.component.engine.report.outcome import RETRY
 from hooks.component.model.faults import Fault, invalid
 from hooks.component.model.spec import ComponentSpec, PostBuild
@@ -65,6 +67,15 @@ async def read_desired(
     rendered = await render(component, inputs, target, ports, deadline, seed)
     if not isinstance(rendered, Rendered):
         return rendered
+    if found := found_by_lookups(component, rendered):
+        cluster = await ports.kube.cluster_id(deadline)
+        if isinstance(cluster, KubeFailure):
+            return cluster
+        owner = owner_id(cluster, component.namespace, component.name)
+        blind = await render(component, inputs, target, ports, deadline, seed, owner)
+        if isinstance(blind, KubeFailure):
+            return blind
+        rendered = with_created_once(component, rendered, blind, found)
     operation = present_operation(_of_operations(component.raw["status"]), rendered.inputs)
     parts = divided(rendered.objects, chart=rendered.crds is not None)
     stored = await _stored_hooks(component, operation, ports, deadline)
@@ -130,13 +141,20 @@ async def other_seed() -> bytes:
 
 
 async def render(
-    component: Component, inputs: Inputs, target: Target, ports: Ports, deadline: Deadline, seed: ReadSeed
+    component: Component,
+    inputs: Inputs,
+    target: Target,
+    ports: Ports,
+    deadline: Deadline,
+    seed: ReadSeed,
+    hidden_owner: OwnerId | None = None,
 ) -> Rendered | Fault | KubeFailure:
-    """Returns the objects of the source, as its templates make them."""
+    """Returns the objects of the source, as its templates make them if their lookups miss those of `hidden_owner`."""
     source, secrets = inputs.source, inputs.secrets
     raw, now = component.raw, ports.clock.now()
-    lookups = Lookups(raw, source.files, target, ports, deadline, seed, component.hider)
-    key = f"{component.uid}/other" if seed is other_seed else component.uid  # it must not displace the real one
+    lookups = Lookups(raw, source.files, target, ports, deadline, seed, component.hider, hidden_owner)
+    # The other renders must not displace the real one from the cache.
+    key = component.uid + "/other" * (seed is other_seed) + "/hidden" * (hidden_owner is not None)
     try:
         job = build_job(raw, source.files, secrets, now)
         async with asyncio.timeout(deadline.remaining(ports.clock.monotonic())):
@@ -180,6 +198,7 @@ async def _validate(
         others = [item for item in inventory if not (is_wave_of_hook(item) and (item.kind, item.name) in of_hooks)]
         steps = {hook.key: hook for some in hooks.values() for hook in some}
         faulty = check_against(others, objects, component.namespace)
+        faulty = faulty or check_argo_hooks(inventory, objects, chart=rendered.crds is not None)
         faulty = faulty or size_fault(component.raw, (*inventory, *component.hooks), (*objects, *steps.values()))
         return faulty or (inherit(objects, inventory, defaults.component_digest), hooks)
     return fault

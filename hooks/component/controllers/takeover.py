@@ -7,7 +7,6 @@ from __future__ import annotations
 
 import asyncio
 import json
-import re
 import zlib
 from base64 import b64decode
 from collections.abc import Iterable, Mapping
@@ -15,6 +14,7 @@ from contextlib import suppress
 from datetime import datetime
 from typing import NamedTuple
 
+from hooks.component.controllers.release_chart import is_same_chart
 from hooks.component.engine.decide.managed_fields import RELEASE_NAME
 from hooks.component.engine.observe.ownership import OwnerId, has_owner, is_deleting, owner_of
 from hooks.component.engine.observe.requests import all_of
@@ -49,6 +49,8 @@ class HelmRelease(NamedTuple):
     values: str | None = None
     """Their digest, if this revision has succeeded, and with the chart of the Component."""
     deployed: datetime | None = None
+    other_chart: bool = False
+    """The record proves that the chart of the Component differs from that of this revision."""
 
 
 async def find_release(
@@ -74,8 +76,9 @@ async def find_release(
         release = HelmRelease(
             revision, states[revision] != "uninstalled" and any(one in _SUCCEEDED for one in states.values())
         )
-        if states[revision] != "deployed" or not _has_chart(record, files):
-            return release
+        same = await asyncio.to_thread(is_same_chart, record.get("chart"), files)
+        if states[revision] != "deployed" or not same:
+            return release._replace(other_chart=same is False)
         deployed = parse_time((record.get("info") or {}).get("last_deployed"))
         return release._replace(values=values_digest(record.get("config") or {}), deployed=deployed)
     return None
@@ -96,19 +99,6 @@ def _unpacked(secret: Raw) -> Raw:
     return record if isinstance(record, dict) and isinstance(record.get("info"), dict) else {}
 
 
-def _has_chart(record: Raw, files: Mapping[str, str | bytes]) -> bool:
-    """Compares the templates and the version. The record has no subcharts or defaults to compare."""
-    own = {name: content.encode() if isinstance(content, str) else content for name, content in files.items()}
-    try:
-        chart = record["chart"]
-        theirs = {one["name"]: b64decode(one.get("data") or "") for one in chart.get("templates") or ()}
-        version = re.escape(chart["metadata"]["version"].partition("+")[0]).encode()
-    except (KeyError, TypeError, ValueError, AttributeError):
-        return False
-    templates = {name: content for name, content in own.items() if re.match(r"templates/(?!\.)", name)}
-    return theirs == templates and bool(re.search(rb"\bversion\W+%b(?![\w.-])" % version, own["Chart.yaml"]))
-
-
 def continued(release: HelmRelease | None, revision: int, unchanged: bool) -> Operation:
     """Returns the first operation. If nothing is to change, it is the release's own last one, and no hook runs."""
     last = release.revision if release else 1
@@ -117,7 +107,7 @@ def continued(release: HelmRelease | None, revision: int, unchanged: bool) -> Op
         stage=OperationStage.DONE if unchanged else OperationStage.PRE_HOOKS,
         revision=revision,
         startedAt=release.deployed if release and unchanged else None,
-        takeover=Takeover(offset=last + (not unchanged) - revision),
+        takeover=Takeover(offset=last + (not unchanged) - revision, otherChart=bool(release and release.other_chart)),
     )
 
 

@@ -3,16 +3,18 @@
 from __future__ import annotations
 
 from collections.abc import Iterable
+from typing import Literal
 
 from hooks.component.model.names import GROUP
 from hooks.component.model.spec import TypeSelector
-from hooks.component.model.status import ManagedType
+from hooks.component.model.status import Key, ManagedType
 from hooks.meta.objects import Raw
 
 NAMESPACE = ("", "Namespace")
 CRD = ("apiextensions.k8s.io", "CustomResourceDefinition")
 API_SERVICE = ("apiregistration.k8s.io", "APIService")
 STATEFUL_SET = ("apps", "StatefulSet")
+PVC = ("", "PersistentVolumeClaim")
 JOB, POD = ("batch", "Job"), ("", "Pod")
 RUNS = frozenset({JOB, POD})
 """Kinds whose objects do their work once."""
@@ -21,13 +23,27 @@ CONTAINERS = frozenset({NAMESPACE, CRD, ("arubacloud.com", "Project")})
 WITH_DATA = CONTAINERS | {
     STATEFUL_SET,
     (GROUP, "Component"),
-    ("", "PersistentVolumeClaim"),
+    PVC,
     ("", "PersistentVolume"),
     ("snapshot.storage.k8s.io", "VolumeSnapshot"),
     *(("arubacloud.com", kind) for kind in ("BlockStorage", "Snapshot", "Backup", "DBaaS", "DBaaSDatabase", "KaaS")),
     *(("arubacloud.com", kind) for kind in ("DBaaSBackup", "ContainerRegistry", "KMS", "KMSKey", "KMIP")),
 }
 """Kinds whose deletion can lose something that no manifest brings back."""
+
+
+def may_hold_data(key: Key) -> bool:
+    """Says whether objects of this kind hold data, or usually own PVCs, as the custom objects of a database do."""
+    return key[:2] in WITH_DATA or ("." in key.group and not key.group.endswith(".k8s.io"))
+
+
+def deletes_claims(obj: Raw, when: Literal["whenDeleted", "whenScaled"]) -> bool:
+    """Says whether the object is a StatefulSet whose PVCs Kubernetes deletes in this case."""
+    spec = obj.get("spec") if Key.of(obj)[:2] == STATEFUL_SET else None
+    if not isinstance(spec, dict) or not spec.get("volumeClaimTemplates"):
+        return False
+    policy = spec.get("persistentVolumeClaimRetentionPolicy")
+    return isinstance(policy, dict) and policy.get(when) == "Delete"
 
 
 def has_time_to_live(job: Raw) -> bool:

@@ -33,6 +33,7 @@ class Reason(StrEnum):
     READY = "Ready"
     ERROR = "Error"
     TIMEOUT = "Timeout"
+    TAKEOVER_BLOCKED = "TakeoverBlocked"
     SUSPENDED = "Suspended"
     ROLLING_BACK = "RollingBack"
     ROLLED_BACK = "RolledBack"
@@ -177,6 +178,8 @@ class Item(Part):
     """Set for a Namespace that existed before the Component took it over; with spec.rollback, for any object."""
     since: datetime | None = None
     """Time since when nothing needs the object any more."""
+    vanished: bool = False
+    """Set if the manifests lost the object without a change of values or files. If it holds data, it waits for consent."""  # noqa: E501 - one text, shown whole by kubectl explain
     hook: HookRun | None = None
     """Set for the object of a Helm hook, which is neither repaired nor pruned."""
     failedIn: str | None = None
@@ -242,6 +245,8 @@ class Takeover(Part):
     """Added to the revision, to continue the numbers of that release."""
     values: tuple[KeptValue, ...] = ()
     """The passwords that Helm has generated."""
+    otherChart: bool = False
+    """The files of the chart differ from those of the release, so the take-over is an upgrade without a confirmation."""  # noqa: E501 - one text, shown whole by kubectl explain
 
 
 class Revision(Part):

@@ -6,9 +6,9 @@ from collections.abc import Iterator, Mapping, Sequence
 from enum import StrEnum
 from typing import NamedTuple
 
+from hooks.component.engine.report.diff import content
 from hooks.component.model.names import OWNER_ID
 from hooks.component.model.status import Item, Key
-from hooks.component.planning.diff import content
 from hooks.component.planning.shadow import Write
 from hooks.meta.objects import Raw
 

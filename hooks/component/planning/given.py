@@ -14,11 +14,11 @@ from pydantic import ValidationError
 from hooks.component.engine.decide.dependencies import Name, needs
 from hooks.component.engine.read.component import Component, read_component
 from hooks.component.engine.read.manifest import Manifest
+from hooks.component.engine.report.diff import LAST_APPLIED
 from hooks.component.model.blueprint import BlueprintSpec
 from hooks.component.model.resources import BLUEPRINT, COMPONENT, NAMESPACES
 from hooks.component.model.spec import ComponentSpec
 from hooks.component.model.status import Key
-from hooks.component.planning.diff import LAST_APPLIED
 from hooks.component.planning.ports import Impossible, OwnObjects
 from hooks.component.sources.resolve import blueprint_of
 from hooks.component.sources.secrets import CONFIG_MAP, SECRET, referred

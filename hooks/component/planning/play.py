@@ -19,12 +19,13 @@ from hooks.component.controllers.ports import Ports
 from hooks.component.engine.decide.dependencies import Name, needs, source_of
 from hooks.component.engine.observe.ownership import is_foreign, owner_id
 from hooks.component.engine.read.component import Component, read_component
+from hooks.component.engine.read.confirmation import confirmed
 from hooks.component.engine.read.location import LOCAL
 from hooks.component.engine.read.manifest import Manifest
 from hooks.component.engine.report.outcome import AT_ONCE, MOVED, Outcome, failed
 from hooks.component.engine.report.status import report
 from hooks.component.model.hiding import Hider
-from hooks.component.model.names import NAME
+from hooks.component.model.names import CONFIRM, NAME
 from hooks.component.model.resources import COMPONENT, NAMESPACES
 from hooks.component.model.status import Item, Key, Reason, State
 from hooks.component.names import KEY_SECRET
@@ -209,6 +210,9 @@ class Planner:
             if outcome.reason is Reason.RETRYING and needs(raw) and not planned.obstacles:
                 planned.obstacles.append(f"Would not start yet: {outcome.message}")
                 ports = ports._replace(dependencies=_AllMet(self._kube, ports.options))
+            elif outcome.consent and outcome.consent not in confirmed(component):
+                planned.obstacles.append(f"Would stop before the changes above: {outcome.message}")
+                raw = _with_consent(component, raw, outcome.consent)
             elif outcome.at is not None:
                 self._kube.skipped += timedelta(seconds=reply.resyncAfterSeconds)
             elif reply.resyncAfterSeconds > AT_ONCE:
@@ -247,6 +251,12 @@ class Planner:
 
     def _soon(self) -> Deadline:
         return Deadline(self._kube.monotonic() + PASS_TIME)
+
+
+def _with_consent(component: Component, raw: Raw, value: str) -> Raw:
+    """Returns the Component as if the user had confirmed a take-over, so that the plan shows its differences."""
+    annotations = component.annotations | {CONFIRM: ",".join([*confirmed(component), value])}
+    return raw | {"metadata": raw["metadata"] | {"annotations": annotations}}
 
 
 def _orphan(item: Item, *remarks: str) -> Change:

@@ -10,13 +10,13 @@ from dataclasses import dataclass, field
 from typing import NamedTuple
 from uuid import UUID
 
+from hooks.component.engine.act.dry_run import try_removing_reclaimed
 from hooks.component.engine.decide.alternatives import displaced
 from hooks.component.engine.decide.managed_fields import REMOVED_VERSION
 from hooks.component.model.hiding import Hider
 from hooks.component.model.kinds import CRD
 from hooks.component.model.status import Key
 from hooks.component.planning.offline_cluster import VERBS, selects
-from hooks.component.planning.reclaiming import without_reclaimed
 from hooks.kube.objects import ABSENT, TAKEN, Objects, Written
 from hooks.meta.deadline import Deadline
 from hooks.meta.objects import Raw
@@ -214,13 +214,7 @@ class Shadow(Objects):
                 return await self.real.replace(resource, obj, deadline)
         if remaining is None or not isinstance(result, dict):
             return result
-        pruned = without_reclaimed(result, remaining)
-        if pruned == result:
-            return result
-        # The API server sets its defaults again, and checks what is left.
-        change = [{"op": "add", "path": f"/{name}", "value": pruned.get(name)} for name in result]
-        checked = await self.real.patch(resource, obj, change, deadline)
-        return {name: checked[name] for name in result if name in checked} if isinstance(checked, dict) else checked
+        return await try_removing_reclaimed(result, remaining, resource, self.real, deadline)
 
     async def _create_again(self, resource: Resource, obj: Raw, stored: Raw, deadline: Deadline) -> Written:
         """Tries to create an object that still exists. The API server says so only after all its other checks.

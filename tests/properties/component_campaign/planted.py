@@ -4,6 +4,7 @@ from __future__ import annotations
 
 from typing import Any
 
+from hooks.component.controllers.cascade import Propagation
 from hooks.component.engine.decide.protection import Verdict
 from hooks.component.model.faults import Fault
 from tests.properties.campaign.planted import Planted
@@ -30,8 +31,8 @@ PLANTED = {
         "engine.act.containers:check_namespace", lambda *_: None, "deleted Namespace .* and with it", "guest"
     ),
     "the Lease of the cascade is not read": Planted(
-        "controllers.cascade:Cascade.orphans",
-        lambda _, __, component, *___: "orphan" in component.finalizers,
+        "controllers.cascade:Cascade.propagation",
+        lambda _, __, component, *___: Propagation.ORPHAN if "orphan" in component.finalizers else Propagation.DELETE,
         "--cascade=orphan keeps",
         "move",
     ),

@@ -11,10 +11,10 @@ import yaml
 from hooks.cli.plan.components import report
 from hooks.cli.plan.output import as_json, as_text, exit_code
 from hooks.component.engine.read.manifest import read_manifest
+from hooks.component.engine.report.diff import content
 from hooks.component.model.names import OWNER_ID
 from hooks.component.model.status import Key
 from hooks.component.planning.changes import Change
-from hooks.component.planning.diff import content
 from hooks.component.planning.play import Planner
 from hooks.component.render.pool import Pool
 from hooks.component.settings import Settings

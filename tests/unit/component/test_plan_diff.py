@@ -4,8 +4,8 @@ from __future__ import annotations
 
 import pytest
 
+from hooks.component.engine.report.diff import LAST_APPLIED, diff
 from hooks.component.model.hiding import Hider
-from hooks.component.planning.diff import LAST_APPLIED, diff
 from tests.support.component.user import secret
 
 A, B = {"name": "a", "v": 1}, {"name": "b", "v": 2}

@@ -6,6 +6,7 @@ from collections.abc import Iterator
 
 from hooks.component.engine.decide.steps import Action, Step
 from hooks.component.engine.observe.ownership import OwnerId, is_ours
+from hooks.component.model.kinds import STATEFUL_SET
 from hooks.component.model.names import UPDATE_POLICY
 from hooks.component.model.policies import UpdatePolicy
 from hooks.component.model.status import Key
@@ -19,8 +20,8 @@ from hooks.meta.text import sentence
 FIXED = ("immutable", "updates to", "may not change", "may not be changed", "cannot change")
 """In the API server's refusal to change a field of an existing object."""
 RECREATE = (
-    f"a field cannot be changed. To delete and create the object instead, set its annotation {UPDATE_POLICY} to "
-    "recreate. All data in it is lost then. An object whose delete policy keeps it is never re-created"
+    f"To delete and create the object instead, set its annotation {UPDATE_POLICY} to recreate. "
+    "All data in it is lost then. An object whose delete policy keeps it is never re-created"
 )
 DUPLICATE = "duplicate entries for key"
 ONE_OF_THEM = (
@@ -45,10 +46,21 @@ async def advised(
     elif ALLOCATED in failure.text and (resource.group, resource.kind) == ("", "Service"):
         advice = await _holder(body, resource, owner, objects, deadline)
     elif updates and any(words in failure.text for words in FIXED):
-        advice = RECREATE
+        advice = _about_fixed_field(step)
     elif updates and "answered 422" in failure.text and step.dependent.update is not UpdatePolicy.REPLACE:
         advice = LEFT_OVER if isinstance(await objects.try_create(resource, body, deadline), Stale) else ""
     return failure._replace(text=f"{advice}. {sentence(failure.text)}") if advice else failure
+
+
+def _about_fixed_field(step: Step) -> str:
+    """Names the way that keeps the data first, if there is one."""
+    key, ways = step.item.key, []
+    if key[:2] == STATEFUL_SET:
+        command = f"kubectl delete statefulset {key.name} --namespace {key.namespace} --cascade=orphan"
+        ways.append(f"To replace the StatefulSet and keep its Pods and PersistentVolumeClaims, run `{command}`")
+    if step.consent:
+        ways.append(step.consent)
+    return ". ".join(["a field cannot be changed", *(ways or [RECREATE])])
 
 
 async def _holder(body: Raw, services: Resource, owner: OwnerId, objects: Objects, deadline: Deadline) -> str:

@@ -9,8 +9,9 @@ from typing import NamedTuple, Protocol
 
 from hooks.component.engine.act.advice import DUPLICATE, advised
 from hooks.component.engine.act.containers import Blocked, Kept, check_definition, check_namespace
+from hooks.component.engine.act.dry_run import as_replacement, send_without_refused_nulls
 from hooks.component.engine.decide.alternatives import without_displaced
-from hooks.component.engine.decide.managed_fields import REMOVED_VERSION, kept_by_hand, prepared
+from hooks.component.engine.decide.managed_fields import REMOVED_VERSION, prepared
 from hooks.component.engine.decide.steps import Action, Step
 from hooks.component.engine.observe.ownership import OwnerId
 from hooks.component.engine.observe.requests import side_by_side
@@ -168,18 +169,12 @@ class Writer:
         body = self._marked(dependent)
         if dependent.update in (UpdatePolicy.REPLACE, UpdatePolicy.RECREATE):
             return await self._objects.create(resource, body, self._deadline)
-        return await self._objects.apply(resource, _versioned(body, ABSENT), self._deadline)
+        return await send_without_refused_nulls(self._objects.apply, resource, _versioned(body, ABSENT), self._deadline)
 
     async def _update(self, dependent: Dependent, live: Raw, resource: Resource) -> Written:
-        body, version = self._marked(dependent), live["metadata"]["resourceVersion"]
+        body = self._marked(dependent)
         if dependent.update is UpdatePolicy.REPLACE:
-            finalizers = {*(live["metadata"].get("finalizers") or ()), *(body["metadata"].get("finalizers") or ())}
-            kept = {
-                "finalizers": sorted(finalizers),
-                "annotations": kept_by_hand(live) | body["metadata"]["annotations"],
-            }
-            body = {**body, "metadata": body["metadata"] | kept}
-            return await self._objects.replace(resource, _versioned(body, version), self._deadline)
+            return await self._objects.replace(resource, as_replacement(body, live), self._deadline)
         result = await self._apply(body, live, dependent.update, resource)
         if not isinstance(result, KubeFailure) or REMOVED_VERSION not in result.text:
             return result
@@ -202,7 +197,8 @@ class Writer:
             if not isinstance(changed, dict):
                 return changed
             version = changed["metadata"]["resourceVersion"]
-        return await self._objects.apply(resource, _versioned(without_displaced(body, live), version), self._deadline)
+        body = _versioned(without_displaced(body, live), version)
+        return await send_without_refused_nulls(self._objects.apply, resource, body, self._deadline)
 
     async def _remove(self, step: Step, live: Raw, resource: Resource) -> Result | Stale:
         """Deletes the object, removes the operator's finalizer, or changes its marks."""

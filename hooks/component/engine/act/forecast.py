@@ -6,13 +6,14 @@ from collections.abc import Mapping
 
 from hooks.component.engine.decide.protection import Purpose, Verdict, Wishes, may_delete, wishes_of
 from hooks.component.engine.decide.sharing import only_uses
-from hooks.component.engine.decide.waves import must_recreate
+from hooks.component.engine.decide.waves import may_recreate
 from hooks.component.engine.observe.live import observe
 from hooks.component.engine.observe.ownership import OwnerId, is_ours, judge
 from hooks.component.engine.observe.requests import side_by_side
 from hooks.component.engine.read.component import Component
 from hooks.component.engine.read.dependent import Dependent
 from hooks.component.engine.read.digest import ONCE
+from hooks.component.engine.read.other_tools import is_paused
 from hooks.component.model.names import DIGEST
 from hooks.component.model.status import Item, Key, Phase
 from hooks.kube.objects import Objects
@@ -58,12 +59,12 @@ def _verb(dependent: Dependent, item: Item | None, live: Raw | None, owner: Owne
         return (
             "" if dependent.held and item and (item.digest, item.phase) == (dependent.digest, Phase.READY) else "create"
         )
-    if only_uses(dependent, live, owner):
+    if only_uses(dependent, live, owner) or is_paused(live) or (dependent.create_only and is_ours(live, owner)):
         return ""
     if not is_ours(live, owner):
         return "refuse to adopt" if judge(live, owner, dependent.adoption) else "adopt"
     if (live["metadata"].get("annotations") or {}).get(DIGEST) != dependent.digest:
-        return "re-create" if item and must_recreate(dependent, item, live, owner, wishes) else "update"
+        return "re-create" if item and may_recreate(dependent, item, live, owner, wishes) is Verdict.YES else "update"
     return "" if dependent.digest == ONCE or dependent.held else _IN_SYNC
 
 

@@ -4,20 +4,23 @@ from __future__ import annotations
 
 from collections import Counter
 from collections.abc import Awaitable, Callable, Iterator, Mapping, Sequence
+from functools import partial
 from typing import NamedTuple
 
 from hooks.component.engine.act.apply import Applied, ApplyListener, Writer
 from hooks.component.engine.decide.hook_steps import Event, is_settled, plan_hooks
-from hooks.component.engine.decide.protection import Purpose, Verdict, may_delete, wishes_of
+from hooks.component.engine.decide.protection import Purpose, Verdict, loses_data, may_delete, wishes_of
 from hooks.component.engine.decide.sharing import is_user
 from hooks.component.engine.decide.steps import Action, Plan, View
 from hooks.component.engine.decide.waves import plan
 from hooks.component.engine.observe.live import find_instance, observe
-from hooks.component.engine.observe.ownership import OwnerId, is_foreign, is_ours, owner_id, owner_of
+from hooks.component.engine.observe.owned_claims import ClaimFinder
+from hooks.component.engine.observe.ownership import NO_CLAIMS, OwnerId, is_foreign, is_ours, owner_id, owner_of
 from hooks.component.engine.observe.readiness import Assess, assess
 from hooks.component.engine.read.component import Component
 from hooks.component.engine.read.dependent import Dependent
 from hooks.component.model.faults import Fault
+from hooks.component.model.kinds import RUNS, STATEFUL_SET, WITH_DATA, may_hold_data
 from hooks.component.model.names import GROUP, OBJECT_NAME, OWNER_ID
 from hooks.component.model.policies import MissingNamespacesPolicy
 from hooks.component.model.resources import COMPONENT
@@ -35,6 +38,15 @@ UNDONE = "is changed after each write: exclude it from the webhook or controller
 
 Judges = Callable[[Mapping[Key, Raw]], Awaitable[Assess | Fault | KubeFailure]]
 """Returns what assesses these live objects."""
+
+
+class Existing(NamedTuple):
+    """The dependents that are new to the inventory, and those of them that exist already."""
+
+    new: Mapping[Key, Dependent]
+    live: Mapping[Key, Raw]
+    owner: OwnerId
+    resources: Resources
 
 
 class Rollout(NamedTuple):
@@ -105,14 +117,14 @@ class Rollout(NamedTuple):
             component.spec.missingNamespacesPolicy is not MissingNamespacesPolicy.DO_NOT_CREATE
         )
         writer = Writer(objects, resources, owner, create_namespaces, kube, deadline)
+        claims = ClaimFinder(owner, dependents, resources, objects, deadline)
         written: Counter[tuple[Key, Action]] = Counter()
         view = View(dependents, live, owner, component.deleting, component.additional_types, now)
         view = view._replace(wishes=wishes_of(component), version=self.version)
         while True:
-            readiness = await judges(view.live) if judges else self.readiness
-            if isinstance(readiness, Fault | KubeFailure):
-                return Plan(tuple(inventory), faults=(readiness.text,)) if isinstance(readiness, Fault) else readiness
-            planned = planner(inventory, view._replace(readiness=readiness))
+            planned = await self._plan(partial(planner, inventory), view, judges, claims)
+            if not isinstance(planned, Plan):
+                return Plan(tuple(inventory), faults=(planned.text,)) if isinstance(planned, Fault) else planned
             if planned.faults:
                 found = (view.live[key] for key in dependents if key in view.live)
                 foreign = (one for one in found if is_foreign(one, owner) and not is_user(one, owner))
@@ -128,6 +140,65 @@ class Rollout(NamedTuple):
             if faults or applied.waits:
                 waits, throttled = (*planned.waits, *applied.waits), writer.throttled
                 return Plan(tuple(inventory), waits=waits, faults=faults, throttled=throttled, applied=planned.applied)
+
+    async def _plan(
+        self, planner: Callable[[View], Plan], view: View, judges: Judges | None, claims: ClaimFinder
+    ) -> Plan | Fault | KubeFailure:
+        """Returns the next plan. It deletes no object whose PVCs are still unknown."""
+        readiness = await judges(view.live) if judges else self.readiness
+        if isinstance(readiness, Fault | KubeFailure):
+            return readiness
+        view = view._replace(readiness=readiness, owned=claims.found)
+        while owners := _unchecked_owners(planned := planner(view), view):
+            if failure := await claims.find(owners):
+                return failure
+        return planned
+
+    async def find_existing(self, component: Component, new: Mapping[Key, Dependent]) -> Existing | KubeFailure:
+        """Reads the dependents that are new to the inventory. The next plan does not look again for missing ones."""
+        cluster = await _cluster(component, self.objects, self.kube, self.deadline)
+        if isinstance(cluster, KubeFailure):
+            return cluster
+        live = await observe((), new, *cluster, self.objects, self.deadline)
+        if isinstance(live, KubeFailure):
+            return live
+        if self.absent is not None:
+            self.absent.difference_update(live)
+            self.absent.update(new.keys() - live.keys())
+        return Existing(new, live, *cluster)
+
+    async def find_data(self, component: Component) -> list[Key] | KubeFailure:
+        """Returns the objects that hold data, and that the deletion of the Component would delete."""
+        cluster = await _cluster(component, self.objects, self.kube, self.deadline)
+        if isinstance(cluster, KubeFailure):
+            return cluster
+        (owner, resources), wishes = cluster, wishes_of(component)
+        items = [item for item in component.status.inventory if may_hold_data(item.key)]
+        live = await observe(items, {}, owner, resources, self.objects, self.deadline)
+        if isinstance(live, KubeFailure):
+            return live
+        ours = [(item, live[item.key]) for item in items if item.key in live and is_ours(live[item.key], owner)]
+        deleted = [found for item, found in ours if may_delete(Purpose.DELETE, item, found, wishes) is not Verdict.NO]
+        claims = ClaimFinder(owner, (), resources, self.objects, self.deadline)
+        failure = await claims.find(found for found in deleted if not loses_data(found))
+        return failure or [
+            key for key in map(Key.of, deleted) if loses_data(live[key], claims.found.get(key, NO_CLAIMS))
+        ]
+
+
+def _unchecked_owners(planned: Plan, view: View) -> list[Raw]:
+    """Returns the objects that the plan would delete without knowing whether they own PVCs.
+
+    The deletion of a Component looks only at the kinds that usually do, which saves most deletions a request.
+    """
+    deletions = (step for step in planned.steps if step.action is Action.DELETE and step.item.key not in view.owned)
+    return [
+        step.live
+        for step in deletions
+        if step.live
+        and (key := step.item.key)[:2] not in (WITH_DATA | RUNS) - {STATEFUL_SET}
+        and (may_hold_data(key) or (key.namespace and not view.deleting))
+    ]
 
 
 async def _gone_owner(foreign: Iterator[Raw], owner: OwnerId, kube: Kube, deadline: Deadline) -> tuple[str, ...]:

@@ -12,7 +12,7 @@ from datetime import timedelta
 from functools import reduce
 from typing import Any
 
-from hooks.component.engine.decide.managed_fields import RECLAIMED, is_own, union
+from hooks.component.engine.decide.managed_fields import FLUX, HELM, RECLAIMED, is_own, reclaimed, union
 from hooks.component.engine.decide.steps import View
 from hooks.component.engine.observe.ownership import is_ours
 from hooks.component.engine.read.dependent import Dependent
@@ -24,6 +24,7 @@ from hooks.meta.objects import Raw
 PAUSE = timedelta(seconds=2)
 """The least time between two corrections of an object, in case a program changes it back."""
 _CONTROLLER = re.compile(r"controller|operator|manager|scaler|injector")
+_FILLS_IN = re.compile(r"^(kube-[a-z-]+|k3s)$|-controller$|scaler|injector")
 _THEIRS = object()
 
 
@@ -46,6 +47,29 @@ def correction(dependent: Dependent, live: Raw) -> Dependent | None:
     if not comparison.drifted and (merges or not any(map(_is_added_by_hand, entries))):
         return None
     return dependent._replace(body=body, update=dependent.update if merges else UpdatePolicy.SSA_OVERRIDE)
+
+
+def without_fields_of_controllers(dependent: Dependent, live: Raw) -> Dependent:
+    """Returns the manifest for a reapply or a take-over, which must not reset what a controller has filled in.
+
+    Examples are the rules of an aggregated ClusterRole, an injected CA bundle, and the replicas of an autoscaler.
+    """
+    entries = reclaimed(live, dependent.update) or live["metadata"].get("managedFields") or ()
+    theirs = _fields([entry for entry in entries if _fills_in_fields(entry)]) or {}
+    if not theirs.keys() - {"f:metadata"}:
+        return dependent
+    ours = _fields([entry for entry in entries if is_own(entry)])
+    body = _Comparison().kept(dependent.body, live, ours, theirs | {"f:metadata": None})
+    replaces = dependent.update is UpdatePolicy.REPLACE  # that would also reset the fields that the manifest lacks
+    return dependent._replace(body=body, update=UpdatePolicy.SSA_OVERRIDE if replaces else dependent.update)
+
+
+def _fills_in_fields(entry: Raw) -> bool:
+    """This is narrower than `_is_controller`, because a reapply is meant to undo what people and scripts apply."""
+    manager, subresource = str(entry.get("manager", "")), entry.get("subresource")
+    if manager.startswith(RECLAIMED) or manager in (NAME, FLUX, *HELM):
+        return False
+    return subresource == "scale" or (not subresource and bool(_FILLS_IN.search(manager)))
 
 
 def _is_controller(entry: Raw) -> bool:

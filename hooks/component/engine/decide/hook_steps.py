@@ -211,7 +211,8 @@ class _Run:
         if conflict := self._conflict(hook, live):
             return self._plan(faults=(conflict,))
         replaces = hook.held or (ours and helm.BEFORE_CREATION in _policies(hook.body))
-        if replaces and may_delete_hook(item, live, self._view.wishes, finished=False, manifest=hook.body):
+        owned = self._view.claims_of(item.key)
+        if replaces and may_delete_hook(item, live, self._view.wishes, False, hook.body, owned):
             return self._step(Action.DELETE, item, live, hook)
         return self._step(Action.UPDATE, started, live, hook)
 

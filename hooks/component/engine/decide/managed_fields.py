@@ -12,7 +12,8 @@ from __future__ import annotations
 from hooks.component.engine.decide.alternatives import Path, displaced
 from hooks.component.engine.observe.ownership import has_owner
 from hooks.component.engine.read.annotations import own_delete_policy
-from hooks.component.model.names import DELETE_POLICY, NAME, RESOURCE_POLICY
+from hooks.component.engine.read.other_tools import PROTECTING, requires_confirmation
+from hooks.component.model.names import DELETE_POLICY, NAME
 from hooks.component.model.policies import DeletePolicy, UpdatePolicy
 from hooks.meta.objects import Raw
 from hooks.meta.resources import Resources
@@ -26,6 +27,10 @@ RELEASE_NAME = "meta.helm.sh/release-name"
 """Marks an object of a Helm release. On any other, Helm's fields stay, as with SAP's operator."""
 KEEPER = "kept-by-hand"
 """The manager that gets the keeping annotations of an entry that is taken over."""
+BEFORE_TAKEOVER = "before-takeover"
+"""The manager that gets the fields of `kubectl scale` and `kubectl rollout restart` in a take-over, so they stay."""
+FLUX_NAME = "kustomize.toolkit.fluxcd.io/name"
+"""The label on the objects of a Kustomization."""
 REMOVED_VERSION = "invalid group/version"
 """In the refusal of each apply, while an entry has a version that the CustomResourceDefinition has lost."""
 
@@ -78,43 +83,97 @@ def _without(fields: Raw, path: Path) -> Raw:
     return {**fields, step: below} if below else {name: value for name, value in fields.items() if name != step}
 
 
-def kept_by_hand(live: Raw) -> dict[str, str]:
-    """Returns the annotations that keep the object, and that somebody else than the operator has set."""
+def is_managed_by_other_tool(live: Raw) -> bool:
+    """Says whether Helm or Flux manages the object. A take-over removes their marks together with their fields."""
+    return any(_is_of_other_tool(entry, live) for entry in live["metadata"].get("managedFields") or ())
+
+
+def _is_of_other_tool(entry: Raw, live: Raw) -> bool:
+    manager, meta = entry.get("manager"), live["metadata"]
+    if entry.get("subresource"):
+        return False
+    if manager == FLUX:  # the label of an earlier Component stays when Flux gets the object back
+        return not has_owner(live) or FLUX_NAME in (meta.get("labels") or {})
+    return manager in HELM and RELEASE_NAME in (meta.get("annotations") or {})
+
+
+def is_scaled_by_others(live: Raw) -> bool:
+    """Says whether somebody else than the operator has set the present number of replicas."""
+    entries = live["metadata"].get("managedFields") or ()
+    owners = {entry.get("manager") for entry in entries if "f:replicas" in _below(entry, "spec")}
+    return bool(owners) and NAME not in owners
+
+
+def kept_by_hand(live: Raw, part: str) -> dict[str, str]:
+    """Returns the `labels` or `annotations` that protect the object, and that no manifest has given it."""
     meta = live["metadata"]
-    theirs = [_annotations(entry) for entry in meta.get("managedFields") or () if entry.get("manager") != NAME]
+    entries = meta.get("managedFields") or ()
+    theirs = [_below(entry, "metadata", part) for entry in entries if entry.get("manager") not in (NAME, FLUX)]
     return {
         name: value
-        for name, value in (meta.get("annotations") or {}).items()
-        if name in (DELETE_POLICY, RESOURCE_POLICY)
+        for name, value in (meta.get(part) or {}).items()
+        if name in (DELETE_POLICY, *PROTECTING)
         and any(f"f:{name}" in fields for fields in theirs)
-        and own_delete_policy({"metadata": {"annotations": {name: value}}}) not in (None, DeletePolicy.DELETE)
+        and _protects({"metadata": {part: {name: value}}})
     }
+
+
+def _protects(obj: Raw) -> bool:
+    confirms = any(requires_confirmation(obj, deleting) for deleting in (False, True))
+    return confirms or own_delete_policy(obj) not in (None, DeletePolicy.DELETE)
 
 
 def reclaimed(live: Raw, policy: UpdatePolicy) -> list[Raw] | None:
     """Returns the new `managedFields`, or None if nothing must be taken over."""
-    entries = live["metadata"].get("managedFields") or ()
+    entries = live["metadata"].get("managedFields") or []
+    if is_managed_by_other_tool(live):
+        entries = _with_lasting_commands(entries)
     taken = [entry for entry in entries if _is_taken(entry, policy, live)]
     if not taken:
         return None
     own = next((entry for entry in entries if is_own(entry)), None)
     fields: Raw = (own or {}).get("fieldsV1") or {}
     for entry in taken:
-        fields = union(fields, entry.get("fieldsV1") or {})
+        fields = union(fields, without_empty_metadata(entry.get("fieldsV1") or {}))
     if live.get("kind") == "Secret" and "f:stringData" in fields:  # what an apply has put there is stored in `data`
         plain = fields["f:stringData"]
         fields = union({name: below for name, below in fields.items() if below is not plain}, {"f:data": plain})
     merged = {**(own or taken[-1]), "manager": NAME, "operation": "Apply", "fieldsV1": fields}
     others = [entry for entry in entries if entry is not own and entry not in taken]
-    if marks := kept_by_hand(live):  # an apply removes no field that another manager shares
-        held: Raw = {"f:metadata": {"f:annotations": {f"f:{name}": {} for name in marks}}}
-        keeper = {**taken[-1], "manager": KEEPER, "operation": "Update", "fieldsV1": held}
+    # An apply removes no field that another manager shares.
+    marks = {f"f:{part}": kept_by_hand(live, part) for part in ("labels", "annotations")}
+    held: Raw = {part: {f"f:{name}": {} for name in names} for part, names in marks.items() if names}
+    if held:
+        keeper = {**taken[-1], "manager": KEEPER, "operation": "Update", "fieldsV1": {"f:metadata": held}}
         others = [*(entry for entry in others if entry.get("manager") != KEEPER), keeper]
     return [merged, *others]
 
 
-def _annotations(entry: Raw) -> Raw:
-    return ((entry.get("fieldsV1") or {}).get("f:metadata") or {}).get("f:annotations") or {}
+def _with_lasting_commands(entries: list[Raw]) -> list[Raw]:
+    """Renames the managers of kubectl whose fields the operator would reset, which would stop or restart Pods."""
+
+    def lasts(entry: Raw) -> bool:
+        manager = str(entry.get("manager", ""))
+        return manager == "kubectl-rollout" or (manager.startswith(RECLAIMED) and entry.get("subresource") == "scale")
+
+    return [entry | {"manager": BEFORE_TAKEOVER} if lasts(entry) else entry for entry in entries]
+
+
+def without_empty_metadata(fields: Raw) -> Raw:
+    """Flux applies an empty `metadata` in templates. Its removal would take the labels that Kubernetes gives a Job."""
+    return {
+        step: without_empty_metadata(below)
+        for step, below in fields.items()
+        if step != "f:metadata" or below.keys() - {".", "f:creationTimestamp"}
+    }
+
+
+def _below(entry: Raw, *path: str) -> Raw:
+    """Returns the fields of the entry below this path."""
+    fields: Raw = entry.get("fieldsV1") or {}
+    for name in path:
+        fields = fields.get(f"f:{name}") or {}
+    return fields
 
 
 def is_own(entry: Raw) -> bool:
@@ -125,10 +184,9 @@ def _is_taken(entry: Raw, policy: UpdatePolicy, live: Raw) -> bool:
     manager = str(entry.get("manager", ""))
     if entry.get("subresource") or is_own(entry):
         return False
-    of_release = manager in HELM and RELEASE_NAME in (live["metadata"].get("annotations") or {})
-    if manager == NAME or (not has_owner(live) and (of_release or manager == FLUX)):
+    if manager == NAME or _is_of_other_tool(entry, live):
         return True
-    return policy is not UpdatePolicy.SSA_MERGE and (manager.startswith(RECLAIMED) or of_release)
+    return policy is not UpdatePolicy.SSA_MERGE and manager.startswith(RECLAIMED)
 
 
 def union(one: Raw, other: Raw) -> Raw:

@@ -7,7 +7,7 @@ from datetime import datetime, timedelta
 from itertools import groupby
 
 from hooks.component.engine.decide.order import delete_key
-from hooks.component.engine.decide.protection import Purpose, Verdict, consent_for, may_delete
+from hooks.component.engine.decide.protection import Purpose, Verdict, consent_for, describe_data, may_delete
 from hooks.component.engine.decide.sharing import handing_over, is_user, leaving
 from hooks.component.engine.decide.steps import Plan, View
 from hooks.component.engine.decide.work import Work
@@ -33,6 +33,7 @@ class Removal(Work):
         super().__init__(records, view)
         self._settled_at: datetime | None = None
         self._unconfirmed: dict[Key, str] = {}
+        self._postponed = False
         self._bases = [
             item for item in records.values() if item.since and (item.managedTypes or item.key[:2] == NAMESPACE)
         ]
@@ -44,13 +45,22 @@ class Removal(Work):
             live = self._view.live.get(item.key)
             if live and not is_deleting(live) and self._verdict(item, live) is Verdict.AFTER_CONSENT:
                 self._unconfirmed[item.key] = consent_for(live)
+                self.remarks += self._explain(item, live)
         waves = sorted(unneeded, key=lambda item: delete_key(item, self._types))
         for _, part in groupby(waves, key=lambda item: delete_key(item, self._types)[:2]):
             for item in part:
                 self._remove(self._records[item.key])  # an earlier one may have changed the record
             if self._busy:
                 break
-        return self.plan()._replace(settled_at=self._settled_at, unconfirmed=tuple(self._unconfirmed.values()))
+        plan = self.plan(store=self._postponed)  # the next pass finds the success of the upgrade in the status
+        return plan._replace(settled_at=self._settled_at, unconfirmed=tuple(self._unconfirmed.values()))
+
+    def _explain(self, item: Item, live: Raw) -> Iterator[str]:
+        """Says what the user must know to confirm the deletion."""
+        if item.vanished and not self._view.deleting:
+            yield f"{item.key} has left the manifests without a change of values or files: check the lookups"
+        if claims := describe_data(live, self._view.claims_of(item.key)):
+            yield claims
 
     def _remove(self, item: Item) -> None:
         live, owner = self._view.live.get(item.key), self._view.owner
@@ -71,8 +81,14 @@ class Removal(Work):
         elif is_deleting(live):
             self._note(item.key, status=Readiness.TERMINATING)
             self._waits.append(being_deleted(live))
-        elif item.key in self._unconfirmed or (self._unconfirmed and item.key[:2] in CONTAINERS):
+        else:
+            self._delete_when_due(item, live)
+
+    def _delete_when_due(self, item: Item, live: Raw) -> None:
+        if item.key in self._unconfirmed or (self._unconfirmed and item.key[:2] in CONTAINERS):
             pass  # a container may hold an object that waits for consent
+        elif self._verdict(item, live) is Verdict.AFTER_UPGRADE:
+            self._postponed = True
         elif item.key[:2] == NAMESPACE and (inner := next(self._inside(item.name), None)):
             self._waits.append(f"{item.key} is deleted after {inner}")
         else:
@@ -96,7 +112,9 @@ class Removal(Work):
     def _verdict(self, item: Item, live: Raw) -> Verdict:
         view = self._view
         purpose = Purpose.DELETE if view.deleting else Purpose.PRUNE
-        return may_delete(purpose, item, live, view.wishes) if is_ours(live, view.owner) else Verdict.NO
+        if not is_ours(live, view.owner):
+            return Verdict.NO
+        return may_delete(purpose, item, live, view.wishes, owned=view.claims_of(item.key))
 
     def _keep_bases(self, item: Item) -> None:
         """Keeps the Namespace of an object that stays, and the definition of its kind, with which it would go."""

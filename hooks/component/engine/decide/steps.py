@@ -5,10 +5,11 @@ from __future__ import annotations
 from collections.abc import Mapping
 from datetime import datetime
 from enum import Enum
+from types import MappingProxyType
 from typing import NamedTuple
 
 from hooks.component.engine.decide.protection import Wishes
-from hooks.component.engine.observe.ownership import OwnerId
+from hooks.component.engine.observe.ownership import NO_CLAIMS, OwnedClaims, OwnerId
 from hooks.component.engine.observe.readiness import Assess, assess
 from hooks.component.engine.read.dependent import Dependent
 from hooks.component.model.status import Item, Key, ManagedType
@@ -38,6 +39,8 @@ class Step(NamedTuple):
     live: Raw | None = None
     marks: Raw | None = None
     """For `MARK`: a merge patch of the metadata."""
+    consent: str = ""
+    """For an update in place of a re-creation that would lose data: how the user can confirm the re-creation."""
 
 
 class View(NamedTuple):
@@ -59,6 +62,11 @@ class View(NamedTuple):
     """The last wave before hooks must run. Below 0, these are the hooks before the objects."""
     version: str = ""
     """Digest of the Component. What has failed is tried again when it has changed."""
+    owned: Mapping[Key, OwnedClaims] = MappingProxyType({})
+    """The PVCs of the objects that a plan has wanted to delete. The plan is made again as soon as they are known."""
+
+    def claims_of(self, key: Key) -> OwnedClaims:
+        return self.owned.get(key, NO_CLAIMS)
 
 
 class Plan(NamedTuple):
@@ -77,6 +85,8 @@ class Plan(NamedTuple):
     """When the record of an object that is gone can be removed."""
     unconfirmed: tuple[str, ...] = ()
     """The words with which a person can confirm the pruning of objects. Nothing else waits for that."""
+    remarks: tuple[str, ...] = ()
+    """Sentences about data that is kept, although the manifests no longer ask for it."""
     throttled: KubeFailure | None = None
     """The 429 that has ended the writes."""
     applied: bool = False

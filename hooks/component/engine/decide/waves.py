@@ -10,20 +10,32 @@ from __future__ import annotations
 from collections.abc import Iterable, Sequence
 from itertools import groupby
 
-from hooks.component.engine.decide.drift import due_correction
+from hooks.component.engine.decide.drift import due_correction, without_fields_of_controllers
 from hooks.component.engine.decide.ignored import with_live_values
+from hooks.component.engine.decide.managed_fields import is_managed_by_other_tool, is_scaled_by_others
 from hooks.component.engine.decide.order import Stage, apply_key, is_due
-from hooks.component.engine.decide.protection import Purpose, Verdict, Wishes, may_delete
+from hooks.component.engine.decide.protection import (
+    Purpose,
+    Verdict,
+    Wishes,
+    consent_for,
+    describe_data,
+    may_delete,
+    may_scale_down,
+)
 from hooks.component.engine.decide.records import records_of
 from hooks.component.engine.decide.removal import Removal
 from hooks.component.engine.decide.sharing import is_user, joining, only_uses, with_users
 from hooks.component.engine.decide.steps import TRY_AGAIN, Action, Plan, Step, View
 from hooks.component.engine.decide.work import Work
 from hooks.component.engine.observe.ownership import (
+    NO_CLAIMS,
+    OwnedClaims,
     OwnerId,
     being_deleted,
     has_owner,
     is_deleting,
+    is_foreign,
     is_held,
     is_ours,
     judge,
@@ -33,8 +45,9 @@ from hooks.component.engine.observe.readiness import undeleted
 from hooks.component.engine.read.annotations import own_delete_policy
 from hooks.component.engine.read.dependent import Dependent
 from hooks.component.engine.read.hints import HintFault
-from hooks.component.model.kinds import has_time_to_live
-from hooks.component.model.names import APPLY_ORDER, DIGEST
+from hooks.component.engine.read.other_tools import ignores_drift, is_paused
+from hooks.component.model.kinds import STATEFUL_SET, has_time_to_live
+from hooks.component.model.names import APPLY_ORDER, CONFIRM, DIGEST, OWNER_ID
 from hooks.component.model.policies import DeletePolicy, ReconcilePolicy, UpdatePolicy
 from hooks.component.model.status import Item, Key, Phase, Readiness
 from hooks.meta.conditions import by_type
@@ -58,7 +71,11 @@ def plan(inventory: Sequence[Item], view: View) -> Plan:
         return work.plan(store=True)
     if unfinished := work.apply():
         return unfinished
-    return (work.plan() if work.interrupted else Removal(records, view).remove())._replace(applied=True)
+    if work.interrupted:
+        return work.plan()._replace(applied=True)
+    removal = Removal(records, view)
+    removal.remarks += work.remarks
+    return removal.remove()._replace(applied=True)
 
 
 class _Applying(Work):
@@ -82,7 +99,7 @@ class _Applying(Work):
             if reached and reached[-1].apply_order < order and self._complete(reached, reached[-1].apply_order):
                 return self.plan(store=True)
             for dependent in part:
-                self._advance(with_live_values(dependent, self._view.live.get(dependent.key)))
+                self._advance(self._with_kept_fields(dependent))
             reached += part
             self._faults += refusals(self._refused, self._view.owner)
             if self._busy:
@@ -142,6 +159,19 @@ class _Applying(Work):
             self._note(key, phase=Phase.SCHEDULED_FOR_COMPLETION)
         return bool(due)
 
+    def _with_kept_fields(self, dependent: Dependent) -> Dependent:
+        """Returns the manifest with the live values of its ignored fields, and of replicas that protect PVCs."""
+        live = self._view.live.get(dependent.key)
+        if live is not None and dependent.key[:2] == STATEFUL_SET:
+            edited = _digest(live) != dependent.digest and not self._view.wishes.rolls_back
+            if not may_scale_down(live, dependent.body, requested=edited and not is_scaled_by_others(live)):
+                dependent = dependent._replace(ignored=(*dependent.ignored, ("spec", "replicas")))
+                self.remarks.append(
+                    f"{dependent.key} keeps its {live['spec']['replicas']} replicas, because Kubernetes would delete "
+                    "the PersistentVolumeClaims of the others: scale it down with kubectl if you do not need their data"
+                )
+        return with_live_values(dependent, live)
+
     def _advance(self, dependent: Dependent) -> None:
         """Plans the next step of one object that the manifests ask for, or says what it waits for."""
         key, view = dependent.key, self._view
@@ -159,14 +189,45 @@ class _Applying(Work):
         elif is_deleting(live):
             self._note(key, status=Readiness.TERMINATING)
             self._waits.append(f"{being_deleted(live)}; then it is created again")
-        elif self._in_sync(dependent, item, live):
+        else:
+            self._advance_existing(dependent, item, live)
+
+    def _advance_existing(self, dependent: Dependent, item: Item, live: Raw) -> None:
+        view = self._view
+        if is_paused(live) and not is_foreign(live, view.owner):
+            self._assess(live)
+        elif not dependent.create_only and self._in_sync(dependent, item, live):
             self._keep(dependent, live)
         elif self._foreign(item, live) and judge(live, view.owner, dependent.adoption):
             self._refused.append(live)
-        elif must_recreate(dependent, item, live, view.owner, view.wishes):
-            self._write(Action.DELETE, Phase.UPDATING, dependent, live)
+        elif dependent.create_only:
+            self._own_unchanged(item, live)
         else:
-            self._write(Action.UPDATE, Phase.UPDATING, dependent, live)
+            self._update(dependent, item, live)
+
+    def _own_unchanged(self, item: Item, live: Raw) -> None:
+        """Gives the object the owner's label if it lacks that, and leaves its content as it is."""
+        owner = self._view.owner
+        if is_ours(live, owner):
+            self._assess(live)
+        else:
+            marks = {"labels": {OWNER_ID: owner.label}, "annotations": {OWNER_ID: owner.text}}
+            self._mark(item.model_copy(update={"lastAppliedAt": self._view.now}), live, marks)
+
+    def _update(self, dependent: Dependent, item: Item, live: Raw) -> None:
+        """Updates the object. If it is to be re-created, but holds data, the update in place is tried instead."""
+        view, owned = self._view, self._view.claims_of(item.key)
+        verdict = may_recreate(dependent, item, live, view.owner, view.wishes, owned)
+        if verdict is Verdict.YES:
+            self._write(Action.DELETE, Phase.UPDATING, dependent, live)
+            return
+        if _digest(live) == dependent.digest or is_managed_by_other_tool(live):
+            dependent = without_fields_of_controllers(dependent, live)
+        self._write(Action.UPDATE, Phase.UPDATING, dependent, live)
+        if verdict is Verdict.AFTER_CONSENT:
+            way = f"To delete it with its data and create it again, annotate the Component with {CONFIRM}="
+            text = ". ".join(filter(None, (describe_data(live, owned), way + consent_for(live))))
+            self._steps[-1] = self._steps[-1]._replace(consent=text)
 
     def _after_run(self, dependent: Dependent, item: Item, live: Raw | None) -> None:
         """Lets a Job with a time to live go. It runs again only after a failure, and then only if something changes."""
@@ -207,7 +268,7 @@ class _Applying(Work):
                 self._note(dependent.key, lastAppliedAt=self._view.now)
                 return True
             return False
-        once = dependent.reconcile is ReconcilePolicy.ONCE or dependent.held
+        once = dependent.reconcile is ReconcilePolicy.ONCE or dependent.held or ignores_drift(live)
         return once or (not item.due and self._view.now < item.lastAppliedAt + dependent.reapply_interval)
 
     def _foreign(self, item: Item, live: Raw) -> bool:
@@ -216,10 +277,16 @@ class _Applying(Work):
 
     def _keep(self, dependent: Dependent, live: Raw) -> None:
         """Corrects the drift of an object that is in sync, or notes whether it is ready."""
-        key = dependent.key
-        if corrected := due_correction(dependent, self._records[key], self._view):
+        if not ignores_drift(live) and (
+            corrected := due_correction(dependent, self._records[dependent.key], self._view)
+        ):
             self._write(Action.UPDATE, Phase.UPDATING, corrected, live)
-            return
+        else:
+            self._assess(live)
+
+    def _assess(self, live: Raw) -> None:
+        """Notes whether the object is ready."""
+        key = Key.of(live)
         found = self._view.readiness(live, self._view.now)
         if isinstance(found, HintFault):
             self._faults.append(f"{key}: {found.text}")
@@ -233,26 +300,30 @@ class _Applying(Work):
 
     def _purge(self, dependent: Dependent, item: Item, live: Raw | None) -> None:
         """Deletes an object that has done its work, also if an abandoned pass has created it again."""
+        owned = self._view.claims_of(item.key)
         if live is None or not is_ours(live, self._view.owner):
             self._note(item.key, phase=Phase.COMPLETED, status=None)
         elif is_held(live):
             self._release(item, live)
         elif is_deleting(live):
             self._waits.append(f"{item.key} is being deleted")
-        elif may_delete(Purpose.PURGE, item, live, self._view.wishes, dependent.body) is Verdict.YES:
+        elif may_delete(Purpose.PURGE, item, live, self._view.wishes, dependent.body, owned) is Verdict.YES:
             self._delete(item, Phase.COMPLETING, live)
         else:
             self._note(item.key, phase=Phase.COMPLETED, status=None)
 
 
-def must_recreate(dependent: Dependent, item: Item, live: Raw, owner: OwnerId, wishes: Wishes) -> bool:
+def may_recreate(
+    dependent: Dependent, item: Item, live: Raw, owner: OwnerId, wishes: Wishes, owned: OwnedClaims = NO_CLAIMS
+) -> Verdict:
     """Says whether to delete the object first. One that is taken over, kept, or only applied again, is updated.
 
-    A Job that has ended, and has a time to live, would go soon anyway.
+    A Job that has ended, and has a time to live, would be deleted soon anyway.
     """
     recreates = dependent.update is UpdatePolicy.RECREATE or (has_time_to_live(live) and _has_ended(live))
-    wanted = recreates and _digest(live) != dependent.digest and is_ours(live, owner)
-    return wanted and may_delete(Purpose.RECREATE, item, live, wishes, dependent.body) is Verdict.YES
+    if not recreates or _digest(live) == dependent.digest or not is_ours(live, owner) or is_managed_by_other_tool(live):
+        return Verdict.NO
+    return may_delete(Purpose.RECREATE, item, live, wishes, dependent.body, owned)
 
 
 def _has_run(item: Item) -> bool:

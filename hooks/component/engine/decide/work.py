@@ -17,12 +17,15 @@ class Work:
         self._steps: list[Step] = []
         self._waits: list[str] = []
         self._faults: list[str] = []
+        self.remarks: list[str] = []
         self._types = (*view.additional_types, *(one for item in records.values() for one in item.managedTypes))
 
     def plan(self, store: bool = False) -> Plan:
         inventory = sorted(self._records.values(), key=lambda item: delete_key(item, self._types))
         steps = () if self._faults else tuple(self._steps)
-        return Plan(tuple(inventory), steps, tuple(self._waits), tuple(self._faults), store)
+        return Plan(
+            tuple(inventory), steps, tuple(self._waits), tuple(self._faults), store, remarks=tuple(self.remarks)
+        )
 
     @property
     def _busy(self) -> bool:

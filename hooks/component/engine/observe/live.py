@@ -70,7 +70,7 @@ async def observe(
     if isinstance(lists, KubeFailure):
         return lists
     live = {Key.of(found): found for each in lists for found in each}
-    missing = [key for key in _read_singly(inventory, dependents) if key not in live and (key[:2]) in served]
+    missing = [key for key in _read_singly(inventory, dependents, absent) if key not in live and (key[:2]) in served]
     singles = await reader.by_name(missing, served)
     if isinstance(singles, KubeFailure):
         return singles
@@ -87,7 +87,9 @@ def _ended(item: Item, live: Raw | None) -> bool:
     return item.since is not None and (live is None or bool(live["metadata"].get("deletionTimestamp")))
 
 
-def _read_singly(inventory: Sequence[Item], dependents: Mapping[Key, Dependent]) -> Iterable[Key]:
+def _read_singly(
+    inventory: Sequence[Item], dependents: Mapping[Key, Dependent], absent: Container[Key]
+) -> Iterable[Key]:
     """Yields the objects whose absence from the lists proves nothing: new ones, and those that lost their label.
 
     An unneeded object without our label always stays, but a definition can still have our finalizer. An
@@ -96,7 +98,8 @@ def _read_singly(inventory: Sequence[Item], dependents: Mapping[Key, Dependent])
     yield from (item.key for item in inventory if item.managedTypes and item.key not in dependents)
     recorded = {item.key: item for item in inventory if item.since is None}
     for key in dependents:
-        if key not in recorded or recorded[key].phase not in (Phase.SCHEDULED_FOR_APPLICATION, Phase.COMPLETED):
+        unwritten = (Phase.SCHEDULED_FOR_APPLICATION, Phase.COMPLETED)
+        if recorded[key].phase not in unwritten if key in recorded else key not in absent:
             yield key
 
 

@@ -28,6 +28,23 @@ class OwnerId(NamedTuple):
         return self.text.split("/")[1]
 
 
+class OwnedClaims(NamedTuple):
+    """The PVCs that an object owns, directly or through other objects."""
+
+    claims: tuple[Raw, ...] = ()
+    """Their metadata."""
+    needed: bool = False
+    """The manifests still have one of them, or another Component does."""
+    unknown: bool = False
+    """Objects of this kind often own PVCs, and the Component lacks the permission to find out."""
+
+    def __bool__(self) -> bool:
+        return bool(self.claims) or self.unknown
+
+
+NO_CLAIMS = OwnedClaims()
+
+
 def owner_id(cluster: str, namespace: str, name: str) -> OwnerId:
     """Returns the ID of a Component. `cluster` is the UID of the Namespace kube-system where the Component is."""
     text = f"{cluster}/{namespace}/{name}"

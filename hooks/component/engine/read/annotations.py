@@ -8,8 +8,9 @@ from datetime import timedelta
 from functools import partial
 from typing import TypeVar
 
+from hooks.component.engine.read.other_tools import forbids_deletion
 from hooks.component.model.faults import shown
-from hooks.component.model.names import DELETE_POLICY, RESOURCE_POLICY
+from hooks.component.model.names import DELETE_POLICY
 from hooks.component.model.policies import DeletePolicy, P, read_policy
 from hooks.meta.objects import Raw
 from hooks.meta.times import parse_duration
@@ -59,14 +60,18 @@ def _flag(text: str) -> bool:
 
 
 def own_delete_policy(obj: Raw) -> DeletePolicy | None:
-    """Returns what a manifest or a live object says about its own deletion. A word that cannot be read keeps it."""
-    values = obj["metadata"].get("annotations") or {}
-    if "keep" in str(values.get(RESOURCE_POLICY, "")).lower():
-        return DeletePolicy.ORPHAN
+    """Returns what a manifest or a live object says about its own deletion, also in the words of other tools.
+
+    The most careful statement wins, and a value that cannot be read keeps the object.
+    """
     try:
-        return read_policy(DeletePolicy, str(values.get(DELETE_POLICY, "")))
+        own = read_policy(DeletePolicy, str((obj["metadata"].get("annotations") or {}).get(DELETE_POLICY, "")))
     except ValueError:
         return DeletePolicy.ORPHAN
+    on_apply, on_delete = (forbids_deletion(obj, case) or bool(own and own.keeps(case)) for case in (False, True))
+    if on_apply:
+        return DeletePolicy.ORPHAN if on_delete else DeletePolicy.ORPHAN_ON_APPLY
+    return DeletePolicy.ORPHAN_ON_DELETE if on_delete else own
 
 
 def _order(text: str) -> int:

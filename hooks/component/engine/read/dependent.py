@@ -34,13 +34,15 @@ class Dependent(NamedTuple):
     stands_for: str | None = None
     """Our own digest of the manifest, if `digest` is still that of SAP's operator."""
     moved: bool = False
-    """The manifest only says that another Component has the object now. It is never applied."""
+    """The manifest is never applied, and its object is given up: another Component has it, or it is to be skipped."""
     shared: bool = False
     """A definition from a chart's folder `crds`. If another Component has it, this one only uses it."""
     held: bool = False
     """A Job or Pod that gets a finalizer, so that nothing removes it before its result is stored."""
     ignored: tuple[Pointer, ...] = ()
     """The fields that keep their live values."""
+    create_only: bool = False
+    """The object is created if it is missing, but never updated."""
 
     def annotated(self, annotations: dict[str, str]) -> Dependent:
         """Returns it with further annotations, which are no part of its digest."""

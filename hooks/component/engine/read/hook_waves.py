@@ -23,7 +23,10 @@ from hooks.component.model.status import (
     State,
 )
 from hooks.meta.objects import Raw
+from hooks.meta.times import parse_time
 
+PENDING = "pending"
+"""In `storedHooks`: the Secret may exist, but does not have the hooks of this operation yet."""
 _SUCCEEDED = (Phase.READY, Phase.SCHEDULED_FOR_COMPLETION, Phase.COMPLETING, Phase.COMPLETED)
 _OF_HOOKS = (ReconcilePolicy.ONCE, ReconcilePolicy.ON_OBJECT_OR_COMPONENT_CHANGE)
 
@@ -31,6 +34,8 @@ _OF_HOOKS = (ReconcilePolicy.ONCE, ReconcilePolicy.ON_OBJECT_OR_COMPONENT_CHANGE
 def with_operation(component: Raw) -> Raw:
     """Returns the Component with the operation that its present revision is, if it has applied anything."""
     status = component.get("status") or {}
+    stale = status["operation"] if _is_outdated(status) else None
+    status = {name: value for name, value in status.items() if name != "operation" or not stale}
     installed = bool(status.get("appliedGeneration") or status.get("lastAppliedAt"))
     revision = status.get("revision")
     if "operation" in status or not isinstance(revision, int) or not (installed or status.get("inventory")):
@@ -42,8 +47,35 @@ def with_operation(component: Raw) -> Raw:
         "revision": revision,
         "startedAt": status.get("revisedAt"),
         "processingDigest": status.get("processingDigest"),
+        "storedHooks": stale and stale.get("storedHooks") and PENDING,  # their Secret must still be replaced or deleted
     }
     return {**component, "status": status | {"operation": {name: one for name, one in operation.items() if one}}}
+
+
+def _is_outdated(status: Raw) -> bool:
+    """Says whether an operator without operations has worked since this one was stored, and has left it behind."""
+    operation, version = status.get("operation"), status.get("processingDigest")
+    if (
+        not isinstance(operation, dict)
+        or operation.get("type") == OperationType.DELETE
+        or not operation.get("revision")
+    ):
+        return False
+    done, current = operation.get("stage") == OperationStage.DONE, operation.get("processingDigest") == version
+    if status.get("state") == State.READY:
+        return not (done and current) or "rollback" in operation
+    ready_at, started_at = parse_time(status.get("lastAppliedAt")), parse_time(operation.get("startedAt"))
+    if (
+        operation.get("type") == OperationType.INSTALL
+        and not done
+        and ready_at
+        and (not started_at or ready_at > started_at)
+    ):
+        return True
+    # Only a pass that stores the operation of a version also makes records with the digest of that version.
+    return not current and any(
+        str(item.get("digest")).endswith(f"@{version}") for item in status.get("inventory") or ()
+    )
 
 
 def is_only_resumed(component: Raw, references: Mapping[str, str]) -> bool:

@@ -7,7 +7,8 @@ from collections.abc import Iterator, Mapping, Sequence
 from datetime import timedelta
 from typing import NamedTuple
 
-from hooks.component.engine.read.annotations import Annotations, read_interval
+from hooks.component.engine.read import other_tools
+from hooks.component.engine.read.annotations import Annotations, own_delete_policy, read_interval
 from hooks.component.engine.read.definitions import Definition, Kinds, Scope, UnknownKind, read_definition
 from hooks.component.engine.read.dependent import Dependent
 from hooks.component.engine.read.digest import object_digest
@@ -16,6 +17,7 @@ from hooks.component.engine.read.manifest import Manifest, read_manifest
 from hooks.component.engine.read.pointers import pointers_for
 from hooks.component.model import names
 from hooks.component.model.faults import Fault, invalid, shown
+from hooks.component.model.helm import annotations_of, words
 from hooks.component.model.kinds import API_SERVICE, CRD, JOB, NAMESPACE, has_time_to_live, manages, selected_types
 from hooks.component.model.policies import (
     AdoptionPolicy,
@@ -145,6 +147,24 @@ def check_against(inventory: Sequence[Item], dependents: Sequence[Dependent], ho
     return invalid(*faults) if faults else None
 
 
+def check_argo_hooks(inventory: Sequence[Item], dependents: Sequence[Dependent], chart: bool) -> Fault | None:
+    """Refuses new objects that Argo CD would create only at some point of a sync or a deletion.
+
+    Helm applies such objects of a chart with all others, so there only those for a deletion or a failure are refused.
+    """
+    recorded, faults = {item.key for item in inventory}, []
+    for dependent in dependents:
+        events = words(dependent.body, other_tools.ARGO_HOOK)
+        if not events or dependent.moved or dependent.key in recorded:
+            continue
+        hook = f"{dependent.key} is a hook of Argo CD ({other_tools.ARGO_HOOK}), but would be applied with all others"
+        if events - {"presync", "sync", "postsync"}:
+            faults.append(f"{hook}: make it a delete or rollback hook of a chart ({names.HOOK}), or remove it")
+        elif not chart and names.APPLY_ORDER not in annotations_of(dependent.body):
+            faults.append(f"{hook}: give it a wave with the annotation {names.APPLY_ORDER}")
+    return invalid(*faults) if faults else None
+
+
 def _read(objects: Sequence[Raw]) -> tuple[list[tuple[Manifest, Definition | None]], list[str]]:
     """Returns the valid manifests with the kinds that they define, and the faults of the others."""
     manifests: list[tuple[Manifest, Definition | None]] = []
@@ -185,6 +205,7 @@ def _dependent(
         read.faults.append("its lists and objects contain each other in too many levels: use fewer levels")
     corrects = read.policy(names.DRIFT, defaults.drift) is DriftPolicy.CORRECT
     held = key[:2] == JOB and has_time_to_live(body)
+    delete = read.policy(names.DELETE_POLICY, defaults.delete)
     dependent = Dependent(
         key=key,
         version=manifest.version,
@@ -192,17 +213,18 @@ def _dependent(
         digest=digest,
         adoption=read.policy(names.ADOPTION_POLICY, defaults.adoption),
         reconcile=reconcile,
-        update=read.policy(names.UPDATE_POLICY, defaults.update),
-        delete=read.policy(names.DELETE_POLICY, defaults.delete),
+        update=read.policy(names.UPDATE_POLICY, other_tools.update_policy(body) or defaults.update),
+        delete=own_delete_policy(body) or delete,
         apply_order=read.order(names.APPLY_ORDER) or 0,
         delete_order=read.order(names.DELETE_ORDER) or 0,
         purge_order=purge_order,
         reapply_interval=read.interval(names.REAPPLY_INTERVAL, defaults.reapply_interval),
         managed_types=(definition.managed,) if definition else (),
         corrects_drift=corrects and reconcile is not ReconcilePolicy.ONCE and purge_order is None and not held,
-        moved=read.flag(names.MOVED),
+        moved=read.flag(names.MOVED) or other_tools.is_skipped(body),
         held=held,
         ignored=pointers_for(key, defaults.ignored),
+        create_only=other_tools.is_create_only(body),
     )
     return dependent, read.faults
 

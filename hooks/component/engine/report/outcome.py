@@ -60,6 +60,8 @@ class Outcome(NamedTuple):
     """Of the seed that the render used; None if the stored one stays."""
     unconfirmed: str = ""
     """Says which objects wait for consent before they are pruned."""
+    consent: str = ""
+    """The value of the annotation `confirm` that would end a blocked take-over."""
     throttled: KubeFailure | None = None
     """The 429 that has ended the writes. The status still records those before it."""
     history: tuple[Revision, ...] | None = None
@@ -132,24 +134,29 @@ def after_apply(plan: Plan) -> Outcome:
         outcome = Outcome(State.READY, Reason.READY, text)
     else:
         outcome = _unfinished(State.PROCESSING, Reason.PROCESSING, plan)
-    if plan.unconfirmed:
-        text = _ask_consent(plan.unconfirmed)
+    if text := _about_kept_data(plan, "pruned"):
         outcome = outcome._replace(message=f"{outcome.message}. {text}", unconfirmed=text)
     return outcome._replace(inventory=plan.inventory)
 
 
-def _ask_consent(words: tuple[str, ...]) -> str:
-    more = f" ({len(words) - _NAMED_FOR_CONSENT} more follow)" if len(words) > _NAMED_FOR_CONSENT else ""
-    return (
-        f"Objects with data wait for consent before they are pruned{more}. To delete them with their data, "
-        f"annotate the Component with {CONFIRM}={','.join(words[:_NAMED_FOR_CONSENT])}"
-    )
+def _about_kept_data(plan: Plan, deletion: str) -> str:
+    """Says which data is kept, and how to confirm its deletion. The text ends with the value for the annotation."""
+    sentences, words = [listed(plan.remarks)] if plan.remarks else [], plan.unconfirmed
+    if words:
+        more = f" ({len(words) - _NAMED_FOR_CONSENT} more follow)" if len(words) > _NAMED_FOR_CONSENT else ""
+        sentences.append(
+            f"Objects with data wait for consent before they are {deletion}{more}. To delete them with their data, "
+            f"annotate the Component with {CONFIRM}={','.join(words[:_NAMED_FOR_CONSENT])}"
+        )
+    return ". ".join(sentences)
 
 
 def after_removal(plan: Plan) -> Outcome:
     """Returns the outcome of a pass that deleted objects."""
     if plan.done:
-        return GONE
+        return (
+            blocked(_about_kept_data(plan, "deleted"))._replace(inventory=plan.inventory) if plan.unconfirmed else GONE
+        )
     return _unfinished(State.DELETING, Reason.DELETION_PROCESSING, plan)._replace(inventory=plan.inventory)
 
 

@@ -5,11 +5,14 @@ The store calls `observe` after each write. Only `ownerReferences` define owners
 
 from __future__ import annotations
 
+import json
 from collections.abc import Iterator
 
 from hooks.local.kubernetes.kinds.resources import Resource, Served
 from hooks.local.kubernetes.objects import Object, deleting, finalizers, key_of, metadata, with_metadata
+from hooks.local.kubernetes.registry.fieldsets import FieldPath
 from hooks.local.kubernetes.registry.lifecycle import FOREGROUND, ORPHAN, Lifecycle, Options
+from hooks.local.kubernetes.registry.managed import owners_of, with_owners
 from hooks.local.kubernetes.registry.store import Change
 
 
@@ -88,7 +91,9 @@ class Owners:
         if current is None or finalizer not in finalizers(current):
             return
         remaining = [one for one in finalizers(current) if one != finalizer]
-        changed = with_metadata(current, finalizers=remaining or None)
+        removed: set[FieldPath] = {("f:metadata", "f:finalizers", f"v:{json.dumps(finalizer)}")}
+        managers = [manager.without(removed) for manager in owners_of(current)]
+        changed = with_owners(with_metadata(current, finalizers=remaining or None), managers)
         if remaining:
             self._life.store.put(table, changed)
         else:

@@ -1,4 +1,4 @@
-"""Predicts which fields go when the operator takes over those of kubectl (`engine.decide.managed_fields`).
+"""Predicts which fields go when the operator takes over those of other managers (`managed_fields`).
 
 The operator needs two writes for this, and the second dry run would not see the first.
 """
@@ -9,7 +9,7 @@ import json
 from collections.abc import Sequence
 from typing import Any
 
-from hooks.component.engine.decide.managed_fields import KEEPER
+from hooks.component.engine.decide.managed_fields import BEFORE_TAKEOVER, KEEPER, without_empty_metadata
 from hooks.meta.objects import Raw
 
 
@@ -17,9 +17,9 @@ def without_reclaimed(applied: Raw, remaining: Sequence[Raw]) -> Raw:
     """Removes from the result of an apply what only managers own that are not among the `remaining` entries."""
     names = {_manager(entry) for entry in remaining}
     entries = applied["metadata"].get("managedFields") or ()
-    taken = [entry.get("fieldsV1") or {} for entry in entries if _manager(entry) not in names]
+    taken = [without_empty_metadata(entry.get("fieldsV1") or {}) for entry in entries if _manager(entry) not in names]
     kept = [entry.get("fieldsV1") or {} for entry in entries if _manager(entry) in names]
-    kept += [entry["fieldsV1"] for entry in remaining if entry.get("manager") == KEEPER]
+    kept += [entry["fieldsV1"] for entry in remaining if entry.get("manager") in (KEEPER, BEFORE_TAKEOVER)]
     return dict(_pruned(applied, taken, kept))
 
 

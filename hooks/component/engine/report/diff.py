@@ -49,6 +49,11 @@ def diff(before: Raw, after: Raw, hider: Hider) -> Iterator[str]:
             yield from [line] if len(line) <= _ONE_LINE else [f"~ {path}:", f"    - {was}", f"    + {will}"]
 
 
+def changed_fields(before: Raw, after: Raw) -> list[str]:
+    """Returns the paths of the fields that differ, without their values."""
+    return [path for path, _, _ in _fields("", content(before), content(after))]
+
+
 def _fields(path: str, old: Any, new: Any) -> Iterator[tuple[str, Any, Any]]:
     """Yields the innermost fields that differ. None stands for a missing one."""
     if old == new:
