@@ -90,7 +90,8 @@ async def test_the_first_operation_continues_the_release(
         await until_text(user, text, within=0)
         assert runs.taken() == ran
         await user.deploy_files(FILES, values={"n": 7})
-        await until_text(user, f"{int(text.partition(' ')[0]) + 1} false 7")
+        following = 3 if "install" in ran else int(text.partition(" ")[0]) + 1  # the confirmation was revision 2
+        await until_text(user, f"{following} false 7")
         assert runs.taken() == ["upgrade"]
 
 

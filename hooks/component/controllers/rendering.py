@@ -235,6 +235,7 @@ def build_job(component: Raw, files: Mapping[str, str | bytes], secrets: Secrets
         variables=secrets.variables | (post_build.substitute or {}),
         changes={name: entries for name, entries in changes.items() if entries},
         answers={},
+        flux_syntax=post_build.syntax == "Flux",
         skip_templates=bool(spec.skipTemplates),
         rollback_hooks=spec.rollback is not None,
         packaged=is_packaged(spec.sourceRef, files, folder),
