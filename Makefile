@@ -22,7 +22,7 @@ COMMANDS := $(addprefix $(BIN)/,aruba-hooks kubectl-aruba kubectl_complete-aruba
 INSTALL := $(RUN) -m pip install --quiet --disable-pip-version-check --require-hashes
 
 .DEFAULT_GOAL := help
-.PHONY: help demo demo-component demo-environment demo-platform local install test check sweep exhaustive all-kinds generate e2e-setup e2e compare-charts compare-histories install-charts bench campaign fmt requirements wheel image release sbom audit clean
+.PHONY: help demo demo-component demo-environment demo-platform local install test check sweep exhaustive all-kinds generate e2e-setup e2e compare-charts compare-histories compare-takeovers install-charts bench campaign fmt requirements wheel image release sbom audit clean
 
 help: ## this list
 	@sed -n 's/^\([a-z0-9-]*\):.*## /\1\t/p' $(MAKEFILE_LIST) | expand -t 19
@@ -88,6 +88,10 @@ compare-histories: SEEDS = 200
 compare-histories: $(VENV)/.test ## generated charts and histories, with Helm and with a Component: [SEEDS=200] [FIRST=1]
 	@$(RUN) -m tests.e2e.programs $(REAL)
 	@$(RUN) -m tests.e2e.histories --seeds $(SEEDS) --first $(FIRST)
+
+compare-takeovers: $(VENV)/.test ## switch from the real Flux and Helm to Components, and back: [FOLDERS=DIRS] [CHARTS=DIRS] [SEEDS=20] [FIRST=1]
+	@$(RUN) -m tests.e2e.programs $(REAL)
+	@$(RUN) -m tests.e2e.switching --folders $(FOLDERS) --charts $(CHARTS) --seeds $(SEEDS) --first $(FIRST)
 
 install-charts: $(VENV)/.test ## install, upgrade and delete charts, and count their hook runs: make install-charts CHARTS=DIR
 	@$(RUN) -m tests.e2e.programs $(REAL)

@@ -1,0 +1,131 @@
+"""Reads objects from the API server and compares them. It uses none of the operator's own comparisons."""
+
+from __future__ import annotations
+
+import asyncio
+from collections.abc import Collection, Iterator
+from typing import Any, NamedTuple
+
+from hooks.component.model.names import GROUP, NAME, OWNER_ID
+from hooks.http import AsyncClient
+from tests.e2e.switching.cases import Object
+
+_DISCOVERY = {"Accept": "application/json;g=apidiscovery.k8s.io;v=v2;as=APIGroupDiscoveryList"}
+_NOT_COMPARED = ("Event", "EndpointSlice", "Endpoints", "Lease", "ComponentStatus")
+"""Kubernetes changes objects of these kinds all the time. They count only if a manifest describes them."""
+_MARKS = (
+    *("meta.helm.sh/release-name", "meta.helm.sh/release-namespace"),
+    *(f"{tool}.toolkit.fluxcd.io/{part}" for tool in ("kustomize", "helm") for part in ("name", "namespace")),
+)
+_MANAGED_BY = "app.kubernetes.io/managed-by"
+
+
+class Key(NamedTuple):
+    group: str
+    kind: str
+    namespace: str
+    name: str
+
+    def __str__(self) -> str:
+        return f"{self.kind} {self.name}"
+
+
+class Kind(NamedTuple):
+    root: str
+    plural: str
+    namespaced: bool
+
+    def path(self, namespace: str = "", name: str = "") -> str:
+        place = f"/namespaces/{namespace}" if self.namespaced and namespace else ""
+        return f"{self.root}{place}/{self.plural}/{name}".removesuffix("/")
+
+
+Snapshot = dict[Key, Object]
+Kinds = dict[tuple[str, str], Kind]
+
+
+async def discover(kube: AsyncClient) -> Kinds:
+    """Returns the kinds that can be listed, by group and name, in their preferred version."""
+    kinds: Kinds = {}
+    for root in ("/api", "/apis"):
+        for group in (await kube.get(root, headers=_DISCOVERY)).json()["items"]:
+            name = group["metadata"].get("name", "")
+            for version in group["versions"]:
+                path = "/".join(filter(None, (root, name, version["version"])))
+                for resource in version.get("resources") or ():
+                    if "list" in resource["verbs"]:
+                        kind = Kind(path, resource["resource"], resource["scope"] == "Namespaced")
+                        kinds.setdefault((name, resource["responseKind"]["kind"]), kind)
+    return kinds
+
+
+async def take(kube: AsyncClient, home: str, namespaces: Collection[str], described: Collection[Key]) -> Snapshot:
+    """Returns all objects in the Namespaces, the described ones, and cluster-scoped ones of the Component in `home`."""
+    snapshot: Snapshot = {}
+
+    async def read(group: str, name: str, kind: Kind, namespace: str) -> None:
+        wanted = {key for key in described if key[:3] == (group, name, namespace)}
+        if name in _NOT_COMPARED and not wanted:
+            return
+        answer = await kube.get(kind.path(namespace), params={} if namespace or wanted else {"labelSelector": OWNER_ID})
+        if answer.status_code in (404, 429) and not wanted:
+            return  # another case is creating or deleting the CRD
+        for obj in answer.raise_for_status().json()["items"]:
+            key = Key(group, name, namespace, obj["metadata"]["name"])
+            owned = f"/{home}/" in f"/{obj['metadata'].get('annotations', {}).get(OWNER_ID, '')}"
+            if key in wanted or (name not in _NOT_COMPARED and (namespace or owned) and not _is_record(obj)):
+                snapshot[key] = obj
+
+    for (group, name), kind in (await discover(kube)).items():
+        if group != GROUP and not group.endswith(".toolkit.fluxcd.io"):
+            await asyncio.gather(
+                *(read(group, name, kind, place) for place in (namespaces if kind.namespaced else [""]))
+            )
+    return snapshot
+
+
+def is_record_name(name: str) -> bool:
+    """Says whether a Secret with this name holds the records of Helm or of a Component."""
+    return name.startswith(("sh.helm.release.v1.", "component-hooks-", "component-history-"))
+
+
+def _is_record(obj: Object) -> bool:
+    return "type" in obj and is_record_name(obj["metadata"]["name"])
+
+
+def differences(before: Snapshot, after: Snapshot, *, exact: bool = False) -> dict[Key, str]:
+    """Says what has happened to each object. Unless `exact`, the metadata of the tools may change."""
+    found = {key: f"{key} was deleted" for key in before.keys() - after.keys()}
+    found |= {key: f"{key} was created" for key in after.keys() - before.keys()}
+    for key in before.keys() & after.keys():
+        if changed := list(_changed(_content(before[key], exact), _content(after[key], exact), "")):
+            found[key] = f"{key} has changed: {', '.join(changed[:4])}"
+    return dict(sorted(found.items()))
+
+
+def _content(obj: Object, exact: bool) -> Object:
+    meta = dict(obj["metadata"])
+    del meta["resourceVersion"]  # it also changes with the status
+    managers = [entry for entry in meta.pop("managedFields", ()) if entry.get("subresource") != "status"]
+    if exact:
+        return obj | {"status": None, "metadata": meta | {"managedFields": managers}}
+    meta["generation"] = None  # a Deployment also counts changes of its annotations
+    meta["finalizers"] = [name for name in meta.get("finalizers", ()) if not name.startswith(NAME)]
+    for part in ("labels", "annotations"):
+        meta[part] = {name: value for name, value in meta.get(part, {}).items() if not _is_mark(name, value)}
+    return obj | {"status": None, "metadata": meta}
+
+
+def _is_mark(name: str, value: str) -> bool:
+    return name in _MARKS or name.partition("/")[0].endswith(NAME) or (name, value) == (_MANAGED_BY, "Helm")
+
+
+def _changed(before: Any, after: Any, path: str) -> Iterator[str]:
+    if isinstance(before, dict) and isinstance(after, dict):
+        for name in sorted(before.keys() | after.keys()):
+            yield from _changed(before.get(name), after.get(name), f"{path}.{name}")
+    elif isinstance(before, list) and isinstance(after, list) and len(before) == len(after):
+        for index, pair in enumerate(zip(before, after, strict=True)):
+            yield from _changed(*pair, f"{path}[{index}]")
+    elif before != after:
+        yield f"{path[1:]} from {before!r:.60} to {after!r:.60}"
