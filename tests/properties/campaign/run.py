@@ -18,6 +18,7 @@ TRIALS = {
     "groups": "tests.properties.campaign.groups:trial",
     "data": "tests.properties.data_campaign.trial:trial",
     "component": "tests.properties.component_campaign:trial",
+    "transitions": "tests.properties.component_campaign.transitions.trial:trial",
 }
 """By name, so that a process loads only one operator."""
 IN_CI = range(1, 251)

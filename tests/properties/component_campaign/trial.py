@@ -14,6 +14,7 @@ from tests.properties.component_campaign.chaos import Chaos
 from tests.properties.component_campaign.keeper import FAVOURITES, Keeper
 from tests.properties.component_campaign.order import Order
 from tests.properties.component_campaign.setup import Setup
+from tests.properties.component_campaign.transitions import trial as transitions
 from tests.properties.component_campaign.upgrader import Upgrader
 from tests.properties.component_campaign.user import User
 from tests.support.component.running import RunningCluster
@@ -22,15 +23,23 @@ PATIENCE = 900.0
 """Seconds without faults after which all Components must be settled. After an error, a pass follows within 300."""
 UPGRADES = 4
 """One of so many seeds has failed upgrades and rollbacks."""
+FIRST_TRANSITIONS = 21
+"""From this seed on, every third seed has a story of transitions."""
+
+
+def has_transitions(seed: int) -> bool:
+    return seed >= FIRST_TRANSITIONS and seed % 3 == 0
 
 
 def favourite_of(seed: int) -> str:
     """Even seeds have a `Keeper` with a favourite action. Odd ones aim at the inventory, the order and the rights."""
-    return "" if seed % 2 else FAVOURITES[seed // 2 % len(FAVOURITES)]
+    return "" if seed % 2 or has_transitions(seed) else FAVOURITES[seed // 2 % len(FAVOURITES)]
 
 
 async def trial(seed: int) -> Result:
     """Runs a trial that depends only on the seed."""
+    if has_transitions(seed):
+        return await transitions.trial(seed)
     result, chance, delivery = Result(seed), seeded(seed), Lagging(seeded(seed + 1))
     cluster = RunningCluster(delivery)
     await cluster.prepare()

@@ -1,0 +1,62 @@
+"""Plays the controllers that create PVCs, which local mode lacks: that of StatefulSets, and a database operator."""
+
+from __future__ import annotations
+
+import yaml
+
+from hooks.local.kubernetes import KubernetesApi
+from hooks.local.kubernetes.registry.lifecycle import Options
+from hooks.local.kubernetes.registry.store import Change
+from tests.properties.component_campaign.transitions.source import NAMESPACE
+from tests.support.component.scenarios_transitions import CLAIM_SPEC, PVC, stateful_set
+from tests.support.component.user import Object
+
+CLAIMS = "persistentvolumeclaims"
+
+
+class VolumeControllers:
+    """Reacts during each write, as the garbage collector of local mode does."""
+
+    def __init__(self, api: KubernetesApi) -> None:
+        self._store = api._store
+        self._life = api._workloads._life
+        self._claims = api._workloads._served.required("", "v1", CLAIMS)
+        self._stateful_sets = api._workloads._served.required("apps", "v1", "statefulsets")
+        self._store.observers.append(self._observe)
+
+    def _observe(self, _table: str, change: Change) -> None:
+        live, kind = change.new, change.new.get("kind")
+        if change.verb == "DELETED" or "deletionTimestamp" in live["metadata"]:
+            return
+        if kind == "Database" and change.old is None:
+            self._create_database(live)
+        elif kind == "StatefulSet" and (change.old is None or change.old["spec"] != live["spec"]):
+            self._scale(live, change.old["spec"]["replicas"] if change.old else 0)
+
+    def _create_database(self, database: Object) -> None:
+        name = database["metadata"]["name"]
+        if not database["spec"]["throughStatefulSet"]:
+            self._create_claim(f"data-{name}-0", database)
+            return
+        manifest = yaml.safe_load(stateful_set(name, replicas=1, whenDeleted="Delete"))
+        manifest["metadata"]["ownerReferences"] = [_reference(database)]
+        self._life.create(self._stateful_sets, NAMESPACE, manifest, Options(manager="database-operator"))
+
+    def _scale(self, live: Object, before: int) -> None:
+        name, replicas = live["metadata"]["name"], live["spec"]["replicas"]
+        policy = live["spec"]["persistentVolumeClaimRetentionPolicy"]
+        for ordinal in range(replicas):
+            self._create_claim(f"data-{name}-{ordinal}", live if policy.get("whenDeleted") == "Delete" else None)
+        for ordinal in range(replicas, before) if policy.get("whenScaled") == "Delete" else ():
+            self._life.delete(self._claims, (NAMESPACE, f"data-{name}-{ordinal}"), Options(), {})
+
+    def _create_claim(self, name: str, owner: Object | None) -> None:
+        if self._store.get(CLAIMS, (NAMESPACE, name)) is None:
+            meta = {"name": name} | ({"ownerReferences": [_reference(owner)]} if owner else {})
+            manifest = {"apiVersion": "v1", "kind": PVC, "metadata": meta, "spec": CLAIM_SPEC}
+            self._life.create(self._claims, NAMESPACE, manifest, Options(manager="kube-controller-manager"))
+
+
+def _reference(owner: Object) -> Object:
+    meta = owner["metadata"]
+    return {"apiVersion": owner["apiVersion"], "kind": owner["kind"], "name": meta["name"], "uid": meta["uid"]}

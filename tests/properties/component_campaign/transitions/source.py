@@ -1,0 +1,124 @@
+"""The source of the application: a chart or a plain folder, whose parts hold data."""
+
+from __future__ import annotations
+
+import json
+from typing import NamedTuple
+
+import yaml
+
+from hooks.clock import Random
+from hooks.component.model.names import DELETE_POLICY, MOVED, RESOURCE_POLICY, UPDATE_POLICY
+from tests.support.component.app import deployment, job
+from tests.support.component.runs import hook_job
+from tests.support.component.scenarios_transitions import CLAIM_SPEC, PVC, stateful_set
+from tests.support.component.user import Object, config_map
+from tests.support.rendering import chart
+
+NAMESPACE = "shop"
+DATABASES = "databases.example"
+"""The API group of the kind Database."""
+SWITCH = "switch"
+"""The name of a Secret that removes some objects from the render, and of a ConfigMap that is one of these objects."""
+VERSION = "example.com/version"
+_ARGO = "argocd.argoproj.io/sync-options"
+_ALWAYS_KEEP = ((DELETE_POLICY, "orphan"), (RESOURCE_POLICY, "keep"), ("kustomize.toolkit.fluxcd.io/prune", "disabled"))
+KEEP_IN_PRUNING = (*_ALWAYS_KEEP, (_ARGO, "Prune=false"))
+KEEP_IN_DELETION = (*_ALWAYS_KEEP, (_ARGO, "Delete=false"))
+KEEP = (*KEEP_IN_PRUNING, KEEP_IN_DELETION[-1])
+
+
+class Part(NamedTuple):
+    """A PVC, or an object whose controller creates PVCs."""
+
+    name: str
+    kind: str
+    edition: int = 1
+    replicas: int = 1
+    when_deleted: str = "Retain"
+    when_scaled: str = "Retain"
+    through_stateful_set: bool = False
+    """For a Database: a StatefulSet owns the PVCs, and the Database owns that StatefulSet."""
+    keep: tuple[str, str] | None = None
+    recreate: bool = False
+    unless: str = ""
+    """The part is rendered unless a lookup finds the PVC `itself`, or the Secret `SWITCH`."""
+    moved: bool = False
+
+    def manifest(self) -> Object:
+        annotations = dict([self.keep] if self.keep else []) | ({UPDATE_POLICY: "recreate"} if self.recreate else {})
+        meta = {"name": self.name, "annotations": annotations, "labels": {"edition": str(self.edition)}}
+        if self.moved:
+            return {"apiVersion": "v1", "kind": PVC, "metadata": {"name": self.name, "annotations": {MOVED: "true"}}}
+        if self.kind == PVC:
+            return {"apiVersion": "v1", "kind": PVC, "metadata": meta, "spec": CLAIM_SPEC}
+        if self.kind == "Database":
+            spec = {"release": self.edition, "throughStatefulSet": self.through_stateful_set}
+            return {"apiVersion": f"{DATABASES}/v1", "kind": self.kind, "metadata": meta, "spec": spec}
+        retention = {"whenDeleted": self.when_deleted, "whenScaled": self.when_scaled}
+        text = stateful_set(self.name, f"db:{self.edition}", replicas=self.replicas, **retention)
+        return yaml.safe_load(text) | {"metadata": meta}
+
+    def template(self) -> str:
+        text = json.dumps(self.manifest()) + "\n"
+        if self.unless == "itself":
+            return _unless_found(PVC, self.name, text)
+        return _unless_found("Secret", SWITCH, text) if self.unless else text
+
+
+class Version(NamedTuple):
+    """One state of the source. A `broken` version has a hook that fails or a Deployment that never starts."""
+
+    number: int
+    parts: dict[str, Part]
+    is_chart: bool
+    broken: bool = False
+
+    def files(self) -> dict[str, str]:
+        templates = {name: part.template() for name, part in self.parts.items()}
+        level = "{{ .Values.level }}" if self.is_chart else "{{ .level }}"
+        templates["settings"] = json.dumps(self.settings(level))
+        if not self.is_chart:
+            templates |= {"seed": job("seed")} | ({"web": deployment("web")} if self.broken else {})
+            return {f"{name}.yaml": text for name, text in templates.items()}
+        check = yaml.safe_load(hook_job("check", "post-install,post-upgrade", takes="failed" if self.broken else "3s"))
+        check["metadata"]["annotations"][VERSION] = str(self.number)
+        switch = _unless_found("Secret", SWITCH, config_map(SWITCH))
+        return chart(**templates, check=json.dumps(check), switch=switch)
+
+    def settings(self, level: str) -> Object:
+        data = {"level": level, "version": str(self.number)}
+        return {"apiVersion": "v1", "kind": "ConfigMap", "metadata": {"name": "settings"}, "data": data}
+
+    def installed(self, level: str) -> list[Object]:
+        """Returns the objects that Helm or Flux applies."""
+        extra = config_map(SWITCH) if self.is_chart else job("seed")
+        return [self.settings(level), yaml.safe_load(extra), *(part.manifest() for part in self.parts.values())]
+
+
+def draw_part(name: str, is_chart: bool, chance: Random) -> Part:
+    kind = chance.choice((PVC, PVC, "StatefulSet", "StatefulSet", "Database"))
+    part = Part(name, kind, recreate=not is_chart and chance.random() < 0.3)
+    if kind == "Database":
+        return part._replace(through_stateful_set=chance.random() < 0.5)
+    if kind == "StatefulSet":
+        when_deleted, when_scaled = chance.choices(("Delete", "Delete", "Retain"), k=2)
+        return part._replace(replicas=chance.randint(1, 3), when_deleted=when_deleted, when_scaled=when_scaled)
+    if is_chart and chance.random() < 0.5:
+        return Part(name, kind, unless=chance.choice(("itself", SWITCH)))
+    marks = KEEP[1:] if is_chart else KEEP  # a chart must not set the operator's annotations
+    return part._replace(keep=chance.choice(marks) if chance.random() < 0.3 else None)
+
+
+def part_of(claim: Object) -> str:
+    """Returns the name of the part to which a PVC belongs. Controllers name their PVCs `data-PART-ORDINAL`."""
+    return claim["metadata"]["name"].removeprefix("data-").partition("-")[0]
+
+
+def is_kept(claim: Object, deleting: bool) -> bool:
+    annotations = claim["metadata"].get("annotations") or {}
+    return any(mark in annotations.items() for mark in (KEEP_IN_DELETION if deleting else KEEP_IN_PRUNING))
+
+
+def _unless_found(kind: str, name: str, text: str) -> str:
+    return f'{{{{ if not (lookup "v1" "{kind}" "{NAMESPACE}" "{name}") }}}}\n{text}{{{{ end }}}}\n'
