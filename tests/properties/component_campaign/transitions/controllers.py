@@ -2,13 +2,10 @@
 
 from __future__ import annotations
 
-import yaml
-
 from hooks.local.kubernetes import KubernetesApi
 from hooks.local.kubernetes.registry.lifecycle import Options
 from hooks.local.kubernetes.registry.store import Change
-from tests.properties.component_campaign.transitions.source import NAMESPACE
-from tests.support.component.scenarios_transitions import CLAIM_SPEC, PVC, stateful_set
+from tests.properties.component_campaign.transitions.source import CLAIM_SPEC, NAMESPACE, PVC, Part
 from tests.support.component.user import Object
 
 CLAIMS = "persistentvolumeclaims"
@@ -38,7 +35,7 @@ class VolumeControllers:
         if not database["spec"]["throughStatefulSet"]:
             self._create_claim(f"data-{name}-0", database)
             return
-        manifest = yaml.safe_load(stateful_set(name, replicas=1, whenDeleted="Delete"))
+        manifest = Part(name, "StatefulSet", when_deleted="Delete").manifest()
         manifest["metadata"]["ownerReferences"] = [_reference(database)]
         self._life.create(self._stateful_sets, NAMESPACE, manifest, Options(manager="database-operator"))
 

@@ -11,9 +11,8 @@ from typing import NamedTuple
 
 from hooks.local.kubernetes.registry.store import Change
 from hooks.telemetry.log import ABOUT
-from tests.properties.component_campaign.transitions.source import VERSION, Version, is_kept, part_of
+from tests.properties.component_campaign.transitions.source import PVC, VERSION, Version, is_kept, part_of
 from tests.support.component.running import RunningCluster
-from tests.support.component.scenarios_transitions import PVC
 from tests.support.component.user import Object
 
 IN_FLIGHT = 20.0
@@ -103,8 +102,7 @@ class Observer:
 
     def _objection(self, claim: Object, request: Request) -> str:
         """Says why this request does not allow the deletion. Returns an empty text if it does."""
-        version, meta = request.version, claim["metadata"]
-        part = version.parts.get(part_of(claim))
+        part = request.version.parts.get(part_of(claim))
         if request.deletion == "Namespace":
             return ""
         if is_kept(claim, deleting=bool(request.deletion)):
@@ -114,10 +112,14 @@ class Observer:
         if request.deletion:
             confirmed = any(word.startswith("delete:") for word in self.confirmed)
             return "--cascade=orphan keeps it" if request.deletion == "Orphan" and not confirmed else ""
-        if any(word.endswith(f"@{uid[-8:]}") for word in self.confirmed for uid in self._owners[meta["uid"]]):
+        uids = self._owners[claim["metadata"]["uid"]]
+        if any(word.endswith(f"@{uid[-8:]}") for word in self.confirmed for uid in uids):
             return ""
-        if request.rolls_back:
-            return "the user only asked for a rollback"
+        return "the user only asked for a rollback" if request.rolls_back else self._objection_of_source(claim, request)
+
+    def _objection_of_source(self, claim: Object, request: Request) -> str:
+        version, meta = request.version, claim["metadata"]
+        part = version.parts.get(part_of(claim))
         if part is None:
             succeeded = version.number in self.checked if version.is_chart else not version.broken
             return "" if succeeded or not request.keeps_history else "the upgrade has not succeeded"

@@ -11,11 +11,12 @@ from hooks.clock import Random
 from hooks.component.model.names import DELETE_POLICY, MOVED, RESOURCE_POLICY, UPDATE_POLICY
 from tests.support.component.app import deployment, job
 from tests.support.component.runs import hook_job
-from tests.support.component.scenarios_transitions import CLAIM_SPEC, PVC, stateful_set
 from tests.support.component.user import Object, config_map
 from tests.support.rendering import chart
 
 NAMESPACE = "shop"
+PVC = "PersistentVolumeClaim"
+CLAIM_SPEC = {"accessModes": ["ReadWriteOnce"], "resources": {"requests": {"storage": "1Gi"}}}
 DATABASES = "databases.example"
 """The API group of the kind Database."""
 SWITCH = "switch"
@@ -55,9 +56,16 @@ class Part(NamedTuple):
         if self.kind == "Database":
             spec = {"release": self.edition, "throughStatefulSet": self.through_stateful_set}
             return {"apiVersion": f"{DATABASES}/v1", "kind": self.kind, "metadata": meta, "spec": spec}
-        retention = {"whenDeleted": self.when_deleted, "whenScaled": self.when_scaled}
-        text = stateful_set(self.name, f"db:{self.edition}", replicas=self.replicas, **retention)
-        return yaml.safe_load(text) | {"metadata": meta}
+        labels, containers = {"app": self.name}, [{"name": "main", "image": f"db:{self.edition}"}]
+        spec = {
+            "serviceName": self.name,
+            "replicas": self.replicas,
+            "selector": {"matchLabels": labels},
+            "template": {"metadata": {"labels": labels}, "spec": {"containers": containers}},
+            "volumeClaimTemplates": [{"metadata": {"name": "data"}, "spec": CLAIM_SPEC}],
+            "persistentVolumeClaimRetentionPolicy": {"whenDeleted": self.when_deleted, "whenScaled": self.when_scaled},
+        }
+        return {"apiVersion": "apps/v1", "kind": self.kind, "metadata": meta, "spec": spec}
 
     def template(self) -> str:
         text = json.dumps(self.manifest()) + "\n"

@@ -8,9 +8,8 @@ from collections.abc import Callable
 from hooks.component.model.names import RECONCILE_AT, ROLLBACK
 from tests.properties.component_campaign.transitions.observer import IN_FLIGHT
 from tests.properties.component_campaign.transitions.scene import Scene
-from tests.properties.component_campaign.transitions.source import KEEP, NAMESPACE, SWITCH, Part
+from tests.properties.component_campaign.transitions.source import KEEP, NAMESPACE, PVC, SWITCH, Part
 from tests.properties.component_campaign.transitions.takeover import begin, scale_up
-from tests.support.component.scenarios_transitions import PVC
 from tests.support.component.user import blueprint, component, secret
 
 
