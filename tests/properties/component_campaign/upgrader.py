@@ -2,11 +2,12 @@
 
 from __future__ import annotations
 
-from hooks.component.model.names import ROLLBACK
+from hooks.component.model.names import CONFIRM, ROLLBACK
 from hooks.local.kubernetes.kinds.readiness import READY_AFTER
 from tests.properties.component_campaign.losses import generation_in_use
 from tests.properties.component_campaign.manifests import SHARED, Object, draw, key_of, text
 from tests.properties.component_campaign.user import User
+from tests.support.component.app import confirm
 from tests.support.component.user import component
 
 PATIENCE = 900.0
@@ -41,6 +42,9 @@ class Upgrader(User):
                 await self._request(name, None)
             if status["conditions"][0]["reason"] not in ("Ready", "RolledBack"):
                 return False
+            message = status["conditions"][0]["message"]
+            if status["conditions"][0]["reason"] == "RolledBack" and f"{CONFIRM}=" in message:
+                await confirm(self._kubectl, message, name)  # a rollback prunes Namespaces and CRDs only with consent
             manifests = self._versions[name][(generation_in_use(live) or 0) - 1]
             recorded = {(item["kind"], item["name"]) for item in status["inventory"]}
             if self._differences(name, manifests) or recorded != {key_of(one)[1::2] for one in manifests}:

@@ -2,10 +2,13 @@
 
 from __future__ import annotations
 
-from tests.component.test_takeover import record
+import gzip
+import json
+from base64 import b64encode
+
 from tests.properties.component_campaign.transitions.scene import Scene
 from tests.properties.component_campaign.transitions.source import NAMESPACE
-from tests.support.component.user import Object
+from tests.support.component.user import Object, secret
 
 _HELM = {"meta.helm.sh/release-name": "app", "meta.helm.sh/release-namespace": NAMESPACE}
 _FLUX = {"kustomize.toolkit.fluxcd.io/name": "apps", "kustomize.toolkit.fluxcd.io/namespace": "flux-system"}
@@ -48,7 +51,7 @@ async def _install(scene: Scene, manager: str, other_chart: bool) -> None:
     for manifest in version.installed("info"):
         await scene.apply(_marked(manifest, scene.is_chart), manager)
     if scene.is_chart:
-        await scene.apply(record(1, "deployed", version.files(), NAMESPACE, {"level": "info"}), manager)
+        await scene.apply(_release_record(version.files()), manager)
     scene.unmanaged |= {name for name, part in version.parts.items() if part.unless == "itself"}
     for part in version.parts.values():
         if part.kind == "StatefulSet" and scene.chance.random() < 0.4:
@@ -65,6 +68,24 @@ async def scale_up(scene: Scene, name: str) -> None:
         headers={"Content-Type": "application/merge-patch+json"},
     )
     assert answer.is_success, answer.text
+
+
+def _release_record(files: dict[str, str]) -> Object:
+    """Returns the Secret in which Helm stores the first revision of the release."""
+    templates = [
+        {"name": name, "data": b64encode(text.encode()).decode()} for name, text in files.items() if "/" in name
+    ]
+    release = {
+        "namespace": NAMESPACE,
+        "info": {"last_deployed": "2026-01-01T00:00:00Z"},
+        "chart": {"metadata": json.loads(files["Chart.yaml"]), "values": None, "templates": templates, "files": []},
+        "config": {"level": "info"},
+    }
+    record = secret(
+        "sh.helm.release.v1.app.v1", release=b64encode(gzip.compress(json.dumps(release).encode(), mtime=0)).decode()
+    )
+    record["metadata"]["labels"] = {"owner": "helm", "name": "app", "version": "1", "status": "deployed"}
+    return record
 
 
 def _marked(manifest: Object, by_helm: bool) -> Object:
