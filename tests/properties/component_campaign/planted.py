@@ -2,13 +2,16 @@
 
 from __future__ import annotations
 
+import re
+import sys
 from typing import Any
 
 from hooks.component.controllers.cascade import Propagation
 from hooks.component.engine.decide.protection import Verdict
 from hooks.component.model.faults import Fault
-from tests.properties.campaign.planted import Planted
-from tests.properties.component_campaign.trial import favourite_of
+from tests.properties.campaign.planted import Planted, planted
+from tests.properties.campaign.run import prepare, run
+from tests.properties.component_campaign.trial import favourite_of, has_transitions
 
 WANTED = "deleted .*, which is still wanted"
 
@@ -54,6 +57,53 @@ PLANTED = {
     "a move is ignored": Planted("engine.read.release:read_objects", _without_moved, "which has moved", "move"),
 }
 
+TRANSITION_FAULTS = {
+    "the data rule allows every deletion": Planted(
+        "engine.decide.protection:_is_requested", lambda *_: True, "still in the source|only asked for a rollback", "27"
+    ),
+    "a take-over is not checked": Planted(
+        "controllers.takeover_check:check_takeover",
+        lambda _, component, *__: component,
+        "the take-over has changed",
+        "39",
+    ),
+    "an object that its own lookup finds is pruned": Planted(
+        "controllers.created_once:with_created_once",
+        lambda _, __, rendered, *___: rendered,
+        "only a lookup has removed it",
+        "105",
+    ),
+    "a missing Lease counts as an ordinary deletion": Planted(
+        "controllers.deletion:_await_confirmation", lambda *_: None, "--cascade=orphan keeps it", "24"
+    ),
+    "every manifest may scale a StatefulSet down": Planted(
+        "engine.decide.protection:with_protected_replicas",
+        lambda *_: None,
+        "PVC data-.*(has not scaled it down|only asked for a rollback)",
+        "48",
+    ),
+    "data is pruned before the upgrade has succeeded": Planted(
+        "engine.decide.protection:may_delete",
+        lambda verdict, *_: Verdict.YES if verdict is Verdict.AFTER_UPGRADE else verdict,
+        "the upgrade has not succeeded",
+        "21",
+    ),
+}
+"""Here, `likely` is a seed that notices the fault. If its story changes, run this module to find another seed."""
+
 
 def seeds_for(fault: Planted) -> list[int]:
     return [seed for seed in range(1, 301) if favourite_of(seed) == fault.likely]
+
+
+def find_witness(fault: Planted) -> int | None:
+    """Returns the first seed with a story of transitions that notices the fault."""
+    with planted(fault, "component"):
+        results = (run("component", seed) for seed in range(1, 501) if has_transitions(seed))
+        return next((result.seed for result in results if re.search(fault.finding, "\n".join(result.problems))), None)
+
+
+if __name__ == "__main__":
+    prepare()
+    for name in sys.argv[1:] or TRANSITION_FAULTS:
+        print(f"{name}: {find_witness(TRANSITION_FAULTS[name])}", flush=True)  # noqa: T201 - the output of the command
