@@ -31,7 +31,9 @@ FILES = chart(
 SHOWN = config_map("shown", text="1 false 1")
 
 
-def record(revision: int, state: str, files: Object = FILES, namespace: str = "default") -> Object:
+def record(
+    revision: int, state: str, files: Object = FILES, namespace: str = "default", values: Object | None = None
+) -> Object:
     packed = [{"name": name, "data": b64encode(text.encode()).decode()} for name, text in files.items() if "/" in name]
     recorded = {
         "metadata": yaml.safe_load(files["Chart.yaml"]),
@@ -43,7 +45,7 @@ def record(revision: int, state: str, files: Object = FILES, namespace: str = "d
         "namespace": namespace,
         "info": {"last_deployed": "2026-01-01T00:00:00.123456789Z"},
         "chart": recorded,
-        "config": {"n": 1},
+        "config": values or {"n": 1},
     }
     item = secret(
         f"sh.helm.release.v1.app.v{revision}", release=b64encode(gzip.compress(json.dumps(content).encode())).decode()

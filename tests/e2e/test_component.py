@@ -17,7 +17,7 @@ from tests.e2e.installed import BINARY
 from tests.support.component import scenarios as component_scenarios
 from tests.support.component import scenarios_limits as component_scenarios_limits
 from tests.support.component import scenarios_ownership as component_scenarios_ownership
-from tests.support.component import scenarios_protection
+from tests.support.component import scenarios_protection, scenarios_transitions
 from tests.support.component import scenarios_rendering as component_scenarios_rendering
 from tests.support.component import scenarios_secrets as component_scenarios_secrets
 from tests.support.component import scenarios_server as component_scenarios_server
@@ -74,6 +74,12 @@ async def test_nothing_is_lost(cluster: Cluster, tmp_path: Path) -> None:
     async with real_components(cluster, tmp_path) as user, asyncio.TaskGroup() as group:
         for name, scenario in scenarios_protection.SCENARIOS.items():
             group.create_task(scenario(user, name), name=name)
+
+
+async def test_transitions_keep_data_and_content(cluster: Cluster, tmp_path: Path) -> None:
+    async with real_components(cluster, tmp_path) as user, asyncio.TaskGroup() as group:
+        for number, (name, scenario) in enumerate(scenarios_transitions.ON_A_REAL_SERVER.items()):
+            group.create_task(scenario(user, f"transition-{number}"), name=name)
 
 
 async def test_the_definitions_accept_all_valid_objects(cluster: Cluster) -> None:

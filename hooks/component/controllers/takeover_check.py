@@ -24,7 +24,7 @@ from hooks.component.engine.read.dependent import Dependent
 from hooks.component.engine.read.other_tools import is_paused
 from hooks.component.engine.report.diff import changed_fields, content
 from hooks.component.engine.report.outcome import STORING, Outcome, Result, listed
-from hooks.component.model.names import PREFIX
+from hooks.component.model.names import OWNER_ID, PREFIX
 from hooks.component.model.status import Key, OperationStage, Phase, Reason, State, Takeover
 from hooks.meta.objects import Raw
 from hooks.meta.outcomes import KubeFailure, Stale
@@ -89,6 +89,11 @@ async def _compare(dependent: Dependent, live: Raw, existing: Existing, rollout:
     if resource is None or live["apiVersion"] != resource.api_version:
         return f"move {key} to the API version {dependent.version}"
     update = without_fields_of_controllers(with_live_values(dependent, live), live)
+    # As in the real update: a Job that has no label at all would get those of its template.
+    meta = update.body["metadata"]
+    update = update._replace(
+        body=update.body | {"metadata": meta | {"labels": meta["labels"] | {OWNER_ID: owner.label}}}
+    )
     after = await try_update(update, live, resource, rollout.objects, rollout.deadline)
     if isinstance(after, Stale):
         return KubeFailure(f"{key} has changed during the check of the take-over")

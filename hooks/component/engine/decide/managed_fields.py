@@ -98,10 +98,14 @@ def _is_of_other_tool(entry: Raw, live: Raw) -> bool:
 
 
 def is_scaled_by_others(live: Raw) -> bool:
-    """Says whether somebody else than the operator has set the present number of replicas."""
+    """Says whether somebody else than a manifest has set the present number of replicas."""
+    managers = _managers_of_replicas(live)
+    return bool(managers) and managers.isdisjoint({NAME, FLUX, *HELM})
+
+
+def _managers_of_replicas(live: Raw) -> set[str]:
     entries = live["metadata"].get("managedFields") or ()
-    owners = {entry.get("manager") for entry in entries if "f:replicas" in _below(entry, "spec")}
-    return bool(owners) and NAME not in owners
+    return {str(entry.get("manager")) for entry in entries if "f:replicas" in _below(entry, "spec")}
 
 
 def kept_by_hand(live: Raw, part: str) -> dict[str, str]:
@@ -127,7 +131,7 @@ def reclaimed(live: Raw, policy: UpdatePolicy) -> list[Raw] | None:
     """Returns the new `managedFields`, or None if nothing must be taken over."""
     entries = live["metadata"].get("managedFields") or []
     if is_managed_by_other_tool(live):
-        entries = _with_lasting_commands(entries)
+        entries = _with_lasting_commands(entries, live)
     taken = [entry for entry in entries if _is_taken(entry, policy, live)]
     if not taken:
         return None
@@ -149,14 +153,20 @@ def reclaimed(live: Raw, policy: UpdatePolicy) -> list[Raw] | None:
     return [merged, *others]
 
 
-def _with_lasting_commands(entries: list[Raw]) -> list[Raw]:
+def _with_lasting_commands(entries: list[Raw], live: Raw) -> list[Raw]:
     """Renames the managers of kubectl whose fields the operator would reset, which would stop or restart Pods."""
 
     def lasts(entry: Raw) -> bool:
         manager = str(entry.get("manager", ""))
         return manager == "kubectl-rollout" or (manager.startswith(RECLAIMED) and entry.get("subresource") == "scale")
 
-    return [entry | {"manager": BEFORE_TAKEOVER} if lasts(entry) else entry for entry in entries]
+    renamed = [entry | {"manager": BEFORE_TAKEOVER} if lasts(entry) else entry for entry in entries]
+    spec = live.get("spec")
+    if isinstance(spec, dict) and spec.get("replicas") == 0 and not _managers_of_replicas(live):
+        # Scaling to zero leaves the field without a manager.
+        scale = {"manager": BEFORE_TAKEOVER, "operation": "Update", "subresource": "scale"}
+        renamed.append(entries[0] | scale | {"fieldsV1": {"f:spec": {"f:replicas": {}}}})
+    return renamed
 
 
 def without_empty_metadata(fields: Raw) -> Raw:

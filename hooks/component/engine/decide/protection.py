@@ -14,16 +14,18 @@ from datetime import datetime
 from enum import Enum, auto
 from typing import NamedTuple
 
+from hooks.component.engine.decide.managed_fields import is_scaled_by_others
 from hooks.component.engine.decide.sharing import users
 from hooks.component.engine.observe.ownership import NO_CLAIMS, OwnedClaims
 from hooks.component.engine.read.annotations import own_delete_policy
 from hooks.component.engine.read.component import Component
 from hooks.component.engine.read.confirmation import confirmed
+from hooks.component.engine.read.dependent import Dependent
 from hooks.component.engine.read.hook_waves import is_wave_of_hook
 from hooks.component.engine.read.other_tools import requires_confirmation
 from hooks.component.model.helm import annotations_of
 from hooks.component.model.kinds import CONTAINERS, NAMESPACE, RUNS, STATEFUL_SET, WITH_DATA, deletes_claims
-from hooks.component.model.names import HOOK, HOOK_RUN, PRUNE, UPDATE_POLICY
+from hooks.component.model.names import DIGEST, HOOK, HOOK_RUN, PRUNE, UPDATE_POLICY, WANTED_REPLICAS
 from hooks.component.model.policies import DeletePolicy, PrunePolicy, UpdatePolicy, kebab, read_policy
 from hooks.component.model.status import Item, Key, OperationStage
 from hooks.meta.objects import Raw
@@ -142,12 +144,24 @@ def _is_requested(purpose: Purpose, item: Item, live: Raw, wishes: Wishes, asked
     return asked and not (wishes.asks_consent or wishes.rolls_back or _takes_claims_along(live, owned))
 
 
-def may_scale_down(live: Raw, manifest: Raw, requested: bool) -> bool:
-    """Says whether the manifest's number of replicas may be applied. `requested`: the user has just changed it."""
-    if requested or not any(deletes_claims(source, "whenScaled") for source in (live, manifest)):
-        return True
-    wanted, present = ((source.get("spec") or {}).get("replicas", 1) for source in (manifest, live))
-    return not isinstance(wanted, int) or wanted >= present
+def with_protected_replicas(dependent: Dependent, live: Raw, wishes: Wishes) -> Dependent | None:
+    """Returns the manifest with its replicas ignored, if fewer would delete PVCs and the user has not asked for that.
+
+    The user asks by editing the number in the manifest. A rollback, a reapply or another edit does not count.
+    """
+    if not any(deletes_claims(source, "whenScaled") for source in (live, dependent.body)):
+        return None
+    wanted, present = ((source.get("spec") or {}).get("replicas") for source in (dependent.body, live))
+    if wanted is None and not is_scaled_by_others(live):
+        wanted = 1  # the default, which the API server sets when the operator gives up the field
+    if not isinstance(wanted, int) or not isinstance(present, int) or wanted >= present:
+        return None
+    marks = annotations_of(live)
+    is_new = marks[WANTED_REPLICAS] != str(wanted) if WANTED_REPLICAS in marks else not is_scaled_by_others(live)
+    if is_new and marks.get(DIGEST) != dependent.digest and not wishes.rolls_back:
+        return None
+    ignoring = dependent._replace(ignored=(*dependent.ignored, ("spec", "replicas")))
+    return ignoring.annotated({WANTED_REPLICAS: str(wanted)})
 
 
 def may_delete_hook(

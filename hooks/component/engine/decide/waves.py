@@ -12,7 +12,7 @@ from itertools import groupby
 
 from hooks.component.engine.decide.drift import due_correction, without_fields_of_controllers
 from hooks.component.engine.decide.ignored import with_live_values
-from hooks.component.engine.decide.managed_fields import is_managed_by_other_tool, is_scaled_by_others
+from hooks.component.engine.decide.managed_fields import is_managed_by_other_tool
 from hooks.component.engine.decide.order import Stage, apply_key, is_due
 from hooks.component.engine.decide.protection import (
     Purpose,
@@ -21,7 +21,7 @@ from hooks.component.engine.decide.protection import (
     consent_for,
     describe_data,
     may_delete,
-    may_scale_down,
+    with_protected_replicas,
 )
 from hooks.component.engine.decide.records import records_of
 from hooks.component.engine.decide.removal import Removal
@@ -46,7 +46,7 @@ from hooks.component.engine.read.annotations import own_delete_policy
 from hooks.component.engine.read.dependent import Dependent
 from hooks.component.engine.read.hints import HintFault
 from hooks.component.engine.read.other_tools import ignores_drift, is_paused
-from hooks.component.model.kinds import STATEFUL_SET, has_time_to_live
+from hooks.component.model.kinds import has_time_to_live
 from hooks.component.model.names import APPLY_ORDER, CONFIRM, DIGEST, OWNER_ID
 from hooks.component.model.policies import DeletePolicy, ReconcilePolicy, UpdatePolicy
 from hooks.component.model.status import Item, Key, Phase, Readiness
@@ -162,14 +162,12 @@ class _Applying(Work):
     def _with_kept_fields(self, dependent: Dependent) -> Dependent:
         """Returns the manifest with the live values of its ignored fields, and of replicas that protect PVCs."""
         live = self._view.live.get(dependent.key)
-        if live is not None and dependent.key[:2] == STATEFUL_SET:
-            edited = _digest(live) != dependent.digest and not self._view.wishes.rolls_back
-            if not may_scale_down(live, dependent.body, requested=edited and not is_scaled_by_others(live)):
-                dependent = dependent._replace(ignored=(*dependent.ignored, ("spec", "replicas")))
-                self.remarks.append(
-                    f"{dependent.key} keeps its {live['spec']['replicas']} replicas, because Kubernetes would delete "
-                    "the PersistentVolumeClaims of the others: scale it down with kubectl if you do not need their data"
-                )
+        if live and (protected := with_protected_replicas(dependent, live, self._view.wishes)):
+            dependent = protected
+            self.remarks.append(
+                f"{dependent.key} keeps its {live['spec']['replicas']} replicas, because Kubernetes would delete the "
+                "PersistentVolumeClaims of the others: scale it down with kubectl if you do not need their data"
+            )
         return with_live_values(dependent, live)
 
     def _advance(self, dependent: Dependent) -> None:

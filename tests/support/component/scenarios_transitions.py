@@ -1,0 +1,201 @@
+"""Scenarios that depend on the API server and its garbage collector. Each gets a name for all its objects."""
+
+from __future__ import annotations
+
+from collections.abc import Awaitable, Callable
+
+import yaml
+
+from hooks.component.model.names import API_VERSION, CONFIRM, RECONCILE_AT
+from tests.support.component.app import confirm, deployment, job, manifest
+from tests.support.component.scenarios_protection import change, deploy, remove, revised, uid
+from tests.support.component.user import Object, User, blueprint, component, config_map, definition
+
+PVC = "PersistentVolumeClaim"
+SCENARIOS: dict[str, Callable[[User, str], Awaitable[None]]] = {}
+CLAIM_SPEC = {"accessModes": ["ReadWriteOnce"], "resources": {"requests": {"storage": "1Gi"}}}
+
+
+def scenario(play):
+    SCENARIOS[play.__name__.replace("_", "-")] = play
+    return play
+
+
+def stateful_set(name: str, image: str = "db:1", size: str = "1Gi", replicas: int = 0, **retention: str) -> str:
+    """Returns a StatefulSet with a volume. Without replicas, it is ready without a node."""
+    labels, storage = {"app": name}, CLAIM_SPEC | {"resources": {"requests": {"storage": size}}}
+    spec = {
+        "serviceName": name,
+        "replicas": replicas,
+        "selector": {"matchLabels": labels},
+        "template": {"metadata": {"labels": labels}, "spec": {"containers": [{"name": "main", "image": image}]}},
+        "volumeClaimTemplates": [{"metadata": {"name": "data"}, "spec": storage}],
+        "persistentVolumeClaimRetentionPolicy": retention or {"whenDeleted": "Retain"},
+    }
+    return manifest("StatefulSet", name, "apps/v1", spec)
+
+
+def marked(text: str, part: str = "annotations", /, **marks: str) -> str:
+    item = yaml.safe_load(text)
+    item["metadata"][part] = (item["metadata"].get(part) or {}) | marks
+    return yaml.safe_dump(item)
+
+
+async def as_flux(user: User, *manifests: str) -> None:
+    labels = {"kustomize.toolkit.fluxcd.io/name": "apps", "kustomize.toolkit.fluxcd.io/namespace": "flux-system"}
+    flux = User(user.client, user.clock, manager="kustomize-controller")
+    await flux.apply(*(marked(text, "labels", **labels) for text in manifests))
+
+
+async def own_claim(user: User, name: str, owner: Object, annotations: Object | None = None) -> None:
+    """Creates a PVC as the controller of `owner` would."""
+    reference = {field: owner[field] for field in ("apiVersion", "kind")}
+    reference |= {field: owner["metadata"][field] for field in ("name", "uid")}
+    meta = {"name": name, "ownerReferences": [reference], "annotations": annotations or {}}
+    await user.apply({"apiVersion": "v1", "kind": PVC, "metadata": meta, "spec": CLAIM_SPEC})
+
+
+async def reapply(user: User, name: str) -> None:
+    """Asks for a reapply, and waits until all objects have had it."""
+    before = (await user.live("Component", name))["status"]["revision"]
+    await user.patch("Component", name, {"metadata": {"annotations": {RECONCILE_AT: str(before)}}})
+    await revised(user, name, before)
+
+
+async def delete_with(user: User, name: str, propagation: str) -> None:
+    path = f"/apis/{API_VERSION}/namespaces/default/components/{name}"
+    assert (await user.client.request("DELETE", path, json={"propagationPolicy": propagation})).is_success
+
+
+async def lose_lease(user: User, name: str) -> None:
+    await user.delete("Lease", f"component-{await uid(user, 'Component', name)}")
+
+
+@scenario
+async def recreate_spares_a_stateful_set_that_owns_claims(user: User, name: str) -> None:
+    await deploy(user, name, stateful_set(name, whenDeleted="Delete"), updatePolicy="Recreate")
+    before = await user.live("StatefulSet", name)
+    await own_claim(user, name, before)
+    await change(user, name, stateful_set(name, "db:2", whenDeleted="Delete"))
+    assert await uid(user, "StatefulSet", name) == before["metadata"]["uid"]
+
+    message = await change(user, name, stateful_set(name, "db:2", "2Gi", whenDeleted="Delete"), state="Error")
+    assert f"kubectl delete statefulset {name} --namespace default --cascade=orphan" in message
+    assert await uid(user, PVC, name)
+    word = message.partition(f"{CONFIRM}=")[2].partition(". ")[0]
+    await user.patch("Component", name, {"metadata": {"annotations": {CONFIRM: word}}})
+    await user.until_state("Ready", name)
+    assert await uid(user, "StatefulSet", name) != before["metadata"]["uid"]
+    await remove(user, name)
+
+
+@scenario
+async def orphaning_deletion_without_a_lease(user: User, name: str) -> None:
+    await deploy(user, name, stateful_set(name, whenDeleted="Delete"), config_map(name))
+    await lose_lease(user, name)
+    await delete_with(user, name, "Orphan")
+
+    async def has_decided() -> bool:  # a pass may still see the finalizer `orphan`, or create the Lease in time
+        live = await user.get("Component", name)
+        return live is None or "cannot tell" in live["status"]["conditions"][0]["message"]
+
+    await user.until(has_decided)
+    if await user.get("Component", name):
+        await user.patch("Component", name, {"spec": {"deletePolicy": "Orphan"}})
+    await user.until_gone("Component", name)
+    assert await uid(user, "StatefulSet", name)
+    assert await uid(user, "ConfigMap", name)
+    for kind in ("StatefulSet", "Blueprint"):
+        await user.delete(kind, name)
+
+
+@scenario
+async def ordinary_deletions_without_a_lease(user: User, name: str) -> None:
+    for propagation in ("Foreground", "Background"):
+        await deploy(user, name, stateful_set(name, whenDeleted="Delete"))
+        await lose_lease(user, name)
+        await delete_with(user, name, propagation)
+        await user.until_gone("Component", name)
+        assert not await uid(user, "StatefulSet", name)
+    await user.delete("Blueprint", name)
+
+
+@scenario
+async def a_job_of_flux_is_only_adopted(user: User, name: str) -> None:
+    """Flux applies the manifest as Go's types print it, with an empty `metadata` in the template."""
+    plain = yaml.safe_load(job(name))
+    plain["spec"]["suspend"] = True
+    typed = yaml.safe_load(yaml.safe_dump(plain))
+    typed["spec"]["template"]["metadata"] = {}
+    await as_flux(user, yaml.safe_dump(typed))
+    before = await user.live("Job", name)
+    await user.apply(blueprint(name, yaml.safe_dump(plain)), component(name))
+
+    async def adopted() -> bool:
+        return "kustomize.toolkit.fluxcd.io/name" not in (await user.live("Job", name))["metadata"]["labels"]
+
+    await user.until(adopted)
+    after = await user.live("Job", name)
+    assert (after["metadata"]["uid"], after["spec"]) == (before["metadata"]["uid"], before["spec"])
+    await remove(user, name)
+
+
+@scenario
+async def a_changed_script_stops_the_takeover(user: User, name: str) -> None:
+    script, other = config_map(name, text='rm -rf "${CACHE_DIR}/"*'), config_map(f"{name}-same")
+    await as_flux(user, script, other)
+    before = [await user.live("ConfigMap", each) for each in (name, f"{name}-same")]
+    await user.apply(blueprint(name, script, other), component(name, postBuild={"substitute": {"region": "eu"}}))
+    message = await user.until_state("Error/TakeoverBlocked", name, f"change ConfigMap default/{name} in data.text")
+    assert [await user.live("ConfigMap", each) for each in (name, f"{name}-same")] == before
+    assert "CACHE_DIR" not in message
+
+    await confirm(user, message, name)
+    await user.until_state("Ready", name)
+    assert (await user.live("ConfigMap", name))["data"] == {"text": 'rm -rf "/"*'}
+    await remove(user, name)
+
+
+@scenario
+async def a_restart_by_kubectl_outlasts_the_takeover(user: User, name: str) -> None:
+    await as_flux(user, stateful_set(name))
+    restart = {"template": {"metadata": {"annotations": {"kubectl.kubernetes.io/restartedAt": "2026-01-01T00:00:00Z"}}}}
+    await User(user.client, user.clock, manager="kubectl-rollout").patch("StatefulSet", name, {"spec": restart})
+    before = (await user.live("StatefulSet", name))["spec"]
+    await deploy(user, name, stateful_set(name))
+    await reapply(user, name)
+    assert (await user.live("StatefulSet", name))["spec"] == before
+    await remove(user, name)
+
+
+async def nulls_in_a_custom_object(user: User, name: str) -> None:
+    """Only a real API server refuses them in an apply. A create, as by Helm 3, drops them."""
+    crd = yaml.safe_load(definition(f"{name}.example", "Note"))
+    fields = {"type": "object", "properties": {"size": {"type": "integer"}, "note": {"type": "string"}}}
+    crd["spec"]["versions"][0]["schema"] = {"openAPIV3Schema": {"type": "object", "properties": {"spec": fields}}}
+    await user.apply(crd)
+    await user.until_served("Note")
+    await as_flux(user, manifest("Note", "old", f"{name}.example/v1", {"size": 1}))
+    notes = [manifest("Note", each, f"{name}.example/v1", {"size": 1, "note": None}) for each in ("old", "new")]
+    await deploy(user, name, notes[0])
+    await change(user, name, *notes)
+    assert [(await user.live("Note", each))["spec"] for each in ("old", "new")] == [{"size": 1}] * 2
+    await remove(user, name)
+    await user.delete("CustomResourceDefinition", crd["metadata"]["name"])
+
+
+async def scaled_before_the_takeover(user: User, name: str) -> None:
+    """Only a real API server has the subresource `scale`."""
+    paused = yaml.safe_load(deployment(name))
+    paused["spec"]["paused"] = True
+    await as_flux(user, yaml.safe_dump(paused))
+    path = f"/apis/apps/v1/namespaces/default/deployments/{name}/scale?fieldManager=kubectl"
+    headers = {"Content-Type": "application/merge-patch+json"}
+    assert (await user.client.patch(path, json={"spec": {"replicas": 0}}, headers=headers)).is_success
+    await deploy(user, name, yaml.safe_dump(paused))
+    await reapply(user, name)
+    assert (await user.live("Deployment", name))["spec"]["replicas"] == 0
+    await remove(user, name)
+
+
+ON_A_REAL_SERVER = SCENARIOS | {"nulls": nulls_in_a_custom_object, "scaled": scaled_before_the_takeover}
