@@ -93,7 +93,7 @@ TRANSITION_FAULTS = {
 
 
 def seeds_for(fault: Planted) -> list[int]:
-    return [seed for seed in range(1, 301) if favourite_of(seed) == fault.likely]
+    return [seed for seed in range(1, 501) if favourite_of(seed) == fault.likely]
 
 
 def find_witness(fault: Planted) -> int | None:
