@@ -62,8 +62,9 @@ class Story:
         if len(parts) < 2 or self._chance.random() < 0.4:
             added = self._chance.choice(removed) if removed and self._chance.random() < 0.4 else scene.new_part()
             parts[added.name] = added
-        self._needs_repair = self._chance.random() < 0.3
-        await scene.publish(parts, broken=self._needs_repair)
+        broken = self._chance.random() < 0.3
+        self._needs_repair |= broken  # a rollback that has not begun yet also gives up this version
+        await scene.publish(parts, broken)
 
     async def _roll_back(self) -> None:
         if history := self._scene.component()["status"].get("history"):
