@@ -186,13 +186,11 @@ async def nulls_in_a_custom_object(user: User, name: str) -> None:
 
 async def scaled_before_the_takeover(user: User, name: str) -> None:
     """Only a real API server has the subresource `scale`."""
-    paused = yaml.safe_load(deployment(name))
-    paused["spec"]["paused"] = True
-    await as_flux(user, yaml.safe_dump(paused))
+    await as_flux(user, deployment(name))
     path = f"/apis/apps/v1/namespaces/default/deployments/{name}/scale?fieldManager=kubectl"
     headers = {"Content-Type": "application/merge-patch+json"}
     assert (await user.client.patch(path, json={"spec": {"replicas": 0}}, headers=headers)).is_success
-    await deploy(user, name, yaml.safe_dump(paused))
+    await deploy(user, name, deployment(name))
     await reapply(user, name)
     assert (await user.live("Deployment", name))["spec"]["replicas"] == 0
     await remove(user, name)
