@@ -19,7 +19,7 @@ from hooks.component.sources.flux import FluxSource, _version
 from hooks.component.sources.secrets import read_secrets
 from tests.support import sap
 from tests.support.artifacts import Artifacts, pack
-from tests.support.component.app import AppUser
+from tests.support.component.app import AppUser, confirm
 from tests.support.component.running import RunningCluster, running_components
 from tests.support.component.scenarios_rendering import until_text
 from tests.support.component.user import Object, config_map, secret
@@ -57,7 +57,7 @@ async def switch_on(cluster: RunningCluster) -> None:
 def written(cluster: RunningCluster) -> set[str]:
     """Returns the end of each path that the hooks have written to. The operator's own objects do not count."""
     paths = {path for method, path in cluster.requests if method != "GET" and "/events" not in path}
-    paths = {path for path in paths if "/component-hooks-" not in path}
+    paths = {path for path in paths if "/component-hooks-" not in path and "/components/" not in path}
     return {path.rpartition("/")[2] for path in paths} - {"secrets", "namespaces", "leases"}
 
 
@@ -176,6 +176,9 @@ async def test_a_deletion_is_left_to_saps_operator_until_the_switch(early: bool)
             assert await sap.dependents(user)
             assert await cluster.list(BLUEPRINT_VERSION)
             await switch_on(cluster)
+            # It has no Lease, so nothing shows whether it was deleted with `--cascade=orphan`.
+            await confirm(user, await user.until_state("Deleting/DeletionBlocked", "app", "cannot tell"))
+            await user.until_gone("Component", "app")
         for name, kind in (*sap.DEPENDENTS.items(), ("app", "Component"), ("app", "Blueprint")):
             assert (await user.get(kind, name) is None) == (name != "post-upgrade")
 

@@ -119,6 +119,7 @@ async def test_a_deletion_needs_no_render(state: str) -> None:
         if state == "deleting":
             await user.patch("Deployment", "web", {"metadata": {"finalizers": None}})
         else:
+            await user.until_live("Lease", f"component-{(await user.live('Component', 'app'))['metadata']['uid']}")
             await user.delete("Component", "app")
         await user.until_gone("Component", "app")
         assert runs.taken() == []

@@ -14,6 +14,7 @@ from tests.support.rights import binding, role, rule, username
 
 REMOTE = {"secretRef": {"name": "remote"}}
 BOOKKEEPING = {
+    ("patch", "components", "default"),
     ("patch", "blueprintversions", "default"),
     ("delete", "blueprintversions", "default"),
     ("create", "leases", "default"),
