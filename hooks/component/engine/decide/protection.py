@@ -93,7 +93,7 @@ def may_delete(
     asked = _is_asked_for(purpose, manifest)
     if users(live):
         return Verdict.SHARED
-    if consent_for(live) not in wishes.confirmed and not _is_requested(purpose, item, live, wishes, asked, owned):
+    if not _is_requested(purpose, item, live, wishes, asked, owned) and consent_for(live) not in wishes.confirmed:
         return Verdict.AFTER_CONSENT
     revocable = purpose is Purpose.PRUNE and wishes.keeps_history and wishes.unfinished and not wishes.rolls_back
     return Verdict.AFTER_UPGRADE if revocable and loses_data(live, owned) else Verdict.YES
