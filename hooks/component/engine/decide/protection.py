@@ -61,8 +61,8 @@ class Wishes(NamedTuple):
     confirmed: frozenset[str] = frozenset()
     keeps_history: bool = False
     rolls_back: bool = False
-    unfinished: bool = False
-    """The stored status does not show yet that the present operation has succeeded."""
+    finished: bool = False
+    """The stored status shows that the present operation has succeeded."""
 
 
 def wishes_of(component: Component) -> Wishes:
@@ -75,7 +75,7 @@ def wishes_of(component: Component) -> Wishes:
         confirmed=frozenset(confirmed(component)),
         keeps_history=bool(component.spec and component.spec.rollback),
         rolls_back=bool(operation and operation.rollback),
-        unfinished=bool(operation and operation.stage is not OperationStage.DONE),
+        finished=bool(operation and operation.stage is OperationStage.DONE),
     )
 
 
@@ -95,7 +95,7 @@ def may_delete(
         return Verdict.SHARED
     if not _is_requested(purpose, item, live, wishes, asked, owned) and consent_for(live) not in wishes.confirmed:
         return Verdict.AFTER_CONSENT
-    revocable = purpose is Purpose.PRUNE and wishes.keeps_history and wishes.unfinished and not wishes.rolls_back
+    revocable = purpose is Purpose.PRUNE and wishes.keeps_history and not (wishes.finished or wishes.rolls_back)
     return Verdict.AFTER_UPGRADE if revocable and loses_data(live, owned) else Verdict.YES
 
 

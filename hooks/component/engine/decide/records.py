@@ -20,7 +20,7 @@ def records_of(inventory: Sequence[Item], view: View) -> dict[Key, Item]:
     for key, item in before.items():
         if key not in view.dependents:
             records[key] = unneeded(item, view.now)
-            if item.since is None and not view.wishes.unfinished and not view.deleting:
+            if item.since is None and view.wishes.finished and not view.deleting:
                 records[key] = records[key].model_copy(update={"vanished": True})
             if key in view.moved:  # recorded, so that it still holds when the manifest with that word is gone
                 records[key] = records[key].model_copy(update={"deletePolicy": DeletePolicy.ORPHAN})
