@@ -116,7 +116,7 @@ async def test_a_refused_change_of_a_claim_loses_nothing(cluster: Cluster, tmp_p
         await user.until_state("Processing", "claims", "not ready")
         before = await uid(user, "PersistentVolumeClaim", "data")
         for changed, text in (
-            (claim("ReadWriteMany"), "All data in it is lost"),
+            (claim("ReadWriteMany"), "To delete it with its data"),
             (claim("ReadWriteMany", update_policy="recreate", delete_policy="orphan"), "never re-created"),
             (claim("Sometimes", update_policy="recreate"), "does not pass a dry run"),
         ):
