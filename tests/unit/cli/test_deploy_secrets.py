@@ -85,7 +85,7 @@ HARMLESS = {
     "templates/values.yaml": TEMPLATE % 'password: "{{ .Values.old }}"',
     "templates/binding.yaml": TEMPLATE % 'type: {{ print "postgresql" | b64enc }}\n  tls: "true"',
     "templates/config.yaml": TEMPLATE % "app.ini: |\n    mode = fast\n    password = {{ .Values.password }}",
-    "values.yaml": "# key: |\n#   -----BEGIN RSA PRIVATE KEY-----\n#   MIIE...\n#   -----END RSA PRIVATE KEY-----",
+    "values.yaml": "# key: |\n#   -----BEGIN " + "RSA PRIVATE KEY-----\n#   MIIE...\n#   -----END RSA PRIVATE KEY-----",
     "README.md": SECRET,
     "exec.kubeconfig": KUBECONFIG % "exec: {command: login}",
     "public.key": PUBLIC,
