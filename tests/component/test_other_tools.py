@@ -97,7 +97,7 @@ async def test_objects_are_skipped_created_once_or_left_to_drift_as_their_marks_
 
 
 async def test_an_object_that_flux_only_creates_is_adopted_with_its_live_content() -> None:
-    manifest = with_mark(config_map("a", text="placeholder"), f"{FLUX}/ssa: IfNotPresent")
+    manifest = with_mark(config_map("a", text="initial"), f"{FLUX}/ssa: IfNotPresent")
     async with running_user() as user:
         await as_flux(user, manifest)
         await user.patch("ConfigMap", "a", {"data": {"text": "filled in"}})

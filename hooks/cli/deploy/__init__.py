@@ -156,7 +156,7 @@ def _report_secrets(secrets: Mapping[str, str], made: Bundle) -> None:
         ignore_file = ".helmignore" if "Chart.yaml" in made.blueprint.get("files", ()) else ".component-ignore"
         _say(
             *(f"warning: {path} {what}" for path, what in secrets.items()),
-            "warning: whoever may read the Blueprint can read these files. Add --secret-files to keep them in a Secret "
+            "warning: all readers of the Blueprint can read these files. Add --secret-files to keep them in a Secret "
             f"instead, encrypt them with SOPS, or list those that are not needed in {ignore_file}",
         )
 

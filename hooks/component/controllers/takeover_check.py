@@ -142,7 +142,7 @@ def _with_finished_jobs(component: Component, missing: list[Dependent]) -> Compo
 def _blocked(differences: list[str], confirmation: Confirmation) -> Outcome:
     message = (
         f"Nothing was written, because the take-over from Helm or Flux would {listed(tuple(differences))}. "
-        "The command plan shows the values. Correct the source, the values or spec.postBuild (Flux's rules need "
+        "Run `aruba-hooks plan` to see the values. Correct the source, the values or spec.postBuild (Flux's rules need "
         f"syntax: Flux). Or, to apply the differences, {confirmation.advice}"
     )
     return Outcome(State.ERROR, Reason.TAKEOVER_BLOCKED, message, consent=confirmation.value)
